@@ -26,23 +26,27 @@ type identity struct {
 	Boot string `json:"boot"`
 }
 
-// parseStat parses the state letter and the start time in /proc/PID/stat. The name
-// of the program, in parentheses, may contain any character.
-func parseStat(stat string) (state string, start uint64, err error) {
+// parseStat reads from /proc/PID/stat whether a process has exited, and its start time.
+// The name of the program, in parentheses, may contain any character.
+func parseStat(stat string) (exited bool, start uint64, err error) {
 	end := strings.LastIndexByte(stat, ')')
 	if end < 0 {
-		return "", 0, fmt.Errorf("no program name in %q", stat)
+		return false, 0, fmt.Errorf("no program name in %q", stat)
 	}
-	// fields begins with field 3 of proc(5), the state. Field 22 is the start time.
+	// fields begins with field 3 of proc(5), the state. Field 20 is the number of
+	// threads, and field 22 is the start time.
 	fields := strings.Fields(stat[end+1:])
 	if len(fields) < 20 {
-		return "", 0, fmt.Errorf("%d fields after the program name, want at least 20", len(fields))
+		return false, 0, fmt.Errorf("%d fields after the program name, want at least 20", len(fields))
 	}
 	start, err = strconv.ParseUint(fields[19], 10, 64)
 	if err != nil {
-		return "", 0, fmt.Errorf("start time: %w", err)
+		return false, 0, fmt.Errorf("start time: %w", err)
 	}
-	return fields[0], start, nil
+	// The state is that of the main thread. The ports stay open until the other threads
+	// have exited too.
+	state, threads := fields[0], fields[17]
+	return state == "X" || state == "Z" && threads == "1", start, nil
 }
 
 func bootID() string {
@@ -76,8 +80,8 @@ func (id identity) alive() bool {
 	if err != nil {
 		return false
 	}
-	state, start, err := parseStat(string(b))
-	return err == nil && start == id.Start && state != "Z" && state != "X"
+	exited, start, err := parseStat(string(b))
+	return err == nil && start == id.Start && !exited
 }
 
 // stop sends SIGTERM, and SIGKILL after the grace period, and waits until the

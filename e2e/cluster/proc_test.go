@@ -14,24 +14,25 @@ import (
 func TestParseStat(t *testing.T) {
 	const rest = " 1 4 4 0 -1 4194560 10 0 0 0 1 2 3 4 20 0 1 0 98765 1000 10"
 	type result struct {
-		State string
-		Start uint64
-		Fails bool
+		Exited bool
+		Start  uint64
+		Fails  bool
 	}
 	tests := map[string]struct {
 		stat string
 		want result
 	}{
-		"a plain name":                       {"7 (etcd) S" + rest, result{State: "S", Start: 98765}},
-		"a name with spaces and parentheses": {"7 (a) R 1 (b)) Z" + rest, result{State: "Z", Start: 98765}},
+		"a plain name":                       {"7 (etcd) S" + rest, result{Start: 98765}},
+		"a name with spaces and parentheses": {"7 (a) R 1 (b)) Z" + rest, result{Exited: true, Start: 98765}},
+		"a zombie with running threads":      {"7 (etcd) Z 1 4 4 0 -1 4194560 10 0 0 0 1 2 3 4 20 0 5 0 98765 1000", result{Start: 98765}},
 		"no name":                            {"7 etcd S" + rest, result{Fails: true}},
 		"too few fields":                     {"7 (etcd) S 1 2 3", result{Fails: true}},
 		"a start time that is not a number":  {"7 (etcd) S 1 4 4 0 -1 4194560 10 0 0 0 1 2 3 4 20 0 1 0 now 1000", result{Fails: true}},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			state, start, err := parseStat(tt.stat)
-			if diff := cmp.Diff(tt.want, result{state, start, err != nil}); diff != "" {
+			exited, start, err := parseStat(tt.stat)
+			if diff := cmp.Diff(tt.want, result{exited, start, err != nil}); diff != "" {
 				t.Errorf("-want +got:\n%s", diff)
 			}
 		})
