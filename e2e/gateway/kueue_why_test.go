@@ -25,7 +25,28 @@ func (q *team) followAdvice(t *testing.T, s *service, pattern string) {
 	if command == "" {
 		t.Fatalf("no advice matches %s:\n%s", pattern, why)
 	}
-	q.kubectl(t, strings.Fields(strings.ReplaceAll(command, "'", ""))[1:]...)
+	if args := strings.Fields(strings.ReplaceAll(command, "'", ""))[1:]; args[0] == "delete" {
+		q.deleteObject(t, args[1], args[2], args[3:]...)
+	} else {
+		q.kubectl(t, args...)
+	}
+}
+
+// deleteObject deletes an object, and waits until it is gone or replaced. It does not let kubectl wait, because kubectl
+// hangs if the object is recreated under the same name just before its watch starts.
+func (q *team) deleteObject(t *testing.T, kind, name string, flags ...string) {
+	t.Helper()
+	uid := func() string {
+		return q.kubectl(t, "get", kind, name, "--ignore-not-found", "--output=jsonpath={.metadata.uid}")
+	}
+	old := uid()
+	q.kubectl(t, append([]string{"delete", kind, name, "--wait=false"}, flags...)...)
+	gangwaytesting.Eventually(t, "the object is deleted", func(context.Context) error {
+		if uid() == old {
+			return fmt.Errorf("%s %s still exists", kind, name)
+		}
+		return nil
+	})
 }
 
 // The test acts as the controller of the admission check.
@@ -128,7 +149,7 @@ func TestKueuePodSetGroupWithTwoReplicas(t *testing.T) {
 	wantPhrases(t, out, "Warning", podSetGroupAnnotation, "use spec.replicas")
 	q.waitExplained(t, m.service(), "has not assigned it to a node", "the other Pods stay gated")
 	m.edit(t, func() { m.Spec.Replicas, m.role().Replicas = new(int32(2)), new(int32(1)) })
-	q.kubectl(t, "delete", "workloads.kueue.x-k8s.io", "llm-0")
+	q.deleteObject(t, "workloads.kueue.x-k8s.io", "llm-0")
 	m.waitSettled(t)
 }
 
