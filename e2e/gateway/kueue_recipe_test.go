@@ -17,8 +17,9 @@ import (
 )
 
 const (
-	requiredTopologyAnnotation = "kueue.x-k8s.io/podset-required-topology"
-	podSetGroupAnnotation      = "kueue.x-k8s.io/podset-group-name"
+	requiredTopologyAnnotation      = "kueue.x-k8s.io/podset-required-topology"
+	unconstrainedTopologyAnnotation = "kueue.x-k8s.io/podset-unconstrained-topology"
+	podSetGroupAnnotation           = "kueue.x-k8s.io/podset-group-name"
 )
 
 // The page's queue uses the four ordinary nodes, which no other test of Kueue needs.

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/rand"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -118,10 +119,9 @@ func TestKueueFlavorWhoseNodesAreGone(t *testing.T) {
 	}
 }
 
-// newTeamWithRacks returns a team whose flavor uses topology-aware scheduling, with one GPU on each node of one rack.
-func newTeamWithRacks(t *testing.T, nodes int) *team {
+// addRack makes the team's flavor use topology-aware scheduling, with one GPU on each node of one rack.
+func (q *team) addRack(t *testing.T, nodes int) {
 	t.Helper()
-	q := newParallelTeam(t, nodes)
 	applyIn(t, q.namespace, rackTopology)
 	kubectl(t, "patch", "resourceflavor", q.namespace, "--type=merge", `--patch={"spec": {"topologyName": "racks"}}`)
 	for range nodes {
@@ -134,11 +134,17 @@ func newTeamWithRacks(t *testing.T, nodes int) *team {
 		}
 		q.waitEmpty(t)
 	})
-	return q
+}
+
+// withUnconstrainedTopology adds the annotation that the recipe recommends for topology-aware scheduling.
+func (m *model) withUnconstrainedTopology() *model {
+	m.role().EntryTemplate.Metadata = &workloadv1alpha1.PodMetadata{Annotations: map[string]string{unconstrainedTopologyAnnotation: "true"}}
+	return m
 }
 
 func TestKueuePodSetGroupWithTwoReplicas(t *testing.T) {
-	q := newTeamWithRacks(t, 4)
+	q := newParallelTeam(t, 4)
+	q.addRack(t, 4)
 	m := q.newModel("llm", 1)
 	metadata := &workloadv1alpha1.PodMetadata{Annotations: map[string]string{requiredTopologyAnnotation: "rack", podSetGroupAnnotation: "serve"}}
 	m.role().Replicas, m.role().EntryTemplate.Metadata, m.role().WorkerTemplate.Metadata = new(int32(2)), metadata, metadata
@@ -154,8 +160,9 @@ func TestKueuePodSetGroupWithTwoReplicas(t *testing.T) {
 }
 
 func TestKueueTopologyScaleDownIsAnnounced(t *testing.T) {
-	q := newTeamWithRacks(t, 3)
-	m := q.newRoleOfThree()
+	q := newParallelTeam(t, 3)
+	q.addRack(t, 3)
+	m := q.newRoleOfThree().withUnconstrainedTopology()
 	m.start(t)
 	wantPhrases(t, q.kubectl(t, "patch", "ms/llm", "--type=json", `--patch=[{"op": "replace", "path": "/spec/template/roles/0/replicas", "value": 1}]`),
 		"Warning", "keeps the nodes and the quota")
@@ -166,6 +173,50 @@ func TestKueueTopologyScaleDownIsAnnounced(t *testing.T) {
 	q.waitJobRuns(t, job)
 	q.waitPods(t, m.Name, 1, 0)
 	waitRisk(t, m.service(), "", "")
+}
+
+// Kueue can build a Workload from a Pod that has just stopped, including the topology annotation that Kueue added to that Pod. It then
+// no longer adds the annotation to new Pods, and its topology controller ignores the events of Pods without one.
+func TestKueueTopologyAfterAWorkloadFromAStoppedPod(t *testing.T) {
+	runKueue(t, usualKueue)
+	setKueueFlag(t, true)
+	replaceWorkload := func(t *testing.T, q *team, m *model) {
+		t.Helper()
+		q.addRack(t, 1)
+		m.role().Replicas = new(int32(1))
+		m.start(t)
+		pod := &m.pods(t)[0]
+		edit(t, pod, func(p *corev1.Pod) { p.Finalizers = append(p.Finalizers, "test.gangway.dev/hold") })
+		q.deleteObject(t, "workloads.kueue.x-k8s.io", mainWorkload)
+		q.kubectl(t, "patch", "pod", pod.Name, "--subresource=status", `--patch={"status": {"phase": "Succeeded"}}`)
+		q.waitMainWorkload(t, `metadata.ownerReferences.#(kind=="ModelServing").name`, m.Name)
+		edit(t, pod, func(p *corev1.Pod) { p.Finalizers = nil })
+	}
+	t.Run("a model with the annotation recovers", func(t *testing.T) {
+		q := newTeam(t, 1)
+		m := q.newRoleOfThree().withUnconstrainedTopology()
+		replaceWorkload(t, q, m)
+		m.waitSettled(t)
+		q.deleteObject(t, "pod", m.pods(t)[0].Name)
+		m.waitSettled(t)
+	})
+	t.Run("other models need a restart of Kueue", func(t *testing.T) {
+		q := newTeam(t, 1)
+		m := q.newRoleOfThree()
+		replaceWorkload(t, q, m)
+		// Whether Kueue ungates the first new Pod depends on a later update of the Workload. Kueue never ungates the second one.
+		gangwaytesting.Eventually(t, "Kueue ungates the first new Pod", func(context.Context) error {
+			q.kubectl(t, "annotate", "--overwrite", "workloads.kueue.x-k8s.io", mainWorkload, "test.gangway.dev/update="+rand.String(5))
+			return wantReady(m.pods(t), 1)
+		})
+		q.deleteObject(t, "pod", m.pods(t)[0].Name)
+		q.waitWhy(t, m.service(), "restart Kueue", unconstrainedTopologyAnnotation)
+		q.wantRest(t)
+		q.history.want(t, m.Name, podCounts{Created: 3, Scheduled: 2, Deleted: 2})
+		stopKueue(t)
+		runKueue(t, usualKueue)
+		m.waitSettled(t)
+	})
 }
 
 func TestKueueDefaultQueueBesideARunningVLLMService(t *testing.T) {
