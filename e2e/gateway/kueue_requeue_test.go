@@ -6,11 +6,9 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -162,21 +160,10 @@ func TestKueueTopologyReleasesTheNodesOfOptionalReplicas(t *testing.T) {
 func newRoleOnReservedNodes(t *testing.T) (*team, *model) {
 	t.Helper()
 	q := newParallelTeam(t, 4)
-	applyIn(t, q.namespace, strings.Replace(rackTopology, "racks", q.namespace, 1))
-	kubectl(t, "patch", "resourceflavor", q.namespace, "--type=merge", `--patch={"spec": {"topologyName": "`+q.namespace+`"}}`)
-	for range 4 {
-		kubectl(t, "label", "node", addReservedNode(t, q.namespace, corev1.ResourceList{gpu: resource.MustParse("1")}), "rack=a")
-	}
+	q.addRack(t, 4)
 	m := q.newModel("llm", 1)
 	m.role().Replicas, m.role().WorkerReplicas, m.role().WorkerTemplate = new(int32(4)), 0, nil
 	m.Spec.RecoveryPolicy = workloadv1alpha1.RecoverRole
-	// The nodes are deleted before the namespace, and no kubelet would then end their Pods.
-	t.Cleanup(func() {
-		if out, err := q.run(context.Background(), "bin/assets/kubectl", "delete", "ms,jobs", "--all"); err != nil {
-			t.Errorf("%v: %s", err, out)
-		}
-		q.waitEmpty(t)
-	})
 	return q, m
 }
 

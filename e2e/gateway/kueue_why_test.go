@@ -122,8 +122,8 @@ func TestKueueFlavorWhoseNodesAreGone(t *testing.T) {
 // addRack makes the team's flavor use topology-aware scheduling, with one GPU on each node of one rack.
 func (q *team) addRack(t *testing.T, nodes int) {
 	t.Helper()
-	applyIn(t, q.namespace, rackTopology)
-	kubectl(t, "patch", "resourceflavor", q.namespace, "--type=merge", `--patch={"spec": {"topologyName": "racks"}}`)
+	applyIn(t, q.namespace, strings.Replace(rackTopology, "racks", q.namespace, 1))
+	kubectl(t, "patch", "resourceflavor", q.namespace, "--type=merge", `--patch={"spec": {"topologyName": "`+q.namespace+`"}}`)
 	for range nodes {
 		kubectl(t, "label", "node", addReservedNode(t, q.namespace, corev1.ResourceList{gpu: resource.MustParse("1")}), "rack=a")
 	}
