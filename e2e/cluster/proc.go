@@ -43,10 +43,9 @@ func parseStat(stat string) (exited bool, start uint64, err error) {
 	if err != nil {
 		return false, 0, fmt.Errorf("start time: %w", err)
 	}
-	// The state is that of the main thread. The ports stay open until the other threads
-	// have exited too.
-	state, threads := fields[0], fields[17]
-	return state == "X" || state == "Z" && threads == "1", start, nil
+	// The main thread can be a zombie while other threads still keep the ports open.
+	state, isOnlyThread := fields[0], fields[17] == "1"
+	return state == "X" || state == "Z" && isOnlyThread, start, nil
 }
 
 func bootID() string {
