@@ -200,7 +200,7 @@ func TestKueueTopologyAfterAWorkloadFromAStoppedPod(t *testing.T) {
 		q.deleteObject(t, "pod", m.pods(t)[0].Name)
 		m.waitSettled(t)
 	})
-	t.Run("other models need a restart of Kueue", func(t *testing.T) {
+	t.Run("other models need the annotation and then a restart of Kueue", func(t *testing.T) {
 		q := newTeam(t, 1)
 		m := q.newRoleOfThree()
 		replaceWorkload(t, q, m)
@@ -213,8 +213,13 @@ func TestKueueTopologyAfterAWorkloadFromAStoppedPod(t *testing.T) {
 		q.waitWhy(t, m.service(), "restart Kueue", unconstrainedTopologyAnnotation)
 		q.wantRest(t)
 		q.history.want(t, m.Name, podCounts{Created: 3, Scheduled: 2, Deleted: 2})
+
+		m.edit(t, func() { m.withUnconstrainedTopology() })
+		q.history.want(t, m.Name, podCounts{Created: 4, Scheduled: 2, Deleted: 3})
 		stopKueue(t)
 		runKueue(t, usualKueue)
+		m.waitSettled(t)
+		q.deleteObject(t, "pod", m.pods(t)[0].Name)
 		m.waitSettled(t)
 	})
 }

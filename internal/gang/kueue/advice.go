@@ -20,8 +20,8 @@ const (
 	awaitCheck = "wait for the controller of the admission check, because more quota or a higher priority does not help; " +
 		"to find that controller, run kubectl describe admissionchecks"
 	awaitTopology = "check that Kueue is running, and that the ResourceFlavor has a Ready node with enough free resources for the Pod; " +
-		"if the Pod still waits, restart Kueue, and add the annotation " + Prefix + "podset-unconstrained-topology=true " +
-		"to each Pod template that has no topology annotation"
+		"if a ModelServing's Pod still waits, add the annotation " + Prefix + "podset-unconstrained-topology=true " +
+		"to each Pod template that has no topology annotation, and then restart Kueue"
 )
 
 // fixes match the messages of Explain and Timeouts, which quote Kueue. The first match wins, so current obstacles come before past
