@@ -15,8 +15,9 @@ type Shortfall struct {
 }
 
 // WithShortfalls returns a copy of the cluster in which the waiting Pod exceeds a limit until the removed Pods cover each shortfall. The
-// keys of Held must point into pods, which are the Pods that the cluster was built from.
-func (c *Cluster) WithShortfalls(waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
+// keys of Held must point into pods, which are the Pods that the cluster was built from. It is not a method because exported
+// signatures reach Cluster, so a release would freeze Shortfall too.
+func WithShortfalls(c *Cluster, waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
 	if len(shortfalls) == 0 {
 		return c
 	}

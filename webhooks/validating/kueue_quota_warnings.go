@@ -69,7 +69,7 @@ func quotaWarnings(model, old *queuedModel, s ClusterState) []Warning {
 	}
 	var admitted []kueue.Workload
 	if s.Kueue != nil && s.Kueue.Admitted != nil {
-		admitted = s.Kueue.Admitted.Items
+		admitted = *s.Kueue.Admitted
 	}
 	return slices.Concat(sharedTimeoutWarnings(ms, admitted), rolloutQuotaWarnings(ms, oldMS), topologyScaleDownWarnings(ms, oldMS, admitted))
 }

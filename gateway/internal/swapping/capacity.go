@@ -23,7 +23,7 @@ func (p *pass) expected(waiting *member, victims []*member) *capacity.Cluster {
 func (p *pass) expectedWithStandby(waiting *member, victims, keepStandby []*member) *capacity.Cluster {
 	cluster := p.cluster.Cluster
 	if waiting.kueue != nil {
-		cluster = cluster.WithShortfalls(waiting.FirstReplica[0], waiting.kueue.shortfalls, p.cluster.Pods)
+		cluster = capacity.WithShortfalls(cluster, waiting.FirstReplica[0], waiting.kueue.shortfalls, p.cluster.Pods)
 	}
 	return cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]

@@ -32,7 +32,7 @@ type ForAdmission struct {
 	// LacksQueue and LacksPriorityClass are true if the object that the model's label names does not exist.
 	LacksQueue, LacksPriorityClass bool
 	// Admitted has admitted Workloads of a running ModelServing, or is nil. It is a pointer so that this type stays comparable.
-	Admitted *WorkloadList
+	Admitted *[]Workload
 }
 
 // MostReplicas returns the largest number of a role's replicas that share one of the Workloads.

@@ -45,20 +45,23 @@ type WorkloadStatus struct {
 	Admission       Admission          `json:"admission,omitzero"`
 }
 
+// Exported signatures reach WorkloadStatus and must not reach more internal types, so the next three are aliases of unnamed structs. JSON
+// decoding needs their fields to be exported, so a release still freezes those fields. Add only fields of Kueue's own API.
+
 // Admission is what Kueue has reserved for a Workload. It is empty while the Workload has no quota.
-type Admission struct {
+type Admission = struct {
 	PodSetAssignments []PodSetAssignment `json:"podSetAssignments,omitempty"`
 }
 
 // PodSetAssignment is what Kueue has reserved for one PodSet.
-type PodSetAssignment struct {
+type PodSetAssignment = struct {
 	Name string `json:"name"`
 	// TopologyAssignment is set if topology-aware scheduling has reserved nodes. Gangway does not need to know which ones.
 	TopologyAssignment *struct{} `json:"topologyAssignment,omitempty"`
 }
 
 // RequeueState is the backoff after an eviction by waitForPodsReady, or after an admission check has asked for a retry.
-type RequeueState struct {
+type RequeueState = struct {
 	Count int `json:"count,omitempty"`
 	// RequeueAt is when the Workload rejoins its queue.
 	RequeueAt metav1.Time `json:"requeueAt,omitzero"`

@@ -214,7 +214,7 @@ func (w *world) addKueue(s *validating.ClusterState, model client.Object) {
 		LacksQueue: !slices.Contains(k.LocalQueues, kueue.QueueOf(model)), LacksPriorityClass: class != "" && !slices.Contains(k.PriorityClasses, class),
 	}
 	if k.Enabled && w.running != nil {
-		s.Kueue.Admitted = &kueue.WorkloadList{Items: w.running.workloads()}
+		s.Kueue.Admitted = new(w.running.workloads())
 	}
 	if k.Down {
 		s.PodTemplates = append(s.PodTemplates, validating.PodTemplateResult{
