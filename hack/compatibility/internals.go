@@ -17,15 +17,23 @@ type internals struct {
 	aliased map[*types.TypeName]bool
 	visited map[[2]string]bool
 	changes []string
+	// successors maps each internal type of the release to the type that has its place today, which may have another name.
+	successors map[string]string
 }
 
 // internalChanges returns the incompatible changes of the internal types that the exported names of a release reach.
 func internalChanges(released, current []*types.Package) []string {
+	changes := compareInternals(released, current).changes
+	slices.Sort(changes)
+	return slices.Compact(changes)
+}
+
+func compareInternals(released, current []*types.Package) *internals {
 	today := map[string]*types.Package{}
 	for _, p := range current {
 		today[p.Path()] = p
 	}
-	c := &internals{aliased: map[*types.TypeName]bool{}, visited: map[[2]string]bool{}}
+	c := &internals{aliased: map[*types.TypeName]bool{}, visited: map[[2]string]bool{}, successors: map[string]string{}}
 	exported := exportedObjects(released)
 	for _, o := range exported {
 		if _, isAlias := o.Type().(*types.Alias); isAlias && isInternal(o.Type()) {
@@ -38,8 +46,7 @@ func internalChanges(released, current []*types.Package) []string {
 			c.match(o.Type(), p.Scope().Lookup(o.Name()).Type())
 		}
 	}
-	slices.Sort(c.changes)
-	return slices.Compact(c.changes)
+	return c
 }
 
 func exportedObjects(packages []*types.Package) (objects []types.Object) {
@@ -84,6 +91,11 @@ func (c *internals) compare(before *types.Named, after types.Type) {
 		return
 	}
 	c.visited[pair] = true
+	if isInternal(before) && isInternal(after) {
+		// If a type was split, only one part succeeds it. Taking the last name makes the choice repeatable.
+		name := declaredName(before)
+		c.successors[name] = max(c.successors[name], declaredName(after))
+	}
 	report := func(format string, args ...any) {
 		if isInternal(before) {
 			c.changes = append(c.changes, before.String()+fmt.Sprintf(format, args...))

@@ -97,6 +97,12 @@ func TestMembersOfInternalTypesAreCompared(t *testing.T) {
 // typeCheck returns the package of publicSource, as it is with a version of the internal one.
 func typeCheck(t *testing.T, internal string) []*types.Package {
 	t.Helper()
+	return typeCheckSources(t, publicSource, "/internal/gang", internal)
+}
+
+// typeCheckSources returns a public package that imports one internal package.
+func typeCheckSources(t *testing.T, public, internalPath, internal string) []*types.Package {
+	t.Helper()
 	check := func(path, text string, imported *types.Package) *types.Package {
 		files := token.NewFileSet()
 		file, err := parser.ParseFile(files, path, text, 0)
@@ -109,7 +115,7 @@ func typeCheck(t *testing.T, internal string) []*types.Package {
 		}
 		return p
 	}
-	return []*types.Package{check("/plan", publicSource, check("/internal/gang", internal, nil))}
+	return []*types.Package{check("/plan", public, check(internalPath, internal, nil))}
 }
 
 type onlyImport struct{ *types.Package }

@@ -32,6 +32,22 @@ func TestNewExportedGoNamesAreListed(t *testing.T) {
 	}
 }
 
+func TestNoMoreInternalTypesAreReachable(t *testing.T) {
+	api, err := checkout(t).goAPI()
+	if err != nil {
+		t.Fatal(err)
+	}
+	latest := changelog(t)[1].commit
+	released, err := decodeGoAPI(read(t, filepath.Join("testdata", latest, goAPIFile)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("Exported names reach %d internal types, and reached %d in %s.", len(reachableInternals(api)), len(reachableInternals(released)), latest)
+	if err := checkReachable(released, api); err != nil {
+		t.Errorf("since %s:\n%v", latest, err)
+	}
+}
+
 func TestReleasedSurfaces(t *testing.T) {
 	for name, list := range surfaces {
 		t.Run(name, func(t *testing.T) {
