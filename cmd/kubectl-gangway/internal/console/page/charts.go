@@ -10,7 +10,6 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/plot"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
@@ -104,7 +103,7 @@ type chart struct {
 }
 
 type series struct {
-	plot.Curve
+	curve
 	Label, Value string
 }
 
@@ -122,23 +121,23 @@ func (t timeline) chart(title string, span time.Duration, quantities ...quantity
 		from = to.Add(-max(to.Sub(history[0].Time), meter.Window))
 		c.Span = duration.HumanDuration(to.Sub(from).Round(meter.Window)) + " ago"
 	}
-	points := make([][]plot.Point, len(quantities))
+	points := make([][]plotPoint, len(quantities))
 	for _, sample := range history {
 		m := t.in(sample)
 		for i, q := range quantities {
-			point := plot.Point{Time: sample.Time, Value: math.NaN()}
+			point := plotPoint{Time: sample.Time, Value: math.NaN()}
 			if m != nil {
 				point.Value = q.of(m)
 			}
 			points[i] = append(points[i], point)
 		}
 	}
-	p := plot.Draw(from, to, quantities[0].minTop, points...)
+	p := drawPlot(from, to, quantities[0].minTop, points...)
 	c.Top, c.Middle = quantities[0].format(p.Top), quantities[0].format(p.Top/2)
 	for i, q := range quantities {
-		s := series{Curve: p.Curves[i], Label: q.label, Value: none}
-		if i > 0 && !slices.ContainsFunc(points[i], func(p plot.Point) bool { return p.Value > 0 }) {
-			s.Curve = plot.Curve{} // A second line along the axis would look like a warning.
+		s := series{curve: p.Curves[i], Label: q.label, Value: none}
+		if i > 0 && !slices.ContainsFunc(points[i], func(p plotPoint) bool { return p.Value > 0 }) {
+			s.curve = curve{} // A second line along the axis would look like a warning.
 		}
 		if last := len(history) - 1; last >= 0 && !math.IsNaN(points[i][last].Value) {
 			s.Value = q.format(points[i][last].Value)

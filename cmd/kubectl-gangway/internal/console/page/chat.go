@@ -9,7 +9,6 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/chat"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/snippets"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
@@ -43,7 +42,7 @@ func (v Chat) View(frame Frame) View {
 	out := struct {
 		Chat
 		Choices  []modelinfo.ID
-		Snippets []snippets.Snippet
+		Snippets []snippet
 	}{Chat: v}
 	for i := range frame.Models {
 		out.Choices = append(out.Choices, frame.Models[i].ID)
@@ -52,10 +51,10 @@ func (v Chat) View(frame Frame) View {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 	})
 	if t := v.Target; v.Err == nil {
-		out.Snippets = snippets.For(t.URL.String(), t.Model)
+		out.Snippets = clientSnippets(t.URL.String(), t.Model)
 		if s := v.Service; s != nil {
-			forward := frame.Kubectl(s.Namespace, "port-forward", "service/"+s.Name, fmt.Sprint(snippets.ForwardedPort, ":", t.Port()))
-			out.Snippets = slices.Insert(out.Snippets, 1, snippets.Forwarded(t.URL.String(), t.Model, forward))
+			forward := frame.Kubectl(s.Namespace, "port-forward", "service/"+s.Name, fmt.Sprint(forwardedPort, ":", t.Port()))
+			out.Snippets = slices.Insert(out.Snippets, 1, portForwardSnippet(t.URL.String(), t.Model, forward))
 		}
 	}
 	return View{Tab: "chat", Title: "Chat with " + v.Name, URL: "/chat/" + v.ID.Path(), template: "chat.html", values: out}

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/plot"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
@@ -41,7 +40,7 @@ func dayCharts(month time.Time, days map[string]spending.Totals, price func(spen
 		if top == 0 {
 			return
 		}
-		top = plot.RoundUp(top)
+		top = roundUp(top)
 		label := short
 		if top < 1 {
 			label = func(n float64) string { return strings.TrimRight(strconv.FormatFloat(n, 'f', 9, 64), "0") }

@@ -10,7 +10,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/snippets"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
@@ -46,7 +45,7 @@ type gpusValues struct {
 	IsPartial             bool
 	// Selection says how the view differs from the usual one.
 	Selection string
-	Commands  []snippets.Snippet
+	Commands  []snippet
 }
 
 type poolCard struct {
@@ -96,7 +95,7 @@ func (v GPUs) View(frame Frame) View {
 	if c.IsPartial {
 		namespace = v.Namespace
 	}
-	out.Commands = []snippets.Snippet{{Title: "Show each node", Text: frame.Kubectl(namespace, "gangway", "gpus", "-o", "wide")}}
+	out.Commands = []snippet{{Title: "Show each node", Text: frame.Kubectl(namespace, "gangway", "gpus", "-o", "wide")}}
 	for _, gap := range c.Gaps {
 		out.Gaps = append(out.Gaps, sentence(gap))
 	}

@@ -16,7 +16,6 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/picture"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/snippets"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/diagnosis"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
@@ -60,7 +59,7 @@ type modelValues struct {
 	Servers               servers
 	Clients               []clientRow
 	Events                []event
-	Commands              []snippets.Snippet
+	Commands              []snippet
 }
 
 // IsFailing puts the diagnosis before all else.
@@ -171,10 +170,10 @@ func chartsOf(t timeline) []chart {
 }
 
 // commands are what a user might do next. The console itself changes nothing.
-func (v Model) commands(frame Frame) (all []snippets.Snippet) {
+func (v Model) commands(frame Frame) (all []snippet) {
 	add := func(title, verb string, flags ...string) {
 		args := slices.Concat([]string{"gangway", verb, modelstatus.Argument(&v.Model.Model)}, flags)
-		all = append(all, snippets.Snippet{Title: title, Text: frame.Kubectl(v.Namespace, args...)})
+		all = append(all, snippet{Title: title, Text: frame.Kubectl(v.Namespace, args...)})
 	}
 	add("Explain", "why")
 	add("Follow", "status", "--watch")

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/plot"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
@@ -52,7 +51,7 @@ func serversOf(backends []adminapi.Backend, err error, pods map[string]fleet.Pod
 	if len(out.Rows) == 0 {
 		return out
 	}
-	top := max(plot.RoundUp(float64(out.Rows[0].Sequences+1)), 4)
+	top := max(roundUp(float64(out.Rows[0].Sequences+1)), 4)
 	out.Omitted = max(0, len(out.Rows)-maxServers)
 	out.Rows = out.Rows[:len(out.Rows)-out.Omitted]
 	// In the order of their load, the rows would jump with each update.

@@ -10,7 +10,6 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/snippets"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
@@ -46,7 +45,7 @@ type usageValues struct {
 	Charts                []dayChart
 	Budgets               budgetList
 	Tables                []usageTable
-	Commands              []snippets.Snippet
+	Commands              []snippet
 }
 
 type usageTable struct {
@@ -107,7 +106,7 @@ func (v Usage) View(frame Frame) View {
 		out.Budgets = budgetsOf(v.Sums.ByClient, maxUsageRows)
 	}
 	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+v.Month.Format(MonthLayout), "--by=day,client,model", "-o", "csv")
-	out.Commands = []snippets.Snippet{{Title: "Export as CSV", Text: export}}
+	out.Commands = []snippet{{Title: "Export as CSV", Text: export}}
 	return View{Tab: "usage", Title: "Usage", template: "usage.html", values: out}
 }
 

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/snippets"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
@@ -43,7 +42,7 @@ type usersValues struct {
 	Total                             usageRow
 	Budgets                           budgetList
 	Table                             usageTable
-	Commands                          []snippets.Snippet
+	Commands                          []snippet
 }
 
 // View arranges the values. The total is always the whole client's.
@@ -65,7 +64,7 @@ func (v Users) View(frame Frame) View {
 		out.Budgets = budgetsOf(matching, maxUserBudgets)
 	}
 	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+out.MonthInURL, "--by=client,user", "-o", "csv")
-	out.Commands = []snippets.Snippet{{Title: "Export as CSV", Text: export}}
+	out.Commands = []snippet{{Title: "Export as CSV", Text: export}}
 	return View{Tab: "usage", Title: "Users", template: "users.html", values: out}
 }
 

@@ -1,5 +1,6 @@
-// Package snippets has the lines with which curl, the SDKs and coding agents call a model. docs/guide/clients.md shows the same lines.
-package snippets
+package page
+
+// This file generates the snippets with which curl, the SDKs and coding agents call a model. docs/guide/clients.md shows the same snippets.
 
 import (
 	"encoding/json"
@@ -10,14 +11,14 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 )
 
-// Snippet is a text to copy.
-type Snippet struct{ Title, Hint, Text string }
+// snippet is a text to copy.
+type snippet struct{ Title, Hint, Text string }
 
-// For returns the snippets for the model with a name at an address. All take the key from the variable KEY.
-func For(address, model string) []Snippet {
-	name, base := quoted(model), quoted(address+"/v1")
-	return []Snippet{
-		{Title: "curl", Text: curl(address, model)},
+// clientSnippets returns the snippets for the model with a name at an address. All take the key from the variable KEY.
+func clientSnippets(address, model string) []snippet {
+	name, base := jsonString(model), jsonString(address+"/v1")
+	return []snippet{
+		{Title: "curl", Text: curlCommand(address, model)},
 		{Title: "OpenAI SDK", Hint: "After pip install openai:", Text: fmt.Sprintf(`import os
 from openai import OpenAI
 
@@ -37,7 +38,7 @@ client = Anthropic(
 answer = client.messages.create(
     model=%s, max_tokens=1000,
     messages=[{"role": "user", "content": "Hello"}])
-print("".join(block.text for block in answer.content if block.type == "text"))`, quoted(address), name)},
+print("".join(block.text for block in answer.content if block.type == "text"))`, jsonString(address), name)},
 		{Title: "Claude Code", Hint: "Replace 32768 with the size of the model's context window.", Text: fmt.Sprintf(`export ANTHROPIC_BASE_URL=%s
 export ANTHROPIC_AUTH_TOKEN=$KEY
 export ANTHROPIC_MODEL=%[2]s
@@ -61,31 +62,31 @@ env_key = "KEY"`, name, base)},
     "options": {"baseURL": %s, "apiKey": "{env:KEY}"},
     "models": {%s: {"limit": {"context": 32768, "output": 4096}}}
   }}
-}`, quoted("gangway/"+model), base, name)},
+}`, jsonString("gangway/"+model), base, name)},
 	}
 }
 
-// ForwardedPort is the local end of a forwarded port.
-const ForwardedPort = "8080"
+// forwardedPort is the local end of a forwarded port.
+const forwardedPort = "8080"
 
-// Forwarded returns curl for a Gateway that this machine does not reach. portForward is the command that
-// forwards its listener to ForwardedPort.
-func Forwarded(address, model, portForward string) Snippet {
-	return Snippet{
+// portForwardSnippet returns curl for a Gateway that this machine does not reach. portForward is the command that
+// forwards its listener to forwardedPort.
+func portForwardSnippet(address, model, portForward string) snippet {
+	return snippet{
 		Title: "curl through a port-forward", Hint: "If the host has no DNS record, or the Gateway has only a ClusterIP:",
-		Text: portForward + " >/dev/null &\n" + curl(address, model, "--connect-to ::localhost:"+ForwardedPort+" --retry 3 --retry-connrefused"),
+		Text: portForward + " >/dev/null &\n" + curlCommand(address, model, "--connect-to ::localhost:"+forwardedPort+" --retry 3 --retry-connrefused"),
 	}
 }
 
-func curl(address, model string, options ...string) string {
+func curlCommand(address, model string, options ...string) string {
 	// The body has two lines in one pair of quotes, so that it fits beside the chat.
-	body := strings.TrimSuffix(shell.Word(`{"model": `+quoted(model)+`,`), "'") + "\n" + `       "messages": [{"role": "user", "content": "Hello"}]}'`
+	body := strings.TrimSuffix(shell.Word(`{"model": `+jsonString(model)+`,`), "'") + "\n" + `       "messages": [{"role": "user", "content": "Hello"}]}'`
 	return strings.Join(slices.Concat([]string{"curl " + shell.Word(address+"/v1/chat/completions")}, options,
 		[]string{`-H "Authorization: Bearer $KEY"`, "-H 'Content-Type: application/json'", "-d " + body}), " \\\n  ")
 }
 
-// quoted returns a string of JSON, which Python and TOML read too.
-func quoted(text string) string {
+// jsonString returns a string of JSON, which Python and TOML read too.
+func jsonString(text string) string {
 	out, _ := json.Marshal(text) // A string always has a JSON form.
 	return string(out)
 }

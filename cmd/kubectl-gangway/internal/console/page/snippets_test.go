@@ -1,4 +1,4 @@
-package snippets
+package page
 
 import (
 	"bytes"
@@ -15,7 +15,7 @@ import (
 
 func TestANameStaysTextInAShell(t *testing.T) {
 	const name = `it's "$(echo x)"; a`
-	curlLines := For("https://llm.example.com", name)[0].Text
+	curlLines := clientSnippets("https://llm.example.com", name)[0].Text
 	out, err := exec.CommandContext(t.Context(), "bash", "-c", `curl() { printf %s "${@: -1}"; }; `+curlLines).Output()
 	var body struct{ Model string }
 	if err = errors.Join(err, json.Unmarshal(out, &body)); err != nil || body.Model != name {
@@ -33,7 +33,7 @@ func TestSettingsAreThoseOfThePageOnClients(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, s := range For("http://llm.default.internal:8080", "chat")[1:] {
+	for _, s := range clientSnippets("http://llm.default.internal:8080", "chat")[1:] {
 		for _, word := range strings.FieldsFunc(s.Text, func(r rune) bool { return strings.ContainsRune(" \n(){}", r) }) {
 			if !bytes.Contains(page, []byte(word)) {
 				t.Errorf("%s has %s, which the page lacks", s.Title, word)
