@@ -21,7 +21,6 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/controllers/internal/vllmmetrics"
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
@@ -64,7 +63,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	if err := r.client.Get(ctx, req.NamespacedName, v); err != nil {
 		if apierrors.IsNotFound(err) {
 			r.failures.Forget(req)
-			vllmmetrics.Delete(req.NamespacedName)
+			deleteVLLMMetrics(req.NamespacedName)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -73,7 +72,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 		return ctrl.Result{}, err
 	}
 	if terminating {
-		vllmmetrics.Delete(req.NamespacedName) // A finalizer can keep it for long, and it is not meant to serve.
+		deleteVLLMMetrics(req.NamespacedName) // A finalizer can keep it for long, and it is not meant to serve.
 		return ctrl.Result{}, nil
 	}
 	start := time.Now()
@@ -103,7 +102,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 		return ctrl.Result{RequeueAfter: cacheRetry}, nil // The planned status is outdated.
 	}
 	status, events := p.StatusAfter(snapshot, faults, now)
-	vllmmetrics.Report(v, &status)
+	reportVLLMMetrics(v, &status)
 	_, wrote, err := apply.Status(ctx, r.client, v, func(v *aiinfrav1alpha1.VLLMService) { status.DeepCopyInto(&v.Status) })
 	switch {
 	case apierrors.IsConflict(err): // The cache was stale.

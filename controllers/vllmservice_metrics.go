@@ -1,5 +1,4 @@
-// Package vllmmetrics holds the metrics of VLLMServices. The series of a VLLMService are deleted with it.
-package vllmmetrics
+package controllers
 
 import (
 	"github.com/prometheus/client_golang/prometheus"
@@ -13,44 +12,46 @@ import (
 )
 
 var (
-	replicasDesired = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	vllmReplicasDesired = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_replicas_desired",
 		Help: "Number of Pods that the spec requires. The value is 0 while the model is scaled to zero.",
 	}, []string{"namespace", "name"})
 
-	replicasReady = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	vllmReplicasReady = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_replicas_ready",
 		Help: "Number of Ready Pods across all revisions.",
 	}, []string{"namespace", "name"})
 
-	revisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+	vllmRevisionFails = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_vllmservice_new_revision_fails",
 		Help: "Equals 1 if the model's new Pods returned errors for requests that the old Pods served successfully, and 0 otherwise.",
 	}, []string{"namespace", "name"})
 )
 
-func init() { crmetrics.Registry.MustRegister(replicasDesired, replicasReady, revisionFails) }
+func init() {
+	crmetrics.Registry.MustRegister(vllmReplicasDesired, vllmReplicasReady, vllmRevisionFails)
+}
 
-// Report sets the series of a VLLMService from its status.
-func Report(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.VLLMServiceStatus) {
+// reportVLLMMetrics sets the series of a VLLMService from its status.
+func reportVLLMMetrics(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.VLLMServiceStatus) {
 	desired := ptr.Deref(v.Spec.Replicas, 1)
 	if meta.IsStatusConditionTrue(status.Conditions, workloadv1alpha1.ConditionAsleep) {
 		desired = 0 // Alerts must not take it for an outage.
 	}
-	replicasDesired.WithLabelValues(v.Namespace, v.Name).Set(float64(desired))
-	replicasReady.WithLabelValues(v.Namespace, v.Name).Set(float64(status.ReadyReplicas))
+	vllmReplicasDesired.WithLabelValues(v.Namespace, v.Name).Set(float64(desired))
+	vllmReplicasReady.WithLabelValues(v.Namespace, v.Name).Set(float64(status.ReadyReplicas))
 
 	fails := 0.0
 	ready := meta.FindStatusCondition(status.Conditions, aiinfrav1alpha1.ConditionReady)
 	if ready != nil && (ready.Reason == workloadv1alpha1.ReasonNewRevisionFails || ready.Reason == workloadv1alpha1.ReasonNewPodFails) {
 		fails = 1
 	}
-	revisionFails.WithLabelValues(v.Namespace, v.Name).Set(fails)
+	vllmRevisionFails.WithLabelValues(v.Namespace, v.Name).Set(fails)
 }
 
-// Delete deletes the series of a VLLMService.
-func Delete(name types.NamespacedName) {
-	replicasDesired.DeleteLabelValues(name.Namespace, name.Name)
-	revisionFails.DeleteLabelValues(name.Namespace, name.Name)
-	replicasReady.DeleteLabelValues(name.Namespace, name.Name)
+// deleteVLLMMetrics deletes the series of a VLLMService.
+func deleteVLLMMetrics(name types.NamespacedName) {
+	vllmReplicasDesired.DeleteLabelValues(name.Namespace, name.Name)
+	vllmRevisionFails.DeleteLabelValues(name.Namespace, name.Name)
+	vllmReplicasReady.DeleteLabelValues(name.Namespace, name.Name)
 }

@@ -1,4 +1,4 @@
-package vllmmetrics
+package controllers
 
 import (
 	"testing"
@@ -23,8 +23,8 @@ func TestDesiredReplicas(t *testing.T) {
 	} {
 		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "llm"}}
 		v.Spec.Replicas = tc.replicas
-		Report(v, &aiinfrav1alpha1.VLLMServiceStatus{Conditions: []metav1.Condition{{Type: workloadv1alpha1.ConditionAsleep, Status: tc.asleep}}})
-		if got := testutil.ToFloat64(replicasDesired); got != tc.want {
+		reportVLLMMetrics(v, &aiinfrav1alpha1.VLLMServiceStatus{Conditions: []metav1.Condition{{Type: workloadv1alpha1.ConditionAsleep, Status: tc.asleep}}})
+		if got := testutil.ToFloat64(vllmReplicasDesired); got != tc.want {
 			t.Errorf("%s: got %v, want %v", name, got, tc.want)
 		}
 	}
