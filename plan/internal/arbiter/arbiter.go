@@ -9,6 +9,7 @@
 //	replace.go   what an accepted step of a rollout does; inplace.go says whether it can keep the Pods
 //	outcome.go   the result, which other packages only read; waits.go names what each unit waits for
 //
+// disruption_budget.go does the counting for budgets.go and eviction.go.
 // additional.go decides which replicas a model withholds while another model is swapped in.
 package arbiter
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/gangway-serving/gangway/plan/internal/budget"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -88,34 +87,34 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 }
 
 // groupBudget keeps replicas - maxUnavailable groups. order is the result of replacementOrder.
-func groupBudget(o *Outcome, c *capacity, order []*Group) *budget.Budget {
+func groupBudget(o *Outcome, c *capacity, order []*Group) *budget {
 	var next *Group
 	if i := slices.IndexFunc(order, func(g *Group) bool { return g.Due && c.inUse[g] }); i >= 0 {
 		next = order[i]
 	}
-	units := make([]budget.Unit, 0, len(o.Groups))
+	units := make([]budgetUnit, 0, len(o.Groups))
 	for _, g := range o.Groups {
 		if g.Wanted {
-			units = append(units, budget.Unit{Name: g.Key, InUse: c.inUse[g], Counts: groupCounts(o, c, g, next)})
+			units = append(units, budgetUnit{name: g.Key, inUse: c.inUse[g], counts: groupCounts(o, c, g, next)})
 		}
 	}
-	return budget.New(o.Pool.Limits.MinAvailable(o.Pool.Wanted), units)
+	return newBudget(o.Pool.Limits.MinAvailable(o.Pool.Wanted), units)
 }
 
 // roleBudget keeps replicas - maxUnavailable replicas of a role. Its rule differs from groupBudget's, because a replica is either
 // available or not, while a group can serve with only some of its replicas. It also leaves out optional replicas that do not fit,
 // which would otherwise use up the budget forever.
-func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget.Budget {
-	var units []budget.Unit
+func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget {
+	var units []budgetUnit
 	for _, r := range role.Replicas {
 		if o.DoesNotFit(r) {
 			continue
 		}
 		inUse := o.StaysLoaded(g, r.Replica) && !c.isStranded(o, g, r)
 		counts := r.IsWhole(g.Gone) && !c.isUnreliable(r.Replica)
-		units = append(units, budget.Unit{Name: r.Key, InUse: inUse, Counts: counts})
+		units = append(units, budgetUnit{name: r.Key, inUse: inUse, counts: counts})
 	}
-	return budget.New(role.Limits.MinAvailable(min(len(units), role.Wanted)), units)
+	return newBudget(role.Limits.MinAvailable(min(len(units), role.Wanted)), units)
 }
 
 // groupCounts reports whether a group counts toward the minimum of the budget. next is the next group in use that the

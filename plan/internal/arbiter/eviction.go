@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/plan/internal/budget"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -28,25 +27,25 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	isInUse := func(r *state.Replica) bool { return m.IsLoaded(r) && !before(r) }
 	lost := slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return !isInUse(r) || !after(r) })
 	if len(lost) > 0 && !m.View.IsServing(g, counted(after)) {
-		b := budgetOf(minGroups, m.View.Groups, func(g *state.Group) budget.Unit {
-			return budget.Unit{Name: g.Name, InUse: m.IsGroupLoaded(g, before), Counts: m.View.IsServing(g, counted(before))}
+		b := budgetOf(minGroups, m.View.Groups, func(g *state.Group) budgetUnit {
+			return budgetUnit{name: g.Name, inUse: m.IsGroupLoaded(g, before), counts: m.View.IsServing(g, counted(before))}
 		})
-		if !b.Allows(g.Name) {
-			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which would leave %d, but minAvailable is %d", g.Name, b.LeftWithout(g.Name), minGroups)
+		if !b.allows(g.Name) {
+			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which would leave %d, but minAvailable is %d", g.Name, b.countOthers(g.Name), minGroups)
 		}
 	}
 	if standInKeeps(m, g, minRoles, counted(before)) {
 		return len(lost) > 0, ""
 	}
 	lost = append(lost, strandedBy(m, g, before, after)...)
-	roles := map[string]*budget.Budget{}
+	roles := map[string]*budget{}
 	for _, r := range lost {
 		if roles[r.Role] == nil {
-			roles[r.Role] = budgetOf(minRoles[r.Role], g.OfRole(r.Role), func(r *state.Replica) budget.Unit {
-				return budget.Unit{Name: r.ID, InUse: isInUse(r), Counts: r.IsWhole(counted(before))}
+			roles[r.Role] = budgetOf(minRoles[r.Role], g.OfRole(r.Role), func(r *state.Replica) budgetUnit {
+				return budgetUnit{name: r.ID, inUse: isInUse(r), counts: r.IsWhole(counted(before))}
 			})
 		}
-		isAllowed := roles[r.Role].Take(r.ID)
+		isAllowed := roles[r.Role].take(r.ID)
 		if !isAllowed {
 			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, but roleMinAvailable is %d",
 				r.Role, g.Name, g.WholeReplicas(r.Role, counted(orAnyOf(after, lost))), minRoles[r.Role])
@@ -93,18 +92,18 @@ func standInKeeps(m *facts.Model, g *state.Group, minRoles map[string]int, gone 
 	return standIn != nil && !slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return standIn.WholeReplicas(r.Role, gone) < minRoles[r.Role] })
 }
 
-func budgetOf[T any](minimum int, all []T, describe func(T) budget.Unit) *budget.Budget {
-	units := make([]budget.Unit, len(all))
+func budgetOf[T any](minimum int, all []T, describe func(T) budgetUnit) *budget {
+	units := make([]budgetUnit, len(all))
 	for i, u := range all {
 		units[i] = describe(u)
 	}
-	return budget.New(minimum, units)
+	return newBudget(minimum, units)
 }
 
-func refuse(b *budget.Budget, unit, format string, args ...any) string {
+func refuse(b *budget, unit, format string, args ...any) string {
 	const most = 3
 	reason := fmt.Sprintf(format, args...)
-	if others := b.WaitsFor(unit); len(others) > 0 {
+	if others := b.waitsFor(unit); len(others) > 0 {
 		reason += "; waiting for " + strings.Join(others[:min(most, len(others))], ", ")
 	}
 	return reason

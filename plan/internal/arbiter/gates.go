@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/budget"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 )
 
@@ -21,7 +20,7 @@ type gatekeeper struct {
 	outcome *Outcome
 	capacity
 	order   []*Group
-	budgets map[*target.Pool]*budget.Budget
+	budgets map[*target.Pool]*budget
 	// isRepairing is true once a group starts anew. A model that is down may exceed its limits for one group at a time.
 	isRepairing bool
 }
@@ -34,7 +33,7 @@ func newGatekeeper(o *Outcome) *gatekeeper {
 	}
 	k.capacity = measureCapacity(o)
 	k.order = replacementOrder(o, &k.capacity)
-	k.budgets = map[*target.Pool]*budget.Budget{o.Pool: groupBudget(o, &k.capacity, k.order)}
+	k.budgets = map[*target.Pool]*budget{o.Pool: groupBudget(o, &k.capacity, k.order)}
 	for _, g := range k.order {
 		for _, role := range g.Roles {
 			if slices.ContainsFunc(role.Replicas, func(r *target.Replica) bool { return r.Due }) {
@@ -45,7 +44,7 @@ func newGatekeeper(o *Outcome) *gatekeeper {
 	if k.isDown {
 		k.isRepairing = slices.ContainsFunc(o.Groups, func(g *Group) bool { return isBeingRepaired(o, g) })
 		if !k.isRepairing {
-			k.budgets[o.Pool].AllowRepair()
+			k.budgets[o.Pool].allowRepair()
 		}
 	}
 	return k
@@ -62,10 +61,10 @@ func (k *gatekeeper) admit(p *Proposal) bool {
 	u, r := p.unit(), p.Replica
 	p.isFree = !k.isInUse(p)
 	if k.stopsGroup(p) {
-		k.budgets[k.outcome.Pool].Take(p.Group.Key)
+		k.budgets[k.outcome.Pool].take(p.Group.Key)
 	}
 	if b := k.budgets[u.Pool]; b != nil {
-		b.Take(u.Key)
+		b.take(u.Key)
 	}
 	k.takeStranded(p)
 	if progress := k.outcome.Progress(u.Pool); progress != nil && !k.outcome.DoesNotFit(r) {
@@ -115,12 +114,12 @@ func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
 // poolGate applies the maxUnavailable of the unit's own pool.
 func poolGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	b := k.budgets[p.unit().Pool]
-	return waitIf(b != nil && !b.Allows(p.unit().Key), action.WaitRollout)
+	return waitIf(b != nil && !b.allows(p.unit().Key), action.WaitRollout)
 }
 
 // groupGate applies the maxUnavailable of groups to a role replica without which its group does not serve.
 func groupGate(k *gatekeeper, p *Proposal) action.WaitReason {
-	return waitIf(k.stopsGroup(p) && !k.budgets[k.outcome.Pool].Allows(p.Group.Key), action.WaitGroupBudget)
+	return waitIf(k.stopsGroup(p) && !k.budgets[k.outcome.Pool].allows(p.Group.Key), action.WaitGroupBudget)
 }
 
 // proofGate limits a revision on which nothing serves yet.

@@ -8,7 +8,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/budget"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/internal/target"
@@ -35,7 +34,7 @@ type Outcome struct {
 	// Events report replacements that cannot happen in place.
 	Events []action.Event
 
-	budgets  map[*target.Pool]*budget.Budget
+	budgets  map[*target.Pool]*budget
 	progress map[*target.Pool]*target.Progress
 	pods     map[*Group][]Proposal
 }

@@ -75,7 +75,7 @@ func (k *gatekeeper) strandsTooMany(g *Group, r *target.Replica) bool {
 	if others == nil && slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isNewPartner) {
 		others = roleBudget(k.outcome, &k.capacity, g, other)
 	}
-	return others != nil && !others.AllowsTogether(k.strands(g, r))
+	return others != nil && !others.allowsTogether(k.strands(g, r))
 }
 
 // getsUpdate reports whether a replica has or gets the update revision, and can expect to get nodes.
@@ -90,7 +90,7 @@ func (k *gatekeeper) takeStranded(p *Proposal) {
 	}
 	if others := k.budgets[&p.Group.Split.Other(p.Replica.Pool).Pool]; others != nil {
 		for _, key := range k.strands(p.Group, p.Replica) {
-			others.Take(key)
+			others.take(key)
 		}
 	}
 }

@@ -108,9 +108,9 @@ func (o *Outcome) Awaited(g *Group, u *target.Unit) []string {
 	case action.WaitSkew:
 		return []string{u.Pool.Progress.Slowest}
 	case action.WaitRollout, action.WaitEscalation:
-		return o.budgets[u.Pool].WaitsFor(u.Key)
+		return o.budgets[u.Pool].waitsFor(u.Key)
 	case action.WaitGroupBudget:
-		return o.budgets[o.Pool].WaitsFor(g.Key)
+		return o.budgets[o.Pool].waitsFor(g.Key)
 	default:
 		return g.waits[u].For
 	}
