@@ -80,7 +80,7 @@ func isActive(w *kueue.Workload) bool { return ptr.Deref(w.Spec.Active, true) }
 // isHeldBack reports whether a Workload is deactivated or in a backoff. If Kueue has deactivated it, reactivating it has no effect.
 func isHeldBack(w *kueue.Workload) bool {
 	staysDeactivated := evictionOf(w).Reason == reasonBackoffLimit && meta.IsStatusConditionFalse(w.Status.Conditions, requeued)
-	return !isActive(w) || staysDeactivated || !w.Status.RequeueState.RequeueAt.IsZero()
+	return !isActive(w) || staysDeactivated || !kueue.Details(w).RequeueState.RequeueAt.IsZero()
 }
 
 // evictionOf returns the zero value unless a Workload is evicted.
@@ -114,7 +114,7 @@ func (sim *simulation) finishEviction(w *kueue.Workload) {
 	sim.setCondition(w.Name, requeued, eviction.Reason == reasonPreempted, eviction.Reason, eviction.Message)
 	sim.setCondition(w.Name, admitted, false, "NoReservation", "The workload has no reservation")
 	sim.setCondition(w.Name, quotaReserved, false, "Pending", eviction.Message)
-	updateObject(sim, sim.workload(w.Name), func(w *kueue.Workload) { w.Status.Admission = kueue.Admission{} })
+	updateObject(sim, sim.workload(w.Name), func(w *kueue.Workload) { kueue.Details(w).Admission = kueue.Admission{} })
 }
 
 // timerOf returns when waitForPodsReady evicts a Workload, or the zero value if its timer is not running.
@@ -133,7 +133,7 @@ func (sim *simulation) timerOf(w *kueue.Workload) time.Time {
 // reconcileTimers does what Kueue's Workload controller does about deactivations, backoffs and timeouts.
 func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 	w = w.DeepCopy()
-	state, deadline := &w.Status.RequeueState, sim.timerOf(w)
+	state, deadline := &kueue.Details(w).RequeueState, sim.timerOf(w)
 	sim.recordTimer(w, !deadline.IsZero())
 	switch {
 	case !isActive(w) && !hasCondition(w, evicted):
@@ -162,7 +162,7 @@ func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 // timeOut records a timeout in w. Kueue resets the count only when it deactivates a Workload, not when the Pods become Ready.
 func (sim *simulation) timeOut(w *kueue.Workload) {
 	sim.recordTimeout(w)
-	state := &w.Status.RequeueState
+	state := &kueue.Details(w).RequeueState
 	if limit := sim.kueue.config.backoffLimitCount; limit != nil && state.Count >= *limit {
 		w.Spec.Active, *state = new(false), kueue.RequeueState{}
 		sim.evictWorkload(w, reasonBackoffLimit, "The workload is deactivated due to exceeding the maximum number of re-queuing retries")
@@ -178,7 +178,7 @@ func (sim *simulation) releaseHeldWorkloads() {
 	for _, w := range sim.workloads() {
 		if isHeldBack(w) {
 			updateObject(sim, w, func(w *kueue.Workload) {
-				w.Spec.Active, w.Status.RequeueState.RequeueAt = nil, metav1.Time{}
+				w.Spec.Active, kueue.Details(w).RequeueState.RequeueAt = nil, metav1.Time{}
 				meta.RemoveStatusCondition(&w.Status.Conditions, requeued)
 			})
 		}
@@ -262,7 +262,7 @@ func (sim *simulation) admitWorkload(w *kueue.Workload) {
 	}
 	updateObject(sim, w, func(w *kueue.Workload) {
 		for _, set := range w.Spec.PodSets {
-			w.Status.Admission.PodSetAssignments = append(w.Status.Admission.PodSetAssignments, kueue.PodSetAssignment{Name: set.Name, TopologyAssignment: assignment})
+			kueue.Details(w).Admission.PodSetAssignments = append(kueue.Details(w).Admission.PodSetAssignments, kueue.PodSetAssignment{Name: set.Name, TopologyAssignment: assignment})
 		}
 	})
 	sim.setCondition(w.Name, quotaReserved, true, "QuotaReserved", "Quota reserved in ClusterQueue gpus")

@@ -9,6 +9,7 @@ import (
 	"go/types"
 	"maps"
 	"slices"
+	"strings"
 )
 
 // checkReachable returns an error for each internal type that exported names reach today but did not reach in a release.
@@ -53,10 +54,11 @@ func reachableInternals(packages []*types.Package) map[string]string {
 				queue = append(queue, step{part, path})
 			}
 		}
+		if name := internalName(t); name != "" && paths[name] == "" {
+			paths[name] = path
+		}
 		if !isInternal(t) {
 			follow(t)
-		} else if name := declaredName(t); paths[name] == "" {
-			paths[name] = path
 		}
 		if !isOurs(t) || visited[t.String()] {
 			continue
@@ -73,6 +75,22 @@ func reachableInternals(packages []*types.Package) map[string]string {
 		}
 	}
 	return paths
+}
+
+// internalName returns "" for a type that is not internal. An unnamed struct in an internal package is named after its first exported
+// field, because a release freezes its fields too.
+func internalName(t types.Type) string {
+	if isInternal(t) {
+		return declaredName(t)
+	}
+	if unnamed, isStruct := t.(*types.Struct); isStruct {
+		for field := range unnamed.Fields() {
+			if path := field.Pkg().Path(); field.Exported() && strings.HasPrefix(path, module) && private.MatchString(path) {
+				return "struct{" + field.Name() + " ...}"
+			}
+		}
+	}
+	return ""
 }
 
 // declaredName returns the package and name of a named type. It omits type arguments, so a generic type counts once.

@@ -38,6 +38,7 @@ func TestNewlyReachableInternalTypesAreReported(t *testing.T) {
 		{"method of an internal type", "type Level int", "type Level int\nfunc (Level) Use(Unused) {}", unused + "plan.Debug.Use,"},
 		{"promoted field", "Queue string", "Queue string; Spare Unused", unused + "plan.Snapshot.Scheduler.Refusal.Spare,"},
 		{"unexported type", "state unreached", "State unreached", "internal/gang.unreached is now reachable"},
+		{"unnamed struct", "Node string", "Node string; Spare struct{ Size int }", "struct{Size ...} is now reachable"},
 		{"type that is split in two", "Visit(Aliased) }", "Visit(Copy) }\ntype Copy Aliased", "internal/gang.Copy is now reachable through plan.Walk.Visit,"},
 
 		{"renamed type", "Event", "Notice", ""},

@@ -161,7 +161,7 @@ func (w *world) workloads() (all []kueue.Workload) {
 		}
 		(*sets)[j].Count++
 		if w.settings().Kueue.Topology {
-			all[i].Status.Admission.PodSetAssignments = []kueue.PodSetAssignment{{Name: podSet, TopologyAssignment: &struct{}{}}}
+			kueue.Details(&all[i]).Admission.PodSetAssignments = []kueue.PodSetAssignment{{Name: podSet, TopologyAssignment: &struct{}{}}}
 		}
 	}
 	return all
