@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
@@ -73,8 +74,7 @@ func (d *dataPlane) announce() {
 
 // setLoad keeps a state for the loadLifetime.
 func (d *dataPlane) setLoad(state demand.Stored) {
-	state.SendsKeepAlives, state.ChecksAllowedClients, state.ChoosesModels = d.sendsKeepAlives, d.checksAllowedClients, d.choosesModels
-	state.ChecksUserBudgets, state.IsolatesCaches = d.checksUserBudgets, d.isolatesCaches
+	proxyfeature.Record(&state, d.features)
 	d.observe(func() {
 		d.load = state
 		if d.loadExpiry == nil {

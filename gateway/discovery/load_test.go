@@ -15,10 +15,9 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
@@ -130,7 +129,7 @@ func (j *featureJournal) Report(r Report) {
 }
 
 func TestTheFirstReportHasTheFeaturesOfADataPlane(t *testing.T) {
-	for want, features := range map[string][]string{"false false": nil, "true false": {balancing.KeepAliveFeature}, "false true": {reach.ChoiceFeature}} {
+	for want, features := range map[string][]string{"false false": nil, "true false": {proxyfeature.KeepAlive.Name}, "false true": {proxyfeature.ModelChoice.Name}} {
 		synctest.Test(t, func(t *testing.T) {
 			f, j := newFixture(t), &featureJournal{}
 			f.Observer = j

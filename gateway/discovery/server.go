@@ -11,7 +11,6 @@ package discovery
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -23,11 +22,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/xds/report"
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 const (
@@ -139,8 +135,8 @@ type dataPlane struct {
 	gateway string
 	// bootstrapOnly says that the stream ends if the data plane has a configuration from before.
 	bootstrapOnly bool
-	// These fields say which features the data plane has announced.
-	sendsKeepAlives, checksAllowedClients, choosesModels, checksUserBudgets, isolatesCaches bool
+	// features are the xDS client features that the data plane has announced.
+	features []string
 	// newest is the version of the newest snapshot. published is its time, until the data plane has answered all of it.
 	newest    string
 	published time.Time
@@ -166,12 +162,7 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	if err != nil {
 		return err
 	}
-	d.node, d.gateway = first.node, gateway.String()
-	d.sendsKeepAlives = slices.Contains(first.features, balancing.KeepAliveFeature)
-	d.checksAllowedClients = slices.Contains(first.features, tokenpolicy.AllowedClientsFeature)
-	d.choosesModels = slices.Contains(first.features, reach.ChoiceFeature)
-	d.checksUserBudgets = slices.Contains(first.features, tokenpolicy.UserBudgetFeature)
-	d.isolatesCaches = slices.Contains(first.features, tokenpolicy.CacheIsolationFeature)
+	d.node, d.gateway, d.features = first.node, gateway.String(), first.features
 	fresh := d.Freshness.WhileFresh()
 	if fresh.Err() != nil {
 		// No replica may be fresh, and an old configuration is better than none. The data plane is not registered, so it
@@ -226,7 +217,7 @@ func (d *dataPlane) follow(ctx context.Context, gateway types.NamespacedName, fi
 				return err
 			}
 		case u := <-subscription.Updates():
-			sets, err := u.For(first.features)
+			sets, err := u.For(d.features)
 			if err != nil {
 				return err
 			}

@@ -85,11 +85,8 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 	text, err := json.Marshal(stored{r, load})
 	if len(text) > maxSize {
 		// The API server would refuse it. The last report would then count for ever, and no model could wake.
-		text, err = json.Marshal(stored{r, demand.Stored{
-			CanReport: true, TooLarge: true, StoreFailure: load.StoreFailure, UsageStore: load.UsageStore, SendsKeepAlives: load.SendsKeepAlives,
-			ChecksAllowedClients: load.ChecksAllowedClients, ChoosesModels: load.ChoosesModels, ChecksUserBudgets: load.ChecksUserBudgets,
-			AuditLog: load.AuditLog, IsolatesCaches: load.IsolatesCaches,
-		}})
+		load.ByModel, load.CanReport, load.TooLarge = nil, true, true
+		text, err = json.Marshal(stored{r, load})
 	}
 	if err != nil {
 		return err

@@ -18,32 +18,35 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 )
 
 // newField is a field of a policy or a model that the data planes of earlier releases lack.
 type newField struct {
-	// consequence is what the field does in such a data plane, and since is the first release that has the field.
-	consequence, since string
-	isLacking          func(*discovery.Report) bool
+	feature proxyfeature.Feature
+	// consequence is what the field does in a proxy Pod that lacks the feature.
+	consequence string
 }
+
+func (f *newField) isLacking(r *discovery.Report) bool { return !proxyfeature.Has(&r.Load, f.feature) }
 
 // newFieldOf returns nil if a policy, or the route of a model, has no such field.
 func newFieldOf(o client.Object) *newField {
 	if p, ok := o.(*gangwayv1alpha1.BackendLBPolicy); ok && p.Spec.KeepAlive != nil {
-		return &newField{"spec.keepAlive has no effect", "0.5.0", func(r *discovery.Report) bool { return !r.Load.SendsKeepAlives }}
+		return &newField{proxyfeature.KeepAlive, "spec.keepAlive has no effect"}
 	}
 	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && policies.IsolatesCaches(&p.Spec) {
-		return &newField{"spec.cacheIsolation makes its routes return status 503", "0.8.0", func(r *discovery.Report) bool { return !r.Load.IsolatesCaches }}
+		return &newField{proxyfeature.CacheIsolation, "spec.cacheIsolation makes its routes return status 503"}
 	}
 	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && policies.EnforcesUserBudget(&p.Spec) {
-		return &newField{"userBudget makes its routes return status 503", "0.7.0", func(r *discovery.Report) bool { return !r.Load.ChecksUserBudgets }}
+		return &newField{proxyfeature.UserBudget, "userBudget makes its routes return status 503"}
 	}
 	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && p.Spec.AllowedClients != nil {
-		return &newField{"spec.allowedClients makes its routes return status 503", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChecksAllowedClients }}
+		return &newField{proxyfeature.AllowedClients, "spec.allowedClients makes its routes return status 503"}
 	}
 	if r, ok := o.(*gatewayv1.HTTPRoute); ok && hasModelChoice(r) {
-		return &newField{"gatewayRef.weight and gatewayRef.fallback have no effect", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChoosesModels }}
+		return &newField{proxyfeature.ModelChoice, "gatewayRef.weight and gatewayRef.fallback have no effect"}
 	}
 	return nil
 }
@@ -76,7 +79,7 @@ func (w *Writer) addOlderDataPlanes(ctx context.Context, o client.Object, entrie
 		}
 		if old := slices.IndexFunc(reports, field.isLacking); old >= 0 {
 			accepted.Message = strings.TrimSuffix(accepted.Message, ".")
-			accepted.Message += fmt.Sprintf(". %s in proxy Pod %s, which is older than %s; upgrade it", field.consequence, path.Base(reports[old].Node), field.since)
+			accepted.Message += fmt.Sprintf(". %s in proxy Pod %s, which is older than %s; upgrade it", field.consequence, path.Base(reports[old].Node), field.feature.Since)
 			entries[i].Conditions = changed
 		}
 	}

@@ -14,10 +14,11 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 )
 
 // filterFeature followed by the name of a filter is a client feature of the data planes that have it.
-const filterFeature = "gangway.dev/filter/"
+const filterFeature = proxyfeature.FilterPrefix
 
 // routeFilter is something that a data plane must know to serve a route.
 type routeFilter struct {

@@ -31,9 +31,6 @@ const ResponsesFilter = "stored-responses"
 // CheckKeyFilter is the name of the filter whose secret is the API key for health checks.
 const CheckKeyFilter = "health-check-key"
 
-// KeepAliveFeature is the client feature of xDS by which a data plane announces that it obeys Settings.KeepAlive.
-const KeepAliveFeature = "gangway.dev/keep-alive"
-
 // Settings say how the servers of a backend are used. A zero field has the default, or turns its feature off.
 type Settings struct {
 	Type       string        `json:"type,omitzero"`

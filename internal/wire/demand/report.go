@@ -146,16 +146,15 @@ type Stored struct {
 	UsageStore storefailure.Usage `json:"usageStore,omitzero"`
 	// AuditLog is zero if the proxy Pod has no audit log. It is only meaningful with CanReport.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`
-	// SendsKeepAlives says that it has announced the feature. Envoy and releases before 0.5.0 do not.
-	SendsKeepAlives bool `json:"sendsKeepAlives,omitempty"`
-	// ChecksAllowedClients says that it has announced the filter of private policies. Releases before 0.6.0 do not.
+	// Features and the booleans below store the features that the proxy Pod has announced. Access them through package proxyfeature.
+	// Features contains the names of the features that have no boolean.
+	Features []string `json:"features,omitempty"`
+	// Releases up to 0.8 read and write only these booleans. A new feature does not get one.
+	SendsKeepAlives      bool `json:"sendsKeepAlives,omitempty"`
 	ChecksAllowedClients bool `json:"checksAllowedClients,omitempty"`
-	// ChoosesModels says that it has announced the weights and fallbacks of models. Envoy and releases before 0.6.0 do not.
-	ChoosesModels bool `json:"choosesModels,omitempty"`
-	// ChecksUserBudgets says that it has announced the filter for the budgets of users. Releases before 0.7.0 do not.
-	ChecksUserBudgets bool `json:"checksUserBudgets,omitempty"`
-	// IsolatesCaches says that it has announced the filter for cache isolation. Releases before 0.8.0 do not.
-	IsolatesCaches bool `json:"isolatesCaches,omitempty"`
+	ChoosesModels        bool `json:"choosesModels,omitempty"`
+	ChecksUserBudgets    bool `json:"checksUserBudgets,omitempty"`
+	IsolatesCaches       bool `json:"isolatesCaches,omitempty"`
 	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
 	Awaited bool `json:"-"`
 }

@@ -34,9 +34,6 @@ const AllPaths = "/"
 // belongs to it, so data planes that do not know it serve the route as before.
 const Filter = "reach"
 
-// ChoiceFeature is the client feature of xDS by which a data plane announces that it follows Shares, Weight and Fallback.
-const ChoiceFeature = "gangway.dev/filter/model-choice"
-
 // Rules apply to one match of a route. The zero value closes the operator paths. Data planes save them, so the names in JSON
 // never change.
 type Rules struct {

@@ -5,9 +5,6 @@ package tokenpolicy
 // instead of serving it from a shared cache.
 const CacheIsolationFilter = "token-policy-cache-isolation"
 
-// CacheIsolationFeature is the client feature by which a proxy Pod announces the CacheIsolationFilter.
-const CacheIsolationFeature = "gangway.dev/filter/" + CacheIsolationFilter
-
 // These are the values of spec.cacheIsolation that enable isolation.
 const (
 	IsolateClients = "Client"

@@ -6,9 +6,6 @@ import (
 	"slices"
 )
 
-// AllowedClientsFeature is the client feature by which a data plane announces the AllowedClientsFilter.
-const AllowedClientsFeature = "gangway.dev/filter/" + AllowedClientsFilter
-
 // A data plane gets a changed policy before the routes that name its AllowedClientsFilter. In between, a release before 0.6.0
 // would apply the rest of the edit, such as the removal of the route's own keys, and overlook the AllowedClients. All releases
 // close the routes of a policy that they cannot read, so a private policy has a member of a type that they do not expect.

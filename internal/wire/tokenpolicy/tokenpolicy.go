@@ -20,9 +20,6 @@ const (
 	AllowedClientsFilter = "token-policy-allowed-clients"
 )
 
-// UserBudgetFeature is the client feature by which a data plane announces the UserBudgetFilter.
-const UserBudgetFeature = "gangway.dev/filter/" + UserBudgetFilter
-
 // The values of Config.Scope and Config.OnLimit.
 const (
 	ScopeAPIKey = "apiKey"

@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -36,16 +36,14 @@ var Guards = []string{
 // Has reports whether this data plane can serve a route with a filter.
 func Has(name string) bool { return slices.Contains(Known, name) || slices.Contains(Guards, name) }
 
-// Features returns the client features of xDS that announce the filters.
+// Features returns the xDS client features that announce the filters and the features in package proxyfeature.
 func Features() []string {
-	const prefix = "gangway.dev/filter/"
-	// These are no steps of a request.
-	features := []string{
-		prefix + egress.ClusterFilter, prefix + egress.ProxyFilter, prefix + egress.LoginFilter, prefix + balancing.CheckKeyFilter,
-		prefix + auditlog.Filter, reach.ChoiceFeature,
+	// These filters are not steps of a request.
+	others := []string{egress.ClusterFilter, egress.ProxyFilter, egress.LoginFilter, balancing.CheckKeyFilter, auditlog.Filter}
+	features := proxyfeature.Names()
+	for _, name := range slices.Concat(others, Known, Guards) {
+		features = append(features, proxyfeature.FilterPrefix+name)
 	}
-	for _, name := range slices.Concat(Known, Guards) {
-		features = append(features, prefix+name)
-	}
-	return features
+	slices.Sort(features)
+	return slices.Compact(features) // Some features are filters too.
 }
