@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
@@ -26,6 +27,10 @@ type Config struct {
 	Seed   chance.Seed
 	// ResponseKey seals the ids of stored responses. It can be nil.
 	ResponseKey *responseid.Key
+
+	// rules maps a *routing.Route to its *reach.Rules. It is filled on demand, because every change of an endpoint creates a new
+	// Config, and a Gateway can have thousands of routes.
+	rules sync.Map
 }
 
 // Filters returns what the policies of a route configure in the filter with a name, those of the Gateway first.
@@ -132,12 +137,26 @@ func (c *Config) destination(f *routing.Forward, r *http.Request) *routing.Desti
 	return f.Destination()
 }
 
-// Rules returns which paths and names of its model a route offers.
-func Rules(route *routing.Route) reach.Rules {
+// Rules returns which paths and names of its model a route offers. They are decoded once for each Config and then shared, so the
+// caller must not modify them.
+func (c *Config) Rules(route *routing.Route) *reach.Rules {
+	if len(route.Filters) == 0 {
+		return &defaultRules
+	}
+	rules, isCached := c.rules.Load(route)
+	if !isCached {
+		rules, _ = c.rules.LoadOrStore(route, decodeRules(route))
+	}
+	return rules.(*reach.Rules)
+}
+
+var defaultRules reach.Rules
+
+func decodeRules(route *routing.Route) *reach.Rules {
 	for _, ref := range route.Filters {
 		if rules, ok := reach.Decode(ref.ID); ok {
-			return rules
+			return &rules
 		}
 	}
-	return reach.Rules{}
+	return &defaultRules
 }

@@ -56,7 +56,7 @@ func (req *Request) FollowAlias(attempt *Attempt, r *http.Request) {
 		if m.Name != attempt.Name.Alias || m.Route.Forward == nil || !slices.ContainsFunc(m.Route.Forward.Destinations(), leadsToBackend) {
 			continue
 		}
-		if rules := Rules(m.Route); rules.Alias == m.Name {
+		if rules := latest.Rules(m.Route); rules.Alias == m.Name {
 			attempt.Name.Model = rules.Model
 		}
 		return

@@ -79,7 +79,7 @@ func (req *Request) ExpectsAPIErrors() bool {
 		return true
 	}
 	missesItsModel := req.Attempt.Cluster == nil && req.Operation().Known()
-	asksForClosedPath := req.Route != nil && Rules(req.Route).Unlisted
+	asksForClosedPath := req.Route != nil && req.Config.Rules(req.Route).Unlisted
 	return req.Client.JSON && (req.Attempt.ToModel() || missesItsModel || asksForClosedPath)
 }
 

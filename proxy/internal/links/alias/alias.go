@@ -52,7 +52,7 @@ func Restore(t link.Target, next link.Handler) link.Handler {
 
 // aliasOf returns nil if the route matches no alias.
 func aliasOf(t link.Target) *alias {
-	rules := request.Rules(t.Route)
+	rules := t.Config.Rules(t.Route)
 	if rules.Alias == "" {
 		return nil
 	}

@@ -21,7 +21,7 @@ var selectAdapters = []string{inference.Chat, inference.Messages, "completions",
 // runsHiddenBase reports whether SGLang would answer a request for an adapter with a base model that the client may not use.
 // Other names have colons too, such as llama3:8b, so the engine's list decides.
 func (rt *route) runsHiddenBase(req *request.Request, client account.Accounts, name string) bool {
-	if rules := request.Rules(req.Route); name != "" && rules.Alias == name {
+	if rules := req.Config.Rules(req.Route); name != "" && rules.Alias == name {
 		name = rules.Model
 	}
 	end := strings.LastIndexByte(name, ':')

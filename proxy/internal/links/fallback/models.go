@@ -23,7 +23,7 @@ type ToModels func() *modelhost.Chooser
 func (currentChooser ToModels) Configure(*request.Config) link.Func {
 	chooser := currentChooser()
 	return func(t link.Target, next link.Handler) link.Handler {
-		rules := request.Rules(t.Route)
+		rules := t.Config.Rules(t.Route)
 		if !rules.Shares && rules.Fallback == "" {
 			return next
 		}
@@ -34,7 +34,7 @@ func (currentChooser ToModels) Configure(*request.Config) link.Func {
 
 // model is the link on one route.
 type model struct {
-	rules         reach.Rules
+	rules         *reach.Rules
 	chooser       *modelhost.Chooser
 	next, restart link.Handler
 }
@@ -68,7 +68,7 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 // restartAsFallback passes a request that was rerouted through its new route, as if its client had asked for the fallback.
 func (m *model) restartAsFallback(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	name := m.rules.Fallback
-	req.Model.IsFallback, req.Log.AnsweredBy = true, cmp.Or(request.Rules(req.Route).Model, name)
+	req.Model.IsFallback, req.Log.AnsweredBy = true, cmp.Or(req.Config.Rules(req.Route).Model, name)
 	naming.RenameOutsideBody(r, r.Header.Get(bymodel.Header), name)
 	bymodel.Select(r, name)
 	p, err := req.Body.Payload(r)

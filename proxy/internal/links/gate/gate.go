@@ -15,7 +15,7 @@ import (
 
 // Link must precede all links that count a request, wake a model or send a copy.
 func Link(t link.Target, next link.Handler) link.Handler {
-	rules := request.Rules(t.Route)
+	rules := t.Config.Rules(t.Route)
 	switch {
 	case t.Cluster.Balancing.PrefillDecode != nil: // The data plane sets these members itself.
 		next = removeTransferParams(transfer.RemoveWithRank, next)

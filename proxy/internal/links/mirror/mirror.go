@@ -40,7 +40,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 	if len(mirrors) == 0 {
 		return next
 	}
-	rules := request.Rules(t.Route)
+	rules := t.Config.Rules(t.Route)
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		// The transport can be the one that completes the body, so send must read nothing of the request that can change.
 		operation := *req.Operation()

@@ -13,7 +13,7 @@ import (
 // start wakes the other models of the alias.
 func WakeSleeper(sleepers *hold.Models) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
-		if !request.Rules(t.Route).Shares {
+		if !t.Config.Rules(t.Route).Shares {
 			return next
 		}
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {

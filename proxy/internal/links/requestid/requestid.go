@@ -33,7 +33,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 	if !t.Config.IsEngine(t.Destination.Cluster) {
 		return next
 	}
-	servesRouters := t.Cluster.Balancing.PrefillDecode == nil && !request.Rules(t.Route).RemoveTransferParams
+	servesRouters := t.Cluster.Balancing.PrefillDecode == nil && !t.Config.Rules(t.Route).RemoveTransferParams
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		if attempt.GRPC || !req.Operation().Known() {
 			return next(req, attempt, r)

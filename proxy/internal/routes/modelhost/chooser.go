@@ -4,7 +4,6 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"slices"
-	"sync"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -25,9 +24,7 @@ import (
 type Chooser struct {
 	config   *request.Config
 	policies *account.Policies
-	// decoded has the *reach.Rules of each route that was asked for.
-	decoded sync.Map
-	random  *rand.Rand
+	random   *rand.Rand
 }
 
 // NewChooser returns the Chooser for one configuration.
@@ -52,7 +49,7 @@ func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].C
 
 // chooseRoute replaces the route that a name has matched, if several models share that name.
 func (c *Chooser) chooseRoute(req *request.Request, r *http.Request) {
-	rules := c.rules(req.Route)
+	rules := c.config.Rules(req.Route)
 	if rules.Fallback != "" {
 		req.Client.ReadCredentials(r) // The fallback can need them, after this route has removed or replaced them.
 	}
@@ -102,7 +99,7 @@ func (c *Chooser) PeerWithoutServer(req *request.Request, r *http.Request, isOut
 }
 
 func (c *Chooser) peer(req *request.Request, r *http.Request, isFit func(candidate) bool) *routing.Route {
-	rules := c.rules(req.Route)
+	rules := c.config.Rules(req.Route)
 	if !rules.Shares {
 		return nil
 	}
@@ -128,7 +125,7 @@ func (c *Chooser) Fallback(req *request.Request, r *http.Request) *routing.Route
 
 // fallbacksOf returns several candidates if the fallback of a route is a shared alias.
 func (c *Chooser) fallbacksOf(req *request.Request, r *http.Request, route *routing.Route) []candidate {
-	return c.admitting(req, r, c.behind(req, r, c.rules(route).Fallback), "")
+	return c.admitting(req, r, c.behind(req, r, c.config.Rules(route).Fallback), "")
 }
 
 // behind returns the rules that answer a request for a name.
@@ -140,7 +137,7 @@ func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []c
 	matching := make([]candidate, 0, 2)
 	for _, m := range req.Model.Offered {
 		if m.Name == name && xdsname.RouteNamespace(m.Route.Name) == namespace && m.Matches(r, req.Path()) {
-			matching = append(matching, candidate{Model: m, rules: c.rules(m.Route)})
+			matching = append(matching, candidate{Model: m, rules: c.config.Rules(m.Route)})
 		}
 	}
 	return bymodel.Behind(matching)
@@ -209,14 +206,6 @@ func (c *Chooser) readiness(m candidate) bymodel.Readiness {
 		return bymodel.FallsBack
 	}
 	return readiness
-}
-
-func (c *Chooser) rules(route *routing.Route) *reach.Rules {
-	rules, isKnown := c.decoded.Load(route)
-	if !isKnown {
-		rules, _ = c.decoded.LoadOrStore(route, new(request.Rules(route)))
-	}
-	return rules.(*reach.Rules)
 }
 
 // accounts returns the accounts that the client would have on a route, or why the route would refuse the client. It counts nothing.

@@ -48,7 +48,7 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 
 // shareName reports whether two routes that match the same name divide its requests between them.
 func (c *Chooser) shareName(a, b *routing.Route) bool {
-	return c.rules(a).Shares && c.rules(b).Shares && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
+	return c.config.Rules(a).Shares && c.config.Rules(b).Shares && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
 }
 
 // entries describes each name with the cards from the backends of its routes. An alias gets the card of its model.
@@ -64,7 +64,7 @@ func (rt *Router) entries(names []string, routes map[string][]*routing.Route) []
 	for i, name := range names {
 		var cards []card
 		for _, route := range routes[name] {
-			cards = append(cards, rt.catalog.card(backendsOf(route), cmp.Or(rt.rules(route).Model, name)))
+			cards = append(cards, rt.catalog.card(backendsOf(route), cmp.Or(rt.config.Rules(route).Model, name)))
 		}
 		entries[i] = withSmallestContext(cards).entry(name)
 	}

@@ -48,7 +48,7 @@ func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*
 	open := slices.DeleteFunc(slices.Clone(models), func(m *routing.Model) bool {
 		if m.Route.CORS == nil {
 			// The route that refuses the closed paths of a model must not keep it in the list.
-			return byEngines == nil || request.Rules(m.Route).Unlisted ||
+			return byEngines == nil || rt.config.Rules(m.Route).Unlisted ||
 				slices.ContainsFunc(backendsOf(m.Route), func(backend string) bool { return refusing[backend] })
 		}
 		return cors.Allow(r, m.Route) == nil

@@ -65,7 +65,7 @@ func (rt *Router) ask(ctx context.Context, v voter, r *http.Request, path string
 	path = v.route.Forward.Path.Apply(path)
 	target, err := url.ParseRequestURI(path)
 	engine := rt.config.Clusters[v.to.Cluster]
-	isClosed := rt.config.IsEngine(v.to.Cluster) && request.Rules(v.route).Refusal(http.MethodOptions, path) != ""
+	isClosed := rt.config.IsEngine(v.to.Cluster) && rt.config.Rules(v.route).Refusal(http.MethodOptions, path) != ""
 	if err != nil || engine == nil || isClosed {
 		return nil, false
 	}

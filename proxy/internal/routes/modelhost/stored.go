@@ -18,7 +18,7 @@ import (
 // as a fallback, the client may not be allowed to ask for it by its own name.
 func (c *Chooser) nameOfStored(req *request.Request, r *http.Request, id *responseid.ID) string {
 	offered := req.Model.Offered
-	name := creatorOf(id, offered)
+	name := c.creatorOf(id, offered)
 	mayUse := func(m *routing.Model) bool {
 		accounts, err := c.accounts(req, m.Route, r)
 		return err == nil && accounts.MayUse(m.Name)
@@ -29,7 +29,7 @@ func (c *Chooser) nameOfStored(req *request.Request, r *http.Request, id *respon
 	}
 	namespace := xdsname.RouteNamespace(offered[i].Route.Name)
 	for _, m := range offered {
-		if c.rules(m.Route).Fallback == name && xdsname.RouteNamespace(m.Route.Name) == namespace && mayUse(m) {
+		if c.config.Rules(m.Route).Fallback == name && xdsname.RouteNamespace(m.Route.Name) == namespace && mayUse(m) {
 			return m.Name
 		}
 	}
@@ -38,7 +38,7 @@ func (c *Chooser) nameOfStored(req *request.Request, r *http.Request, id *respon
 
 // creatorOf returns the name under which a response was created, or "" for the default of the host. If that name was an alias
 // which has moved to another backend since, it returns a name of the backend that has the response.
-func creatorOf(id *responseid.ID, models []*routing.Model) string {
+func (c *Chooser) creatorOf(id *responseid.ID, models []*routing.Model) string {
 	// One name for each backend limits the work: a host can have thousands of names, and anyone can send an id that matches none.
 	nameOfBackend := map[string]string{}
 	for _, m := range models {
@@ -53,7 +53,7 @@ func creatorOf(id *responseid.ID, models []*routing.Model) string {
 		}
 	}
 	for _, alias := range models {
-		if request.Rules(alias.Route).Alias == "" {
+		if c.config.Rules(alias.Route).Alias == "" {
 			continue
 		}
 		for cluster, name := range nameOfBackend {

@@ -49,7 +49,7 @@ func modelsForUsage(req *request.Request, routes *routing.Routes, r *http.Reques
 }
 
 func isOfModel(c *request.Config, route *routing.Route) bool {
-	return request.Rules(route).Unlisted || slices.ContainsFunc(backendsOf(route), func(backend string) bool {
+	return c.Rules(route).Unlisted || slices.ContainsFunc(backendsOf(route), func(backend string) bool {
 		return c.IsEngine(backend) || c.Provider(backend) != nil
 	})
 }
