@@ -10,7 +10,7 @@
 //	target   the position, the number and the revision of the units. A unit is a ServingGroup or a role replica; the
 //	         rollout type only decides which of the two is "due" when it is outdated
 //	propose  what to delete, replace or withhold, and why
-//	arbiter  accepts a proposal, or names its wait: a hold, weights, queue, coordination, pairs, the budgets, proof
+//	arbiter  accepts a proposal, or names its wait: the list in its gates.go has every reason
 //	write    the order of drains, deletions and creations, and the records from which another manager can go on
 //	report   the status and the Events
 //

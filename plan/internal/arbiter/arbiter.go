@@ -1,9 +1,8 @@
 // Package arbiter accepts or postpones proposals. No other package allows a disruption.
 //
-//	gates.go     the conditions for a step of a rollout, and for an escalation
+//	gates.go     every reason why a step of a rollout, or an escalation, waits
 //	budgets.go   which units maxUnavailable protects, and which ones count toward it
-//	pairs.go     the gate that keeps prefill and decode in pairs
-//	names.go     the gate that keeps a recently added model name served
+//	pairs.go     which prefill or decode replicas lose their partner in a step
 //	hangs.go     the limits on recoveries from engines that hang
 //	eviction.go  the answer to an eviction
 //	replace.go   what an accepted step of a rollout does; inplace.go says whether it can keep the Pods

@@ -7,13 +7,64 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gates decide on a proposal that can wait. The first closed gate determines the wait reason. ../target/gates.go contains the
-// matching rules for units without Pods.
+// gates lists every reason why a rollout does not yet replace a unit, which is a ServingGroup or a role replica. They are checked in
+// this order, and the first closed gate determines the wait reason, shown in parentheses. A recovery that escalates to its whole
+// group passes through the same list.
+//
+// A rollout can also wait before or after the gates. Outcome.Waits in waits.go reports these cases:
+//
+//   - Before: the rollout is paused (Paused), or the partition protects the unit (Partition), so no replacement is proposed.
+//   - After: open requests get time to finish (Drain, or Images for an in-place update), the old Pods are still terminating
+//     (Terminating), or the containers are restarting with their new images (Restart).
+//
+// holdGate, weightsGate, coordinationGate, pairGate and unprovenGate each have a counterpart with the same name in package target,
+// which keeps the update revision from a unit that has no Pods. If only the counterpart were closed, the rollout would delete a unit
+// again and again, because it would keep coming back with an old revision. TestGateListsAgree and TestPairedGatesAgree check this.
 var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
-	holdGate, weightsGate, queueGate, coordinationGate, pairGate, namesGate, poolGate, groupGate, proofGate, readinessGate,
+	// The Gateway has found that the update revision fails requests, so the rollout is held (Hold).
+	holdGate,
+	// The update revision's weights have not been downloaded yet (Weights).
+	weightsGate,
+	// The model's scheduler queue does not accept new Pods, so a deleted unit would not come back (Queue).
+	queueGate,
+	// roleCoordination makes this role wait for another one: a role that it depends on has no updated replica yet (Dependency), old
+	// replicas of other roles still depend on its last old replica (Callers), or it is maxSkew ahead of the slowest role (Skew).
+	coordinationGate,
+	// Prefill and decode replicas only work with a partner that has the same weights. The new replica would have no partner
+	// (Partner), or old replicas of the other role still need this one (LastPartner).
+	pairGate,
+	// This is the only unit that serves a recently added model name, and it has not served for minReadySeconds yet (Names).
+	namesGate,
+	// Replacing the unit would exceed the maxUnavailable of the groups or, for a role replica, of its role (Rollout, or Escalation for
+	// a recovery). This is the usual wait: it ends when the units that were replaced earlier become available.
+	poolGate,
+	// The group cannot serve without this role replica, and losing the group would exceed the groups' maxUnavailable (GroupBudget).
+	groupGate,
+	// No unit has served with the update revision for minReadySeconds yet, and maxUnavailable + maxSurge units already have it, or
+	// the replica has no nodes and replacing it would not help (Unproven).
+	unprovenGate,
+	// Kueue has not yet noticed that all Pods of the group's Workload are Ready after the previous step (Readiness).
+	readinessGate,
 }
+
+// These are the gates' wait reasons that package action does not define.
+const (
+	// WaitHold keeps an old unit while the update revision, or one of its Pods, fails requests.
+	WaitHold action.WaitReason = "Hold"
+	// WaitWeights keeps an old unit until the update revision's weights are on their volume.
+	WaitWeights action.WaitReason = "Weights"
+	// WaitPartner keeps an old prefill or decode replica until the other role has a replica with the new weights.
+	WaitPartner action.WaitReason = "Partner"
+	// WaitLastPartner keeps the last old replica of a role for the old replicas of the other role.
+	WaitLastPartner action.WaitReason = "LastPartner"
+	// WaitNames keeps an outdated unit until it has served for minReadySeconds, if it is the only unit that serves a model name.
+	WaitNames action.WaitReason = "Names"
+	// WaitReadiness keeps an outdated role replica until Kueue has noticed that its Workload is Ready.
+	WaitReadiness action.WaitReason = "Readiness"
+)
 
 // gatekeeper has what the gates need during one plan. It keeps count of what the admitted proposals have used up.
 type gatekeeper struct {
@@ -111,6 +162,43 @@ func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	}
 }
 
+// pairGate keeps prefill and decode in pairs while their weights change. pairs.go contains an example.
+func pairGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	g, r := p.Group, p.Replica
+	if p.Verb != Replace || r == nil || g.Split.Other(r.Pool) == nil {
+		return ""
+	}
+	outlook := target.Outlook{Model: k.outcome.Model.Model, Split: g.Split, Trial: &k.outcome.Trial, IsReplaced: g.isReplaced}
+	hindrance, _ := outlook.Hindrance(r, k.outcome.Update)
+	switch {
+	case hindrance == target.NoPartner:
+		return WaitPartner
+	case hindrance == target.LastPartner, !k.stopsGroup(p) && k.strandsTooMany(g, r):
+		return WaitLastPartner
+	default:
+		// The budget of the role would name the new replica, which is Ready and only lacks its partner.
+		isIdle := func(peer *state.Replica) bool { return peer.Role == r.Role && k.outcome.IsUpdated(peer) }
+		return waitIf(poolGate(k, p) != "" && slices.ContainsFunc(k.outcome.Unpaired(g.Observed, nil), isIdle), WaitPartner)
+	}
+}
+
+// namesGate keeps the only unit that serves a recently added name until it has served for minReadySeconds. Until then the unit does
+// not count as available, so the budget would allow deleting it while an older unit that lacks the name stays. Afterward, the
+// rollout replaces the older unit first anyway.
+func namesGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	o, own := k.outcome, p.unit()
+	if p.Reason != ReasonRollout || own.Pool == nil || !k.isInUse(p) {
+		return ""
+	}
+	replicas := k.replicasOf(p)
+	if !slices.ContainsFunc(replicas, o.IsFresh) || slices.ContainsFunc(replicas, o.FailsRequests) {
+		return ""
+	}
+	others := k.settledUnits(p)
+	hasNamesToo := func(u *target.Unit) bool { return o.MissingNames(u) <= o.MissingNames(own) }
+	return waitIf(len(others) > 0 && !slices.ContainsFunc(others, hasNamesToo), WaitNames)
+}
+
 // poolGate applies the maxUnavailable of the unit's own pool.
 func poolGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	b := k.budgets[p.unit().Pool]
@@ -122,8 +210,8 @@ func groupGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	return waitIf(k.stopsGroup(p) && !k.budgets[k.outcome.Pool].allows(p.Group.Key), action.WaitGroupBudget)
 }
 
-// proofGate limits a revision on which nothing serves yet.
-func proofGate(k *gatekeeper, p *Proposal) action.WaitReason {
+// unprovenGate limits a revision on which nothing serves yet.
+func unprovenGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	if p.Verb != Replace {
 		return ""
 	}
@@ -191,4 +279,30 @@ func (k *gatekeeper) blocksRepair(g *Group) bool {
 	last := slices.MaxFunc(broke, time.Time.Compare)
 	brokeBeforeUpdate := !last.After(k.outcome.History.Update.CreationTimestamp.Time)
 	return brokeBeforeUpdate || !k.outcome.Clock.IsBefore(last.Add(k.outcome.Deadline))
+}
+
+func (k *gatekeeper) replicasOf(p *Proposal) []*state.Replica {
+	if p.Replica != nil {
+		return []*state.Replica{p.Replica.Replica}
+	}
+	return p.Group.Replicas
+}
+
+// settledUnits returns the units in a proposal's pool that have served for minReadySeconds, except those that the partition protects.
+func (k *gatekeeper) settledUnits(p *Proposal) (units []*target.Unit) {
+	o := k.outcome
+	if p.Replica == nil {
+		for _, g := range k.order {
+			if k.inUse[g] && !g.Protected && !slices.ContainsFunc(g.Replicas, o.IsFresh) {
+				units = append(units, &g.Unit)
+			}
+		}
+		return units
+	}
+	for r := range p.Group.WantedReplicas() {
+		if r.Pool == p.Replica.Pool && !r.Protected && o.IsLoaded(r.Replica) && !o.IsFresh(r.Replica) {
+			units = append(units, &r.Unit)
+		}
+	}
+	return units
 }

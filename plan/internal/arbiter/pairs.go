@@ -3,7 +3,6 @@ package arbiter
 import (
 	"slices"
 
-	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -17,32 +16,6 @@ import (
 //
 // A role with a single replica and no surge cannot be replaced while its group serves. That step draws on the budget of
 // groups instead, and the replicas that it strands are replaced with it. So does the step that isOnlyWayOn finds.
-
-// WaitPartner holds back the replacement of a prefill or decode replica until the other role has one with the new weights.
-const WaitPartner action.WaitReason = "Partner"
-
-// WaitLastPartner keeps the last old replica of a role for the old replicas of the other role.
-const WaitLastPartner action.WaitReason = "LastPartner"
-
-// pairGate keeps prefill and decode in pairs while their weights change.
-func pairGate(k *gatekeeper, p *Proposal) action.WaitReason {
-	g, r := p.Group, p.Replica
-	if p.Verb != Replace || r == nil || g.Split.Other(r.Pool) == nil {
-		return ""
-	}
-	outlook := target.Outlook{Model: k.outcome.Model.Model, Split: g.Split, Trial: &k.outcome.Trial, IsReplaced: g.isReplaced}
-	hindrance, _ := outlook.Hindrance(r, k.outcome.Update)
-	switch {
-	case hindrance == target.NoPartner:
-		return WaitPartner
-	case hindrance == target.LastPartner, !k.stopsGroup(p) && k.strandsTooMany(g, r):
-		return WaitLastPartner
-	default:
-		// The budget of the role would name the new replica, which is Ready and only lacks its partner.
-		isIdle := func(peer *state.Replica) bool { return peer.Role == r.Role && k.outcome.IsUpdated(peer) }
-		return waitIf(poolGate(k, p) != "" && slices.ContainsFunc(k.outcome.Unpaired(g.Observed, nil), isIdle), WaitPartner)
-	}
-}
 
 // isReplaced reports whether this plan gives a role replica the update revision.
 func (g *Group) isReplaced(r *target.Replica) bool {

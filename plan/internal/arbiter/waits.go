@@ -24,18 +24,6 @@ const WaitEvicting action.WaitReason = "Evicting"
 // WaitProbeGrace keeps an outdated unit whose probes have just failed under the protection of the budget.
 const WaitProbeGrace action.WaitReason = "ProbeGrace"
 
-// WaitNames keeps an outdated unit until it has served for minReadySeconds, if it is the only unit that serves a model name.
-const WaitNames action.WaitReason = "Names"
-
-// WaitReadiness keeps an outdated role replica until Kueue has noticed that its Workload is Ready.
-const WaitReadiness action.WaitReason = "Readiness"
-
-// WaitWeights holds back the replacement of a unit until the weights of the update revision are on their volume.
-const WaitWeights action.WaitReason = "Weights"
-
-// WaitHold keeps an old unit while the update revision, or one of its Pods, fails requests.
-const WaitHold action.WaitReason = "Hold"
-
 // WaitOwnWeights holds back the Pods of a group that can get no revision whose weights are there.
 const WaitOwnWeights action.WaitReason = "OwnWeights"
 

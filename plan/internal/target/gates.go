@@ -12,9 +12,9 @@ import (
 // gates are the reasons why a unit without Pods does not get the update revision. Each gate sees the revisions that the earlier
 // gates have chosen for all units.
 //
-// The same five reasons keep the rollout from deleting a running unit, through holdGate, weightsGate, coordinationGate, proofGate and
-// pairGate in ../arbiter/gates.go. The two lists must agree. Otherwise the rollout would delete a unit again and again, because the
-// unit would keep coming back with an old revision.
+// Each gate has a counterpart with the same name in package arbiter, which keeps the rollout from deleting a running unit for the
+// same reason. Without it, the rollout would delete a unit again and again, because the unit would keep coming back with an old
+// revision. TestGateListsAgree and TestPairedGatesAgree check this. The arbiter's list also explains why a rollout waits.
 var gates = []func(*Model, iter.Seq[member]){
 	// The revision fails requests. This gate is first because it also rejects older revisions, and because it chooses the update
 	// revision if there is no fallback. The other gates must check that choice.
@@ -24,9 +24,9 @@ var gates = []func(*Model, iter.Seq[member]){
 	weightsGate,
 	// A role that this role depends on has no updated replica yet. This precedes the trial, so that a replica which has to wait
 	// does not count toward the trial's limit.
-	dependencyGate,
+	coordinationGate,
 	// The revision is unproven, and the number of units that have it has reached the trial's limit.
-	trialGate,
+	unprovenGate,
 	// A prefill or decode replica would have no partner with the same weights. This is last because it needs the final revisions
 	// of the possible partners.
 	pairGate,
@@ -76,9 +76,9 @@ func weightsGate(m *Model, members iter.Seq[member]) {
 	}
 }
 
-// dependencyGate applies the dependencies in roleCoordination. A surge replica exists only to run the new template, so it waits
+// coordinationGate applies the dependencies in roleCoordination. A surge replica exists only to run the new template, so it waits
 // without Pods instead of falling back to an old template.
-func dependencyGate(m *Model, members iter.Seq[member]) {
+func coordinationGate(m *Model, members iter.Seq[member]) {
 	if m.Coordination == nil {
 		return
 	}
@@ -100,8 +100,8 @@ func dependencyGate(m *Model, members iter.Seq[member]) {
 	}
 }
 
-// trialGate lets an unproven revision reach only maxUnavailable + maxSurge units. trial.go defines the limits and which units go first.
-func trialGate(m *Model, members iter.Seq[member]) {
+// unprovenGate lets an unproven revision reach only maxUnavailable + maxSurge units. trial.go defines the limits and which units go first.
+func unprovenGate(m *Model, members iter.Seq[member]) {
 	if m.Trial.Fallback == nil {
 		return
 	}
