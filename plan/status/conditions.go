@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -26,7 +27,7 @@ func (r *report) setConditions() {
 	}
 	update := r.updateInProgress(found)
 	// During a rollout the transient problems are those of the rollout itself.
-	if found != nil && found.transient && r.rollout.rolling {
+	if found != nil && found.Transient && r.rollout.rolling {
 		found = nil
 	}
 	r.set(update)
@@ -85,7 +86,7 @@ func condition(conditionType string, status bool, reason, message string) metav1
 }
 
 // updateInProgress gets the first problem of the groups, or nil.
-func (r *report) updateInProgress(found *problem) metav1.Condition {
+func (r *report) updateInProgress(found *podproblem.Problem) metav1.Condition {
 	const t = workloadv1alpha1.ConditionUpdateInProgress
 	if !r.rollout.updating {
 		if outdated := r.outdatedGroups(); outdated > 0 {
@@ -101,14 +102,14 @@ func (r *report) updateInProgress(found *problem) metav1.Condition {
 }
 
 // obstacle says why a rollout has not ended.
-func (r *report) obstacle(found *problem) (reason, message string) {
+func (r *report) obstacle(found *podproblem.Problem) (reason, message string) {
 	switch refusal := r.scheduler().Refusal(); {
 	case r.rollout.hold != nil:
 		return r.rollout.hold.Reason, r.rollout.hold.Message
 	case r.Paused:
 		return workloadv1alpha1.ReasonRolloutPaused, "the rollout is paused"
 	case r.download != nil:
-		return r.download.reason, "the rollout is waiting for the weights"
+		return r.download.Reason, "the rollout is waiting for the weights"
 	case r.rollout.waitsFor != "":
 		return workloadv1alpha1.ReasonScaledToZero, "the rollout continues when there are " + r.rollout.waitsFor
 	case refusal != nil:
@@ -116,7 +117,7 @@ func (r *report) obstacle(found *problem) (reason, message string) {
 	case r.rollout.stalled:
 		message = fmt.Sprintf("the rollout has made no progress for %s", r.ProgressDeadline)
 		if found != nil {
-			message += ": " + found.message
+			message += ": " + found.Message
 		}
 		return workloadv1alpha1.ReasonRolloutStalled, message
 	default:
@@ -125,11 +126,11 @@ func (r *report) obstacle(found *problem) (reason, message string) {
 }
 
 // awaited says what a rollout waits for that is within its deadline.
-func (r *report) awaited(found *problem) string {
+func (r *report) awaited(found *podproblem.Problem) string {
 	starting := slices.IndexFunc(r.Groups, func(g Group) bool { return g.isComingBack() })
 	switch {
-	case found != nil && found.transient && found.reason == workloadv1alpha1.ReasonWeightsPending:
-		return "the rollout is waiting: " + found.message // It can take hours.
+	case found != nil && found.Transient && found.Reason == workloadv1alpha1.ReasonWeightsPending:
+		return "the rollout is waiting: " + found.Message // It can take hours.
 	case len(r.st.OpenRequests) > 0:
 		return fmt.Sprintf("the rollout is waiting: Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
 	case starting >= 0:
@@ -161,7 +162,7 @@ func (r *report) surplusPod() string {
 	return ""
 }
 
-func (r *report) available(found *problem) metav1.Condition {
+func (r *report) available(found *podproblem.Problem) metav1.Condition {
 	const t = workloadv1alpha1.ConditionAvailable
 	switch {
 	case r.Replicas == 0:
@@ -169,13 +170,13 @@ func (r *report) available(found *problem) metav1.Condition {
 	case r.allAvailable():
 		return condition(t, true, workloadv1alpha1.ReasonAllGroupsAvailable, r.availability())
 	case found != nil:
-		return condition(t, false, found.reason, r.availability()+": "+found.message)
+		return condition(t, false, found.Reason, r.availability()+": "+found.Message)
 	default:
 		return condition(t, false, workloadv1alpha1.ReasonRollingUpdate, r.availability())
 	}
 }
 
-func (r *report) progressing(found *problem, update metav1.Condition) metav1.Condition {
+func (r *report) progressing(found *podproblem.Problem, update metav1.Condition) metav1.Condition {
 	const t = workloadv1alpha1.ConditionProgressing
 	surplus := r.surplusPod()
 	switch {
@@ -184,9 +185,9 @@ func (r *report) progressing(found *problem, update metav1.Condition) metav1.Con
 	case r.rollout.rolling:
 		return condition(t, true, workloadv1alpha1.ReasonRollingUpdate, update.Message)
 	case found != nil:
-		return condition(t, true, found.reason, found.message)
+		return condition(t, true, found.Reason, found.Message)
 	case r.download != nil:
-		return condition(t, true, r.download.reason, r.download.message)
+		return condition(t, true, r.download.Reason, r.download.Message)
 	case surplus != "":
 		return condition(t, true, workloadv1alpha1.ReasonPodTerminating, surplus)
 	case r.Replicas == 0:
@@ -196,20 +197,20 @@ func (r *report) progressing(found *problem, update metav1.Condition) metav1.Con
 	}
 }
 
-func (r *report) ready(found *problem, update metav1.Condition) metav1.Condition {
+func (r *report) ready(found *podproblem.Problem, update metav1.Condition) metav1.Condition {
 	const t = workloadv1alpha1.ConditionReady
 	surplus := r.surplusPod()
 	switch {
-	case r.download != nil && !r.download.transient:
+	case r.download != nil && !r.download.Transient:
 		// Otherwise each Pod that an autoscaler adds would hide the failure while it starts.
-		return condition(t, false, r.download.reason, r.download.message)
+		return condition(t, false, r.download.Reason, r.download.Message)
 	case !r.allAvailable() && found != nil:
-		return condition(t, false, found.reason, found.message)
+		return condition(t, false, found.Reason, found.Message)
 	case r.download != nil:
-		return condition(t, false, r.download.reason, r.download.message)
-	case r.rollout.rolling && found != nil && !strings.Contains(update.Message, found.message):
+		return condition(t, false, r.download.Reason, r.download.Message)
+	case r.rollout.rolling && found != nil && !strings.Contains(update.Message, found.Message):
 		// With a surge, the old groups stay available while a new one fails.
-		return condition(t, false, update.Reason, found.message+"; "+update.Message)
+		return condition(t, false, update.Reason, found.Message+"; "+update.Message)
 	case r.rollout.rolling:
 		return condition(t, false, update.Reason, update.Message)
 	case !r.allAvailable():
@@ -244,7 +245,7 @@ func (r *report) gangScheduling() metav1.Condition {
 			continue
 		}
 		if p := r.gangPending(g); p != nil {
-			return condition(t, false, p.reason, p.message)
+			return condition(t, false, p.Reason, p.Message)
 		}
 		if scheduled, required := r.gangScheduled(g); waiting == "" && g.DesiredReplicas > 0 && (!r.hasGang(g) || scheduled < required) {
 			waiting = g.Name

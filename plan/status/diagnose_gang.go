@@ -3,8 +3,6 @@ package status
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +11,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -60,13 +59,13 @@ func (d *diagnoser) awaitsEvaluation(g *Group) bool {
 
 // gangPending reports a gang that is not scheduled, with the scheduler's message about the gang or one of its
 // Pods.
-func (d *diagnoser) gangPending(g *Group) *problem {
+func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 	scheduled, required := d.gangScheduled(g)
 	switch {
 	case scheduled >= required:
 		return nil
 	case g.ActivePods < required && isComplete(g):
-		return &problem{reason: workloadv1alpha1.ReasonGangPending, message: fmt.Sprintf(
+		return &podproblem.Problem{Reason: workloadv1alpha1.ReasonGangPending, Message: fmt.Sprintf(
 			"ServingGroup %q: its PodGroup requires %d Pods, but the group has %d; look for a webhook or policy that changes PodGroups",
 			g.Name, required, g.ActivePods)}
 	case g.ActivePods < required:
@@ -96,7 +95,7 @@ func (d *diagnoser) gangPending(g *Group) *problem {
 	if message == "" || d.awaitsEvaluation(g) {
 		return nil
 	}
-	return &problem{reason: workloadv1alpha1.ReasonGangPending, message: fmt.Sprintf(
+	return &podproblem.Problem{Reason: workloadv1alpha1.ReasonGangPending, Message: fmt.Sprintf(
 		"ServingGroup %q: %d of the %d Pods that its gang requires are scheduled: %s", g.Name, scheduled, required, message)}
 }
 
@@ -110,23 +109,7 @@ func claimsExist(p *state.Pod) string {
 
 // withNeed puts what Pods request before the scheduler's reason, which often names no resource.
 func withNeed(reason string, pods []*corev1.Pod) string {
-	return prependNeed(reason, capacity.Need(pods), pods...)
-}
-
-// prependNeed puts requests, which describes the Pods' resource requests, before a reason. It mentions claimed devices without a
-// number, because the status is computed without reading the claims.
-func prependNeed(reason, requests string, pods ...*corev1.Pod) string {
-	var needs []string
-	if slices.ContainsFunc(pods, capacity.HasRequests) {
-		needs = append(needs, requests)
-	}
-	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return len(pod.Spec.ResourceClaims) > 0 }) {
-		needs = append(needs, "the devices in resourceClaims")
-	}
-	if len(needs) == 0 {
-		return reason
-	}
-	return fmt.Sprintf("it needs %s; %s", strings.Join(needs, ", plus "), reason)
+	return podproblem.PrependNeed(reason, capacity.Need(pods), pods...)
 }
 
 // isComplete reports whether a group has all of its desired role replicas.
@@ -162,10 +145,10 @@ func (d *diagnoser) notProcessed(g *Group) *state.Pod {
 }
 
 // unschedulable reports a Pod that its scheduler cannot place. Pods of an incomplete gang are ignored.
-func (d *diagnoser) unschedulable(g *Group) *problem {
-	found := eachPod(unschedulable)(d, g)
+func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
+	found := eachPod(podproblem.Unschedulable)(d, g)
 	if p := d.notProcessed(g); found == nil && p != nil {
-		found = &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf(
+		found = &podproblem.Problem{Reason: workloadv1alpha1.ReasonUnschedulable, Message: fmt.Sprintf(
 			"Pod %q: scheduler %q"+unscheduled.Ignored+"it; check that %sthe scheduler is running", p.Name, p.Spec.SchedulerName, claimsExist(p))}
 	}
 	main, scheduler := d.gangOf(g)
@@ -176,12 +159,12 @@ func (d *diagnoser) unschedulable(g *Group) *problem {
 		return nil
 	}
 	_, obstacles := scheduler.Diagnose(main, unscheduled.OfGang(scheduler, main, g.Group))
-	found.message = withObstacles(found.message, obstacles)
+	found.Message = withObstacles(found.Message, obstacles)
 	return found
 }
 
 // roleSurgeWithoutNodes reports the further replica of a role that a rollout waits for. Its group is available without it.
-func (d *diagnoser) roleSurgeWithoutNodes() *problem {
+func (d *diagnoser) roleSurgeWithoutNodes() *podproblem.Problem {
 	for i := range d.Groups {
 		if g := &d.Groups[i]; g.Kept && g.AwaitsUpdate {
 			if found := cmp.Or(d.awaitsQuota(g), d.unschedulable(g)); found != nil {
@@ -190,13 +173,4 @@ func (d *diagnoser) roleSurgeWithoutNodes() *problem {
 		}
 	}
 	return nil
-}
-
-func unschedulable(p *state.Pod) *problem {
-	c := p.Condition(corev1.PodScheduled)
-	if c == nil || c.Status != corev1.ConditionFalse || c.Reason != corev1.PodReasonUnschedulable {
-		return nil
-	}
-	message := prependNeed(volcano.Reason(c.Message), capacity.Requests(p.Pod).String(), p.Pod)
-	return &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf("Pod %q: %s", p.Name, message)}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -28,14 +28,14 @@ func (g *Group) pods(yield func(*corev1.Pod) bool) {
 }
 
 // awaitsQuota reports Pods that a scheduler has evicted or not admitted yet, with the scheduler's reason.
-func (d *diagnoser) awaitsQuota(g *Group) *problem {
+func (d *diagnoser) awaitsQuota(g *Group) *podproblem.Problem {
 	if !facts.HasPod(g.Replicas, func(p *state.Pod) bool { return facts.AwaitsQuota(p) || facts.HasLostQuota(p) }) {
 		return nil
 	}
 	for scheduler := range d.schedulers().Quota {
 		why, recheck := scheduler.WhyWaiting(d.schedulers().OfGroup(g.Name, nil), slices.Collect(g.pods), d.Now)
 		if why != nil {
-			return &problem{reason: why.Reason, message: why.Message}
+			return &podproblem.Problem{Reason: why.Reason, Message: why.Message}
 		}
 		if !recheck.IsZero() {
 			d.requeueAt(recheck)
@@ -49,8 +49,8 @@ const kueueAdmissionTime = 5 * time.Second
 
 // gatedByKueue reports a Pod that Kueue has gated although Gangway did not submit it, for example because the namespace has a
 // default queue. Gangway does not read the Workloads of such Pods.
-func (d *diagnoser) gatedByKueue(g *Group) *problem {
-	return eachPod(func(p *state.Pod) *problem {
+func (d *diagnoser) gatedByKueue(g *Group) *podproblem.Problem {
+	return eachPod(func(p *state.Pod) *podproblem.Problem {
 		isGated := slices.Contains(p.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: kueuepod.Gate})
 		if !isGated || p.Spec.NodeName != "" || facts.AwaitsQuota(p) {
 			return nil
@@ -59,24 +59,8 @@ func (d *diagnoser) gatedByKueue(g *Group) *problem {
 			d.requeueAt(at)
 			return nil
 		}
-		return &problem{reason: workloadv1alpha1.ReasonWaitingForQuota, message: kueuepod.WhyGated(p)}
+		return &podproblem.Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: kueuepod.WhyGated(p)}
 	})(d, g)
-}
-
-// gated reports a Pod that is waiting for quota, for callers that do not have its gang.
-func gated(p *state.Pod) *problem {
-	if !facts.AwaitsQuota(p) {
-		return nil
-	}
-	return &problem{reason: workloadv1alpha1.ReasonWaitingForQuota, message: fmt.Sprintf("Pod %q: its queue has not admitted it yet", p.Name)}
-}
-
-// topologyGated reports an admitted Pod for which Kueue has not chosen a node. Gates that users have added come first.
-func topologyGated(p *state.Pod) *problem {
-	if why := kueuepod.WhyTopologyGated(p.Pod); why != "" && len(unscheduled.Gates(p.Pod)) == 0 {
-		return &problem{reason: workloadv1alpha1.ReasonWaitingForQuota, message: why}
-	}
-	return nil
 }
 
 // whyOutsideQuota returns why some Pods do not count against the quota that the model asks for, or nil.
@@ -112,7 +96,7 @@ func (r *report) admission() metav1.Condition {
 			continue
 		}
 		if p := r.awaitsQuota(g); p != nil {
-			return condition(t, false, p.reason, p.message)
+			return condition(t, false, p.Reason, p.Message)
 		}
 		if lacksPods := g.DesiredReplicas > 0 && g.ActivePods == 0; waiting == "" && (lacksPods || facts.HasPod(g.Replicas, facts.AwaitsQuota)) {
 			waiting = g.Name

@@ -5,6 +5,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/judged"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 )
 
 // holdCondition returns the condition RolloutStalled, or nil unless the update revision or one of its Pods fails requests.
@@ -17,8 +18,8 @@ func holdCondition(in *Input) *metav1.Condition {
 }
 
 // withHold lets the condition Ready name a hold, unless a group is down for a reason that needs a person too.
-func (r *report) withHold(ready metav1.Condition, found *problem) metav1.Condition {
-	hasLastingProblem := !r.allAvailable() && found != nil && !found.transient
+func (r *report) withHold(ready metav1.Condition, found *podproblem.Problem) metav1.Condition {
+	hasLastingProblem := !r.allAvailable() && found != nil && !found.Transient
 	if r.rollout.hold == nil || hasLastingProblem {
 		return ready
 	}

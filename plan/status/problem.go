@@ -1,6 +1,8 @@
 package status
 
-import "strings"
+import (
+	"strings"
+)
 
 // Problem is why a ServingGroup is not available.
 type Problem struct {
@@ -19,8 +21,8 @@ func Problems(in Input) map[string]Problem {
 	d := &diagnoser{Input: &in}
 	for i := range in.Groups {
 		if p := d.diagnose(in.Groups[i : i+1]); p != nil {
-			message := strings.TrimSuffix(p.message, "; "+in.Groups[i].PendingRecovery)
-			problems[in.Groups[i].Name] = Problem{Reason: p.reason, Message: message, Transient: p.transient}
+			message := strings.TrimSuffix(p.Message, "; "+in.Groups[i].PendingRecovery)
+			problems[in.Groups[i].Name] = Problem{Reason: p.Reason, Message: message, Transient: p.Transient}
 		}
 	}
 	return problems

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 )
 
 func (d *diagnoser) schedulers() schedulers.Set {
@@ -35,7 +36,7 @@ func (d *diagnoser) whyNoGangs() *gang.Refusal {
 }
 
 // queueRefuses reports a group that needs nodes while its queue takes no Pods.
-func (d *diagnoser) queueRefuses(g *Group) *problem {
+func (d *diagnoser) queueRefuses(g *Group) *podproblem.Problem {
 	refusal := d.scheduler().Refusal()
 	if refusal == nil {
 		return nil
@@ -43,7 +44,7 @@ func (d *diagnoser) queueRefuses(g *Group) *problem {
 	if scheduled, _ := d.gangScheduled(g); scheduled >= g.ActivePods && isComplete(g) {
 		return nil
 	}
-	return &problem{reason: refusal.Reason, message: refusal.Message}
+	return &podproblem.Problem{Reason: refusal.Reason, Message: refusal.Message}
 }
 
 func withObstacles(message string, obstacles []string) string {

@@ -16,6 +16,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -116,6 +117,6 @@ type report struct {
 	diagnoser
 	rollout rolloutState
 	// download is why the weights of the spec are not there, or nil.
-	download *problem
+	download *podproblem.Problem
 	old, st  *workloadv1alpha1.ModelServingStatus
 }
