@@ -3,7 +3,6 @@ package explain
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -54,7 +53,7 @@ func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 	if g.Problem == nil { // The group is available without the extra replica of a role.
 		for scheduler := range set.Quota {
 			if why, _ := scheduler.WhyWaiting(gangs, pods, x.Now); why != nil {
-				f.Why, f.Advice = append(f.Why, why.Message), advice(why.Reason, why.Message)
+				f.Why, f.Advice = append(f.Why, why.Message), refusalAdvice(why)
 			}
 		}
 	} else if g.Problem.Reason != workloadv1alpha1.ReasonWaitingForQuota {
@@ -79,15 +78,7 @@ func quotaAtRisk(kind, name string, conditions []metav1.Condition) []Finding {
 	if c == nil || c.Status != metav1.ConditionTrue {
 		return nil
 	}
-	f := Finding{Subject: kind, Names: []string{name}, State: "may lose its quota", Why: []string{c.Message}, Advice: kueue.Advice(c.Message)}
-	switch {
-	case strings.HasPrefix(c.Message, kueue.WarningReleasesQuota):
-		f.Advice = kueue.KeepQuota + "; in addition, " + f.Advice
-	case strings.HasPrefix(c.Message, kueue.WarningOutdatedLabels):
-		f.Advice = kueue.KeepQuota + ", and then run kubectl gangway restart " + name + "; in addition, " + f.Advice
-	}
-	f.Advice = strings.TrimSuffix(f.Advice, "; in addition, ")
-	return []Finding{f}
+	return []Finding{{Subject: kind, Names: []string{name}, State: "may lose its quota", Why: []string{c.Message}, Advice: kueue.RiskAdvice(c, name)}}
 }
 
 func addTimeouts(gangs []gang.Object, f *Finding) {
@@ -97,7 +88,7 @@ func addTimeouts(gangs []gang.Object, f *Finding) {
 			continue
 		}
 		if timeouts := kueue.Timeouts(w); timeouts != "" {
-			f.Why, f.Advice = append(f.Why, timeouts), cmp.Or(f.Advice, kueue.Advice(timeouts))
+			f.Why, f.Advice = append(f.Why, timeouts), cmp.Or(f.Advice, kueue.TimeoutAdvice)
 			return
 		}
 	}

@@ -1,9 +1,7 @@
 package explain
 
 import (
-	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -26,7 +24,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -88,7 +85,7 @@ func (x *explanation) groups() []Finding {
 		if f == nil {
 			continue
 		}
-		switch w, waits := x.groupWaiter(g, *f); {
+		switch w, waits := x.groupWaiter(g, *f, problemOfGroup(g)); {
 		case waits:
 			waiters = append(waiters, w)
 		case g.Problem != nil:
@@ -260,7 +257,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		if len(f.Next) == 0 {
 			f.Next = x.waitFor(g.Problem.Reason, podsOf(g.Replicas...)...)
 		}
-		f.Advice = advice(g.Problem.Reason, g.Problem.Message)
+		f.Advice = advice(problemOfGroup(g))
 	}
 	x.addKueue(g, f)
 	return f
@@ -286,24 +283,6 @@ func describeStandIn(w *action.Wait) (state string, why []string) {
 
 // isUnreached reports whether a group has all of its Pods and still does not serve, for which its port is the only cause.
 func isUnreached(g plan.GroupState) bool { return g.Available && g.ActivePods > 0 && !g.Serving }
-
-// quoted matches the Pod and the container that a message names.
-var quoted = regexp.MustCompile(`(?:Pod "([^"]+)".*?)?container "([^"]+)"`)
-
-// advice returns what a user can do about a problem, with the names of the Pod and the container.
-func advice(reason, message string) string {
-	if unscheduled.IsIgnored(message) {
-		return "install and start that scheduler, or set schedulerName to another one"
-	}
-	if unscheduled.IsGated(message) {
-		return "check the controller that is responsible for the gate, or remove the gate from the Pod template"
-	}
-	text := cmp.Or(schedulers.Advice(message), problems[reason].advice)
-	if match := quoted.FindStringSubmatch(message); len(match) > 2 && match[1] != "" {
-		text = strings.NewReplacer("POD", match[1], "CONTAINER", match[2]).Replace(text)
-	}
-	return text
-}
 
 func (x *explanation) whyUnwanted(g *plan.GroupState) string {
 	if why := x.whyAsleep(); why != "" {

@@ -20,7 +20,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
-	"github.com/gangway-serving/gangway/plan/status"
 )
 
 // position is the place of a Pod in a ModelServing, which its name contains.
@@ -212,23 +211,23 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 			return a
 		}
 	default:
-		reason, message, _ := status.DiagnosePods([]*corev1.Pod{pod.Pod})
+		problem := problemOfPod(pod.Pod)
 		f.State, f.Why = "not Ready", []string{x.notReady(pod.Pod)}
 		if pod.Spec.NodeName == "" {
 			f.State = "Pending"
 			// The scheduler reports why a gang does not fit for the group.
 			if g.Problem != nil && slices.Contains(gangReasons, g.Problem.Reason) {
-				reason, message = g.Problem.Reason, g.Problem.Message
-				f.Why = []string{message}
+				problem = problemOfGroup(g)
+				f.Why = []string{problem.Message}
 			}
 		}
 		f.Next = append(x.writesTo(p), x.steps(g, waitsFor(g, p))...)
 		if len(f.Next) == 0 {
-			f.Next = x.waitFor(reason, podsOf(g.Replica(p.role, p.replica))...)
+			f.Next = x.waitFor(problem.Reason, podsOf(g.Replica(p.role, p.replica))...)
 		}
-		f.Advice = advice(reason, message)
+		f.Advice = advice(problem)
 		a.Summary = fmt.Sprintf("Pod %q is %s, created %s ago", p.pod, f.State, age(pod.CreationTimestamp.Time))
-		if w, waits := x.groupWaiter(g, f); waits && pod.Spec.NodeName == "" {
+		if w, waits := x.groupWaiter(g, f, problem); waits && pod.Spec.NodeName == "" {
 			f = x.explainWaiters([]waiter{w}, x.fewerGroups())[0]
 		}
 	}

@@ -21,10 +21,10 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
-	"github.com/gangway-serving/gangway/plan/status"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -36,7 +36,9 @@ type waiter struct {
 	// pods are those that need nodes together, and fewest are one replica of each of their roles.
 	pods, fewest []*corev1.Pod
 	// obstacles are causes beside the nodes, such as a full queue.
-	obstacles []string
+	obstacles gang.Obstacles
+	// blamesQueue is true if the first cause in the finding names an obstacle in the queue.
+	blamesQueue bool
 	// replaced are the Pods that a rollout keeps until this further replica serves; nil if it is no such replica.
 	replaced []*corev1.Pod
 	// isModelShort is true if the replicas of the spec lack nodes too. They use up maxUnavailable, so no old replica could stop first.
@@ -49,36 +51,37 @@ type waiter struct {
 	ownSelector map[string]string
 }
 
-// groupWaiter returns false for a group with another problem than a lack of nodes.
-func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) {
-	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || unscheduled.IsIgnored(g.Problem.Message))
+// groupWaiter returns false for a group with another problem than a lack of nodes. shown is the problem that f describes.
+func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproblem.Problem) (waiter, bool) {
+	isIgnored := problemOfGroup(g).Cause == podproblem.IgnoredByScheduler
+	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnored)
 	if !g.Wanted {
 		return waiter{}, false
 	}
-	w := waiter{finding: f, isServing: g.Serving}
+	w := waiter{finding: f, isServing: g.Serving, blamesQueue: shown.Obstacle.BlamesQueue()}
 	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
 	if main := installed.Main(g.Name, g.PodGroup); main != nil {
 		scheduler := installed.OfGang(main)
 		w.pods = unscheduled.OfGang(scheduler, main, g.Group)
-		_, w.obstacles = scheduler.Diagnose(main, w.pods)
+		_, w.obstacles = gang.Diagnose(scheduler, main, w.pods)
 		w.fewest = firstReplicas(w.pods)
 	} else {
 		for _, r := range g.Replicas {
 			w.pods = append(w.pods, unscheduled.OfReplica(r)...)
 		}
 	}
-	reason, message, _ := status.DiagnosePods(w.pods)
+	ofPods := ptr.Deref(podproblem.First(w.pods...), podproblem.Problem{})
 	// No scheduler looks at a Pod until its claims exist, so the status can only report that the Pod is not scheduled,
 	// is ignored, or is part of a recovery.
 	isRecovering := g.Problem != nil && g.Problem.Reason == workloadv1alpha1.ReasonRecovering
-	isUnexplained := g.Problem == nil || isRecovering || hasOtherProblem && (g.Problem.Reason == reason || unscheduled.IsIgnored(g.Problem.Message))
+	isUnexplained := g.Problem == nil || isRecovering || hasOtherProblem && (g.Problem.Reason == ofPods.Reason || isIgnored)
 	switch {
 	case isUnexplained && x.blocksClaims(w.pods):
-		w.finding.Why, w.finding.Next = []string{claimsAreBlocked}, nil
-	case len(w.pods) == 0, hasOtherProblem, g.Problem == nil && reason != workloadv1alpha1.ReasonUnschedulable:
+		w.finding.Why, w.finding.Next, w.blamesQueue = []string{claimsAreBlocked}, nil, false
+	case len(w.pods) == 0, hasOtherProblem, g.Problem == nil && ofPods.Reason != workloadv1alpha1.ReasonUnschedulable:
 		return waiter{}, false
 	case g.Problem == nil: // The group is available without the further replica of a role.
-		w.finding.Why, w.finding.Advice = append([]string{message}, f.Why...), advice(reason, message)
+		w.finding.Why, w.finding.Advice = append([]string{ofPods.Message}, f.Why...), advice(ofPods)
 	}
 	w.ownSelector = x.nodeSelectorOf(w.pods[0])
 	w.standIn = cmp.Or(standInWait(g, ""), standInWait(g, w.pods[0].Labels[names.LabelRoleID]))
@@ -152,14 +155,16 @@ func isPositive(n *intstr.IntOrString) bool {
 
 // podWaiter returns false for a Pod of a VLLMService with another problem than a lack of nodes.
 func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
-	switch reason, _, _ := status.DiagnosePods([]*corev1.Pod{pod}); {
-	case reason == workloadv1alpha1.ReasonUnschedulable:
+	var obstacles gang.Obstacles
+	switch {
+	case problemOfPod(pod).Reason == workloadv1alpha1.ReasonUnschedulable:
+		obstacles = volcano.PodObstacles(pod)
 	case capacity.IsWaiting(pod) && x.blocksClaims([]*corev1.Pod{pod}):
 		f.Why, f.Next = []string{claimsAreBlocked}, nil
 	default:
 		return waiter{}, false
 	}
-	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: volcano.Obstacles(f.Why[0])}
+	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: obstacles, blamesQueue: obstacles.MostSpecific().BlamesQueue()}
 	d := s.Deployment
 	if d != nil {
 		w.ownSelector = d.Spec.Template.Spec.NodeSelector
@@ -205,8 +210,7 @@ func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 	w := set[0]
 	account := x.Capacity.Explain(w.pods)
 	ownWays := x.smallerWays(w, fewer)
-	statusBlamesQueue := volcano.Advice(w.finding.Why[0]) != ""
-	if account.Lack == "" || statusBlamesQueue && !account.LacksNodes {
+	if account.Lack == "" || w.blamesQueue && !account.LacksNodes {
 		return afterTheScheduler(set, account, ownWays)
 	}
 	f, pods, subject := w.finding, w.pods, "it needs"
@@ -228,10 +232,10 @@ func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 	case w.isServing:
 		f.State = "serving, but a role replica is " + f.State
 	}
-	obstacles := slices.DeleteFunc(slices.Clone(w.obstacles), volcano.IsGuess)
-	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), obstacles)
+	obstacles := w.obstacles.Without(gang.ClusterReserved) // The estimate knows more than this guess.
+	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), obstacles.Messages())
 	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, ownWays))
-	if forQueue := volcano.Advice(strings.Join(obstacles, "; ")); forQueue != "" && len(account.Exceeded) == 0 {
+	if forQueue := volcano.Advice(obstacles.MostSpecific()); forQueue != "" && len(account.Exceeded) == 0 {
 		f.Advice = strings.TrimSuffix(forQueue+"; in addition, "+f.Advice, "; in addition, ")
 	}
 	return []Finding{f}
@@ -246,8 +250,8 @@ func afterTheScheduler(set []waiter, account capacity.Account, ownWays []string)
 		switch {
 		case len(account.Exceeded) > 0:
 			f.Advice = capacity.Advice(append([]string{f.Advice}, ownWays...))
-		case !account.HasRoom, volcano.Advice(f.Why[0]) != "": // The usual advice holds.
-		case slices.ContainsFunc(w.obstacles, volcano.IsTopology):
+		case !account.HasRoom, w.blamesQueue: // The usual advice holds.
+		case w.obstacles.Has(gang.TopologyConstraint):
 			f.Advice = "raise highestTierAllowed, use mode: soft, or free up nodes that are close to each other"
 		default:
 			f.Advice = "fix the problem that the scheduler reports"

@@ -197,12 +197,12 @@ func (x *explanation) podFinding(pod *corev1.Pod) (f Finding, ready bool) {
 		addEviction(&f, pod)
 		return f, false
 	}
-	reason, message, _ := status.DiagnosePods([]*corev1.Pod{pod})
-	if reason == "" {
+	problem := problemOfPod(pod)
+	if problem.Reason == "" {
 		return f, true
 	}
-	f.State, f.Why, f.Advice = "not Ready", []string{x.notReady(pod)}, advice(reason, message)
-	f.Next = x.waitFor(reason, pod)
+	f.State, f.Why, f.Advice = "not Ready", []string{x.notReady(pod)}, advice(problem)
+	f.Next = x.waitFor(problem.Reason, pod)
 	return f, false
 }
 

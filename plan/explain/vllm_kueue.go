@@ -34,7 +34,7 @@ func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
 	for _, pod := range gated {
 		f.Names = append(f.Names, pod.Name)
 		if why, _ := s.Kueue.WhyGated(pod, x.Now); why != nil && f.Why == nil {
-			reason, f.Why, f.Advice = why.Reason, []string{why.Message}, advice(why.Reason, why.Message)
+			reason, f.Why, f.Advice = why.Reason, []string{why.Message}, refusalAdvice(why)
 		}
 	}
 	f.Next = []Step{{WaitsFor: problems[reason].waitsFor}}
@@ -93,12 +93,12 @@ func (x *explanation) pastTimeout(s vllm.Snapshot) []Finding {
 	}
 	last := events[len(events)-1]
 	why := fmt.Sprintf("%s (%s ago)", kueuepod.Timeout(last.InvolvedObject.Name), duration.HumanDuration(x.Now.Sub(podstate.LastSeen(last))))
-	return []Finding{{Subject: "VLLMService", Names: []string{s.VLLMService.Name}, State: "evicted while loading", Why: []string{why}, Advice: kueue.Advice(why)}}
+	return []Finding{{Subject: "VLLMService", Names: []string{s.VLLMService.Name}, State: "evicted while loading", Why: []string{why}, Advice: kueue.TimeoutAdvice}}
 }
 
 // addEviction says in the finding about a terminating Pod that Kueue has deleted it.
 func addEviction(f *Finding, pod *corev1.Pod) {
 	if eviction := kueuepod.Eviction(pod); eviction != "" {
-		f.Why, f.Advice = append(f.Why, eviction, "an eviction does not count as a failure"), kueue.Advice(eviction)
+		f.Why, f.Advice = append(f.Why, eviction, "an eviction does not count as a failure"), kueue.EvictionAdvice(pod)
 	}
 }

@@ -197,6 +197,11 @@ func (r *report) progressing(found *podproblem.Problem, update metav1.Condition)
 	}
 }
 
+// isNamedBy reports whether the UpdateInProgress condition of a rolling rollout already describes a lasting problem; see obstacle.
+func isNamedBy(update metav1.Condition, found *podproblem.Problem) bool {
+	return update.Reason == workloadv1alpha1.ReasonRolloutStalled || found.Cause == podproblem.QueueRefusal && !found.HasPendingRecovery
+}
+
 func (r *report) ready(found *podproblem.Problem, update metav1.Condition) metav1.Condition {
 	const t = workloadv1alpha1.ConditionReady
 	surplus := r.surplusPod()
@@ -208,7 +213,7 @@ func (r *report) ready(found *podproblem.Problem, update metav1.Condition) metav
 		return condition(t, false, found.Reason, found.Message)
 	case r.download != nil:
 		return condition(t, false, r.download.Reason, r.download.Message)
-	case r.rollout.rolling && found != nil && !strings.Contains(update.Message, found.Message):
+	case r.rollout.rolling && found != nil && !isNamedBy(update, found):
 		// With a surge, the old groups stay available while a new one fails.
 		return condition(t, false, update.Reason, found.Message+"; "+update.Message)
 	case r.rollout.rolling:

@@ -60,8 +60,19 @@ var checks = []check{
 	(*diagnoser).withheld,
 }
 
-// diagnose returns the first problem of the groups that are desired and not available.
+// diagnose returns the result of firstProblem, with the recovery that its group is waiting for.
 func (d *diagnoser) diagnose(groups []Group) *podproblem.Problem {
+	p, g := d.firstProblem(groups)
+	// A problem with the reason Recovering already describes the pending recovery.
+	if p != nil && g.PendingRecovery != "" && p.Reason != workloadv1alpha1.ReasonRecovering {
+		p.Message += "; " + g.PendingRecovery
+		p.HasPendingRecovery = true
+	}
+	return p
+}
+
+// firstProblem returns the first problem of the groups that are desired and not available, and the group that has it.
+func (d *diagnoser) firstProblem(groups []Group) (*podproblem.Problem, *Group) {
 	var unavailable []*Group
 	for i := range groups {
 		if g := &groups[i]; (g.Kept || g.Recreating) && !g.Available {
@@ -76,10 +87,7 @@ func (d *diagnoser) diagnose(groups []Group) *podproblem.Problem {
 	for _, check := range ordered {
 		for _, g := range unavailable {
 			if p := check(d, g); p != nil {
-				if !strings.Contains(p.Message, g.PendingRecovery) {
-					p.Message += "; " + g.PendingRecovery
-				}
-				return p
+				return p, g
 			}
 		}
 	}
@@ -87,9 +95,9 @@ func (d *diagnoser) diagnose(groups []Group) *podproblem.Problem {
 		return &podproblem.Problem{
 			Reason: workloadv1alpha1.ReasonGroupsCreating, Transient: true,
 			Message: fmt.Sprintf("ServingGroup %q is not complete yet", unavailable[0].Name),
-		}
+		}, unavailable[0]
 	}
-	return nil
+	return nil, nil
 }
 
 // replacesFailingReplica reports whether a replacement waits to take over from a replica that fails to start.

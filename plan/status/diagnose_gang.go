@@ -10,6 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
@@ -73,7 +74,7 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 	}
 	main, scheduler := d.gangOf(g)
 	waiting := unscheduled.OfGang(scheduler, main, g.Group)
-	message, obstacles := scheduler.Diagnose(main, waiting)
+	message, obstacles := gang.Diagnose(scheduler, main, waiting)
 	if message == "" {
 		for _, r := range g.Replicas {
 			for _, p := range r.Pods {
@@ -83,11 +84,14 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 			}
 		}
 	}
+	var details podproblem.Details
 	if message != "" {
+		details.Obstacle = obstacles.MostSpecific()
 		message = withNeed(withObstacles(volcano.Reason(message), obstacles), waiting)
 	}
 	if p := d.notProcessed(g); message == "" && p != nil {
-		message = fmt.Sprintf("scheduler %q"+unscheduled.Ignored+"them; check that %sit is running", p.Spec.SchedulerName, claimsExist(p))
+		details.Cause = podproblem.IgnoredByScheduler
+		message = fmt.Sprintf("scheduler %q has not processed them; check that %sit is running", p.Spec.SchedulerName, claimsExist(p))
 		if queue := scheduler.State(main).Queue; queue != "" {
 			message += fmt.Sprintf(", and that queue %q exists and is open", queue)
 		}
@@ -95,7 +99,7 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 	if message == "" || d.awaitsEvaluation(g) {
 		return nil
 	}
-	return &podproblem.Problem{Reason: workloadv1alpha1.ReasonGangPending, Message: fmt.Sprintf(
+	return &podproblem.Problem{Reason: workloadv1alpha1.ReasonGangPending, Details: details, Message: fmt.Sprintf(
 		"ServingGroup %q: %d of the %d Pods that its gang requires are scheduled: %s", g.Name, scheduled, required, message)}
 }
 
@@ -149,7 +153,8 @@ func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 	found := eachPod(podproblem.Unschedulable)(d, g)
 	if p := d.notProcessed(g); found == nil && p != nil {
 		found = &podproblem.Problem{Reason: workloadv1alpha1.ReasonUnschedulable, Message: fmt.Sprintf(
-			"Pod %q: scheduler %q"+unscheduled.Ignored+"it; check that %sthe scheduler is running", p.Name, p.Spec.SchedulerName, claimsExist(p))}
+			"Pod %q: scheduler %q has not processed it; check that %sthe scheduler is running", p.Name, p.Spec.SchedulerName, claimsExist(p))}
+		found.Cause = podproblem.IgnoredByScheduler
 	}
 	main, scheduler := d.gangOf(g)
 	if found == nil || main == nil {
@@ -158,8 +163,8 @@ func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 	if g.ActivePods < scheduler.State(main).MinPods || d.awaitsEvaluation(g) {
 		return nil
 	}
-	_, obstacles := scheduler.Diagnose(main, unscheduled.OfGang(scheduler, main, g.Group))
-	found.Message = withObstacles(found.Message, obstacles)
+	_, obstacles := gang.Diagnose(scheduler, main, unscheduled.OfGang(scheduler, main, g.Group))
+	found.Message, found.Obstacle = withObstacles(found.Message, obstacles), obstacles.MostSpecific()
 	return found
 }
 

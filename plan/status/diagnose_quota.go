@@ -59,7 +59,11 @@ func (d *diagnoser) gatedByKueue(g *Group) *podproblem.Problem {
 			d.requeueAt(at)
 			return nil
 		}
-		return &podproblem.Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: kueuepod.WhyGated(p)}
+		cause := podproblem.KueueGate
+		if p.Labels[kueuepod.LabelQueue] == "" {
+			cause = podproblem.KueueGateWithoutQueue
+		}
+		return &podproblem.Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: kueuepod.WhyGated(p), Details: podproblem.Details{Cause: cause}}
 	})(d, g)
 }
 

@@ -1,7 +1,7 @@
 package status
 
 import (
-	"strings"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 )
 
 // Problem is why a ServingGroup is not available.
@@ -12,7 +12,12 @@ type Problem struct {
 	Message string
 	// Transient: it is a normal step of a start, a rollout or a recovery, and ends without an action.
 	Transient bool
+
+	carrier
 }
+
+// carrier passes the typed cause to the rest of the planner, which reads it with podproblem.DetailsOf.
+type carrier = podproblem.Carrier
 
 // Problems returns the first problem of each group that is desired and not available, by the name of the group. The
 // conditions report only one of them. The messages do not describe recoveries that are not due yet.
@@ -20,9 +25,8 @@ func Problems(in Input) map[string]Problem {
 	problems := map[string]Problem{}
 	d := &diagnoser{Input: &in}
 	for i := range in.Groups {
-		if p := d.diagnose(in.Groups[i : i+1]); p != nil {
-			message := strings.TrimSuffix(p.Message, "; "+in.Groups[i].PendingRecovery)
-			problems[in.Groups[i].Name] = Problem{Reason: p.Reason, Message: message, Transient: p.Transient}
+		if p, _ := d.firstProblem(in.Groups[i : i+1]); p != nil {
+			problems[in.Groups[i].Name] = Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient, carrier: podproblem.Carry(p.Details)}
 		}
 	}
 	return problems

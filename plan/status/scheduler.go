@@ -44,9 +44,9 @@ func (d *diagnoser) queueRefuses(g *Group) *podproblem.Problem {
 	if scheduled, _ := d.gangScheduled(g); scheduled >= g.ActivePods && isComplete(g) {
 		return nil
 	}
-	return &podproblem.Problem{Reason: refusal.Reason, Message: refusal.Message}
+	return &podproblem.Problem{Reason: refusal.Reason, Message: refusal.Message, Details: podproblem.Details{Cause: podproblem.QueueRefusal}}
 }
 
-func withObstacles(message string, obstacles []string) string {
-	return strings.Join(append([]string{message}, obstacles...), "; ")
+func withObstacles(message string, obstacles gang.Obstacles) string {
+	return strings.Join(append([]string{message}, obstacles.Messages()...), "; ")
 }

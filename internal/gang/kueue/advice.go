@@ -4,13 +4,22 @@ import (
 	"regexp"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
 )
 
 const (
-	// raiseTimeout is the fix for a model that Kueue evicts while it is loading.
-	raiseTimeout = "if the model needs more time to load, raise waitForPodsReady.timeout and recoveryTimeout in Kueue's configuration"
-	// orCorrect completes raiseTimeout for a Workload that Kueue is holding back.
+	// NoQueueAdvice is the fix for a Pod that Kueue has gated although it has no queue.
+	NoQueueAdvice = "add the label " + LabelQueue + " to the model, or exclude the namespace from Kueue's managedJobsNamespaceSelector and restart the model"
+	// UnsubmittedAdvice is the fix for a Pod that waits in a queue to which Gangway did not submit it.
+	UnsubmittedAdvice = "wait for quota, or set the chart value kueue.enabled and add the label " + LabelQueue + " to the model, which gang admission and model swapping require"
+	// PodSetGroupAdvice replaces TopologyAdvice for a Pod in a PodSet group.
+	PodSetGroupAdvice = "if the PodSet group has more than one entry Pod and its workers, remove the annotation " + kueuepod.AnnotationPodSetGroup + "; otherwise, " + TopologyAdvice
+	// TimeoutAdvice is the fix for a model that Kueue evicts while it is loading.
+	TimeoutAdvice = "if the model needs more time to load, raise waitForPodsReady.timeout and recoveryTimeout in Kueue's configuration"
+	// orCorrect completes TimeoutAdvice for a Workload that Kueue is holding back.
 	orCorrect = "; if the model is broken, correct it, and the new revision joins the queue at once" +
 		"; if its Pods found no nodes, add nodes, or run kubectl delete workload WORKLOAD to queue again without the backoff"
 	reactivate = `run kubectl patch workload WORKLOAD --type=merge -p '{"spec":{"active":true}}'`
@@ -19,13 +28,15 @@ const (
 
 	awaitCheck = "wait for the controller of the admission check, because more quota or a higher priority does not help; " +
 		"to find that controller, run kubectl describe admissionchecks"
-	awaitTopology = "check that Kueue is running, and that the ResourceFlavor has a Ready node with enough free resources for the Pod; " +
+	// TopologyAdvice is the fix for an admitted Pod for which Kueue has not chosen a node.
+	TopologyAdvice = "check that Kueue is running, and that the ResourceFlavor has a Ready node with enough free resources for the Pod; " +
 		"if a ModelServing's Pod still waits, add the annotation " + Prefix + "podset-unconstrained-topology=true " +
 		"to each Pod template that has no topology annotation, and then restart Kueue"
 )
 
-// fixes match the messages of Explain and Timeouts, which quote Kueue. The first match wins, so current obstacles come before past
-// evictions, which remain in the message.
+// fixes match Kueue's messages, and the stored conditions that quote them. Gangway's own phrases appear here only if a client can get
+// them from nothing but a stored condition, because most users may not read Workloads. Those phrases must keep their wording.
+// The first match wins, so current obstacles come before past evictions, which remain in the message.
 var fixes = []struct {
 	cause *regexp.Regexp
 	fix   string
@@ -46,14 +57,7 @@ var fixes = []struct {
 		regexp.MustCompile(`ClusterQueue \S+ is (inactive|stopped)`),
 		"run kubectl describe clusterqueues to see why the queue is inactive; if it was stopped, set its stopPolicy to None",
 	},
-	{
-		regexp.MustCompile(`Kueue has gated Pod \S+ which has no queue`),
-		"add the label " + LabelQueue + " to the model, or exclude the namespace from Kueue's managedJobsNamespaceSelector and restart the model",
-	},
-	{
-		regexp.MustCompile(`for Kueue's reason, run kubectl describe workloads`),
-		"wait for quota, or set the chart value kueue.enabled and add the label " + LabelQueue + " to the model, which gang admission and model swapping require",
-	},
+	{regexp.MustCompile(`for Kueue's reason, run kubectl describe workloads`), UnsubmittedAdvice},
 	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
 	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
 	{regexp.MustCompile(`is not mapped in DRA configuration`), "add the DeviceClass to resources.deviceClassMappings in Kueue's configuration"},
@@ -67,7 +71,7 @@ var fixes = []struct {
 	},
 	{
 		regexp.MustCompile(`the Workload is deactivated.*maximum number of re-queuing retries`),
-		raiseTimeout + ", and then " + retry + orCorrect,
+		TimeoutAdvice + ", and then " + retry + orCorrect,
 	},
 	{regexp.MustCompile(`the Workload is deactivated`), "find out who deactivated the Workload, and then " + reactivate},
 	{regexp.MustCompile(`admission check "[^"]+" is`), awaitCheck},
@@ -79,11 +83,6 @@ var fixes = []struct {
 		regexp.MustCompile(`cannot release part of a Workload`),
 		"scale the role up again, or run kubectl delete workload WORKLOAD, which restarts the ServingGroup",
 	},
-	{
-		regexp.MustCompile(`topology-aware scheduling has not assigned it to a node in the PodSet group`),
-		"if the PodSet group has more than one entry Pod and its workers, remove the annotation " + kueuepod.AnnotationPodSetGroup + "; otherwise, " + awaitTopology,
-	},
-	{regexp.MustCompile(`topology-aware scheduling has not assigned it to a node`), awaitTopology},
 	{
 		regexp.MustCompile(`waiting for all admitted workloads to be in PodsReady condition`),
 		"wait until the admitted workloads are Ready, or turn off waitForPodsReady.blockAdmission in Kueue's configuration",
@@ -111,13 +110,13 @@ var fixes = []struct {
 		"change the Pods' nodeSelector, node affinity or tolerations to match one of the queue's flavors; to see those, run kubectl describe resourceflavors",
 	},
 	{regexp.MustCompile(`AdmissionChecks? in Retry state`), awaitCheck},
-	{regexp.MustCompile(`Kueue's waitForPodsReady.*its backoff ends`), raiseTimeout + orCorrect},
-	{regexp.MustCompile(`Kueue's waitForPodsReady`), raiseTimeout},
+	{regexp.MustCompile(`Kueue's waitForPodsReady.*its backoff ends`), TimeoutAdvice + orCorrect},
+	{regexp.MustCompile(`Kueue's waitForPodsReady`), TimeoutAdvice},
 }
 
 var workloadName = regexp.MustCompile(`Workload "([^"]+)"`)
 
-// Advice returns the fix for a message of Explain or Timeouts, or "" if the message has no specific fix.
+// Advice returns the fix for a message of Kueue or of a condition about quota, or "" if the message has no specific fix.
 func Advice(message string) string {
 	for _, f := range fixes {
 		if f.cause.MatchString(message) {
@@ -129,4 +128,29 @@ func Advice(message string) string {
 		}
 	}
 	return ""
+}
+
+// EvictionAdvice returns the fix for a Pod that Kueue has evicted, or "" if there is no specific fix.
+func EvictionAdvice(pod *corev1.Pod) string {
+	if kueuepod.HasTimedOut(pod) {
+		return TimeoutAdvice
+	}
+	return Advice(kueuepod.Eviction(pod))
+}
+
+// RiskAdvice returns the fix for a model's QuotaAtRisk condition. It has to read the message, because ReasonNewQuotaNeeded covers
+// several risks, and a plan that is blocked keeps the stored condition instead of computing it again.
+func RiskAdvice(c *metav1.Condition, model string) string {
+	var all []string
+	switch {
+	case c.Reason != ReasonNewQuotaNeeded:
+	case strings.HasPrefix(c.Message, WarningReleasesQuota):
+		all = append(all, KeepQuota)
+	case strings.HasPrefix(c.Message, WarningOutdatedLabels):
+		all = append(all, KeepQuota+", and then run kubectl gangway restart "+model)
+	}
+	if forEviction := Advice(c.Message); forEviction != "" {
+		all = append(all, forEviction)
+	}
+	return strings.Join(all, "; in addition, ")
 }

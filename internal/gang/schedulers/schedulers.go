@@ -3,7 +3,6 @@
 package schedulers
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -58,9 +57,6 @@ func AwaitsQuota(pod *corev1.Pod) bool {
 func IsEvicted(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(QuotaAPIs, func(api gang.QuotaAPI) bool { return api.IsEvicted(pod) })
 }
-
-// Advice returns the fix for a problem that a scheduler has reported, or "" if the message has no specific fix.
-func Advice(message string) string { return cmp.Or(volcano.Advice(message), kueue.Advice(message)) }
 
 // Optional is a scheduler other than the default one.
 type Optional interface {

@@ -3,7 +3,6 @@ package volcano
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
@@ -12,20 +11,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Diagnose implements scheduler.Scheduler.
+// Diagnose implements gang.Scheduler.
 func (s *Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
+	message, classified := s.ClassifyObstacles(o, waiting)
+	return message, classified.Messages()
+}
+
+// ClassifyObstacles implements gang.ObstacleClassifier.
+func (s *Scheduler) ClassifyObstacles(o gang.Object, waiting []*corev1.Pod) (message string, obstacles gang.Obstacles) {
 	pg := o.(*schedulingv1beta1.PodGroup)
 	group, role := pg.Spec.NetworkTopology, (*schedulingv1beta1.NetworkTopologySpec)(nil)
 	if len(pg.Spec.SubGroupPolicy) > 0 {
 		role = pg.Spec.SubGroupPolicy[0].NetworkTopology // All roles have the same rolePolicy.
 	}
-	obstacles = append(s.Queue.obstacles(pg, waiting), constraint(group, "groupPolicy", "the group"), constraint(role, "rolePolicy", "each role replica"))
+	obstacles = append(s.Queue.obstacles(pg, waiting),
+		gang.Obstacle{Kind: gang.TopologyConstraint, Message: constraint(group, "groupPolicy", "the group")},
+		gang.Obstacle{Kind: gang.TopologyConstraint, Message: constraint(role, "rolePolicy", "each role replica")})
 	// Only the required Pods preempt, and a running gang has them.
 	if pg.Spec.PriorityClassName != "" && pg.Status.Phase != schedulingv1beta1.PodGroupRunning &&
 		slices.ContainsFunc(waiting, func(p *corev1.Pod) bool { return mayPreempt(&p.Spec) }) {
-		obstacles = append(obstacles, s.whyNoPreemption(group != nil || role != nil))
+		obstacles = append(obstacles, gang.Obstacle{Message: s.whyNoPreemption(group != nil || role != nil)})
 	}
-	return unschedulableMessage(pg), slices.DeleteFunc(obstacles, func(o string) bool { return o == "" })
+	return unschedulableMessage(pg), slices.DeleteFunc(obstacles, func(o gang.Obstacle) bool { return o.Message == "" })
 }
 
 func mayPreempt(spec *corev1.PodSpec) bool {
@@ -67,9 +74,6 @@ func constraint(t *schedulingv1beta1.NetworkTopologySpec, policy, unit string) s
 		return ""
 	}
 }
-
-// IsTopology reports whether an obstacle is a constraint.
-func IsTopology(obstacle string) bool { return strings.Contains(obstacle, requiresHyperNode) }
 
 // unschedulableMessage returns the message of the condition Unschedulable, unless a later condition
 // replaced it.

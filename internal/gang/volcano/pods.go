@@ -1,12 +1,12 @@
 package volcano
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/gang"
 )
 
 // Volcano makes the PodGroup of a Deployment itself, and does not tell its Pods that the queue keeps them out. So for a
@@ -26,24 +26,9 @@ func (s *Scheduler) ExplainPod(pod *corev1.Pod, pg *PodGroup) *corev1.Pod {
 	return withObstacles(pod, s.Queue.obstacles(pg, []*corev1.Pod{pod}))
 }
 
-var obstaclePattern = regexp.MustCompile(shortagePattern.String() + "|" + heldPattern.String())
-
-// Obstacles returns what ExplainPod has added to a message.
-func Obstacles(message string) []string { return obstaclePattern.FindAllString(message, -1) }
-
-// RecallPod is ExplainPod for clients, which take what the controller has found from the conditions of the model.
-func RecallPod(pod *corev1.Pod, conditions []metav1.Condition) *corev1.Pod {
-	for _, c := range conditions {
-		if found := Obstacles(c.Message); found != nil {
-			return withObstacles(pod, found)
-		}
-	}
-	return pod
-}
-
-func withObstacles(pod *corev1.Pod, obstacles []string) *corev1.Pod {
+func withObstacles(pod *corev1.Pod, obstacles gang.Obstacles) *corev1.Pod {
 	pod = pod.DeepCopy()
 	c := &pod.Status.Conditions[slices.IndexFunc(pod.Status.Conditions, isUnschedulable)]
-	c.Message = strings.Join(append([]string{c.Message}, obstacles...), "; ")
+	c.Message = strings.Join(append([]string{c.Message}, obstacles.Messages()...), "; ")
 	return pod
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -50,8 +49,8 @@ type Queue struct {
 	// Reservations are those of all queues. The controller adds them for a model with a gang that AwaitsAdmission.
 	Reservations []Reservation
 	// Reported are the shortages that Recall has found, and ReportedHold is what RecallHold has found.
-	Reported     []string
-	ReportedHold string
+	Reported     gang.Obstacles
+	ReportedHold gang.Obstacle
 }
 
 // Limit is the capability of a queue, and how much of it is used.
@@ -155,47 +154,20 @@ func (q *Queue) refusal() *gang.Refusal {
 		"queue %.253q %s, or name another one in the annotation %s", q.Name, problem, naming.AnnotationQueue)}
 }
 
-// Recall takes from a model's conditions what the controller has seen of its queue, for clients that cannot read it.
-func (s *Scheduler) Recall(conditions []metav1.Condition) {
-	q := &s.Queue
-	q.State = QueueUnknown
-	for _, c := range conditions {
-		for _, candidate := range []Queue{{Name: q.Name, State: QueueMissing}, {Name: q.Name, State: QueueNotOpen}} {
-			if c.Message == candidate.refusal().Message {
-				q.State = candidate.State
-			}
-		}
-		if q.Reported == nil {
-			q.Reported = shortagePattern.FindAllString(c.Message, -1)
-		}
-	}
-}
-
-// RecallHold takes from a model's conditions what holds its queue. Only the controller reads the gangs of all namespaces.
-func (s *Scheduler) RecallHold(conditions []metav1.Condition) {
-	for _, c := range conditions {
-		s.Queue.ReportedHold = cmp.Or(s.Queue.ReportedHold, heldPattern.FindString(c.Message))
-	}
-}
-
-const shortageAdvice = "; raise the capability, or free some of it"
-
-var shortagePattern = regexp.MustCompile(`queue "[^;]+` + shortageAdvice)
-
 // obstacles names what the queue lacks for the waiting Pods of a gang or, if that is nothing, what holds it.
-func (q *Queue) obstacles(pg *PodGroup, waiting []*corev1.Pod) []string {
+func (q *Queue) obstacles(pg *PodGroup, waiting []*corev1.Pod) gang.Obstacles {
 	if found := q.shortages(waiting); len(found) > 0 {
 		return found
 	}
-	if why := q.whyHeld(pg); why != "" {
-		return []string{why}
+	if why := q.whyHeld(pg); why.Message != "" {
+		return gang.Obstacles{why}
 	}
 	return nil
 }
 
 // shortages names the resources of which a queue has too little left for Pods. It leaves out how much is left, which
 // changes with every Pod of other workloads.
-func (q *Queue) shortages(pods []*corev1.Pod) []string {
+func (q *Queue) shortages(pods []*corev1.Pod) gang.Obstacles {
 	if len(q.Limits) == 0 {
 		return slices.Clone(q.Reported)
 	}
@@ -207,13 +179,14 @@ func (q *Queue) shortages(pods []*corev1.Pod) []string {
 			needed[name] = sum
 		}
 	}
-	var found []string
+	var found gang.Obstacles
 	for _, limit := range q.Limits {
 		for _, name := range slices.Sorted(maps.Keys(limit.Capability)) {
 			capability, need := limit.Capability[name], needed[name]
 			if !need.IsZero() && !limit.hasRoom(name, need) {
-				found = append(found, fmt.Sprintf("queue %q has too little %s left: the Pods need %s of its capability of %s"+shortageAdvice,
-					limit.Queue, name, &need, &capability))
+				message := fmt.Sprintf("queue %q has too little %s left: the Pods need %s of its capability of %s"+shortageAdvice,
+					limit.Queue, name, &need, &capability)
+				found = append(found, gang.Obstacle{Kind: gang.QueueShortage, Message: message})
 			}
 		}
 	}

@@ -3,7 +3,6 @@ package volcano
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
+
+	"github.com/gangway-serving/gangway/internal/gang"
 )
 
 // Volcano first admits a gang to its queue, and only then looks for nodes. It admits one if its minResources fit into the
@@ -66,19 +67,12 @@ func AwaitsAdmission(pg *PodGroup) bool {
 	return pg.Status.Phase == schedulingv1beta1.PodGroupPending && pg.Spec.MinResources != nil
 }
 
-const (
-	queueHeldAdvice   = "; shrink or delete what waits there, or raise the capability"
-	clusterHeldAdvice = "; if the nodes have room for this gang, shrink or delete what waits there"
-)
-
-var heldPattern = regexp.MustCompile(`queue "[^;]+(` + queueHeldAdvice + `|` + clusterHeldAdvice + `)`)
-
-// whyHeld names the reservations that keep a gang out of its queue; "" for none. Like shortages, it leaves out the
-// amounts of others.
-func (q *Queue) whyHeld(pg *PodGroup) string {
+// whyHeld names the reservations that keep a gang out of its queue. The message is empty if there are none. Like
+// shortages, it leaves out the amounts of others.
+func (q *Queue) whyHeld(pg *PodGroup) gang.Obstacle {
 	switch {
 	case !AwaitsAdmission(pg):
-		return ""
+		return gang.Obstacle{}
 	case len(q.Reservations) == 0:
 		return q.ReportedHold
 	}
@@ -86,9 +80,9 @@ func (q *Queue) whyHeld(pg *PodGroup) string {
 		return r.Namespace == pg.Namespace && r.PodGroup == pg.Name // The two were read at different times.
 	})
 	if why := q.whyCapabilityIsHeld(pg, others); why != "" {
-		return why
+		return gang.Obstacle{Kind: gang.QueueReserved, Message: why}
 	}
-	return q.whyClusterIsHeld(pg, others)
+	return gang.Obstacle{Kind: gang.ClusterReserved, Message: q.whyClusterIsHeld(pg, others)}
 }
 
 // whyCapabilityIsHeld repeats Volcano's sum for the capability of the queue and of its ancestors.
@@ -161,19 +155,15 @@ func describeHolders(holders []Reservation, namespace string) string {
 	return strings.Join(named, " and ")
 }
 
-// IsGuess reports whether an obstacle holds only if the nodes have room, which the controller does not know.
-func IsGuess(obstacle string) bool { return strings.HasSuffix(obstacle, clusterHeldAdvice) }
-
-// Advice returns what to do about a message of Diagnose that blames the queue, which more nodes do not mend; "" for any
-// other message.
-func Advice(message string) string {
+// Advice returns the fix for an obstacle that blames the queue, or "" for any other obstacle.
+func Advice(kind gang.ObstacleKind) string {
 	const find = "to find those gangs, look for the Inqueue phase in kubectl get podgroups.scheduling.volcano.sh -A"
-	switch {
-	case strings.Contains(message, queueHeldAdvice):
+	switch kind {
+	case gang.QueueReserved:
 		return "shrink or delete the gangs that are blocking the queue, raise its capability, or use another queue; " + find
-	case strings.Contains(message, shortageAdvice):
+	case gang.QueueShortage:
 		return "raise the queue's capability, free up resources in the queue, use another queue, or lower the resource requests"
-	case strings.Contains(message, clusterHeldAdvice):
+	case gang.ClusterReserved:
 		return "shrink or delete the gangs that are blocking the queue, or add nodes if the existing ones are full; " + find
 	default:
 		return ""

@@ -1,6 +1,7 @@
 package volcano_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
 
@@ -79,13 +81,17 @@ func TestWhatHoldsAQueue(t *testing.T) {
 			if !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") || strings.Contains(got, "secret") {
 				t.Errorf("got %q, want %q and nothing of the namespace secret", got, tc.want)
 			}
-			if advice := volcano.Advice(got); (advice == "") != (got == "") {
+			_, classified := gang.Diagnose(s, waitingGang("a", "small", "q", "Pending", 4), nil)
+			if advice := volcano.Advice(classified.MostSpecific()); (advice == "") != (got == "") {
 				t.Errorf("the advice for %q is %q", got, advice)
 			}
 			user := &volcano.Scheduler{Queue: volcano.Queue{Name: "q"}}
 			user.RecallHold([]metav1.Condition{{}, {Message: "no nodes; " + got + "; more"}, {}})
 			if recalled := diagnose(user, "Pending"); recalled != got {
 				t.Errorf("recalled %q, want %q", recalled, got)
+			}
+			if _, recalled := gang.Diagnose(user, waitingGang("a", "small", "q", "Pending", 4), nil); !slices.Equal(recalled, classified) {
+				t.Errorf("recalled the obstacles %v, want %v", recalled, classified)
 			}
 			pod := &corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: "not ready"}}}}
 			explained := s.ExplainPod(pod, waitingGang("a", "small", "q", "Pending", 4)).Status.Conditions[0].Message

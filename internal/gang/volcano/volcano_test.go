@@ -202,7 +202,11 @@ func TestQueues(t *testing.T) {
 			t.Errorf("%s: got %q (%v), want %q", name, got, err, want)
 		}
 		viewer := &volcano.Scheduler{Queue: volcano.Queue{Name: name}}
-		if viewer.Recall([]metav1.Condition{{Message: got}}); describe(viewer) != got {
+		stored := []metav1.Condition{{Reason: workloadv1alpha1.ReasonGangPending, Message: got}}
+		if refusal := s.Refusal(); refusal != nil {
+			stored[0].Reason = refusal.Reason
+		}
+		if viewer.Recall(stored); describe(viewer) != got {
 			t.Errorf("%s: recalled %q, want %q", name, describe(viewer), got)
 		}
 	}

@@ -84,7 +84,7 @@ func Eviction(pod *corev1.Pod) string {
 	for _, c := range pod.Status.Conditions {
 		switch {
 		case pod.DeletionTimestamp == nil || c.Type != ConditionStopped || c.Status != corev1.ConditionTrue:
-		case strings.Contains(c.Reason, ReasonPodsReadyTimeout):
+		case isStoppedByTimeout(c):
 			return Timeout(pod.Name)
 		default:
 			return fmt.Sprintf("Kueue evicted Pod %q: %s", pod.Name, cmp.Or(c.Message, c.Reason))
@@ -93,10 +93,19 @@ func Eviction(pod *corev1.Pod) string {
 	return ""
 }
 
+// HasTimedOut reports whether waitForPodsReady has evicted a Pod.
+func HasTimedOut(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.Conditions, isStoppedByTimeout)
+}
+
+func isStoppedByTimeout(c corev1.PodCondition) bool {
+	return c.Type == ConditionStopped && strings.Contains(c.Reason, ReasonPodsReadyTimeout)
+}
+
 // TimedOutAt returns when waitForPodsReady evicted a Pod. It is zero for any other Pod.
 func TimedOutAt(pod *corev1.Pod) time.Time {
 	for _, c := range pod.Status.Conditions {
-		if c.Type == ConditionStopped && strings.Contains(c.Reason, ReasonPodsReadyTimeout) {
+		if isStoppedByTimeout(c) {
 			return c.LastTransitionTime.Time
 		}
 	}

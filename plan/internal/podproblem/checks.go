@@ -55,10 +55,15 @@ func gated(p *state.Pod) *Problem {
 
 // TopologyGated reports an admitted Pod for which Kueue has not chosen a node. Gates that users have added come first.
 func TopologyGated(p *state.Pod) *Problem {
-	if why := kueuepod.WhyTopologyGated(p.Pod); why != "" && len(unscheduled.Gates(p.Pod)) == 0 {
-		return &Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: why}
+	why := kueuepod.WhyTopologyGated(p.Pod)
+	if why == "" || len(unscheduled.Gates(p.Pod)) > 0 {
+		return nil
 	}
-	return nil
+	cause := KueueTopologyGate
+	if p.Annotations[kueuepod.AnnotationPodSetGroup] != "" {
+		cause = KueuePodSetGroupGate
+	}
+	return &Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: why, Details: Details{Cause: cause}}
 }
 
 // Unschedulable reports a Pod that its scheduler has tried and failed to place.
@@ -169,7 +174,10 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 		if waiting {
 			details = append(details, joinReason(c.State.Waiting.Reason, c.State.Waiting.Message))
 		}
-		return &Problem{Reason: reason, Message: fmt.Sprintf("Pod %q, %s %q: %s", p.Name, what, c.Name, strings.Join(details, "; "))}
+		return &Problem{
+			Reason: reason, Message: fmt.Sprintf("Pod %q, %s %q: %s", p.Name, what, c.Name, strings.Join(details, "; ")),
+			Details: Details{Pod: p.Name, Container: c.Name},
+		}
 	}
 	return nil
 }
@@ -200,11 +208,12 @@ func PodFailed(p *state.Pod) *Problem {
 
 // NotReady describes any Pod that is not Ready, so it must be the last check.
 func NotReady(p *state.Pod) *Problem {
-	message := "its containers have not started yet"
+	message, cause := "its containers have not started yet", Unspecified
 	if c := p.Condition(corev1.PodScheduled); p.Spec.NodeName == "" && c != nil && c.Reason == corev1.PodReasonSchedulerError {
 		message = "the scheduler reports an error: " + c.Message
 	} else if gates := unscheduled.Gates(p.Pod); len(gates) > 0 {
-		message = unscheduled.Gated + words.Plural(len(gates), "gate ", "gates ") + strings.Join(gates, ", ")
+		cause = SchedulingGate
+		message = "it cannot be scheduled while it has the scheduling " + words.Plural(len(gates), "gate ", "gates ") + strings.Join(gates, ", ")
 	} else if p.Spec.NodeName == "" {
 		message = "it is not scheduled yet"
 	} else if p.Updating {
@@ -216,7 +225,10 @@ func NotReady(p *state.Pod) *Problem {
 	} else if c != nil {
 		message = "its containers are not Ready yet"
 	}
-	return &Problem{Reason: workloadv1alpha1.ReasonPodsNotReady, Transient: true, Message: fmt.Sprintf("Pod %q: %s", p.Name, message)}
+	return &Problem{
+		Reason: workloadv1alpha1.ReasonPodsNotReady, Transient: true, Message: fmt.Sprintf("Pod %q: %s", p.Name, message),
+		Details: Details{Cause: cause},
+	}
 }
 
 // joinReason joins a reason and a message of the kubelet; either may be empty.

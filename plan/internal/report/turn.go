@@ -11,9 +11,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/internal/start"
 	"github.com/gangway-serving/gangway/plan/internal/target"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
@@ -25,8 +25,8 @@ var refusalsOfRoom = []string{
 }
 
 // isRefusal is false for Pods that the scheduler has not looked at, because room would not help them.
-func isRefusal(reason, message string) bool {
-	return slices.Contains(refusalsOfRoom, reason) && !unscheduled.IsIgnored(message)
+func isRefusal(p status.Problem) bool {
+	return slices.Contains(refusalsOfRoom, p.Reason) && podproblem.DetailsOf(p).Cause != podproblem.IgnoredByScheduler
 }
 
 // schedulerCheck is when to look again at a group that the scheduler has not judged yet. The status asks for another plan only
@@ -62,7 +62,7 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 		switch {
 		case isPlaced:
 			seen.IsPlaced = true
-		case isRefusal(problems[g.Name].Reason, problems[g.Name].Message), !isComplete && o.QuotaExceeded:
+		case isRefusal(problems[g.Name]), !isComplete && o.QuotaExceeded:
 			anyRefused = true
 		case isComplete:
 			anyUndecided = true
@@ -98,7 +98,7 @@ func startingGroups(o *arbiter.Outcome, problems map[string]status.Problem) (gro
 // isStandInRefused reports whether the scheduler finds no room for the stand-in of a group or of a role replica.
 func isStandInRefused(o *arbiter.Outcome, problems map[string]status.Problem) bool {
 	for _, g := range o.Groups {
-		if g.IsStandIn() && isRefusal(problems[g.Name].Reason, problems[g.Name].Message) {
+		if g.IsStandIn() && isRefusal(problems[g.Name]) {
 			return true
 		}
 		for r := range g.WantedReplicas() {

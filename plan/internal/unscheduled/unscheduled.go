@@ -47,18 +47,6 @@ func OfReplica(r *state.Replica) (pods []*corev1.Pod) {
 	return pods
 }
 
-// Ignored follows the quoted name of a scheduler in the message about Pods that the scheduler has not looked at.
-const Ignored = " has not processed "
-
-// IsIgnored reports whether a message is about such Pods, which room would not help.
-func IsIgnored(message string) bool { return strings.Contains(message, `"`+Ignored) }
-
-// Gated precedes the names of the gates in the message about a Pod that has Gates.
-const Gated = "it cannot be scheduled while it has the scheduling "
-
-// IsGated reports whether a message is about such a Pod.
-func IsGated(message string) bool { return strings.Contains(message, Gated) }
-
 // Gates returns the names of a Pod's scheduling gates. It omits Kueue's gates, because a user who removed them would bypass the quota.
 func Gates(pod *corev1.Pod) (names []string) {
 	for _, gate := range pod.Spec.SchedulingGates {

@@ -1,0 +1,81 @@
+package gang
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// ObstacleKind classifies an Obstacle. The kinds that blame a queue come last, from the least to the most specific.
+type ObstacleKind int
+
+const (
+	// OtherObstacle is an obstacle for which there is no specific advice.
+	OtherObstacle ObstacleKind = iota
+	// TopologyConstraint means that the Pods must run close to each other.
+	TopologyConstraint
+	// ClusterReserved means that other waiting gangs may have reserved the cluster's resources. It is a guess that holds only if
+	// the nodes have free capacity, which the controller does not know.
+	ClusterReserved
+	// QueueShortage means that running Pods use too much of the queue's capability.
+	QueueShortage
+	// QueueReserved means that other waiting gangs have reserved the queue's capability.
+	QueueReserved
+)
+
+// BlamesQueue reports whether the obstacle is in a queue, so that more nodes may not help.
+func (k ObstacleKind) BlamesQueue() bool { return k >= ClusterReserved }
+
+// Obstacle is a cause of pending Pods that the scheduler's own message does not name.
+type Obstacle struct {
+	Kind    ObstacleKind
+	Message string
+}
+
+// Obstacles are the obstacles of one gang or Pod.
+type Obstacles []Obstacle
+
+// Messages returns the message of each obstacle.
+func (all Obstacles) Messages() (messages []string) {
+	for _, o := range all {
+		messages = append(messages, o.Message)
+	}
+	return messages
+}
+
+// Has reports whether any obstacle is of a kind.
+func (all Obstacles) Has(kind ObstacleKind) bool {
+	return slices.ContainsFunc(all, func(o Obstacle) bool { return o.Kind == kind })
+}
+
+// Without returns a copy that omits the obstacles of a kind.
+func (all Obstacles) Without(kind ObstacleKind) Obstacles {
+	return slices.DeleteFunc(slices.Clone(all), func(o Obstacle) bool { return o.Kind == kind })
+}
+
+// MostSpecific returns the kind that determines the advice.
+func (all Obstacles) MostSpecific() (kind ObstacleKind) {
+	for _, o := range all {
+		kind = max(kind, o.Kind)
+	}
+	return kind
+}
+
+// ObstacleClassifier is a Scheduler that knows the kinds of its obstacles. The method is not part of Scheduler, because released
+// types expose that interface.
+type ObstacleClassifier interface {
+	// ClassifyObstacles is Scheduler.Diagnose with typed obstacles.
+	ClassifyObstacles(gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles)
+}
+
+// Diagnose is Scheduler.Diagnose with typed obstacles, for any scheduler.
+func Diagnose(s Scheduler, gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles) {
+	if classifier, ok := s.(ObstacleClassifier); ok {
+		return classifier.ClassifyObstacles(gang, waiting)
+	}
+	message, texts := s.Diagnose(gang, waiting)
+	for _, text := range texts {
+		obstacles = append(obstacles, Obstacle{Message: text})
+	}
+	return message, obstacles
+}
