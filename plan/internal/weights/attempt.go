@@ -103,12 +103,6 @@ func readExit(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) attempt {
 
 const adviceImage = "if the image does not include python3 with huggingface_hub, set weights.image"
 
-// These begin the details of a Job that has got no Pod or no node.
-const (
-	detailNoPod  = "it has no Pod"
-	detailNoNode = "it needs a node"
-)
-
 func readStart(o weightsjob.Observed, now time.Time) attempt {
 	if detail := kubeletProblem(o); detail != "" {
 		return attempt{phase: blocked, detail: detail}

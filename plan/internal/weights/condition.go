@@ -57,7 +57,7 @@ func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (re
 	case isRetrying && IsFailureOfJob(last.Reason):
 		return last.Reason, last.Message // The cause stays until an attempt gets further, so that alerts do not flap.
 	case hasFiles(record, a, last.Status):
-		return ReasonDownloaded, describeFiles(record, a, last.Message)
+		return ReasonDownloaded, describeFiles(record, a, last)
 	}
 	return describeJob(in, record, a)
 }
@@ -92,20 +92,19 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 		return workloadv1alpha1.ReasonWaitingForQuota, fmt.Sprintf("Job %q is waiting: %s", job, a.detail)
 	case a.phase == blocked:
 		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot start: %s", job, a.detail)
-	case a.phase == running && strings.HasPrefix(last.Message, downloads+": "):
+	case a.phase == running && hasProgress(last, downloads):
 		return ReasonDownloading, last.Message // A log that cannot be read does not take the percentage back.
 	case a.detail != "":
 		return ReasonDownloading, downloads + "; " + a.detail
-	case isNoFurther(in, a, last.Message):
+	case isNoFurther(in, a, last):
 		return last.Reason, last.Message
 	}
 	return ReasonDownloading, downloads
 }
 
 // isNoFurther reports whether the Job replaces one that got no Pod or no node, and has no node yet either.
-func isNoFurther(in *Input, a *attempt, lastMessage string) bool {
-	lackedThem := strings.Contains(lastMessage, detailNoPod) || strings.Contains(lastMessage, detailNoNode)
-	return lackedThem && a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "")
+func isNoFurther(in *Input, a *attempt, last metav1.Condition) bool {
+	return lackedPodOrNode(last) && a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "")
 }
 
 func describeDownload(in *Input, record *workloadv1alpha1.WeightsStatus) string {
@@ -126,7 +125,7 @@ func withRetry(in *Input, cause string) string {
 		strings.TrimRight(cause, ". "), in.Owner.GetNamespace(), in.jobName())
 }
 
-func describeFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, lastMessage string) string {
+func describeFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, last metav1.Condition) string {
 	message := fmt.Sprintf("claim %q has %s at commit %s", record.ClaimName, describeRepositories(record), record.Commit)
 	if choiceOf(record).Found == download.Mistral {
 		message += ", in Mistral's format"
@@ -134,10 +133,7 @@ func describeFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, lastMessa
 	if a.report.Complete && a.report.Message != "" {
 		return message + "; " + a.report.Message
 	}
-	if strings.HasPrefix(lastMessage, message) {
-		return lastMessage // A warning of the script outlives its Pod.
-	}
-	return message
+	return withStoredWarning(message, last)
 }
 
 func progress(r *download.Report) string {

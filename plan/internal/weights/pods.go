@@ -2,10 +2,8 @@ package weights
 
 import (
 	"fmt"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
@@ -43,17 +41,6 @@ func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Ou
 // PodDownloads describes a Pod whose init container runs.
 func PodDownloads(pod *corev1.Pod) string {
 	return fmt.Sprintf("Pod %q downloads the weights", pod.Name)
-}
-
-// WithProgress adds the progress to the result of PodDownloads, if WeightsReady, which may be nil, has it.
-func WithProgress(downloads string, weightsReady *metav1.Condition) string {
-	if weightsReady == nil {
-		return downloads
-	}
-	if _, progress, found := strings.Cut(weightsReady.Message, downloads+": "); found {
-		return downloads + ": " + progress
-	}
-	return downloads
 }
 
 // PodFailure returns why the init container of a Pod has failed, with the way out; "" if it has not, or runs again.
