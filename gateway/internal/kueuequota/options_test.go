@@ -66,7 +66,7 @@ func read(t *testing.T, workloads string, pods ...corev1.Pod) Objects {
 
 // The messages have the wording of Kueue 0.19.
 func TestOptions(t *testing.T) {
-	const entry, worker = podSetPrefix + "entry: ", "; " + podSetPrefix + "worker: "
+	const entry, worker = "couldn't assign flavors to pod set entry: ", "; couldn't assign flavors to pod set worker: "
 	lacks := func(name, flavor, amount string) string {
 		return fmt.Sprintf("insufficient unused quota for %s in flavor %s, %s more needed", name, flavor, amount)
 	}

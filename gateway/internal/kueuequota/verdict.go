@@ -2,20 +2,12 @@ package kueuequota
 
 import (
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/api/resource"
-)
 
-// Kueue reports a shortfall only in the message of the QuotaReserved condition, for example:
-//
-//	couldn't assign flavors to pod set main: flavor a100 doesn't match node affinity, insufficient unused quota for nvidia.com/gpu in flavor h100, 2 more needed
-//
-// A message that this file does not recognize counts as Rejected, so a change in Kueue's wording cannot cause a needless swap.
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+)
 
 // Verdict is Kueue's decision on a Workload. A higher value is closer to running.
 type Verdict int
@@ -36,15 +28,6 @@ const (
 	Admitted
 )
 
-const podSetPrefix = "couldn't assign flavors to pod set "
-
-var (
-	lacksUnusedQuota = regexp.MustCompile(`insufficient unused quota for (\S+) in flavor (\S+), (\S+) more needed`)
-	exceedsQuota     = regexp.MustCompile(`insufficient quota for \S+ in flavor ([^\s,]+)`)
-	namesFlavor      = regexp.MustCompile(`[Ff]lavor "?([\w.-]*\w)`)
-	lacksNodes       = regexp.MustCompile(`topology "[^"]+" (doesn't allow|allows) to fit`)
-)
-
 // Verdict returns Kueue's decision. w can be nil if Kueue has not created the Workload yet.
 func (w *Workload) Verdict() Verdict {
 	if w == nil {
@@ -59,13 +42,12 @@ func (w *Workload) Verdict() Verdict {
 		return AwaitsChecks
 	case message == "":
 		return Undecided
-	case strings.Contains(message, "Pending the preemption"):
+	case kueue.IsPreempting(message):
 		return Preempting
-	case strings.Contains(message, "unavailable in ClusterQueue"):
-		return Rejected
-	case lacksUnusedQuota.MatchString(message), lacksNodes.MatchString(message):
+	case kueue.LacksCapacity(message):
 		return LacksCapacity
 	}
+	// An unknown message counts as a rejection, so that a change in Kueue's wording cannot cause a needless swap.
 	return Rejected
 }
 
@@ -87,20 +69,11 @@ type rejection struct {
 // rejections returns the rejection of each PodSet that the message names.
 func (w *Workload) rejections() map[string]rejection {
 	all := map[string]rejection{}
-	for _, part := range strings.Split(w.message(), podSetPrefix)[1:] {
-		podSet, reasons, _ := strings.Cut(part, ": ")
-		r := rejection{flavors: map[string]bool{}, missing: map[Quota]int64{}}
-		for _, match := range namesFlavor.FindAllStringSubmatch(reasons, -1) {
-			r.flavors[match[1]] = false
-		}
-		for _, match := range lacksUnusedQuota.FindAllStringSubmatch(reasons, -1) {
-			if amount, err := resource.ParseQuantity(match[3]); err == nil {
-				quota := Quota{Flavor: match[2], Resource: corev1.ResourceName(match[1])}
-				r.flavors[quota.Flavor], r.missing[quota] = true, quota.amountOf(amount)
-			}
-		}
-		for _, match := range exceedsQuota.FindAllStringSubmatch(reasons, -1) {
-			r.flavors[match[1]] = false
+	for podSet, parsed := range kueue.ParseRejections(w.message()) {
+		r := rejection{flavors: parsed.Flavors, missing: map[Quota]int64{}}
+		for _, s := range parsed.Shortfalls {
+			quota := Quota{Flavor: s.Flavor, Resource: s.Resource}
+			r.missing[quota] = quota.amountOf(s.Amount)
 		}
 		all[podSet] = r
 	}

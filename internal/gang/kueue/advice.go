@@ -59,7 +59,7 @@ var fixes = []struct {
 	},
 	{regexp.MustCompile(`for Kueue's reason, run kubectl describe workloads`), UnsubmittedAdvice},
 	{regexp.MustCompile(`doesn't match ClusterQueue selector`), "add the namespace to the ClusterQueue's namespaceSelector"},
-	{regexp.MustCompile(`resource \S+ unavailable in ClusterQueue`), "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
+	{lacksResource, "add the resource to the ClusterQueue's coveredResources, and give it a quota"},
 	{regexp.MustCompile(`is not mapped in DRA configuration`), "add the DeviceClass to resources.deviceClassMappings in Kueue's configuration"},
 	{
 		regexp.MustCompile(`FirstAvailable device selection is not supported|AllocationMode 'All' is not supported|does not support use of resource claims`),
@@ -94,7 +94,7 @@ var fixes = []struct {
 		"raise the ClusterQueue's quota or request fewer resources, because the request exceeds the whole quota",
 	},
 	{
-		regexp.MustCompile(`topology "[^"]+" (doesn't allow|allows) to fit`),
+		lacksNodes,
 		"add nodes, free some GPUs, or relax the Pods' topology annotations, because Kueue finds no nodes for them; to see the free GPUs, run kubectl gangway gpus",
 	},
 	{
