@@ -19,7 +19,9 @@ import (
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/wire/poddryrun"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -73,7 +75,7 @@ func (d *podDryRun) validate(ctx context.Context, namespace string, templates, o
 		oldResults = d.run(ctx, namespace, before, false)
 	}
 	for i := range results {
-		if len(old) > 0 && strings.HasPrefix(results[i].Rejection, "exceeded quota") {
+		if len(old) > 0 && capacity.IsQuotaRefusal(results[i].Rejection) {
 			results[i].Rejection += quotaHint
 		}
 	}
@@ -150,7 +152,7 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 		explain(<-pod, result)
 	}
 	if !complete && ctx.Err() != nil && result.NotChecked == "" && result.Rejection == "" && len(result.Causes)+len(result.Dropped) == 0 {
-		result.NotChecked = reasonTimeout // The PodTemplate may have lost a field.
+		result.NotChecked = poddryrun.Timeout // The PodTemplate may have lost a field.
 	}
 	result.Warnings = warnings.texts
 }
@@ -191,10 +193,8 @@ func (d *podDryRun) createTemplate(ctx context.Context, namespace string, t *pod
 }
 
 const (
-	reasonTimeout     = "the API server or a webhook for Pods did not respond within 1 s"
 	reasonUnreachable = "the API server was not reachable"
 	quotaHint         = "; replaced Pods release their quota during the update, unless maxSurge is set"
-	reasonHidden      = "you are not allowed to create Pods in this namespace; the object's status will show the reason"
 )
 
 // reason returns the message of the API server, without the name of the Pod.
@@ -202,7 +202,7 @@ func reason(err error) string {
 	var status apierrors.APIStatus
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), apierrors.IsTimeout(err):
-		return reasonTimeout
+		return poddryrun.Timeout
 	case !errors.As(err, &status):
 		return reasonUnreachable
 	}
@@ -223,10 +223,10 @@ func (d *podDryRun) hideReasons(ctx context.Context, namespace string, results [
 	for i := range results {
 		r := &results[i]
 		if r.Rejection != "" && !allowed() {
-			r.Rejection = reasonHidden
+			r.Rejection = poddryrun.Hidden
 		}
-		if r.NotChecked != "" && r.NotChecked != reasonTimeout && r.NotChecked != reasonUnreachable && !allowed() {
-			r.NotChecked = reasonHidden
+		if r.NotChecked != "" && r.NotChecked != poddryrun.Timeout && r.NotChecked != reasonUnreachable && !allowed() {
+			r.NotChecked = poddryrun.Hidden
 		}
 		if len(r.Warnings) > 0 && !allowed() {
 			r.Warnings = nil

@@ -4,18 +4,15 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/plan/action"
 )
-
-// quotaMessage is part of the error of the ResourceQuota admission plugin, which sets no cause.
-const quotaMessage = "exceeded quota"
 
 // kindOf classifies an error of the API server.
 //
@@ -31,7 +28,7 @@ func kindOf(err error) action.FaultKind {
 		return action.Transient
 	}
 	switch {
-	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), quotaMessage):
+	case apierrors.IsForbidden(err) && capacity.IsQuotaRefusal(err.Error()):
 		return action.QuotaExceeded
 	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause),
 		apierrors.IsConflict(err),

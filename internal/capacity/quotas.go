@@ -16,6 +16,7 @@ import (
 // This file counts ResourceQuotas as pkg/quota/v1/evaluator/core/pods.go of Kubernetes does.
 
 // IsQuotaRefusal reports whether a message has the words with which the API server refuses an object for a full quota.
+// The ResourceQuota admission plugin sets no typed cause.
 func IsQuotaRefusal(message string) bool { return strings.Contains(message, "exceeded quota") }
 
 // keyOfAllPods also counts the Pods that have finished.

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
@@ -79,7 +80,7 @@ func concedeDevice(c, server *corev1.Container, name corev1.ResourceName, refusa
 	switch {
 	case !isStated:
 		c.Resources.Limits = with(c.Resources.Limits, name, resource.MustParse("0"))
-	case own.IsZero() && !own.Equal(server.Resources.Limits[name]) && !isQuotaRefusal(refusal):
+	case own.IsZero() && !own.Equal(server.Resources.Limits[name]) && !capacity.IsQuotaRefusal(refusal):
 		c.Resources.Limits[name] = server.Resources.Limits[name]
 	default:
 		return false

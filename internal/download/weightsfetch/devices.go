@@ -3,12 +3,12 @@ package weightsfetch
 import (
 	"cmp"
 	"regexp"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -43,7 +43,7 @@ func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun
 	for hasChanged := len(zeros) > 0; hasChanged; hasChanged = raiseToMinimum(zeros, err.Error()) {
 		err = dryRun(next.DeepCopy())
 		// The API server checks quotas last, so a Pod that only exceeds a quota has passed the LimitRanges.
-		if err == nil || isQuotaRefusal(err.Error()) {
+		if err == nil || capacity.IsQuotaRefusal(err.Error()) {
 			*pod = *next
 			return true
 		}
@@ -52,8 +52,6 @@ func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun
 }
 
 func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) }
-
-func isQuotaRefusal(refusal string) bool { return strings.Contains(refusal, "exceeded quota") }
 
 // ownContainers returns Gangway's init containers, or the container of a download Job.
 func ownContainers(pod *corev1.Pod) (own []*corev1.Container) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/wire/poddryrun"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -34,7 +35,7 @@ func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, ch
 				"or copy the weights to a bucket or a claim"}
 		}
 		unchecked = heard.of("pod-not-checked")
-		if wasSlow := strings.Contains(unchecked, "did not respond"); !wasSlow {
+		if !poddryrun.IsTimeout(unchecked) {
 			break
 		}
 	}
@@ -51,8 +52,7 @@ func tryModel(ctx context.Context, c client.Client, change Change) error {
 
 // mayPass reports whether the cause can be a quota that other Pods are about to release. Quotas.check judges those.
 func mayPass(why string, change Change) bool {
-	isHidden := strings.Contains(why, "not allowed to create Pods")
-	return (change.Exists || TakesTurns(change.Model)) && (capacity.IsQuotaRefusal(why) || isHidden)
+	return (change.Exists || TakesTurns(change.Model)) && (capacity.IsQuotaRefusal(why) || poddryrun.IsHidden(why))
 }
 
 // wayPast returns advice for the words of the API server.
