@@ -82,7 +82,7 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 		if err != nil {
 			return reconcile.Result{}, err
 		}
-		recheckReleases, err := w.addOlderDataPlanes(ctx, o, ours)
+		recheckReleases, err := w.addOlderDataPlanes(ctx, result, o, ours)
 		if err != nil {
 			return reconcile.Result{}, err
 		}

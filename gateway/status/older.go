@@ -9,17 +9,17 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/discovery"
-	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // newField is a field of a policy or a model that the data planes of earlier releases lack.
@@ -55,25 +55,28 @@ func hasModelChoice(r *gatewayv1.HTTPRoute) bool {
 	return modelinfo.ControllerOf(r).IsModel() && (r.Annotations[reach.AnnotationWeight] != "" || r.Annotations[reach.AnnotationFallback] != "")
 }
 
-// blamesEnvoy reports whether a condition says that Envoy lacks a newField, which no upgrade changes.
-func blamesEnvoy(c metav1.Condition) bool {
-	return strings.Contains(c.Message, conditions.NoKeepAliveOnEnvoyNote) || strings.Contains(c.Message, conditions.NoModelChoiceOnEnvoyNote)
+// isIgnoredByEnvoy reports whether an object's newField has no effect because its Gateway runs Envoy. The translation has already
+// said so, and no upgrade would help.
+func isIgnoredByEnvoy(o client.Object, gateway *gatewayv1.GatewayStatus) bool {
+	_, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy)
+	return !isTokenPolicy && gateway != nil && meta.IsStatusConditionTrue(gateway.Conditions, names.ConditionEnvoy)
 }
 
 // addOlderDataPlanes names, in the accepted entries of an object with a newField, a data plane that lacks the field.
 // For such an object, it returns the time of the next pass.
-func (w *Writer) addOlderDataPlanes(ctx context.Context, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
+func (w *Writer) addOlderDataPlanes(ctx context.Context, result *translate.Result, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
 	field := newFieldOf(o)
 	if field == nil {
 		return 0, nil
 	}
 	for i, entry := range entries {
+		gateway := ancestorName(entry.ParentRef, o.GetNamespace())
 		changed := slices.Clone(entry.Conditions)
 		accepted := meta.FindStatusCondition(changed, string(gatewayv1.PolicyConditionAccepted))
-		if !meta.IsStatusConditionTrue(changed, string(gatewayv1.PolicyConditionAccepted)) || slices.ContainsFunc(changed, blamesEnvoy) {
+		if !meta.IsStatusConditionTrue(changed, string(gatewayv1.PolicyConditionAccepted)) || isIgnoredByEnvoy(o, result.Gateways[gateway]) {
 			continue
 		}
-		reports, _, err := w.reports(ctx, ancestorName(entry.ParentRef, o.GetNamespace()))
+		reports, _, err := w.reports(ctx, gateway)
 		if err != nil {
 			return 0, err
 		}
