@@ -37,6 +37,8 @@ type Phase struct {
 	// Word is the reason of the condition Ready in a word or two, and Message its message.
 	Word, Message string
 	IsAsleep      bool
+	// IsUpdating is true if Word and Message describe a rollout.
+	IsUpdating bool
 }
 
 // passing are the reasons of a whole model that end by themselves. modelstatus.IsPassing has the reasons of its parts.
@@ -64,11 +66,11 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 	case isReady && m.Replicas == 0:
 		return Phase{Tone: Resting, Word: "Stopped", Message: message}
 	case meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionUpdateInProgress) && reason != workloadv1alpha1.ReasonWeightsPending:
-		return Phase{Tone: Changing, Word: "Updating", Message: meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionUpdateInProgress).Message}
+		return Phase{Tone: Changing, Word: "Updating", IsUpdating: true, Message: meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionUpdateInProgress).Message}
 	case isReady:
 		return Phase{Tone: Serving, Word: "Ready", Message: message}
 	default:
-		return Phase{Tone: Changing, Word: Words(reason), Message: message}
+		return Phase{Tone: Changing, Word: Words(reason), Message: message, IsUpdating: reason == workloadv1alpha1.ReasonRollingUpdate}
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/diagnosis"
@@ -222,7 +221,7 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 		return r
 	}
 	f := findings[max(0, slices.IndexFunc(findings, func(f explain.Finding) bool { return f.Advice != "" }))]
-	if isRollout := m.Phase.Word == fleet.Words(workloadv1alpha1.ReasonRollingUpdate); len(f.Why) > 0 && !isRollout {
+	if len(f.Why) > 0 && !m.Phase.IsUpdating {
 		r.Why = strings.Join(f.Why, "; ")
 	}
 	if f.Advice != "" {
