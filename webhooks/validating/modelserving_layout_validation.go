@@ -153,7 +153,7 @@ func ranksError(r engineRole, s *engineplugin.Server, l roleLayout) *field.Error
 		return nil
 	case sizes == "":
 		flag, each := s.Engine.TensorFlag[0], max(wholeGPUs(s.Server, l.state), 1)
-		return ruleEngineRanks.required(args, "it is 1 for %[3]d Pods: add a flag such as %[1]s=%[2]d, "+
+		return ruleEngineRanks.required(args, "it is 1 for %[3]d Pods"+adviceAddFlag+" %[1]s=%[2]d, "+
 			"or remove workerReplicas and use %[1]s=%[4]d", flag, each*s.Pods, s.Pods, each)
 	default:
 		return ruleEngineRanks.invalid(args, sizes, "it is %d for %d Pods (1 + workerReplicas): %s", layout.WorldSize, s.Pods, ruleEngineRanks.Fix)

@@ -63,9 +63,18 @@ func errorKey(err *field.Error, normalize pathNormalizer) string {
 		err.Origin, normalize(err.Field), err.BadValue, err.Type, roleIndex.ReplaceAllString(detail, "roles[]"))
 }
 
+// These phrases begin the advice in a layout error. A field.Error has no separate field for advice, so the messages and layoutAdvice
+// share them.
+const (
+	adviceSetWorkers = "set workerReplicas"
+	adviceLower      = ", or lower the "
+	adviceAddFlag    = ": add a flag such as"
+)
+
 // layoutAdvice matches the advice at the end of a layout error. errorKey ignores the advice, because an edit to unrelated fields can
 // change it without changing the error.
-var layoutAdvice = regexp.MustCompile(`(, (or )?set workerReplicas|, or lower the sizes|: add a flag such as).*`)
+var layoutAdvice = regexp.MustCompile(`(, (or )?` + regexp.QuoteMeta(adviceSetWorkers) +
+	`|` + regexp.QuoteMeta(adviceLower) + `|` + regexp.QuoteMeta(adviceAddFlag) + `).*`)
 
 var (
 	roleIndex      = regexp.MustCompile(`roles\[\d+\]`)

@@ -59,7 +59,7 @@ func orLowerSizes(s *engine.Server, gpus int, sizes string) string {
 	if s.Ranks().Ports == engine.PortForEachRank && gpus == 1 {
 		return ""
 	}
-	return ", or lower the " + sizes
+	return adviceLower + sizes
 }
 
 // wholeGPUs returns how many GPUs a server gets from a device plugin and from claims, or 0 if they cannot be counted.

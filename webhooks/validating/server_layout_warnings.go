@@ -57,7 +57,7 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 	if l.ms == nil || l.isTrial || pods < 1 || pods > math.MaxInt16 {
 		return ""
 	}
-	advice := fmt.Sprintf("%sset workerReplicas from %d to %d", separator, l.role().WorkerReplicas, pods-1)
+	advice := fmt.Sprintf("%s%s from %d to %d", separator, adviceSetWorkers, l.role().WorkerReplicas, pods-1)
 	trial := l.alone()
 	trial.isTrial, trial.role().WorkerReplicas = true, int32(pods-1)
 	if trial.works() {
