@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"net/url"
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -52,23 +51,20 @@ func isMissingAPI(err error) bool {
 	return apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
 }
 
-// forbidden matches the reason for which the API server's authorization rejects a request.
-var forbidden = regexp.MustCompile(`User ".*" cannot ([a-z]+) resource .*`)
-
 // missingPermission names the permission that the user needs, and a ClusterRole of Kubernetes that contains it.
 func missingPermission(err error) string {
-	match := forbidden.FindStringSubmatch(err.Error())
-	if !apierrors.IsForbidden(err) || match == nil {
+	denial, isDenied := unreadable.ParseDenial(err.Error())
+	if !apierrors.IsForbidden(err) || !isDenied {
 		return ""
 	}
 	role := "edit"
-	switch match[1] {
+	switch denial.Verb {
 	case "get", "list", "watch":
-		if !strings.Contains(match[0], `resource "secrets"`) { // The role view cannot read them.
+		if !denial.IsAboutSecrets { // The role view cannot read them.
 			role = "view"
 		}
 	}
-	return fmt.Sprintf("%s; the ClusterRole %q grants this permission", match[0], role)
+	return fmt.Sprintf("%s; the ClusterRole %q grants this permission", denial.Message, role)
 }
 
 // noConnection explains that no API server answers.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -23,6 +22,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/unreadable"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -105,7 +105,7 @@ func (c *simulator) route(ctx context.Context, obj *unstructured.Unstructured) (
 // assumeController adds the name of the Gateway controller that accepts the route in a forecast, if the GatewayClass could
 // not be read.
 func (c *simulator) assumeController(in *route.Input) {
-	isHidden := slices.ContainsFunc(c.observer.Missing(), func(message string) bool { return strings.HasPrefix(message, "gateway") })
+	isHidden := slices.ContainsFunc(c.observer.Missing(), unreadable.IsAboutGateway)
 	if isHidden || objectstore.IsOffline(c.store) {
 		room.AssumeController(in)
 	}
