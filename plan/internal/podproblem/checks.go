@@ -158,13 +158,7 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 		c := &list[i]
 		last := exitlog.Last(c)
 		waiting := c.State.Waiting != nil && c.State.Waiting.Reason == crashLoopBackOff
-		// vLLM exits with 0 when its engine has died, so a message counts too.
-		hasCrashed := last != nil && (last.ExitCode != 0 || exitlog.Cause(last.Message) != "")
-		// A crash from before the Pod was last Ready is not why it is not Ready now.
-		again := c.RestartCount > 0 && !c.Ready && hasCrashed && !last.FinishedAt.Time.Before(p.ReadySince().Add(-state.ReadinessLag))
-		failing := c.State.Terminated != nil && c.State.Terminated.ExitCode != 0
-		isCrash := (again || failing) && !p.IsPlannedRestart(c)
-		if !waiting && !isCrash {
+		if !waiting && !isCrash(p, c, last) {
 			continue
 		}
 		var details []string
@@ -180,6 +174,16 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 		}
 	}
 	return nil
+}
+
+// isCrash reports whether a container is not Ready because of a crash. last is its last exit, or nil.
+func isCrash(p *state.Pod, c *corev1.ContainerStatus, last *corev1.ContainerStateTerminated) bool {
+	// vLLM exits with 0 when its engine has died, so a message counts too.
+	hasCrashed := last != nil && (last.ExitCode != 0 || exitlog.Cause(last.Message) != "")
+	// A crash from before the Pod was last Ready is not why it is not Ready now.
+	again := c.RestartCount > 0 && !c.Ready && hasCrashed && !last.FinishedAt.Time.Before(p.ReadySince().Add(-state.ReadinessLag))
+	failing := c.State.Terminated != nil && c.State.Terminated.ExitCode != 0
+	return (again || failing) && !p.IsPlannedRestart(c)
 }
 
 // PodFailed reports a Pod in phase Failed or Succeeded, or a container, that never runs again. The Pod's own reason, for
