@@ -59,3 +59,7 @@ func Printable(text string) string {
 		return ' '
 	}, text)
 }
+
+// ManagerNotRunning is the state of the finding that no manager runs. The console recognizes that finding by this state, because the
+// released type explain.Finding has no field for a cause.
+const ManagerNotRunning = "not running"

@@ -188,11 +188,11 @@ func operator(o Observed, obj metav1.Object, observedGeneration int64) []Finding
 	hasNoLeader := o.Leader != nil && o.Leader.Spec.RenewTime == nil
 	switch {
 	case hasHadLeader && o.Now.Sub(o.Leader.Spec.RenewTime.Time) > leaderTimeout:
-		f.State = "not running"
+		f.State = words.ManagerNotRunning
 		f.Why = []string{fmt.Sprintf("no manager replica has renewed Lease %s/%s for %s, so Gangway is not making any changes",
 			o.Leader.Namespace, o.Leader.Name, duration.HumanDuration(o.Now.Sub(o.Leader.Spec.RenewTime.Time)))}
 	case observedGeneration != obj.GetGeneration() && hasNoLeader:
-		f.State = "not running"
+		f.State = words.ManagerNotRunning
 		f.Why = []string{"no manager replica holds the leader election Lease, so Gangway is not making any changes"}
 	case observedGeneration != obj.GetGeneration():
 		f.State = "the latest spec change has not been processed yet"

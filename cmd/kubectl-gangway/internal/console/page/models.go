@@ -133,7 +133,7 @@ func (v Models) stoppedOperator() (_ explain.Finding, found bool) {
 }
 
 func isStoppedOperator(f explain.Finding) bool {
-	return f.Subject == "Gangway" && f.State == "not running"
+	return f.Subject == "Gangway" && f.State == words.ManagerNotRunning
 }
 
 func (v Models) gaps(frame Frame) (gaps []string) {
