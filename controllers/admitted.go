@@ -15,7 +15,7 @@ import (
 // resourceVersion, as after any update without effect.
 type admittedClient struct {
 	client.Client
-	memory *admitted.Memory
+	memory *admitted.Tracker
 }
 
 func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...client.UpdateOption) error {
@@ -37,7 +37,7 @@ func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...c
 // undoAdmission gives the planner the HTTPRoute as it was last sent, and reports whether that differs from the observed
 // one. RouteReady would otherwise wait for an update that a policy always changes. Timeouts that are dropped stay
 // visible, because the planner reports them.
-func undoAdmission(memory *admitted.Memory, in *route.Input) bool {
+func undoAdmission(memory *admitted.Tracker, in *route.Input) bool {
 	if in.HTTPRoute == nil {
 		return false
 	}

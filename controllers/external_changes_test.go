@@ -182,7 +182,7 @@ func TestRecreatedModelServingWaitsForTerminatingPods(t *testing.T) {
 	env.create(first)
 	env.waitForAvailable(first, 2)
 	old := uids(env.pods(first))
-	env.kubelet.Hold("ms-")
+	env.kubelet.KeepTerminating("ms-")
 	env.delete(first)
 	env.deleteDependents(first)
 	second := twoRoles(2).Obj()
@@ -191,7 +191,7 @@ func TestRecreatedModelServingWaitsForTerminatingPods(t *testing.T) {
 	if diff := cmp.Diff(old, uids(env.allPods(second))); diff != "" {
 		t.Errorf("old Pods that still terminate (-want +got):\n%s", diff)
 	}
-	env.kubelet.Release("ms-")
+	env.kubelet.FinishTerminating("ms-")
 	env.waitForAvailable(second, 2)
 	for name, pod := range env.pods(second) {
 		if old[name] == string(pod.UID) || !metav1.IsControlledBy(pod, second) {

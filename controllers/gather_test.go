@@ -77,7 +77,7 @@ func TestNodeMissingInCacheIsReadFromAPIServer(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	env.stop()
-	env.kubelet.Hold("ms-")
+	env.kubelet.KeepTerminating("ms-")
 	env.delete(env.pods(ms)["ms-0-decode-0-0"])
 
 	nodes := func() []string {

@@ -34,7 +34,7 @@ func TestUnitIsRecreatedAfterAllItsPodsAreDeleted(t *testing.T) {
 			env.create(ms)
 			env.waitForAvailable(ms, 2)
 			before := env.pods(ms)
-			env.kubelet.Hold("ms-0-prefill-0-0")
+			env.kubelet.KeepTerminating("ms-0-prefill-0-0")
 			env.kubelet.Crash("ms-0-prefill-0-1")
 			want := map[string]string{}
 			for name, uid := range uids(before) {
@@ -52,7 +52,7 @@ func TestUnitIsRecreatedAfterAllItsPodsAreDeleted(t *testing.T) {
 			if diff := cmp.Diff(want, uids(env.allPods(ms))); diff != "" {
 				t.Errorf("Pods (-want +got):\n%s", diff)
 			}
-			env.kubelet.Release("ms-0-prefill-0-0")
+			env.kubelet.FinishTerminating("ms-0-prefill-0-0")
 			env.waitForAvailable(ms, 2)
 			env.expectKept(ms, before, "ms-1-")
 			if r := ms.Status.Recoveries; len(r) != 1 || r[0].Count != 1 {
@@ -71,7 +71,7 @@ func TestPodOnUnreachableNodeIsForceDeleted(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := env.pods(ms)
-	env.kubelet.Hold("ms-0-decode")
+	env.kubelet.KeepTerminating("ms-0-decode")
 	env.delete(before["ms-0-decode-0-0"])
 
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}}

@@ -46,7 +46,7 @@ type ModelServingReconciler struct {
 	own      *ownWrites
 	pace     *pace
 	memos    *memos
-	admitted *admitted.Memory
+	admitted *admitted.Tracker
 	memory   memory.Limit
 	reported *cache.Expiring
 	// hashes is Options.RevisionHashes.

@@ -50,7 +50,7 @@ func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
 	}}
 }
 
-func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory, gangScheduler *schedulerObjects) error {
+func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admitted.Tracker, gangScheduler *schedulerObjects) error {
 	indexer := mgr.GetFieldIndexer()
 	if err := gather.Index(context.Background(), indexer); err != nil {
 		return err

@@ -129,7 +129,7 @@ func TestFinalizerOfForceDeletedPodBlocksOnlyItsGroup(t *testing.T) {
 	if err := env.client.Update(t.Context(), held); err != nil {
 		t.Fatal(err)
 	}
-	env.kubelet.Hold(held.Name)
+	env.kubelet.KeepTerminating(held.Name)
 	env.delete(held)
 	env.delete(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})
 	env.advance(time.Minute, ms)

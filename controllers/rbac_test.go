@@ -117,7 +117,7 @@ func TestManagerNeedsOnlyInstalledPermissions(t *testing.T) {
 		ms.Spec.Replicas = ptr.To[int32](1) // Services are deleted.
 	})
 	env.waitForAvailable(ms, 1)
-	env.kubelet.Hold("ms-0-decode") // The Node is read, and a Pod force deleted.
+	env.kubelet.KeepTerminating("ms-0-decode") // The Node is read, and a Pod force deleted.
 	env.kubelet.Crash("ms-0-decode-0-0")
 	old := env.allPods(ms)["ms-0-decode-0-0"]
 	env.delete(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})

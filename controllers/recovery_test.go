@@ -291,7 +291,7 @@ func TestStalledRoleRecoveryRecreatesGroup(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := env.pods(ms)
-	env.kubelet.Hold("ms-0-decode-0-0")
+	env.kubelet.KeepTerminating("ms-0-decode-0-0")
 	env.kubelet.Crash("ms-0-decode-0-0")
 	gangwaytesting.Eventually(env, "deletion of the role replica", func(context.Context) error {
 		if pod := env.allPods(ms)["ms-0-decode-0-0"]; pod == nil || pod.DeletionTimestamp == nil {
@@ -309,7 +309,7 @@ func TestStalledRoleRecoveryRecreatesGroup(t *testing.T) {
 		return nil
 	})
 	env.waitForEvent(ms, workloadv1alpha1.EventRecoveryEscalated)
-	env.kubelet.Release("ms-0-decode-0-0")
+	env.kubelet.FinishTerminating("ms-0-decode-0-0")
 	env.waitForAvailable(ms, 1)
 }
 
@@ -321,7 +321,7 @@ func TestPodOnDeletedNodeIsForceDeleted(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := env.pods(ms)
-	env.kubelet.Hold("ms-0-decode")
+	env.kubelet.KeepTerminating("ms-0-decode")
 	env.kubelet.Crash("ms-0-decode-0-0")
 	gangwaytesting.Eventually(env, "termination of the Pod", func(context.Context) error {
 		if pod := env.allPods(ms)["ms-0-decode-0-0"]; pod == nil || pod.DeletionTimestamp == nil {

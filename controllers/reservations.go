@@ -84,7 +84,7 @@ func (r reservations) addTo(s state.Snapshot) {
 		return
 	}
 	if !r.informer.HasSynced() {
-		scheduler.RecallHold(s.ModelServing.Status.Conditions) // A new leader keeps the message until it knows better.
+		scheduler.RecallBlocker(s.ModelServing.Status.Conditions) // A new leader keeps the message until it knows better.
 		return
 	}
 	scheduler.Queue.Reservations = r.list()

@@ -288,7 +288,7 @@ func TestRoleRollingUpdateReplacesOnlyChangedRole(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := env.pods(ms)
-	env.kubelet.Hold("ms-0-decode-1")
+	env.kubelet.KeepTerminating("ms-0-decode-1")
 	env.change(ms, setImage(imageNew, "decode", "idle"))
 	gangwaytesting.Eventually(env, "availableReplicas drops while a role replica is replaced", func(context.Context) error {
 		env.get(ms)
@@ -297,7 +297,7 @@ func TestRoleRollingUpdateReplacesOnlyChangedRole(t *testing.T) {
 		}
 		return nil
 	})
-	env.kubelet.Release("ms-0-decode-1")
+	env.kubelet.FinishTerminating("ms-0-decode-1")
 	env.waitForAvailable(ms, 1)
 	for name, pod := range env.pods(ms) {
 		changed := strings.HasPrefix(name, "ms-0-decode-")

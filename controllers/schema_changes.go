@@ -29,7 +29,7 @@ type schemaChange struct {
 
 // setupSchemaChanges has objects written once more after an upgrade of their CRD. A field that the old CRD has dropped looks
 // like one that an admission policy removes, so it would otherwise never be sent again.
-func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *admitted.Memory) error {
+func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *admitted.Tracker) error {
 	enqueue := func(_ context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[schemaChange]) {
 		change := schemaChange{Capability(e.ObjectNew.GetName()), e.ObjectNew.GetGeneration()}
 		if writtenKinds[change.of] != "" && change.generation != e.ObjectOld.GetGeneration() {

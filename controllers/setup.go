@@ -99,7 +99,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	if err != nil {
 		return err
 	}
-	policies := admitted.NewMemory()
+	policies := admitted.NewTracker()
 	if err := setupModelServing(mgr, opts, capabilities, routes, downloads, policies, gangScheduler); err != nil {
 		return fmt.Errorf("set up the ModelServing controller: %w", err)
 	}

@@ -34,7 +34,7 @@ func TestUpgradeContinuesWhatIsInProgress(t *testing.T) {
 		env.clock.frozen.Store(&now) // No record expires, however slow the test is.
 		env.startKubelet()
 		for _, name := range []string{"rolling", "drained"} {
-			env.kubelet.Hold(name)
+			env.kubelet.KeepTerminating(name)
 		}
 		env.moveToKubelet(objects)
 		env.store(objects)
@@ -108,7 +108,7 @@ func (env *testEnv) finish(ms *workloadv1alpha1.ModelServing, wantKept int) {
 	if len(kept) != wantKept {
 		env.Errorf("%q has the Pods %v to keep, want %d", ms.Name, kept, wantKept)
 	}
-	env.kubelet.Release(ms.Name)
+	env.kubelet.FinishTerminating(ms.Name)
 	env.waitForAvailable(ms, *ms.Spec.Replicas)
 	pods := env.pods(ms)
 	for name, pod := range pods {

@@ -30,7 +30,7 @@ func TestUpgradeKeepsWaiting(t *testing.T) {
 		env, objects := newRecordedEnv(t, kubetest.AsIfRecordedAt(t, now, "lastTransitionTime", withOwnCordonedNode(t, recorded)))
 		env.clock.frozen.Store(&now) // No record expires, however slow the test is.
 		env.startKubelet()
-		env.kubelet.Hold("stuck")
+		env.kubelet.KeepTerminating("stuck")
 		cordoned := env.createCordonedNode()
 		env.moveToKubelet(slices.DeleteFunc(slices.Clone(objects), func(o *unstructured.Unstructured) bool {
 			node, _, _ := unstructured.NestedString(o.Object, "spec", "nodeName")
@@ -46,7 +46,7 @@ func TestUpgradeKeepsWaiting(t *testing.T) {
 		env.expectUpgradeKeeps(objects)
 
 		env.clock.frozen.Store(nil)
-		env.kubelet.Release("stuck")
+		env.kubelet.FinishTerminating("stuck")
 		env.delete(before["moving"]["moving-0-server-0-0"])
 		env.endRequests(models["answering"])
 		for name, keptGroup := range map[string]string{"stuck": "", "exited": "exited-0", "moving": "moving-1", "answering": "answering-0"} {

@@ -48,7 +48,7 @@ type VLLMServiceReconciler struct {
 	gather   *gather.VLLMServices
 	volcano  *schedulerObjects
 	writer   *apply.Writer
-	admitted *admitted.Memory
+	admitted *admitted.Tracker
 	clock    clock.PassiveClock
 	failures workqueue.TypedRateLimiter[reconcile.Request]
 
@@ -130,7 +130,7 @@ func (r *VLLMServiceReconciler) emit(ctx context.Context, v *aiinfrav1alpha1.VLL
 }
 
 // setupVLLMService registers the controller of VLLMServices.
-func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory, gangScheduler *schedulerObjects) error {
+func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *admitted.Tracker, gangScheduler *schedulerObjects) error {
 	pods, err := vllmPods(mgr, opts.Namespaces)
 	if err != nil {
 		return err

@@ -62,7 +62,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 		return Plan{Status: st, Events: events}, nil
 	}
 	targets := target.Decide(observed, strategy)
-	if targets.AwaitsSurvey() {
+	if targets.AwaitsLoadQuery() {
 		return askForSurvey(targets), nil
 	}
 	running := findRunning(targets) // An in-place update that starts below would hide them.
@@ -73,11 +73,11 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	in := report.Input(outcome, &writes, history.Current)
 	in.Base = records.Status
 	in.Base.Host, in.Base.NameSplit = writes.Route.Host, writes.NameSplit
-	report.AddTurn(outcome, &in)
+	report.AddSwapStatus(outcome, &in)
 	reported := status.Report(in)
 	report.AddUnservedName(outcome, writes.UnservedName, &reported)
 	report.AddRouteStatus(outcome, &reported)
-	report.AddStandIns(outcome, &reported)
+	report.AddReplacements(outcome, &reported)
 	report.AddStuckPods(outcome, &reported)
 	report.AddHungEngines(outcome, &reported)
 	report.AddFailingStarts(outcome, &reported)
@@ -100,11 +100,11 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 // because all budgets depend on which units stay. A group that breaks meanwhile still stops getting requests at once.
 func askForSurvey(targets *target.Model) Plan {
 	unchanged := arbiter.Decide(targets, nil, nil)
-	p := Plan{Sequences: write.RequestLabels(unchanged), Status: *targets.Status.DeepCopy(), RequeueAfter: targets.Survey.Wait}
+	p := Plan{Sequences: write.RequestLabels(unchanged), Status: *targets.Status.DeepCopy(), RequeueAfter: targets.LoadQuery.Wait}
 	if p.Status.LabelSelector == "" { // This is the first status, and an autoscaler fails without a selector.
 		p.Status.LabelSelector = facts.ScaleSelector(targets.Name, status.CountedRole(targets.ModelServing))
 	}
-	meta.SetStatusCondition(&p.Status.Conditions, targets.Survey.Question(targets.Generation))
+	meta.SetStatusCondition(&p.Status.Conditions, targets.LoadQuery.RequestCondition(targets.Generation))
 	return p
 }
 

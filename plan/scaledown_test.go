@@ -20,7 +20,7 @@ type serverStates = map[string]demand.ServerState
 // answerSurvey answers the question of the next plan, if that asks one.
 func (f *fixture) answerSurvey(states serverStates) {
 	p := f.compute()
-	answer := &demand.Survey{Asked: servers.SurveyAsked(p.Status.Conditions)}
+	answer := &demand.Survey{Asked: servers.LoadQueryTime(p.Status.Conditions)}
 	if answer.Asked.IsZero() {
 		return
 	}
@@ -29,7 +29,7 @@ func (f *fixture) answerSurvey(states serverStates) {
 		answer.Add(servers.Key(&f.pod(name).Pod), state)
 	}
 	report := servers.Read(f.Route.HTTPRoute, f.ModelServing.UID)
-	report.Survey = answer
+	report.LoadQueryResult = answer
 	f.report(*report)
 }
 
@@ -89,7 +89,7 @@ func TestScaleDownUsesWhatTheGatewayKnows(t *testing.T) {
 			// The choice must last when the answer is gone.
 			for i := range 2 {
 				p := f.compute()
-				if got, asked := scaledDown(p), servers.SurveyAsked(p.Status.Conditions); got != tc.want || !asked.IsZero() {
+				if got, asked := scaledDown(p), servers.LoadQueryTime(p.Status.Conditions); got != tc.want || !asked.IsZero() {
 					t.Fatalf("plan %d removes %q and asks at %v, want %q and no question", i, got, asked, tc.want)
 				}
 				f.storeStatus(p)
@@ -119,7 +119,7 @@ func TestScaleDownKeepsTheSurgeIfAnUpdatedGroupIsUnresponsive(t *testing.T) {
 	f.answerSurvey(serverStates{"ms-3-a-0-0": {Unresponsive: true}})
 	for i := range 2 {
 		p := f.compute()
-		got, asked := scaledDown(p), servers.SurveyAsked(p.Status.Conditions)
+		got, asked := scaledDown(p), servers.LoadQueryTime(p.Status.Conditions)
 		if got != "ms-3" || p.Status.SurgeReplicas != 1 || !asked.IsZero() {
 			t.Fatalf("plan %d removes %q with a surge of %d and asks at %v, want ms-3, a surge of 1 and no question", i, got, p.Status.SurgeReplicas, asked)
 		}
@@ -132,7 +132,7 @@ func TestScaleDownGoesOnWithoutAnAnswer(t *testing.T) {
 	f := newReportedFixture(t)
 	earlier := &demand.Survey{Asked: f.now.Add(-time.Minute)}
 	earlier.Add(servers.Key(&f.pod(drainedEntry).Pod), demand.ServerState{Work: 1})
-	f.report(servers.Report{Survey: earlier})
+	f.report(servers.Report{LoadQueryResult: earlier})
 	f.setReplicas(1)
 	for left := survey.Timeout; left > 0; left -= survey.Timeout / 2 {
 		if p := f.carryOut(); p.RequeueAfter != left {
@@ -147,7 +147,7 @@ func TestTheGatewayIsAskedOnlyIfThereIsAChoice(t *testing.T) {
 	for replicas, want := range []bool{false, true, false, false} {
 		f := newReportedFixture(t)
 		f.setReplicas(int32(replicas))
-		if asks := !servers.SurveyAsked(f.compute().Status.Conditions).IsZero(); asks != want {
+		if asks := !servers.LoadQueryTime(f.compute().Status.Conditions).IsZero(); asks != want {
 			t.Errorf("from 2 to %d replicas: asks is %t", replicas, asks)
 		}
 	}

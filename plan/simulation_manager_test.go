@@ -160,7 +160,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 		}
 	}
 	for _, p := range s.Pods {
-		if node := m.sim.nodes[p.Spec.NodeName]; node != nil && (p.DeletionTimestamp != nil || nodestate.MayGoAway(node)) {
+		if node := m.sim.nodes[p.Spec.NodeName]; node != nil && (p.DeletionTimestamp != nil || nodestate.IsDisrupted(node)) {
 			s.Nodes[node.Name] = node
 			if nodestate.IsUnreachable(node) {
 				maps.Copy(s.Nodes, m.sim.nodes)

@@ -266,7 +266,7 @@ func (sim *simulation) checkAtRest() {
 	sim.checkPrefillAtRest()
 	sim.checkStandbyAtRest()
 	sim.checkNamesAtRest()
-	if exceptSurveyPending.Applies(sim.now.Before(servers.SurveyAsked(ms.Status.Conditions).Add(survey.Timeout))) {
+	if exceptSurveyPending.Applies(sim.now.Before(servers.LoadQueryTime(ms.Status.Conditions).Add(survey.Timeout))) {
 		return
 	}
 	if reached := sim.reachedGroups(c); int(ms.Status.ServingReplicas) != reached {

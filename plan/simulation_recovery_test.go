@@ -70,7 +70,7 @@ func (sim *simulation) observeFailures(p *pass) {
 	if !semanticallyEqual(p.observed.Status, p.plan.Status) {
 		return // The pass may fail to record what it has seen.
 	}
-	if !servers.SurveyAsked(p.plan.Status.Conditions).IsZero() {
+	if !servers.LoadQueryTime(p.plan.Status.Conditions).IsZero() {
 		return // The pass decides nothing, and the scale-down that it waits for may remove the failed replica.
 	}
 	for _, failed := range p.snapshot.Pods {

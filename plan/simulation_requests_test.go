@@ -118,8 +118,8 @@ func (sim *simulation) reportRequests() {
 		}
 	}
 	report.Hung = sim.hungEngines()
-	report.Survey = sim.survey()
-	if !reflect.DeepEqual(report.Survey, g.report.Survey) {
+	report.LoadQueryResult = sim.survey()
+	if !reflect.DeepEqual(report.LoadQueryResult, g.report.LoadQueryResult) {
 		sim.manager.trigger()
 	}
 	isRenewed := len(report.Hung) > 0 && !report.Time.Equal(g.report.Time)

@@ -14,11 +14,11 @@ import (
 // survey answers the question of a scale-down. The servers have arbitrary work, and a third of them fail their requests just
 // then. Both follow from the question, so that a script needs no further step.
 func (sim *simulation) survey() *demand.Survey {
-	asked := servers.SurveyAsked(sim.modelServing().Status.Conditions)
+	asked := servers.LoadQueryTime(sim.modelServing().Status.Conditions)
 	if asked.IsZero() {
 		return nil
 	}
-	if last := sim.gateway.report.Survey; last.Answers(asked) {
+	if last := sim.gateway.report.LoadQueryResult; last.Answers(asked) {
 		return last
 	}
 	survey := &demand.Survey{Asked: asked}
@@ -34,9 +34,9 @@ func (sim *simulation) survey() *demand.Survey {
 // surveyed returns what a pass has heard of the server of a Pod.
 func (p *pass) surveyed(pod *corev1.Pod) demand.ServerState {
 	// A second scale-down within the same second uses the first one's response.
-	asked := cmp.Or(servers.SurveyAsked(p.snapshot.ModelServing.Status.Conditions), p.startedAt.Truncate(time.Second))
-	if p.report == nil || !p.report.Survey.Answers(asked) {
+	asked := cmp.Or(servers.LoadQueryTime(p.snapshot.ModelServing.Status.Conditions), p.startedAt.Truncate(time.Second))
+	if p.report == nil || !p.report.LoadQueryResult.Answers(asked) {
 		return demand.ServerState{}
 	}
-	return p.report.Survey.Servers[servers.Key(pod)]
+	return p.report.LoadQueryResult.Servers[servers.Key(pod)]
 }

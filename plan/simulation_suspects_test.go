@@ -15,7 +15,7 @@ func (sim *simulation) suspect(pod *corev1.Pod) {
 		return
 	}
 	sim.contradict()
-	sim.gateway.failure.Suspects = []servers.Suspect{{Pod: servers.Key(pod), Requests: 5, Contradictions: 5}}
+	sim.gateway.failure.Suspects = []servers.Suspect{{Pod: servers.Key(pod), Requests: 5, NewPodFailures: 5}}
 	sim.reportRequests()
 }
 

@@ -37,9 +37,9 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	case "sleep":
 		said[0].Status = metav1.ConditionTrue
 	case "withhold":
-		said = append(said, *turn.Turn{Withholds: true}.Condition())
+		said = append(said, *turn.State{Withholds: true}.Condition())
 	case "release":
-		said = append(said, *turn.Turn{StandbyNeeded: time.Unix(1, 0)}.Condition())
+		said = append(said, *turn.State{StandbyNeeded: time.Unix(1, 0)}.Condition())
 	}
 	r := s.Route.HTTPRoute.DeepCopy()
 	if r == nil {

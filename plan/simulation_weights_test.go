@@ -55,7 +55,7 @@ func (sim *simulation) endDownloads(succeed bool) {
 				report.Commit = fmt.Sprintf("%040x", sim.volume.commits)
 			}
 			switch folder := download.Path(request.Model, report.Commit, request.Include); request.Task {
-			case download.ToClaim:
+			case download.ToPVC:
 				sim.volume.folders = append(sim.volume.folders, ":"+folder)
 			case download.ToNode:
 				sim.disks.folders = append(sim.disks.folders, job.Spec.Template.Spec.NodeName+"/"+folder)

@@ -323,7 +323,7 @@ func TestAWebSocketToAModelIsAuditedWhenItOpens(t *testing.T) {
 
 func TestRejectDoesNotForwardAFormThatItHasNoMemoryToRead(t *testing.T) {
 	b := newAudited(t, snapshot(backend(t, http.HandlerFunc(replyAtNoon))), auditlog.Settings{OnFailure: auditlog.Reject})
-	others := b.limits.bodies.Pool().Claim(pool.Owner{}, nil)
+	others := b.limits.bodies.Pool().NewReservation(pool.Owner{}, nil)
 	defer others.Shrink(b.limits.bodies.Total)
 	for others.TryGrow(16 << 10) {
 	}

@@ -246,7 +246,7 @@ func TestNoClientSeesTheRunningUsageOfAnEngine(t *testing.T) {
 		c := calls[slices.IndexFunc(calls, func(c recorded.Call) bool {
 			return c.Path == "/v1/chat/completions" && strings.Contains(c.Request, options)
 		})]
-		b := newObserved(t, addTokenPolicy(snapshot(backend(t, c.Answer)), keeping(t, chatPrices), "alice"))
+		b := newObserved(t, addTokenPolicy(snapshot(backend(t, c.Response)), keeping(t, chatPrices), "alice"))
 		for own, want := range map[string]int{"": 0, usageOption: 1} {
 			_, got := b.expectChat(t, http.StatusOK, strings.Replace(c.Request, options, own, 1), asAlice)
 			line := b.logged(t, http.StatusOK, "")

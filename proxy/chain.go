@@ -48,67 +48,67 @@ func (p *Proxy) newChain() link.Chain {
 	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
 	return link.Chain{
 		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
-		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},
-		{Link: link.Func(policycheck.Link), For: link.All},
-		{Link: auth.New(p.policies), For: link.All, Filter: filter.TokenPolicy},
-		{Link: auditing.New(p.audit), For: link.All}, // It keeps the prompt as it was before any plugin.
-		{Link: allowed.New(p.policies, p.catalog), For: link.Forwarded | link.Local},
-		{Link: link.Func(share.Link), For: link.All},
-		{Link: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},
+		{Middleware: link.Func(cors.Middleware), For: link.All, Filter: filter.CORS},
+		{Middleware: link.Func(policycheck.Middleware), For: link.All},
+		{Middleware: auth.New(p.policies), For: link.All, Filter: filter.TokenPolicy},
+		{Middleware: auditing.New(p.audit), For: link.All}, // It keeps the prompt as it was before any plugin.
+		{Middleware: allowed.New(p.policies, p.catalog), For: link.Forwarded | link.Local},
+		{Middleware: link.Func(share.Middleware), For: link.All},
+		{Middleware: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},
 
 		// Which model answers? A request that goes to another model begins again with the first link, under that model's route.
-		{Link: link.Func(alias.Restore), For: link.Balanced},
-		{Link: fallback.ToModels(func() *modelhost.Chooser { return p.chooser }), For: link.Balanced},
+		{Middleware: link.Func(alias.Restore), For: link.Balanced},
+		{Middleware: fallback.ToModels(func() *modelhost.Chooser { return p.chooser }), For: link.Balanced},
 
 		// What is asked for? The gate follows the plugins, which can change the path. An alias is resolved before anything
 		// counts, so that a model has the same limits and prefix caches under all its names.
-		{Link: stored.New(p.providers), For: link.Balanced, Filter: filter.StoredResponses},
-		{Link: link.Func(gate.Link), For: link.Forwarded | link.Local},
-		{Link: link.Func(alias.Resolve), For: link.Forwarded},
+		{Middleware: stored.New(p.providers), For: link.Balanced, Filter: filter.StoredResponses},
+		{Middleware: link.Func(gate.Middleware), For: link.Forwarded | link.Local},
+		{Middleware: link.Func(alias.Resolve), For: link.Forwarded},
 
 		// What does it cost, and has the client room for it?
-		{Link: metering.New(models, p.quarantine, p.ledger), For: link.Forwarded},
-		{Link: metering.Fetches(p.ledger), For: link.Forwarded},
-		{Link: budget.New(p.policies, p.ledger, o.Registry), For: link.Forwarded},
-		{Link: link.Func(keepalive.Link), For: link.Forwarded}, // Any later link can make the request wait.
-		{Link: openlimit.New(queues), For: link.Forwarded},
-		{Link: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: link.Forwarded},
-		{Link: queueing.WakeSleeper(p.sleepers), For: link.Balanced}, // A request that is refused wakes no model.
-		{Link: link.Func(timeout.Link), For: link.Forwarded, Filter: filter.Timeout},
-		{Link: fallback.ToServices(p.providers), For: link.Balanced},
+		{Middleware: metering.New(models, p.quarantine, p.ledger), For: link.Forwarded},
+		{Middleware: metering.Fetches(p.ledger), For: link.Forwarded},
+		{Middleware: budget.New(p.policies, p.ledger, o.Registry), For: link.Forwarded},
+		{Middleware: link.Func(keepalive.Middleware), For: link.Forwarded}, // Any later link can make the request wait.
+		{Middleware: openlimit.New(queues), For: link.Forwarded},
+		{Middleware: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: link.Forwarded},
+		{Middleware: queueing.ActivateAliasMembers(p.sleepers), For: link.Balanced}, // A request that is refused wakes no model.
+		{Middleware: link.Func(timeout.Middleware), For: link.Forwarded, Filter: filter.Timeout},
+		{Middleware: fallback.ToServices(p.providers), For: link.Balanced},
 
 		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
-		{Link: link.Func(fallback.SkipIfDown), For: link.Balanced},
-		{Link: fallback.Count(o.Registry), For: link.Balanced | link.Fallback},
-		{Link: usageoption.Final(), For: link.Forwarded | link.Fallback},
-		{Link: usageoption.Running(p.policies, p.providers), For: link.Forwarded | link.Fallback},
-		{Link: cachesalt.Link{}, For: link.Forwarded},
-		{Link: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
-		{Link: link.Func(session.Link), For: link.Balanced},
-		{Link: link.Func(hashkey.Link), For: link.Forwarded},
-		{Link: requestid.New(), For: link.Forwarded},
-		{Link: link.Func(rewrite.Link), For: link.Forwarded | link.Fallback},
-		{Link: link.Func(resumable.Link), For: link.Forwarded},
-		{Link: picker.New(o.PickerTimeout, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
+		{Middleware: link.Func(fallback.SkipIfDown), For: link.Balanced},
+		{Middleware: fallback.Count(o.Registry), For: link.Balanced | link.Fallback},
+		{Middleware: usageoption.Final(), For: link.Forwarded | link.Fallback},
+		{Middleware: usageoption.Running(p.policies, p.providers), For: link.Forwarded | link.Fallback},
+		{Middleware: cachesalt.Middleware{}, For: link.Forwarded},
+		{Middleware: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
+		{Middleware: link.Func(session.Middleware), For: link.Balanced},
+		{Middleware: link.Func(hashkey.Middleware), For: link.Forwarded},
+		{Middleware: requestid.New(), For: link.Forwarded},
+		{Middleware: link.Func(rewrite.Middleware), For: link.Forwarded | link.Fallback},
+		{Middleware: link.Func(resumable.Middleware), For: link.Forwarded},
+		{Middleware: picker.New(o.PickerTimeout, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
 
 		// Which server, and when? The body is final from here on.
-		{Link: prompt.New(p.policies), For: link.Forwarded},
-		{Link: link.Func(rank.Link), For: link.Forwarded},
-		{Link: link.Func(prefill.Link), For: link.Forwarded},
-		{Link: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},
-		{Link: auditing.Admit(p.audit), For: link.Forwarded | link.Fallback}, // No backend gets a request before this.
-		{Link: mirror.New(models), For: link.Balanced, Filter: filter.Mirror},
-		{Link: link.Func(retry.Link), For: link.Forwarded, Filter: filter.Retry},
+		{Middleware: prompt.New(p.policies), For: link.Forwarded},
+		{Middleware: link.Func(rank.Middleware), For: link.Forwarded},
+		{Middleware: link.Func(prefill.Middleware), For: link.Forwarded},
+		{Middleware: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},
+		{Middleware: auditing.Admit(p.audit), For: link.Forwarded | link.Fallback}, // No backend gets a request before this.
+		{Middleware: mirror.New(models), For: link.Balanced, Filter: filter.Mirror},
+		{Middleware: link.Func(retry.Middleware), For: link.Forwarded, Filter: filter.Retry},
 		// An AIService is last, so that no mirror gets its credential.
-		{Link: hosted.New(p.providers), For: link.Forwarded | link.Fallback, Filter: filter.Provider},
+		{Middleware: hosted.New(p.providers), For: link.Forwarded | link.Fallback, Filter: filter.Provider},
 	}
 }
 
 // endOfChain sends a request that has passed all links, or answers it.
 func endOfChain(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	switch {
-	case attempt.Answer != nil:
-		return attempt.Answer()
+	case attempt.RespondForHost != nil:
+		return attempt.RespondForHost()
 	case attempt.Destination == nil:
 		return responseOfRoute(req, r), nil
 	case attempt.ToModel():

@@ -9,13 +9,13 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// claims is what a request has of the pools: its connection, a place among the open requests, and memory for its body.
-// It implements request.Claims and pool.Holder.
-type claims struct {
+// pooledResources is what a request has of the pools: its connection, a place among the open requests, and memory for its body.
+// It implements request.PooledResources and pool.Holder.
+type pooledResources struct {
 	limits *limits
 	conn   *clientConn
 	bodies *body.Budget
-	place  pool.Claim
+	place  pool.Reservation
 	// hasPlace is false while the request is past the limit, and is only read to find its owner.
 	hasPlace bool
 
@@ -26,12 +26,12 @@ type claims struct {
 
 // open makes the claims of a request whose headers have been matched. It gives the request its Budget, and a Context that an
 // eviction ends.
-func (c *claims) open(req *request.Request) error {
+func (c *pooledResources) open(req *request.Request) error {
 	owner, isKnown := ownerByHeaders(req)
 	// The context needs no other cancel, because it ends with that of net/http.
 	req.Context, c.cancel = context.WithCancelCause(req.Context)
 	c.bodies = c.limits.bodies.For(owner, c)
-	c.place = c.limits.places.Claim(owner, c)
+	c.place = c.limits.places.NewReservation(owner, c)
 	req.Body.Budget = c.bodies
 	c.conn.serves(c)
 	if isKnown {
@@ -46,9 +46,9 @@ func (c *claims) open(req *request.Request) error {
 	return nil
 }
 
-// Assign implements request.Claims.
-func (c *claims) Assign(owner pool.Owner) error {
-	if fits := c.bodies.Claim().MoveTo(owner); !fits {
+// Assign implements request.PooledResources.
+func (c *pooledResources) Assign(owner pool.Owner) error {
+	if fits := c.bodies.Reservation().MoveTo(owner); !fits {
 		return request.ErrNoMemory
 	}
 	if fits := c.place.MoveTo(owner); !fits {
@@ -59,7 +59,7 @@ func (c *claims) Assign(owner pool.Owner) error {
 }
 
 // takePlaces counts the connection and the request for their owner.
-func (c *claims) takePlaces(owner pool.Owner) error {
+func (c *pooledResources) takePlaces(owner pool.Owner) error {
 	if fits := c.conn.assign(owner); !fits {
 		c.conn.closing.Store(true)
 		return c.limits.tooManyConns
@@ -75,9 +75,9 @@ func (c *claims) takePlaces(owner pool.Owner) error {
 
 // responseBegins protects the request from an eviction for the sake of memory. What is left of its body belongs to others,
 // such as a mirror, so cutting the response would free nothing.
-func (c *claims) responseBegins() { c.bodies.Claim().SetState(pool.Protected) }
+func (c *pooledResources) responseBegins() { c.bodies.Reservation().SetState(pool.Protected) }
 
-func (c *claims) close() {
+func (c *pooledResources) close() {
 	if c.hasPlace {
 		c.place.Shrink(1)
 	}
@@ -85,7 +85,7 @@ func (c *claims) close() {
 }
 
 // Evict ends the request with the error that it would have got if the pool had been full when it came.
-func (c *claims) Evict(from *pool.Pool) {
+func (c *pooledResources) Evict(from *pool.Pool) {
 	switch from {
 	case c.limits.places:
 		c.cancel(c.limits.tooManyRequests)

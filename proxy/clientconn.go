@@ -23,7 +23,7 @@ type clientConn struct {
 	direct io.ReadWriter
 	// outer is the connection as net/http has it: this one, or TLS around it.
 	outer net.Conn
-	membership
+	connSetEntry
 	// peer is the address of the other end, or that in its PROXY header.
 	peer     netip.Addr
 	peerText string

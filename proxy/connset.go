@@ -35,16 +35,16 @@ type connSet struct {
 	idle list.List
 }
 
-// membership is the state of a connection in its connSet.
-type membership struct {
+// connSetEntry is the state of a connection in its connSet.
+type connSetEntry struct {
 	set   *connSet
-	claim pool.Claim
+	claim pool.Reservation
 	// surplus says that it came past the limit and has got no place since. countsAsSurplus also ends when it is closed.
 	surplus, countsAsSurplus atomic.Bool
 	// closing says that it must be closed after its response.
 	closing atomic.Bool
 	// request is the open one. It is nil with HTTP/2, which can have many.
-	request atomic.Pointer[claims]
+	request atomic.Pointer[pooledResources]
 
 	// The mutex of the set guards the other fields.
 	idle      *list.Element
@@ -62,7 +62,7 @@ func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 	}
 	c = &clientConn{Conn: conn, direct: tcp.Direct(conn)}
 	c.setPeer(conn.RemoteAddr())
-	c.set, c.claim = s, s.pool.Claim(pool.Owner{}, c)
+	c.set, c.claim = s, s.pool.NewReservation(pool.Owner{}, c)
 	// Before its first request it could not be told why it is closed. The timeout for headers limits that time.
 	c.claim.SetState(pool.Protected)
 	if fits := c.claim.TryGrow(1); fits {
@@ -85,7 +85,7 @@ func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 func (s *connSet) dispensable() *clientConn {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if oldest := s.idle.Front(); oldest != nil && !s.pool.HasRoom(1) {
+	if oldest := s.idle.Front(); oldest != nil && !s.pool.HasCapacity(1) {
 		if c := oldest.Value.(*clientConn); time.Since(c.idleSince) >= s.minIdle {
 			return c
 		}
@@ -145,7 +145,7 @@ func (s *connSet) setOwner(c *clientConn, owner pool.Owner) bool {
 }
 
 // serves notes which request must be told if the connection is evicted.
-func (c *clientConn) serves(request *claims) {
+func (c *clientConn) serves(request *pooledResources) {
 	if !c.http2.Load() {
 		c.request.Store(request)
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // withLongAnswers makes requests that are turned away count until the test has ended.
-func (b *bed) withLongAnswers() { b.upstream.Load().Of("llm").NoteAnswer(time.Hour) }
+func (b *bed) withLongAnswers() { b.upstream.Load().Of("llm").NoteResponseTime(time.Hour) }
 
 // awaitDemand returns the sequences that the control plane would add up for some data planes, once they are as wanted.
 func awaitDemand(t *testing.T, want demand.Requests, planes ...*bed) (got demand.Requests) {

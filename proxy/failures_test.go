@@ -86,7 +86,7 @@ func TestRecordedFailures(t *testing.T) {
 }
 
 // newRecordedFleet has two servers, and sends all requests to one of them first. That one gives the answer.
-func newRecordedFleet(t *testing.T, answer recorded.Answer) *fleet {
+func newRecordedFleet(t *testing.T, answer recorded.Response) *fleet {
 	var home atomic.Pointer[replica]
 	b := newFleet(t, 2, func(w http.ResponseWriter, c fleetCall) {
 		isFirst := home.CompareAndSwap(nil, c.replica)
@@ -105,7 +105,7 @@ func newRecordedFleet(t *testing.T, answer recorded.Answer) *fleet {
 	return b
 }
 
-func judgeAnswer(t *testing.T, request recorded.Request, answer recorded.Answer) verdict {
+func judgeAnswer(t *testing.T, request recorded.Request, answer recorded.Response) verdict {
 	b := newRecordedFleet(t, answer)
 	r, got := b.ask(t, "alice", request.Path(), request.Body("hello", 1, nil))
 	v := verdict{moves: got == answered}
@@ -123,7 +123,7 @@ func judgeAnswer(t *testing.T, request recorded.Request, answer recorded.Answer)
 }
 
 // judgeSilence is for an answer that never ends, so that its client gives up.
-func judgeSilence(t *testing.T, request recorded.Request, answer recorded.Answer) verdict {
+func judgeSilence(t *testing.T, request recorded.Request, answer recorded.Response) verdict {
 	b := newRecordedFleet(t, answer)
 	var v verdict
 	err := gangwaytesting.Await(t.Context(), waitLimit, func(ctx context.Context) error {

@@ -40,7 +40,7 @@ func TestWhenAModelFallsBackToAnother(t *testing.T) {
 				b := newObserved(t, newHost(t).fallingBack("", further).model("c", "models: [third]").served(tc.big, tc.small))
 				b.expectAnswerer(t, "big", tc.want)
 				line, object := <-b.records, map[string]string{"big": "ai/a/", "small": "ai/b/"}[tc.want[4:]]
-				if line.Model != "big" || line.AnsweredBy != tc.want[4:] || !strings.HasPrefix(line.Route, object) || !strings.Contains(line.Cluster, object) {
+				if line.Model != "big" || line.RespondingModel != tc.want[4:] || !strings.HasPrefix(line.Route, object) || !strings.Contains(line.Cluster, object) {
 					t.Errorf("the access log has %+v", line)
 				}
 				b.awaitFreeBudget(t)
@@ -234,7 +234,7 @@ func TestATrailerNamesTheFallbackAfterKeepAlives(t *testing.T) {
 	r := b.startChat(t, `{"model":"big","stream":true,"max_tokens":1}`)
 	close(p)
 	text, err := io.ReadAll(r.Body)
-	if err != nil || !strings.Contains(string(text), doneEvent) || r.Header[bymodel.AnswerHeader] != nil || r.Trailer.Get(bymodel.AnswerHeader) != "small" {
+	if err != nil || !strings.Contains(string(text), doneEvent) || r.Header[bymodel.RespondingModelHeader] != nil || r.Trailer.Get(bymodel.RespondingModelHeader) != "small" {
 		t.Errorf("got %v, %q and the trailers %v: %v", r.Header, text, r.Trailer, err)
 	}
 }
@@ -245,7 +245,7 @@ func TestEarlyHeadersNameNoModelOfASharedAlias(t *testing.T) {
 	r := b.startChat(t, `{"model":"chat","stream":true,"max_tokens":1}`)
 	close(p)
 	_, err := io.ReadAll(r.Body)
-	if err != nil || r.Header[bymodel.AnswerHeader] != nil || r.Trailer.Get(bymodel.AnswerHeader) != "new" {
+	if err != nil || r.Header[bymodel.RespondingModelHeader] != nil || r.Trailer.Get(bymodel.RespondingModelHeader) != "new" {
 		t.Errorf("got %v and the trailers %v: %v", r.Header, r.Trailer, err)
 	}
 }

@@ -28,7 +28,7 @@ type exchange struct {
 	out    responder
 	// upload is nil if the request has no body.
 	upload *upload
-	claims claims
+	claims pooledResources
 	// body is that of the response. answer takes its place once it may be read ahead, and is nil until then.
 	body   responseBody
 	answer *readahead.Reader
@@ -69,7 +69,7 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 	s.requests.Add(1)
 	s.limits.requests.Add(1)
 	e := &exchange{server: s, conn: connOf(r)}
-	e.claims = claims{limits: s.limits, conn: e.conn}
+	e.claims = pooledResources{limits: s.limits, conn: e.conn}
 	e.conn.received(r)
 	e.out = newResponder(&e.req, w, r, e.conn.outer, s.options.BodyTimeout)
 

@@ -172,5 +172,5 @@ func TestOnlyARequestThatGoesElsewhereLeavesAWish(t *testing.T) {
 
 	withFallback := newProviderBed(t, addProvider(t, s, echo))
 	wantAnswer(t, withFallback.startChat(t, providerQuestion), "theirs")
-	awaitUse(withFallback.bed, demand.Wished)
+	awaitUse(withFallback.bed, demand.Diverted)
 }

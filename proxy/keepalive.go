@@ -79,9 +79,9 @@ func (e *exchange) respondWithKeepAlives(r *http.Response) error {
 	if inTime := e.keepAlives.SendHeader(r); inTime {
 		return e.endBody(e.copyBody(r))
 	}
-	if name := r.Header[bymodel.AnswerHeader]; name != nil {
+	if name := r.Header[bymodel.RespondingModelHeader]; name != nil {
 		// The early headers could not know which model would answer. The end of the body replaces the trailers.
-		defer func() { r.Trailer = http.Header{bymodel.AnswerHeader: name} }()
+		defer func() { r.Trailer = http.Header{bymodel.RespondingModelHeader: name} }()
 	}
 	if failure := e.lateFailure(r); failure != nil {
 		e.stopKeepAlives()

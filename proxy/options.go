@@ -72,15 +72,15 @@ type Options struct {
 	reservationWait time.Duration
 	// lastRequestWait lets a test replace defaultLastRequestWait.
 	lastRequestWait time.Duration
-	// listTrialTime lets a test replace quarantine.TrialTime for lists of prompts.
+	// listTrialTime lets a test replace quarantine.IsolationTime for lists of prompts.
 	listTrialTime time.Duration
 	// minWatchPeriod lets a test replace health.MinWatchPeriod.
-	minWatchPeriod time.Duration
-	twinOption     //nolint:unused // Package twin calls its method through an interface.
+	minWatchPeriod  time.Duration
+	testHooksOption //nolint:unused // Package twin calls its method through an interface.
 }
 
-// twinOption keeps the name of the embedded field unexported.
-type twinOption = twin.Option //nolint:unused // Options embeds it.
+// testHooksOption keeps the name of the embedded field unexported.
+type testHooksOption = twin.Option //nolint:unused // Options embeds it.
 
 // WithDefaults returns the Options with the default in each limit that is not set.
 func (o Options) WithDefaults() Options {

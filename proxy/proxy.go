@@ -118,7 +118,7 @@ func New(o Options) *Proxy {
 		reported:  make(chan auditlog.State),
 	}
 	if o.ControlPlane != nil {
-		p.policies.SignIn.Refresh = func(ctx context.Context, keySetID string) (jwks.Answer, error) {
+		p.policies.OIDC.Refresh = func(ctx context.Context, keySetID string) (jwks.Answer, error) {
 			return jwks.Refresh(ctx, o.ControlPlane, jwks.Request{Node: o.Node, KeySetID: keySetID})
 		}
 	}
@@ -126,12 +126,12 @@ func New(o Options) *Proxy {
 		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, twin.Of(&o).DialAuditLog, twin.Of(&o).Seed)
 	}
 	if !twin.Of(&o).LacksRules {
-		p.quarantine = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.TrialTime))
+		p.quarantine = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.IsolationTime))
 	}
 	p.statements = statement.NewReader(p.ledger)
 	p.chain = p.newChain()
 	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
-	p.upstream.Twin = *twin.Of(&o)
+	p.upstream.TestHooks = *twin.Of(&o)
 	return p
 }
 
@@ -259,7 +259,7 @@ func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInte
 	p.isReporting.Store(true)
 	defer p.isReporting.Store(false)
 	addState := func(m *loadexchange.Message) {
-		m.StoreFailure, m.UsageStore, m.AuditLog = p.storeFailure(), p.ledger.StoreState(), p.audit.State()
+		m.ValkeyFailure, m.UsageDurability, m.AuditLog = p.storeFailure(), p.ledger.ValkeyState(), p.audit.State()
 	}
 	p.upstream.Load().Report(ctx, controlPlane, node, load.State{Add: addState, Delivered: p.noteReport}, p.options.Log)
 }
@@ -277,8 +277,8 @@ func (p *Proxy) InheritPrompts(ctx context.Context) { p.upstream.Handoff.Inherit
 // storeFailure returns why the store of rate limits cannot be used, for the status of TokenPolicies.
 func (p *Proxy) storeFailure() storefailure.Reason {
 	for _, step := range p.chain {
-		if limits, ok := step.Link.(*tokenlimit.Link); ok {
-			return limits.StoreFailure()
+		if limits, ok := step.Middleware.(*tokenlimit.Middleware); ok {
+			return limits.ValkeyFailure()
 		}
 	}
 	return ""

@@ -110,7 +110,7 @@ func replay(t *testing.T, calls []recorded.Call, path, request string) (string, 
 			t.Errorf("no recording has %s %s", r.URL.Path, got)
 			return
 		}
-		calls[i].Answer.ServeHTTP(w, r)
+		calls[i].Response.ServeHTTP(w, r)
 	}))
 	b := newObserved(t, addTokenPolicy(modelWith("", []ir.Endpoint{engine}), tokenpolicy.Config{TokensPerHour: 1e6}))
 	response := expectStatus(t, b.begin(t, "80", strings.Replace(chatText(request), "/v1/chat/completions", path, 1)), http.StatusOK)
@@ -140,7 +140,7 @@ func TestACallIsChargedWhatTheEngineHasDone(t *testing.T) {
 				charged := charge.InputTokens + charge.OutputTokens
 				answers, reads := repetitions(e, c.Request)
 				prompts := c.Work.Input / reads
-				if e == recorded.LlamaCpp && c.Work.Input > 0 && !reportsInput.MatchString(c.Answer.Body) {
+				if e == recorded.LlamaCpp && c.Work.Input > 0 && !reportsInput.MatchString(c.Response.Body) {
 					// Only an estimate is possible, and this model has a token for each byte instead of the usual four.
 					prompts = estimatedInput(c.Request)
 				}
@@ -212,8 +212,8 @@ func TestContinuousUsageReachesAClientAsItWouldWithoutTheGateway(t *testing.T) {
 		for _, c := range calls {
 			if strings.Contains(c.Request, `"stream_options":{"continuous_usage_stats":true}`) {
 				tested++
-				if got, _ := replay(t, calls, c.Path, c.Request); !slices.Equal(eventsWithUsage(got), eventsWithUsage(c.Answer.Body)) {
-					t.Errorf("%s: the client got\n%s\nand would directly get\n%s", e, got, c.Answer.Body)
+				if got, _ := replay(t, calls, c.Path, c.Request); !slices.Equal(eventsWithUsage(got), eventsWithUsage(c.Response.Body)) {
+					t.Errorf("%s: the client got\n%s\nand would directly get\n%s", e, got, c.Response.Body)
 				}
 			}
 		}

@@ -87,7 +87,7 @@ func (b *bed) whoAnswers(t *testing.T, text string, headers ...string) string {
 	if _, err := io.Copy(io.Discard, r.Body); err != nil {
 		t.Fatal(err)
 	}
-	return strings.TrimSpace(fmt.Sprint(r.StatusCode, " ", r.Header.Get(bymodel.AnswerHeader)))
+	return strings.TrimSpace(fmt.Sprint(r.StatusCode, " ", r.Header.Get(bymodel.RespondingModelHeader)))
 }
 
 func (b *bed) expectAnswerer(t *testing.T, model, want string, headers ...string) {

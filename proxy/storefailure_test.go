@@ -27,7 +27,7 @@ func TestIdleDataPlaneReportsWhileItsStoreFails(t *testing.T) {
 			if err := stream.Receive(&m); err != nil {
 				return err
 			}
-			reported.Store(m.StoreFailure)
+			reported.Store(m.ValkeyFailure)
 			if err := stream.Send(demand.Advice{}); err != nil {
 				return err
 			}

@@ -27,7 +27,7 @@ func (p *Proxy) ServeUsage(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 	default:
 		usage := adminapi.Usage{Report: report}
-		if failure := p.ledger.StoreState().Failure; failure != "" {
+		if failure := p.ledger.ValkeyState().Failure; failure != "" {
 			usage.Problems = []string{"recent usage is missing, because it cannot be written to Valkey: " + storefailure.ExplainUsage(failure)}
 		}
 		writeReport(w, usage)

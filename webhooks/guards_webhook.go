@@ -18,14 +18,14 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// pathGuards is the path of the guardsHandler.
+// pathGuards is the path of the authWarningsHandler.
 const pathGuards = "/validate-guards"
 
-// guardsHandler gives the warnings of package guards, and allows every request.
-type guardsHandler struct{ cluster *clusterReader }
+// authWarningsHandler gives the warnings of package guards, and allows every request.
+type authWarningsHandler struct{ cluster *clusterReader }
 
 // Handle implements admission.Handler.
-func (h *guardsHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
+func (h *authWarningsHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	allowed := admission.Allowed("")
 	applied := newGuardsObject(req.Kind.Kind)
 	if err := json.Unmarshal(req.Object.Raw, applied); err != nil {
@@ -86,14 +86,14 @@ func gatewayWarnings(ctx context.Context, reader guards.Reader, applied metav1.O
 	if !isPolicy {
 		return warnings, nil
 	}
-	around, err := reader.Surroundings(ctx, policy)
+	around, err := reader.PolicyContext(ctx, policy)
 	if err != nil {
 		return warnings, err
 	}
 	return append(warnings, around.Warnings()...), nil
 }
 
-func (h *guardsHandler) readerFor(ctx context.Context, applied metav1.Object) guards.Reader {
+func (h *authWarningsHandler) readerFor(ctx context.Context, applied metav1.Object) guards.Reader {
 	return guards.Reader{
 		Live: h.cluster.live, Cached: h.cluster.cached,
 		MayGet: func(resource string, name client.ObjectKey) bool {

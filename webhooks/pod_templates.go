@@ -71,7 +71,7 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, template *workloadv1alp
 
 func modelServingPod(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, index int) *corev1.Pod {
 	pod := firstpod.OfRole(ms, role, index)
-	weightsfetch.RequestExpectedRoom(&pod.Spec, ms)
+	weightsfetch.RequestExpectedDiskSpace(&pod.Spec, ms)
 	// Without these fields, the Pod is not a member of a gang, and the API server does not call the Pod
 	// webhook of Gangway. A new ModelServing has no UID for an owner reference yet.
 	delete(pod.Labels, names.LabelGroup)

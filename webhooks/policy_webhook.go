@@ -109,6 +109,6 @@ func (h *policyHandler) otherAutoscalers(ctx context.Context, a *gangwayv1alpha1
 	if err != nil {
 		return "", nil, err
 	}
-	rival, err = all.Rival(ctx, h.live, a)
+	rival, err = all.Competitor(ctx, h.live, a)
 	return rival, all.DisplacedBy(a), err
 }

@@ -97,7 +97,7 @@ func newHandlers(mgr ctrl.Manager, opts Options) (map[string]http.Handler, error
 		PathModelServing: modelServing, PathVLLMService: vllmService, PathScale: scale,
 		pathRoleReplicas: {Handler: &roleReplicasHandler{mgr.GetAPIReader(), admission.NewDecoder(scheme)}},
 		pathPolicy:       {Handler: &policyHandler{mgr.GetAPIReader()}},
-		pathGuards:       {Handler: &guardsHandler{cluster}},
+		pathGuards:       {Handler: &authWarningsHandler{cluster}},
 		pathReplicas:     {Handler: &replicasHandler{mgr.GetAPIReader()}},
 	} {
 		wh.LogConstructor = logConstructor(path)

@@ -102,7 +102,7 @@ func TestRecordTurns(t *testing.T) {
 	}
 	request("early", turn.Waiting)
 	request("delayed", turn.Waiting)
-	request("woken", turn.Woken)
+	request("woken", turn.Activated)
 	request("next", turn.Next)
 	c.awaitTermination(t, "gave-way")
 	c.awaitReport(t, "asked", demand.Spare)
@@ -110,7 +110,7 @@ func TestRecordTurns(t *testing.T) {
 	request("asking", turn.Waiting)
 	c.awaitReport(t, "asked", demand.Released)
 
-	for model, phase := range map[string]turn.Phase{"busy": turn.None, "unneeded": turn.Unneeded, "gave-way": turn.GaveWay, "asked": turn.Asked} {
+	for model, phase := range map[string]turn.Phase{"busy": turn.None, "unneeded": turn.Unneeded, "gave-way": turn.Yielded, "asked": turn.Asked} {
 		c.awaitPhase(t, model, phase)
 	}
 	c.awaitCondition(t, "asking", workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonWaitingForTurn)
@@ -130,14 +130,14 @@ func (c modelCluster) addUnneededModel(t *testing.T, ms *workloadv1alpha1.ModelS
 	c.awaitCondition(t, ms.Name, workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonIdle)
 }
 
-func (c modelCluster) turnOf(t *testing.T, model string) turn.Turn {
+func (c modelCluster) turnOf(t *testing.T, model string) turn.State {
 	t.Helper()
 	route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(model)}
 	noError(t, c.Client.Get(t.Context(), client.ObjectKeyFromObject(route), route))
 	return turn.Of(route)
 }
 
-func (c modelCluster) awaitTurn(t *testing.T, model, what string, reached func(turn.Turn) bool) {
+func (c modelCluster) awaitTurn(t *testing.T, model, what string, reached func(turn.State) bool) {
 	t.Helper()
 	gangwaytesting.Eventually(t, model+" "+what, func(context.Context) error {
 		if state := c.turnOf(t, model); !reached(state) {
@@ -149,7 +149,7 @@ func (c modelCluster) awaitTurn(t *testing.T, model, what string, reached func(t
 
 func (c modelCluster) awaitPhase(t *testing.T, model string, want turn.Phase) {
 	t.Helper()
-	c.awaitTurn(t, model, fmt.Sprintf("has the phase %q", want), func(state turn.Turn) bool { return state.Phase == want })
+	c.awaitTurn(t, model, fmt.Sprintf("has the phase %q", want), func(state turn.State) bool { return state.Phase == want })
 }
 
 func (c releasedCluster) awaitReport(t *testing.T, model string, want demand.Use) {

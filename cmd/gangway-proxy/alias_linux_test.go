@@ -36,7 +36,7 @@ func BenchmarkSharedAlias(b *testing.B) {
 	program := buildWithCheckout(b, baselineCommit(b))[1]
 	for _, load := range workloads[:3] {
 		for name, change := range map[string]func(*ir.Snapshot){
-			"weight":   withAlias(reach.Rules{Model: "old", Shares: true, Weight: 90}, reach.Rules{Model: "new", Shares: true, Weight: 10}),
+			"weight":   withAlias(reach.Rules{Model: "old", SharesAlias: true, Weight: 90}, reach.Rules{Model: "new", SharesAlias: true, Weight: 10}),
 			"fallback": aliasWithFallback,
 		} {
 			b.Run(load.name+"/"+name, func(b *testing.B) {

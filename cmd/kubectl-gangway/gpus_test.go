@@ -34,7 +34,7 @@ func allowList(t *testing.T, user, namespace string, resources ...string) {
 
 func TestGPUsShowsEachUserWhatTheyMayKnow(t *testing.T) {
 	c := gpustest.Small()
-	c.Sleeper("research", "secret", "1")
+	c.ModelWaitingForSwap("research", "secret", "1")
 	for _, name := range []string{"chat", "research"} {
 		server.Store(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
 	}

@@ -212,7 +212,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 		return outcome{}
 	}
 	written, wrote, fault := r.write(ctx, a)
-	overwritten := fault != nil && (fault.Kind == action.Overwritten || fault.Kind == admitted.Defeated)
+	overwritten := fault != nil && (fault.Kind == action.Overwritten || fault.Kind == admitted.KindHarmfulChange)
 	limiter.release(fault == nil || overwritten)
 	gvk := r.gvk(a.Object)
 	if fault != nil {
@@ -237,7 +237,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 
 // write does one action. written is the object as the API server has it now; wrote is false when nothing
 // had to be written.
-func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *fault) {
+func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *writeFailure) {
 	if !metav1.IsControlledBy(a.Object, r.owner) && !r.isForPodOfDeployment(a) && !r.isForQuotaGang(a) {
 		return nil, false, refused(a, fmt.Sprintf("%s %q was not written: it is not controlled by %q (UID %s)",
 			r.kind(a.Object), a.Object.GetName(), r.owner.GetName(), r.owner.GetUID()))
@@ -286,7 +286,7 @@ func (r *run) isForPodOfDeployment(a action.Action) bool {
 	return isAllowed && a.Object.GetLabels()[names.LabelVLLMService] == name && podstate.IsOfDeployment(a.Object, names.Deployment(name))
 }
 
-func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (metav1.Object, bool, *fault) {
+func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (metav1.Object, bool, *writeFailure) {
 	err := r.send(ctx, obj)
 	switch {
 	case err == nil:
@@ -300,7 +300,7 @@ func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (m
 
 // delete deletes the observed object. It does nothing when the object is already deleted, or when
 // another object has its name.
-func (r *run) delete(ctx context.Context, a action.Action, obj client.Object) (bool, *fault) {
+func (r *run) delete(ctx context.Context, a action.Action, obj client.Object) (bool, *writeFailure) {
 	preconditions := client.Preconditions{UID: ptr.To(obj.GetUID())}
 	if a.IfUnchanged {
 		preconditions.ResourceVersion = ptr.To(obj.GetResourceVersion())
@@ -320,7 +320,7 @@ func (r *run) delete(ctx context.Context, a action.Action, obj client.Object) (b
 	case err == nil:
 		return true, nil
 	case apierrors.IsConflict(err) && a.IfUnchanged:
-		return false, &fault{Fault: action.Fault{Action: a, Kind: action.Changed, Message: err.Error()}}
+		return false, &writeFailure{Fault: action.Fault{Action: a, Kind: action.Changed, Message: err.Error()}}
 	case apierrors.IsNotFound(err), apierrors.IsConflict(err):
 		return false, nil
 	default:

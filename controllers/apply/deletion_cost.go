@@ -13,7 +13,7 @@ import (
 
 // updateDeletionCost writes the deletion cost of a VLLMService's Pod. The cache has only a part of such a Pod, so the rest is
 // read from the API server. Like any update, it fails if the Pod has changed since it was observed.
-func (r *run) updateDeletionCost(ctx context.Context, a action.Action) (metav1.Object, bool, *fault) {
+func (r *run) updateDeletionCost(ctx context.Context, a action.Action) (metav1.Object, bool, *writeFailure) {
 	pod := &corev1.Pod{}
 	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(a.Object), pod); err != nil {
 		return nil, false, failed(a, err)

@@ -24,7 +24,7 @@ var cacheLabels = []string{names.LabelModelServing, names.LabelManagedBy, weight
 // labels. A Pod that lost its label counts as deleted, because the rest of its role replica was recreated, so
 // it is reported and not changed. A ControllerRevision with other content is a hash collision, unless the wanted
 // one has the number 0: that was rebuilt from Pods, because the cache does not show the original.
-func (r *run) existing(ctx context.Context, a action.Action) (current client.Object, wrote bool, fault *fault) {
+func (r *run) existing(ctx context.Context, a action.Action) (current client.Object, wrote bool, fault *writeFailure) {
 	gvk := r.gvk(a.Object)
 	current = reflect.New(reflect.TypeOf(a.Object).Elem()).Interface().(client.Object)
 	current.GetObjectKind().SetGroupVersionKind(gvk)

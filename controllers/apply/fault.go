@@ -20,8 +20,8 @@ import (
 // conflicts, timeouts, throttling and a terminating namespace. All other errors are worth a retry, for
 // example a webhook that cannot be called or a broken connection.
 func kindOf(err error) action.FaultKind {
-	if defeat := (*admitted.Defeat)(nil); errors.As(err, &defeat) {
-		return admitted.Defeated
+	if defeat := (*admitted.HarmfulChange)(nil); errors.As(err, &defeat) {
+		return admitted.KindHarmfulChange
 	}
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
@@ -45,8 +45,8 @@ func kindOf(err error) action.FaultKind {
 	return action.Transient
 }
 
-// fault is an action.Fault with its scope.
-type fault struct {
+// writeFailure is an action.Fault with its scope.
+type writeFailure struct {
 	action.Fault
 	// stopsCreates: the next create would probably fail for the same reason.
 	stopsCreates bool
@@ -58,42 +58,42 @@ type fault struct {
 
 // failed returns the fault for an error. An exceeded quota, a rejection by admission and an API server
 // that does not respond also stop the other creates: one attempt is enough to know.
-func failed(a action.Action, err error) *fault {
+func failed(a action.Action, err error) *writeFailure {
 	kind := kindOf(err)
-	return &fault{
+	return &writeFailure{
 		Fault:        action.Fault{Action: a, Kind: kind, Message: err.Error()},
-		stopsCreates: kind != admitted.Defeated && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
+		stopsCreates: kind != admitted.KindHarmfulChange && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
 		stale:        apierrors.IsConflict(err),
 	}
 }
 
-func refused(a action.Action, message string) *fault {
-	return &fault{Fault: action.Fault{Action: a, Kind: action.Refused, Message: message}}
+func refused(a action.Action, message string) *writeFailure {
+	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.Refused, Message: message}}
 }
 
 // collision returns the fault for a name with a hash that an object of the same owner with other
 // content has.
-func collision(a action.Action, kind string) *fault {
-	return &fault{Fault: action.Fault{Action: a, Kind: action.HashCollision, Message: fmt.Sprintf(
+func collision(a action.Action, kind string) *writeFailure {
+	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.HashCollision, Message: fmt.Sprintf(
 		"%s %q already exists with the same hash but different content", kind, a.Object.GetName())}}
 }
 
 // overwritten returns the fault for an update that the API server accepted without a change.
-func overwritten(a action.Action, kind string) *fault {
-	return &fault{Fault: action.Fault{Action: a, Kind: action.Overwritten, Message: fmt.Sprintf(
+func overwritten(a action.Action, kind string) *writeFailure {
+	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.Overwritten, Message: fmt.Sprintf(
 		"the update of %s %q had no effect: an admission webhook or policy in the cluster reverts it", kind, a.Object.GetName())}}
 }
 
 // checkOwner returns a fault when the object current, which has the name of the one that a creates, is
 // terminating or has another owner.
-func checkOwner(a action.Action, kind string, current, owner metav1.Object) *fault {
+func checkOwner(a action.Action, kind string, current, owner metav1.Object) *writeFailure {
 	otherOwner := !metav1.IsControlledBy(current, owner)
 	switch {
 	case current.GetDeletionTimestamp() != nil:
-		return &fault{otherOwner: otherOwner, Fault: action.Fault{Action: a, Kind: action.Transient, Message: fmt.Sprintf(
+		return &writeFailure{otherOwner: otherOwner, Fault: action.Fault{Action: a, Kind: action.Transient, Message: fmt.Sprintf(
 			"%s %q is still terminating; its replacement will be created afterward", kind, current.GetName())}}
 	case otherOwner:
-		return &fault{otherOwner: true, Fault: action.Fault{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
+		return &writeFailure{otherOwner: true, Fault: action.Fault{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
 			"%s %q already exists: %s", kind, current.GetName(), describeOwner(current, owner))}}
 	default:
 		return nil
@@ -101,10 +101,10 @@ func checkOwner(a action.Action, kind string, current, owner metav1.Object) *fau
 }
 
 // checkLabels returns a fault when the cache does not show the object current because of its labels.
-func checkLabels(a action.Action, kind string, current metav1.Object) *fault {
+func checkLabels(a action.Action, kind string, current metav1.Object) *writeFailure {
 	for _, key := range cacheLabels {
 		if got, want := current.GetLabels()[key], a.Object.GetLabels()[key]; got != want {
-			return &fault{Fault: action.Fault{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
+			return &writeFailure{Fault: action.Fault{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
 				"%s %q already exists, but its label %s is %q instead of %q, so Gangway does not see it: restore the label or delete the object",
 				kind, current.GetName(), key, got, want)}}
 		}

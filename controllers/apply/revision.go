@@ -20,10 +20,10 @@ const maxRevisionNames = 10
 // createRevision creates a ControllerRevision. If an object of another owner has the name, it tries the next
 // one with the same hash. StatefulSet and DaemonSet use another hash instead. But the hash is also a label of
 // the Pods, so another one would replace them.
-func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Object, bool, *fault) {
+func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Object, bool, *writeFailure) {
 	name := a.Object.GetName()
 	if r.isChangedByAdmission(ctx, a.Object.(*appsv1.ControllerRevision)) {
-		defeat := &admitted.Defeat{Kind: r.kind(a.Object), Name: name, Field: "data"}
+		defeat := &admitted.HarmfulChange{Kind: r.kind(a.Object), Name: name, Field: "data"}
 		return nil, false, refused(a, defeat.Error())
 	}
 	for n := 1; ; n++ {

@@ -16,7 +16,7 @@ import (
 const indexMayGoAway = "gangway.mayGoAway"
 
 func mayGoAway(obj client.Object) []string {
-	if nodestate.MayGoAway(obj.(*corev1.Node)) {
+	if nodestate.IsDisrupted(obj.(*corev1.Node)) {
 		return []string{"true"}
 	}
 	return nil

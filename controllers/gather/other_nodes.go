@@ -47,21 +47,21 @@ func (g *ModelServings) addOtherNodes(ctx context.Context, s *state.Snapshot) er
 }
 
 func podsThatMayMove(s *state.Snapshot) []*corev1.Pod {
-	type place struct{ group, roleID, node string }
-	failing := sets.New[place]()
+	type replicaOnNode struct{ group, roleID, node string }
+	failing := sets.New[replicaOnNode]()
 	for _, r := range s.ModelServing.Status.FailedStarts {
 		if !modelinfo.MayMoveSoon(&r) {
 			continue
 		}
 		for _, n := range r.Nodes {
-			failing.Insert(place{r.Group, r.RoleID, n.Node})
+			failing.Insert(replicaOnNode{r.Group, r.RoleID, n.Node})
 		}
 	}
 	if len(failing) == 0 {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(s.Pods), func(p *corev1.Pod) bool {
-		return !failing.Has(place{p.Labels[names.LabelGroup], p.Labels[names.LabelRoleID], p.Spec.NodeName})
+		return !failing.Has(replicaOnNode{p.Labels[names.LabelGroup], p.Labels[names.LabelRoleID], p.Spec.NodeName})
 	})
 }
 

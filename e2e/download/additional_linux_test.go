@@ -66,7 +66,7 @@ func TestAWrongAdditionalRepositoryFailsBeforeTheModelIsFetched(t *testing.T) {
 		"SeveralQuantizations": {download.Repository{Model: "org/gguf"}, "Name one in weights.additional[].include"},
 		"NoWeights":            {download.Repository{Model: draft, Include: []string{"*.bin"}}, "weights.additional[].include"},
 	} {
-		for _, task := range []download.Task{download.Resolve, download.ToClaim} {
+		for _, task := range []download.Task{download.Resolve, download.ToPVC} {
 			j.Task, j.Additional = task, []download.Repository{c.Repository}
 			j.start().fails(download.ExitNeedsUser, reason, c.Model, c.advice)
 		}
@@ -81,7 +81,7 @@ func TestTwoModelsThatNeedEachOtherShareTheirDownloads(t *testing.T) {
 	other := j
 	j.Additional = []download.Repository{{Model: draft}}
 	other.Model, other.Additional = draft, []download.Repository{{Model: model}}
-	release := j.hub.Hold()
+	release := j.hub.StallDownloads()
 	pods := []pod{j.start(), other.start()}
 	pods[0].waitForBytes(20 << 20) // Each download has the lock of one repository.
 	release()

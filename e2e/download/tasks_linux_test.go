@@ -24,7 +24,7 @@ func TestThePodsOfANodeShareOneDownload(t *testing.T) {
 	j := newJob(t)
 	j.Task, j.Revision = download.ToNode, j.hub.Push(model, largeModel())
 	j.mountVolume("size=40m")
-	release := j.hub.Hold()
+	release := j.hub.StallDownloads()
 	pods := []pod{j.start(), j.start()}
 	pods[0].waitForBytes(1 << 20)
 	// A Pod that comes later needs no hub.

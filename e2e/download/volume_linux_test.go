@@ -36,7 +36,7 @@ func TestABranchMovesDuringTheDownload(t *testing.T) {
 	// The tokenizer is then fetched after the weights.
 	j.constants["PARALLEL_FILES"] = "1"
 	first := j.hub.Push(model, smallModel("1"))
-	release := j.hub.Hold()
+	release := j.hub.StallDownloads()
 	p := j.start()
 	p.waitForBytes(0)
 	newer := smallModel("1")
@@ -72,7 +72,7 @@ func TestTwoIncludesAreSeparateAndShareBytes(t *testing.T) {
 func TestTwoJobsOfDifferentUsersMakeOneCopy(t *testing.T) {
 	withEachClient(t, func(t *testing.T, j job) {
 		commit := j.hub.Push(model, largeModel())
-		release := j.hub.Hold()
+		release := j.hub.StallDownloads()
 		first := j.start()
 		first.waitForBytes(1 << 20)
 		j.user++
@@ -91,7 +91,7 @@ func TestTwoJobsOfDifferentUsersMakeOneCopy(t *testing.T) {
 
 // startAndHold returns when config.json of largeModel is whole, and the weights are not.
 func startAndHold(j job, commit string) (p pod, release func()) {
-	release = j.hub.Hold()
+	release = j.hub.StallDownloads()
 	p = j.start()
 	p.waitForBytes(1 << 20)
 	gangwaytesting.Eventually(j.t, "the small file is whole", func(context.Context) error {
@@ -180,7 +180,7 @@ func TestTheVolumeFillsDuringTheDownload(t *testing.T) {
 	withEachClient(t, func(t *testing.T, j job) {
 		j.tmpfs = "size=30m"
 		j.hub.Push(model, largeModel())
-		release := j.hub.Hold()
+		release := j.hub.StallDownloads()
 		p := j.start()
 		p.waitForBytes(1 << 20)
 		otherFile := fmt.Sprintf("/proc/%d/root%s/other", p.command.Process.Pid, j.volume)

@@ -19,17 +19,17 @@ type call struct {
 	leave context.CancelFunc
 
 	mu     sync.Mutex
-	answer recorded.Answer
+	answer recorded.Response
 }
 
 func (s *server) begin(t *testing.T, r recorded.Request, body string) *call {
 	ctx, cancel := context.WithCancel(t.Context())
-	c := &call{leave: cancel, answer: recorded.Answer{End: recorded.Hangs}}
+	c := &call{leave: cancel, answer: recorded.Response{End: recorded.Hangs}}
 	go func() {
 		response, err := s.open(ctx, http.MethodPost, r.Path(), body)
 		if err == nil {
 			defer response.Body.Close()
-			c.change(func(a *recorded.Answer) {
+			c.change(func(a *recorded.Response) {
 				a.Status, a.ContentType = response.StatusCode, response.Header.Get("Content-Type")
 			})
 			_, err = io.Copy(c, response.Body)
@@ -40,12 +40,12 @@ func (s *server) begin(t *testing.T, r recorded.Request, body string) *call {
 		} else if err != nil {
 			end = recorded.Closed
 		}
-		c.change(func(a *recorded.Answer) { a.End = end })
+		c.change(func(a *recorded.Response) { a.End = end })
 	}()
 	return c
 }
 
-func (c *call) change(f func(*recorded.Answer)) {
+func (c *call) change(f func(*recorded.Response)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	f(&c.answer)
@@ -53,7 +53,7 @@ func (c *call) change(f func(*recorded.Answer)) {
 
 // Write takes the body of the response.
 func (c *call) Write(p []byte) (int, error) {
-	c.change(func(a *recorded.Answer) { a.Body += string(p) })
+	c.change(func(a *recorded.Response) { a.Body += string(p) })
 	return len(p), nil
 }
 
@@ -65,7 +65,7 @@ var (
 )
 
 // soFar returns the answer without what differs between two runs.
-func (c *call) soFar() recorded.Answer {
+func (c *call) soFar() recorded.Response {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	a := c.answer
@@ -81,7 +81,7 @@ func withoutClone(body string) string { return engineFile.ReplaceAllString(body,
 func (c *call) hasEnded() bool { return c.soFar().End != recorded.Hangs }
 
 // end waits for the end of the answer, and returns it.
-func (c *call) end(t *testing.T) recorded.Answer {
+func (c *call) end(t *testing.T) recorded.Response {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the answer ends", func(context.Context) error { return gangwaytesting.Equal(true, c.hasEnded()) })
 	return c.soFar()

@@ -74,9 +74,9 @@ func TestFailures(t *testing.T) {
 }
 
 // askEach sends one request after the other.
-func (s *server) askEach(t *testing.T, prompt string, more map[string]any) map[string]recorded.Answer {
+func (s *server) askEach(t *testing.T, prompt string, more map[string]any) map[string]recorded.Response {
 	t.Helper()
-	answers := map[string]recorded.Answer{}
+	answers := map[string]recorded.Response{}
 	for _, r := range recorded.Requests() {
 		answers[r.Name()] = s.begin(t, r, r.Body(prompt, 1, more)).end(t)
 	}
@@ -88,7 +88,7 @@ func (s *server) beginLongAnswer(t *testing.T) *call {
 	return s.begin(t, streamedChat, streamedChat.Body("hello", 8000, map[string]any{"ignore_eos": true}))
 }
 
-func (s *server) askWhileFull(t *testing.T) map[string]recorded.Answer {
+func (s *server) askWhileFull(t *testing.T) map[string]recorded.Response {
 	t.Helper()
 	calls := []*call{s.beginLongAnswer(t)}
 	calls[0].awaitOutput(t)
@@ -122,15 +122,15 @@ func (s *server) awaitIdle(t *testing.T) {
 }
 
 // freezeAndKill returns the answers so far while a process is stopped, and the whole answers after it has been killed.
-func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]recorded.Answer) (frozen, dead map[string]recorded.Answer) {
+func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]recorded.Response) (frozen, dead map[string]recorded.Response) {
 	t.Helper()
 	signal(t, pid, syscall.SIGSTOP)
 	calls := map[string]*call{}
 	for _, r := range recorded.Requests() {
 		calls[r.Name()] = s.begin(t, r, r.Body("hello", 1, nil))
 	}
-	soFar := func() map[string]recorded.Answer {
-		answers := map[string]recorded.Answer{}
+	soFar := func() map[string]recorded.Response {
+		answers := map[string]recorded.Response{}
 		for name, c := range calls {
 			answers[name] = c.soFar()
 		}
@@ -142,7 +142,7 @@ func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]re
 	gangwaytesting.Consistently(t, 3*time.Second, "nothing more comes", func(context.Context) error { return gangwaytesting.Equal(frozen, soFar()) })
 
 	signal(t, pid, syscall.SIGKILL)
-	dead = map[string]recorded.Answer{}
+	dead = map[string]recorded.Response{}
 	for name, c := range calls {
 		dead[name] = c.end(t)
 	}
@@ -153,7 +153,7 @@ func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]re
 	return frozen, dead
 }
 
-func (s *server) askWhileStopping(t *testing.T) map[string]recorded.Answer {
+func (s *server) askWhileStopping(t *testing.T) map[string]recorded.Response {
 	t.Helper()
 	s.beginLongAnswer(t).awaitOutput(t)
 	signal(t, s.pid, syscall.SIGTERM)

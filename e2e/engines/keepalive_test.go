@@ -202,8 +202,8 @@ func replaying(t *testing.T, afterFirstToken bool, pause time.Duration) *server 
 			http.NotFound(w, r)
 			return
 		}
-		w.Header().Set("Content-Type", all[i].Answer.ContentType)
-		events, before := strings.SplitAfter(all[i].Answer.Body, "\n\n"), 0
+		w.Header().Set("Content-Type", all[i].Response.ContentType)
+		events, before := strings.SplitAfter(all[i].Response.Body, "\n\n"), 0
 		if afterFirstToken {
 			before = 1 + slices.IndexFunc(events, hasText.MatchString)
 			_, _ = io.WriteString(w, strings.Join(events[:before], ""))

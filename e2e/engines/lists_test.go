@@ -80,7 +80,7 @@ type listSummary struct {
 	Dones  int
 }
 
-func summarize(a recorded.Answer) listSummary {
+func summarize(a recorded.Response) listSummary {
 	s := listSummary{
 		Status: a.Status, ContentType: a.ContentType, IsBareList: strings.HasPrefix(a.Body, "["), Dones: strings.Count(a.Body, "[DONE]"),
 		Texts: map[int64]string{}, Usages: map[string]int{},

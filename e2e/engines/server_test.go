@@ -47,7 +47,7 @@ func (s *server) open(ctx context.Context, method, path, body string) (*http.Res
 }
 
 // ask sends JSON, and returns the whole answer.
-func (s *server) ask(t *testing.T, method, path, body string) recorded.Answer {
+func (s *server) ask(t *testing.T, method, path, body string) recorded.Response {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), gangwaytesting.WaitLimit)
 	defer cancel()
@@ -60,5 +60,5 @@ func (s *server) ask(t *testing.T, method, path, body string) recorded.Answer {
 	if err != nil {
 		t.Fatalf("%s %s: %v", method, path, err)
 	}
-	return recorded.Answer{Status: response.StatusCode, ContentType: response.Header.Get("Content-Type"), Body: withoutClone(string(text))}
+	return recorded.Response{Status: response.StatusCode, ContentType: response.Header.Get("Content-Type"), Body: withoutClone(string(text))}
 }

@@ -55,7 +55,7 @@ func (e *engine) startMeasured(t *testing.T, env []string, flags ...string) *mea
 // metrics waits until the server has them. SGLang answers with 503 while the process that renders them starts.
 func (s *server) metrics(t *testing.T) string {
 	t.Helper()
-	var answer recorded.Answer
+	var answer recorded.Response
 	err := gangwaytesting.Await(t.Context(), gangwaytesting.WaitLimit, func(context.Context) error {
 		if answer = s.ask(t, http.MethodGet, "/metrics", ""); answer.Status != http.StatusOK {
 			return fmt.Errorf("/metrics answers with %+v", answer)
@@ -115,12 +115,12 @@ func (s *measuredServer) expectRecordedCalls(t *testing.T, task string) {
 	}
 	for _, text := range callsFor(s.engine.recording, task) {
 		c := s.call(t, text)
-		if c.Answer.Status != http.StatusOK {
-			t.Errorf("%s: %+v", text, c.Answer)
+		if c.Response.Status != http.StatusOK {
+			t.Errorf("%s: %+v", text, c.Response)
 		}
 		for _, old := range before {
-			if old.Path == c.Path && old.Request == c.Request && haveSameForm(old.Answer, c.Answer) {
-				c.Answer = old.Answer
+			if old.Path == c.Path && old.Request == c.Request && haveSameForm(old.Response, c.Response) {
+				c.Response = old.Response
 			}
 		}
 		calls = append(calls, c)
@@ -135,14 +135,14 @@ func (s *measuredServer) call(t *testing.T, text string) recorded.Call {
 	before := s.work()
 	answer := s.ask(t, http.MethodPost, path, request)
 	after := s.work()
-	return recorded.Call{Path: path, Request: request, Answer: answer, Work: recorded.Work{
+	return recorded.Call{Path: path, Request: request, Response: answer, Work: recorded.Work{
 		Sequences: after.Sequences - before.Sequences, Input: after.Input - before.Input, Output: after.Output - before.Output,
 	}}
 }
 
 // haveSameForm reports whether two answers are alike in what the data plane reads from them. IDs, times, cached tokens and the
 // number of events differ from run to run.
-func haveSameForm(a, b recorded.Answer) bool {
+func haveSameForm(a, b recorded.Response) bool {
 	return a.Status == b.Status && a.ContentType == b.ContentType && maps.Equal(formOf(a.Body), formOf(b.Body))
 }
 

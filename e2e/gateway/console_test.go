@@ -299,7 +299,7 @@ func TestVLLMWeightsInTheConsole(t *testing.T) {
 	t.Parallel()
 	ns := newWeightsNamespace(t, "32Mi")
 	ns.hub.Push(hubModel, filesOf("first", 24))
-	defer ns.hub.Hold()()
+	defer ns.hub.StallDownloads()()
 	create(t, ns.gateway, ns.newModel(t, "ModelServing", fakeEngineImage, 1).Object)
 	p := openConsole(t, "--namespace="+ns.name)
 	p.await(t, rowOf(ns.name, "ms/modelserving"), `Downloading .* \d+% of 25\.2 MB.* Next Gangway waits for the download$`)

@@ -40,9 +40,9 @@ func newGuide(t *testing.T) *guide {
 	ns := namespace(t, nil)
 	g := &guide{wholeTest: t, hub: hubtest.Start(t), pageShell: newPageShell(t, ns,
 		// Other tests have Gateways too.
-		"kubectl gangway serve ", "kubectl gangway serve --image="+registry.StandInEngine+" --gateway="+ns+"/llm --timeout=3m ",
+		"kubectl gangway serve ", "kubectl gangway serve --image="+registry.MockEngine+" --gateway="+ns+"/llm --timeout=3m ",
 		"kubectl gangway usage", "kubectl gangway usage -n "+ns,
-		"vllm/vllm-openai-cpu:v0.36.0", registry.StandInEngine,
+		"vllm/vllm-openai-cpu:v0.36.0", registry.MockEngine,
 		"config/samples/", root+"/config/samples/",
 		"--month="+monthOfThePages, "--month="+thisMonth(),
 		// forwardPortTo sets ADDRESS. The second line does what /etc/hosts does for the reader.

@@ -217,7 +217,7 @@ func (q *team) newModelWithWeights(t *testing.T, kind string) *service {
 	t.Helper()
 	ns := &weightsNamespace{name: q.namespace, gateway: makeGateway(q.namespace)}
 	create(t, sharedClaim(q.namespace, "8Mi"), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "hub"}})
-	s := ns.newModel(t, kind, registry.StandInEngine, 1).service
+	s := ns.newModel(t, kind, registry.MockEngine, 1).service
 	s.SetLabels(map[string]string{queueLabel: localQueue})
 	switch o := s.Object.(type) {
 	case *workloadv1alpha1.ModelServing:

@@ -148,7 +148,7 @@ func (h sharedHost) send(ctx context.Context, plane, path string, body members) 
 	content, err := io.ReadAll(response.Body)
 	return reply{
 		Response: modelserver.Response{Code: response.StatusCode, ServedBy: response.Header.Get(modelserver.ServedByHeader), Body: content},
-		model:    response.Header.Get(bymodel.AnswerHeader), err: err,
+		model:    response.Header.Get(bymodel.RespondingModelHeader), err: err,
 	}
 }
 

@@ -96,7 +96,7 @@ func TestVLLMWeightsWithoutAClaim(t *testing.T) {
 	eachPlace(t, 1, func(t *testing.T, m *downloadedModel) {
 		hub, first, second := m.ns.hub, filesOf("first", 1), filesOf("second", 1)
 		hub.Push(hubModel, first)
-		release := hub.Hold()
+		release := hub.StallDownloads()
 		create(t, m.Object)
 		m.waitNotReady(t, workloadv1alpha1.ReasonWeightsPending, "% of 1.0 MB")
 		release()

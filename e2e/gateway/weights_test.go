@@ -213,7 +213,7 @@ func TestVLLMWeightsKeepTheirCommit(t *testing.T) {
 func TestVLLMWeightsOfTwoModelsSurviveAKilledManager(t *testing.T) {
 	ns, files := newWeightsNamespace(t, "8Mi"), filesOf("shared", 2)
 	ns.hub.Push(hubModel, files)
-	release := ns.hub.Hold()
+	release := ns.hub.StallDownloads()
 	var models []*downloadedModel
 	for kind := range weightsManifests {
 		m := ns.newModel(t, kind, fakeEngineImage, 2)
@@ -221,7 +221,7 @@ func TestVLLMWeightsOfTwoModelsSurviveAKilledManager(t *testing.T) {
 		models = append(models, m)
 	}
 	gangwaytesting.Eventually(t, "both Jobs know the files, and one has half of the weights", func(context.Context) error {
-		return errors.Join(gangwaytesting.Equal(2, ns.hub.Calls(hubtest.Revision)), gangwaytesting.Equal(1, ns.hub.Held()))
+		return errors.Join(gangwaytesting.Equal(2, ns.hub.Calls(hubtest.Revision)), gangwaytesting.Equal(1, ns.hub.StalledDownloads()))
 	})
 
 	if err := local.KillManager(syscall.SIGKILL); err != nil {
@@ -265,9 +265,9 @@ func TestVLLMWeightsSurviveAKilledJob(t *testing.T) {
 	eachKindWithWeights(t, 1, func(t *testing.T, m *downloadedModel) {
 		hub, files := m.ns.hub, filesOf("first", 2)
 		hub.Push(hubModel, files)
-		release := hub.Hold()
+		release := hub.StallDownloads()
 		create(t, m.Object)
-		gangwaytesting.Eventually(t, "the Job has half of the weights", func(context.Context) error { return gangwaytesting.Equal(1, hub.Held()) })
+		gangwaytesting.Eventually(t, "the Job has half of the weights", func(context.Context) error { return gangwaytesting.Equal(1, hub.StalledDownloads()) })
 		if err := nodes.Kill(&m.ns.jobPods(t)[0]); err != nil {
 			t.Fatal(err)
 		}

@@ -58,7 +58,7 @@ func (e *engine) stop(ctx context.Context) {
 }
 
 // failure returns what the real vLLM has answered to a chat in a situation.
-func (e *engine) failure(situation recorded.Situation, stream bool) recorded.Answer {
+func (e *engine) failure(situation recorded.Situation, stream bool) recorded.Response {
 	failures, err := e.version.Failures()
 	if err != nil {
 		panic(err) // The recording is a part of the program.

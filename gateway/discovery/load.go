@@ -56,9 +56,9 @@ func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *ex
 	}
 	byModel, advice, err := advisor.Advise(ctx, m)
 	if err == nil {
-		m.UsageStore.Failure = storefailure.Known(m.UsageStore.Failure)
+		m.UsageDurability.Failure = storefailure.Known(m.UsageDurability.Failure)
 		m.AuditLog = m.AuditLog.Sanitized()
-		d.setLoad(demand.Stored{ByModel: byModel, CanReport: true, StoreFailure: storefailure.Known(m.StoreFailure), UsageStore: m.UsageStore, AuditLog: m.AuditLog})
+		d.setLoad(demand.Stored{ByModel: byModel, CanReport: true, StoreFailure: storefailure.Known(m.ValkeyFailure), UsageStore: m.UsageDurability, AuditLog: m.AuditLog})
 	}
 	return advice, err
 }

@@ -89,7 +89,7 @@ func TestOnlyKnownStoreFailuresArePassedOnWhenTheyChange(t *testing.T) {
 		j.read()
 		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
 		for _, reason := range []storefailure.Reason{storefailure.ReadOnly, storefailure.ReadOnly, "any text", ""} {
-			if _, err := f.answerLoad(local, j, &exchange.Message{Node: node.GetId(), StoreFailure: reason}); err != nil {
+			if _, err := f.answerLoad(local, j, &exchange.Message{Node: node.GetId(), ValkeyFailure: reason}); err != nil {
 				t.Fatal(err)
 			}
 		}

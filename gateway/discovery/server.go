@@ -59,17 +59,17 @@ type Server struct {
 	// nodes have the newest stream of each data plane.
 	nodes map[string]*dataPlane
 	// refused has the last version of each type that a data plane refused, by Gateway.
-	refused map[refusal]string
+	refused map[rejectionKey]string
 }
 
-type refusal struct{ gateway, typeURL string }
+type rejectionKey struct{ gateway, typeURL string }
 
 // New returns a Server for the resources of a Store, and registers its metrics.
 func New(s *store.Store, log logr.Logger, registry prometheus.Registerer) *Server {
 	stopped, stop := context.WithCancelCause(context.Background())
 	return &Server{
 		Freshness: alwaysFresh{}, store: s, log: log, metrics: newMetrics(registry), stopped: stopped, stop: stop,
-		nodes: map[string]*dataPlane{}, refused: map[refusal]string{},
+		nodes: map[string]*dataPlane{}, refused: map[rejectionKey]string{},
 	}
 }
 
@@ -270,7 +270,7 @@ func (d *dataPlane) handle(r *request) error {
 	d.metrics.refused.WithLabelValues(name).Inc()
 	d.observe(func() {
 		d.refusals[name] = r.failure
-		if key := (refusal{d.gateway, r.typeURL}); d.refused[key] != answered.version {
+		if key := (rejectionKey{d.gateway, r.typeURL}); d.refused[key] != answered.version {
 			d.refused[key] = answered.version
 			d.log.Error(errors.New(r.failure), "Data plane refused resources and keeps the ones before", "node", d.node, "type", r.typeURL, "version", answered.version)
 		}

@@ -93,7 +93,7 @@ type reconciler struct {
 	owned    client.Reader // cache of the objects of data planes, and of ConfigMaps in the control plane's namespace
 	live     client.Reader
 	writer   client.Client
-	admitted *admitted.Memory
+	admitted *admitted.Tracker
 	recorder events.EventRecorder
 	// successors maps a successorKey to the configuration of a Deployment that is being recreated.
 	successors sync.Map
@@ -134,7 +134,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	}
 	r := &reconciler{
 		Options: opts, gateways: mgr.GetCache(), owned: owned, live: mgr.GetAPIReader(), writer: mgr.GetClient(),
-		recorder: mgr.GetEventRecorder("gangway-gateway"), admitted: admitted.NewMemory(),
+		recorder: mgr.GetEventRecorder("gangway-gateway"), admitted: admitted.NewTracker(),
 	}
 	all := handler.EnqueueRequestsFromMapFunc(r.allGateways)
 	b := ctrl.NewControllerManagedBy(mgr).Named("gateway-infra").WithOptions(scope.Infrastructure.Options()).

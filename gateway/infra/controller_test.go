@@ -261,7 +261,7 @@ func TestAPassThatHasReadADeletedSecretDoesNotRestoreItsKey(t *testing.T) {
 	if err := errors.Join(f.read(secret), server.Client.Delete(t.Context(), secret)); err != nil {
 		t.Fatal(err)
 	}
-	r := &reconciler{owned: server.Client, live: server.Client, writer: server.Client, admitted: admitted.NewMemory()}
+	r := &reconciler{owned: server.Client, live: server.Client, writer: server.Client, admitted: admitted.NewTracker()}
 	if err := r.apply(t.Context(), gateway, dataPlane{gateway: gateway, certificate: secret.Data, secretUID: secret.UID}.secret()); err != nil {
 		t.Fatal(err)
 	}

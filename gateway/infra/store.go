@@ -32,7 +32,7 @@ import (
 )
 
 // The built-in store is the Valkey of config/gateway-store. A Gateway whose rateLimitStore has its address gets a password in
-// the Secret of its data planes, and storeReconciler makes users of those. That address is the only one to which the control
+// the Secret of its data planes, and valkeyReconciler makes users of those. That address is the only one to which the control
 // plane connects.
 
 const (
@@ -88,9 +88,9 @@ func passwordIn(secret *corev1.Secret) string {
 	return strings.Trim(string(secret.Data[corev1.BasicAuthPasswordKey]), "\r\n")
 }
 
-// storeReconciler keeps the Secret and the users of the built-in store, while its Service exists. Only the leader runs it, and
+// valkeyReconciler keeps the Secret and the users of the built-in store, while its Service exists. Only the leader runs it, and
 // it has one request.
-type storeReconciler struct {
+type valkeyReconciler struct {
 	name    types.NamespacedName
 	address string
 	cached  client.Reader // Gateways and Services
@@ -105,7 +105,7 @@ type storeReconciler struct {
 }
 
 func setUpStore(mgr ctrl.Manager, owned cache.Cache, namespace string) error {
-	r := &storeReconciler{
+	r := &valkeyReconciler{
 		name: types.NamespacedName{Namespace: namespace, Name: builtInStore}, address: builtInStoreAddress(namespace),
 		cached: mgr.GetCache(), owned: owned, live: mgr.GetAPIReader(), writer: mgr.GetClient(),
 	}
@@ -125,7 +125,7 @@ func setUpStore(mgr ctrl.Manager, owned cache.Cache, namespace string) error {
 }
 
 // Reconcile writes the users to the Secret, and then to the server.
-func (r *storeReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
+func (r *valkeyReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	if err := r.cached.Get(ctx, r.name, &corev1.Service{}); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
@@ -152,7 +152,7 @@ func (r *storeReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (r
 
 // passwords returns those in the Secrets of data planes. Anyone can give a Secret their labels, so the name of a user comes
 // from the Gateway that owns it.
-func (r *storeReconciler) passwords(ctx context.Context) (map[types.NamespacedName][]string, error) {
+func (r *valkeyReconciler) passwords(ctx context.Context) (map[types.NamespacedName][]string, error) {
 	secrets := &corev1.SecretList{}
 	if err := r.owned.List(ctx, secrets, client.HasLabels{names.LabelGateway}, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("list the data plane Secrets: %w", err)
@@ -175,7 +175,7 @@ func (r *storeReconciler) passwords(ctx context.Context) (map[types.NamespacedNa
 }
 
 // writeSecret creates or updates the Secret if it differs. That has no owner, so that no upgrade can lose the password.
-func (r *storeReconciler) writeSecret(ctx context.Context, passwords map[types.NamespacedName][]string) (storeusers.Users, error) {
+func (r *valkeyReconciler) writeSecret(ctx context.Context, passwords map[types.NamespacedName][]string) (storeusers.Users, error) {
 	secret := &corev1.Secret{}
 	if err := r.live.Get(ctx, r.name, secret); client.IgnoreNotFound(err) != nil {
 		return storeusers.Users{}, fmt.Errorf("read Secret %s: %w", r.name, err)

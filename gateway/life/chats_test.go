@@ -122,7 +122,7 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 // failure returns the verdict of the control plane on the version that is being judged, or nil.
 func (w *world) failure() *servers.Failure {
 	e := contradiction.Sum(servers.OpenComparison(w.judgedRevisions()), w.tally.Report(w.now))
-	return servers.Verdict(e, func(key string) string { return key }, w.now)
+	return servers.Analyze(e, func(key string) string { return key }, w.now)
 }
 
 func (w *world) judgedRevisions() []workloadv1alpha1.JudgedRevision {

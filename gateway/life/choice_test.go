@@ -23,18 +23,18 @@ const conversations = 200
 // choose counts the conversations for a name that each model gets.
 func (w *world) choose(name string) map[*world]int {
 	var models []*world
-	var shares []bymodel.Share
+	var shares []bymodel.WeightedModel
 	for _, m := range w.both() {
 		to := m.match(name)
 		if to.backend == nil {
 			continue
 		}
-		if to.isFirst && !to.rules.Shares {
+		if to.isFirst && !to.rules.SharesAlias {
 			return map[*world]int{m: conversations}
 		}
-		if to.rules.Shares {
+		if to.rules.SharesAlias {
 			models = append(models, m)
-			shares = append(shares, bymodel.Share{Route: namespace + "/" + m.name, Weight: to.rules.Weight, Readiness: w.readiness(to)})
+			shares = append(shares, bymodel.WeightedModel{Route: namespace + "/" + m.name, Weight: to.rules.Weight, Readiness: w.readiness(to)})
 		}
 	}
 	chosen := map[*world]int{}
@@ -51,7 +51,7 @@ func (w *world) readiness(to destination) bymodel.Readiness {
 	case slices.ContainsFunc(w.dataPlane.serversOf(to.backend), func(s balancing.Server) bool { return s.Role != balancing.Prefill }):
 		return bymodel.Serving
 	case to.backend.ScaleToZero.Model != "":
-		return bymodel.Asleep
+		return bymodel.ScaledToZero
 	}
 	return bymodel.Down
 }
@@ -69,7 +69,7 @@ func (w *world) checkSharedNames() {
 		if !w.routed.Has(name) && (w.lists(name) || w.peer.lists(name)) {
 			w.violate("gap: no route has %q any more", name)
 		}
-		if !w.match(name).rules.Shares || !w.peer.match(name).rules.Shares {
+		if !w.match(name).rules.SharesAlias || !w.peer.match(name).rules.SharesAlias {
 			continue
 		}
 		canBeAnswered := w.ask(name).failure == "" || w.peer.ask(name).failure == ""

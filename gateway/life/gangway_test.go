@@ -228,12 +228,12 @@ func (w *world) report() *servers.Report {
 			}
 		}
 	}
-	if asked := servers.SurveyAsked(w.conditions()); !asked.IsZero() {
-		report.Survey = &demand.Survey{Asked: asked}
+	if asked := servers.LoadQueryTime(w.conditions()); !asked.IsZero() {
+		report.LoadQueryResult = &demand.Survey{Asked: asked}
 		for name, requests := range w.load {
 			pods := w.ask(name).pods
 			for _, p := range pods {
-				report.Survey.Add(servers.Key(p), demand.ServerState{Work: requests / len(pods)})
+				report.LoadQueryResult.Add(servers.Key(p), demand.ServerState{Work: requests / len(pods)})
 			}
 		}
 	}

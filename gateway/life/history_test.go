@@ -59,7 +59,7 @@ func (m *member) standing() standing {
 	return standing{t.Phase, m.isIdle, t.Withholds}
 }
 
-func (s standing) hasTurn() bool { return s.phase == turn.Next || s.phase == turn.Woken }
+func (s standing) hasTurn() bool { return s.phase == turn.Next || s.phase == turn.Activated }
 
 func (m *member) asleep() metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(m.conditions(), workloadv1alpha1.ConditionAsleep), metav1.Condition{})

@@ -91,7 +91,7 @@ func (t *team) those(holds func(*member) bool) []*member {
 
 func (m *member) String() string { return m.name }
 
-func (m *member) turn() turn.Turn { return turn.Read(m.decided) }
+func (m *member) turn() turn.State { return turn.Read(m.decided) }
 
 func (m *member) takesTurns() bool { return models.ScaleToZero(m.model()).Yield > 0 }
 

@@ -117,7 +117,7 @@ func (o offer) readinessFor(r *request) bymodel.Readiness {
 	case len(o.pods) > 0 && o.model.serves() && !s.HoldsRequests:
 		return bymodel.Serving
 	case s.Model != "":
-		return bymodel.Asleep
+		return bymodel.ScaledToZero
 	}
 	return bymodel.Down
 }
@@ -200,12 +200,12 @@ func (t *team) route(r *request, name string) {
 		t.finish(r)
 		return
 	}
-	var shares []bymodel.Share
+	var shares []bymodel.WeightedModel
 	for _, o := range offers {
-		shares = append(shares, bymodel.Share{Route: namespace + "/" + o.model.name, Weight: o.rules.Weight, Readiness: o.readinessFor(r)})
+		shares = append(shares, bymodel.WeightedModel{Route: namespace + "/" + o.model.name, Weight: o.rules.Weight, Readiness: o.readinessFor(r)})
 	}
 	answers, due := bymodel.Choose(uint64(r.number), shares)
-	if due != answers && shares[due].Readiness == bymodel.Asleep {
+	if due != answers && shares[due].Readiness == bymodel.ScaledToZero {
 		offers[due].model.planeOf(r).Begin(t.now)
 		offers[due].model.divert(r)
 	}

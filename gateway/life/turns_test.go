@@ -92,7 +92,7 @@ func (m *member) mayDisplace(other *member) bool {
 	return other.canYield()
 }
 
-func (m *member) canYield() bool { return m.asleep().Reason != turn.ReasonCannotGiveWay }
+func (m *member) canYield() bool { return m.asleep().Reason != turn.ReasonCannotYield }
 
 // checkDecision follows each pass of the leader.
 func (m *member) checkDecision(before standing) {
@@ -106,7 +106,7 @@ func (m *member) checkDecision(before standing) {
 	if before.isAsleep && !before.hasTurn() && now.hasTurn() {
 		m.checkNewTurn()
 	}
-	if before.phase == turn.GaveWay && now == (standing{}) && m.serves() && m.Since(m.changedAt) > time.Minute {
+	if before.phase == turn.Yielded && now == (standing{}) && m.serves() && m.Since(m.changedAt) > time.Minute {
 		m.violate("gave way in vain: the manager has kept %s awake, and had not said so before", m)
 	}
 	if now.withholds {
@@ -132,7 +132,7 @@ func (m *member) checkSleep() {
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
 		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.standing())
 	}
-	if m.standing().phase != turn.GaveWay {
+	if m.standing().phase != turn.Yielded {
 		return
 	}
 	m.gaveWay++

@@ -24,8 +24,8 @@ const (
 	maxSize = validation.TotalAnnotationSizeLimitB - 4096
 )
 
-// stored is the value of the Annotation.
-type stored struct {
+// leaseAnnotation is the value of the Annotation.
+type leaseAnnotation struct {
 	discovery.Report
 	demand.Stored
 }
@@ -33,7 +33,7 @@ type stored struct {
 // Read returns the Report of a Lease, and the time until which it is used. Zero: there is no such limit, because the data
 // plane is connected.
 func Read(lease *coordinationv1.Lease) (*discovery.Report, time.Time, error) {
-	s := &stored{}
+	s := &leaseAnnotation{}
 	if err := json.Unmarshal([]byte(lease.Annotations[Annotation]), s); err != nil {
 		return nil, time.Time{}, fmt.Errorf("annotation %s of Lease %s/%s: %w", Annotation, lease.Namespace, lease.Name, err)
 	}
@@ -62,7 +62,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 	default:
 		holder = ""
 	}
-	last := stored{}
+	last := leaseAnnotation{}
 	if text := lease.Annotations[Annotation]; text != "" {
 		// An invalid annotation is replaced.
 		_ = json.Unmarshal([]byte(text), &last)
@@ -82,11 +82,11 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		// A data plane connects anew twice an hour. A gap would give its slots to the others, and its models a missing report.
 		load.ByModel = last.ByModel.OnlyRequests()
 	}
-	text, err := json.Marshal(stored{r, load})
+	text, err := json.Marshal(leaseAnnotation{r, load})
 	if len(text) > maxSize {
 		// The API server would refuse it. The last report would then count for ever, and no model could wake.
 		load.ByModel, load.CanReport, load.TooLarge = nil, true, true
-		text, err = json.Marshal(stored{r, load})
+		text, err = json.Marshal(leaseAnnotation{r, load})
 	}
 	if err != nil {
 		return err

@@ -65,7 +65,7 @@ func strip(o any) (any, error) {
 
 func stripNode(node *corev1.Node) {
 	spec, status := corev1.NodeSpec{PodCIDRs: node.Spec.PodCIDRs}, corev1.NodeStatus{Addresses: node.Status.Addresses}
-	if models.TroubleOf(node) != models.NodeIsWell {
+	if models.NodeHealthOf(node) != models.NodeIsHealthy {
 		spec.Taints, status.Conditions = node.Spec.Taints, node.Status.Conditions
 	}
 	node.Labels, node.Annotations, node.Spec, node.Status = nil, nil, spec, status
@@ -76,15 +76,15 @@ func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
 	if c := meta.FindStatusCondition(all, servers.ConditionScaleDownPending); c != nil {
 		kept = append(kept, *c)
 	}
-	if c := turn.Trouble(all); c.Reason != "" {
+	if c := turn.StartupProblem(all); c.Reason != "" {
 		kept = append(kept, metav1.Condition{Type: c.Type, Reason: c.Reason})
 	}
 	return kept
 }
 
-// turnStatus keeps only what turn.FreesRoom reads.
+// turnStatus keeps only what turn.FreesCapacity reads.
 func turnStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatus {
-	if !turn.FreesRoom(status) {
+	if !turn.FreesCapacity(status) {
 		return nil
 	}
 	return &workloadv1alpha1.TurnStatus{Start: &workloadv1alpha1.StartStatus{FreesRoom: true}}

@@ -68,7 +68,7 @@ func TestTheCacheKeepsTheNamesOfAVLLMServiceAndOfItsPods(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := models.LineupOfVLLMService(v, []*corev1.Pod{pod}, 8000); got.Names != nil || got.Ports != nil {
+	if got := models.ServedRevisionsOfVLLMService(v, []*corev1.Pod{pod}, 8000); got.Names != nil || got.Ports != nil {
 		t.Errorf("a Pod of the spec differs from it: %+v, %v", got.Names, got.Ports)
 	}
 	v.Spec.ModelName = "second"
@@ -76,7 +76,7 @@ func TestTheCacheKeepsTheNamesOfAVLLMServiceAndOfItsPods(t *testing.T) {
 		{Models: []string{"first"}, Adapters: []string{"sql"}, Others: balancing.MayHaveOthers},
 		{Models: []string{"second"}, Adapters: []string{"sql"}, Others: balancing.MayHaveOthers},
 	}}
-	if err := gangwaytesting.Equal(want, models.LineupOfVLLMService(v, []*corev1.Pod{pod}, 8000).Names); err != nil {
+	if err := gangwaytesting.Equal(want, models.ServedRevisionsOfVLLMService(v, []*corev1.Pod{pod}, 8000).Names); err != nil {
 		t.Error(err)
 	}
 }

@@ -46,8 +46,8 @@ func (s *Source) keySets(r *translate.Resources) map[string]policies.KeySet {
 }
 
 // wantedIssuers returns those of the policies that Gateways serve. Other policies cannot make the control plane fetch anything.
-func (s *Source) wantedIssuers(r *translate.Resources, result *translate.Result, clusterRanges []netip.Prefix) map[string]*issuers.Wanted {
-	wanted := map[string]*issuers.Wanted{}
+func (s *Source) wantedIssuers(r *translate.Resources, result *translate.Result, clusterRanges []netip.Prefix) map[string]*issuers.DesiredIssuer {
+	wanted := map[string]*issuers.DesiredIssuer{}
 	for _, class := range r.GatewayClasses {
 		for _, g := range r.Gateways {
 			gateway := client.ObjectKeyFromObject(g)
@@ -58,7 +58,7 @@ func (s *Source) wantedIssuers(r *translate.Resources, result *translate.Result,
 			for _, issuer := range result.Issuers[gateway] {
 				w := wanted[issuer.KeySetID]
 				if w == nil {
-					w = &issuers.Wanted{Issuer: issuer, Proxy: r.HTTPProxy, Gateways: sets.New[types.NamespacedName]()}
+					w = &issuers.DesiredIssuer{Issuer: issuer, Proxy: r.HTTPProxy, Gateways: sets.New[types.NamespacedName]()}
 					wanted[issuer.KeySetID] = w
 				}
 				w.Gateways.Insert(gateway)

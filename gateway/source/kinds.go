@@ -95,7 +95,7 @@ func newObjects(s *Source) objects {
 	o.gateways.withdrawn = listenerRemoved
 	o.listenerSets.withdrawn = entryRemoved
 	o.referenceGrants.withdrawn = func(_, _ *gatewayv1.ReferenceGrant) bool { return true }
-	o.nodes.withdrawn = func(_, now *corev1.Node) bool { return now != nil && models.TroubleOf(now) == models.NodeShutsDown }
+	o.nodes.withdrawn = func(_, now *corev1.Node) bool { return now != nil && models.NodeHealthOf(now) == models.NodeShutsDown }
 	o.endpointSlices.withdrawn = endpointGone
 	return o
 }
@@ -113,7 +113,7 @@ func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 
 func nodeChanged(before, now *corev1.Node) bool {
 	return !slices.Equal(before.Spec.PodCIDRs, now.Spec.PodCIDRs) || !slices.Equal(before.Status.Addresses, now.Status.Addresses) ||
-		models.TroubleOf(before) != models.TroubleOf(now)
+		models.NodeHealthOf(before) != models.NodeHealthOf(now)
 }
 
 func serviceChanged(before, now *corev1.Service) bool {

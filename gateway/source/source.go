@@ -68,7 +68,7 @@ type Source struct {
 	metrics    *metrics
 	translator *translate.Translator
 	plugins    *plugins.Loader
-	issuers    *issuers.Keeper
+	issuers    *issuers.Syncer
 	proxy      readProxy
 	cacheKey   *cacheKey
 	kinds      []watcher
@@ -258,7 +258,7 @@ func (s *Source) build(ctx context.Context) error {
 	r.Plugins = s.plugins.Load(ctx, s.pluginRequests(r))
 	result := s.translator.Translate(r)
 	// This comes first: a data plane asks for keys as soon as it has the policy.
-	s.issuers.Want(s.wantedIssuers(r, result, clusterRanges), keySetIDs)
+	s.issuers.SetDesired(s.wantedIssuers(r, result, clusterRanges), keySetIDs)
 	versions := s.publish(ctx, result.Snapshots)
 	s.reportLimits(ctx, result)
 	s.options.OnResult(result, versions)

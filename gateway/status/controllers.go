@@ -24,12 +24,12 @@ import (
 
 // addControllers adds one controller for each kind.
 func (w *Writer) addControllers(mgr ctrl.Manager) error {
-	withoutKind := func(s scope.Scope, kind string) *ctrl.Builder {
+	withoutKind := func(s scope.Group, kind string) *ctrl.Builder {
 		options := s.Options()
 		options.SkipNameValidation = &w.options.SkipNameValidation
 		return ctrl.NewControllerManagedBy(mgr).Named(strings.ToLower(kind) + "-status").WithOptions(options)
 	}
-	newController := func(s scope.Scope, kind string, example client.Object) *ctrl.Builder {
+	newController := func(s scope.Group, kind string, example client.Object) *ctrl.Builder {
 		return withoutKind(s, kind).WatchesRawSource(served.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
 	}
 	ofDataPlane := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(gatewayOf))

@@ -78,7 +78,7 @@ func (w *Writer) countingDelay(gateway types.NamespacedName, counts []int32) tim
 	defer w.mu.Unlock()
 	pending := w.counting[gateway]
 	if pending == nil {
-		pending = &counting{}
+		pending = &pendingRouteCounts{}
 		w.counting[gateway] = pending
 	}
 	wait := time.Duration(0)
@@ -91,15 +91,15 @@ func (w *Writer) countingDelay(gateway types.NamespacedName, counts []int32) tim
 	return wait
 }
 
-// counting has numbers of attached routes that are not written yet.
-type counting struct {
+// pendingRouteCounts has numbers of attached routes that are not written yet.
+type pendingRouteCounts struct {
 	counts []int32
 	// first is the time of the first change, and last that of the last one.
 	first, last time.Time
 }
 
 // wait returns how long the counts are not to be written yet.
-func (c *counting) wait(counts []int32, now time.Time) time.Duration {
+func (c *pendingRouteCounts) wait(counts []int32, now time.Time) time.Duration {
 	if c.first.IsZero() {
 		c.first = now
 	}

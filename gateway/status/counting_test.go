@@ -21,13 +21,13 @@ func TestCounting(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			now, writes, written := start, 0, int32(0)
-			var pending *counting
+			var pending *pendingRouteCounts
 			lastChange := start.Add(time.Duration(test.changes-1) * test.interval)
 			for written != int32(test.changes) {
 				count := int32(min(test.changes, int(now.Sub(start)/test.interval)+1))
 				if count != written {
 					if pending == nil {
-						pending = &counting{}
+						pending = &pendingRouteCounts{}
 					}
 					if pending.wait([]int32{count}, now) <= 0 {
 						writes, written, pending = writes+1, count, nil

@@ -26,8 +26,8 @@ import (
 
 const kindPool = "InferencePool"
 
-// shared is a kind whose status has entries of several controllers, one for each parent.
-type shared struct {
+// sharedStatusKind is a kind whose status has entries of several controllers, one for each parent.
+type sharedStatusKind struct {
 	name    string
 	example client.Object
 	// limit is the number of entries that the CRD allows.
@@ -35,8 +35,8 @@ type shared struct {
 	scope.Trigger
 }
 
-func sharedKinds() []*shared {
-	kinds := []*shared{
+func sharedKinds() []*sharedStatusKind {
+	kinds := []*sharedStatusKind{
 		{name: "HTTPRoute", example: &gatewayv1.HTTPRoute{}, limit: 32},
 		{name: "GRPCRoute", example: &gatewayv1.GRPCRoute{}, limit: 32},
 		{name: "TLSRoute", example: &gatewayv1.TLSRoute{}, limit: 32},
@@ -45,12 +45,12 @@ func sharedKinds() []*shared {
 		{name: kindPool, example: &inferencev1.InferencePool{}, limit: 32},
 	}
 	for _, k := range policies.Kinds {
-		kinds = append(kinds, &shared{name: k.Name, example: k.New(), limit: 16})
+		kinds = append(kinds, &sharedStatusKind{name: k.Name, example: k.New(), limit: 16})
 	}
 	return kinds
 }
 
-func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
+func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 	return func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 		w.mu.Lock()
 		result := w.result

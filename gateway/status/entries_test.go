@@ -65,7 +65,7 @@ func TestEntriesOfOtherControllers(t *testing.T) {
 	})
 
 	// This kind is installed after the start.
-	shared.InstallInferencePools(t)
+	sharedStatusKind.InstallInferencePools(t)
 	pool := &inferencev1.InferencePool{ObjectMeta: meta, Spec: inferencev1.InferencePoolSpec{
 		Selector:          inferencev1.LabelSelector{MatchLabels: map[inferencev1.LabelKey]inferencev1.LabelValue{"app": "vllm"}},
 		TargetPorts:       []inferencev1.Port{{Number: 8000}},
@@ -88,8 +88,8 @@ func TestEntriesOfOtherControllers(t *testing.T) {
 }
 
 func TestKindIsInstalledLater(t *testing.T) {
-	shared.DeleteCRD(t, "udproutes."+gatewayv1.GroupName)
-	served, err := discovery.NewDiscoveryClientForConfig(shared.Config)
+	sharedStatusKind.DeleteCRD(t, "udproutes."+gatewayv1.GroupName)
+	served, err := discovery.NewDiscoveryClientForConfig(sharedStatusKind.Config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +102,7 @@ func TestKindIsInstalledLater(t *testing.T) {
 	})
 	b := newBed(t)
 	b.expect(b.class, func() []metav1.Condition { return b.class.Status.Conditions }, "Accepted", "True")
-	shared.InstallCRDs(t, kubetest.GatewayAPI)
+	sharedStatusKind.InstallCRDs(t, kubetest.GatewayAPI)
 	gangwaytesting.Eventually(b, "the status of a UDPRoute", func(context.Context) error {
 		route := &gatewayv1.UDPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "a"}, Spec: gatewayv1.UDPRouteSpec{
 			Rules: []gatewayv1.UDPRouteRule{{BackendRefs: []gatewayv1.BackendRef{{BackendObjectReference: gatewayv1.BackendObjectReference{Name: "a", Port: ptr.To[gatewayv1.PortNumber](80)}}}}},

@@ -24,15 +24,15 @@ const (
 	maxLaggingNames = 5
 )
 
-// outdated is a data plane with a version that is not the current one.
-type outdated struct{ pod, version string }
+// outdatedDataPlane is a data plane with a version that is not the current one.
+type outdatedDataPlane struct{ pod, version string }
 
 // lag has the outdated data planes of a Gateway, with the times at which they were first seen so. The time starts anew with
 // each version: while changes never pause, a data plane that follows them is always a moment behind.
-type lag map[outdated]time.Time
+type lag map[outdatedDataPlane]time.Time
 
 // update returns the lag of the data planes that are outdated now. Those that were not before get the time given.
-func (l lag) update(planes []outdated, seen time.Time) lag {
+func (l lag) update(planes []outdatedDataPlane, seen time.Time) lag {
 	next := lag{}
 	for _, p := range planes {
 		since, known := l[p]
@@ -76,11 +76,11 @@ func (w *Writer) lagConditions(ctx context.Context, g *gatewayv1.Gateway) ([]met
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	current := w.history.current(name)
-	var behind []outdated
+	var behind []outdatedDataPlane
 	for _, p := range planes {
 		// Only Ready Pods get requests.
 		if p.IsReady() && current != "" && p.Version != current {
-			behind = append(behind, outdated{path.Base(p.Name), p.Version})
+			behind = append(behind, outdatedDataPlane{path.Base(p.Name), p.Version})
 		}
 	}
 	seen := time.Now()

@@ -12,7 +12,7 @@ func TestOnlyADataPlaneThatKeepsItsVersionLags(t *testing.T) {
 	start := time.Now()
 	for second := range 100 {
 		now := start.Add(time.Duration(second) * time.Second)
-		l = l.update([]outdated{{"stuck", "0"}, {"following", strconv.Itoa(second)}}, now)
+		l = l.update([]outdatedDataPlane{{"stuck", "0"}, {"following", strconv.Itoa(second)}}, now)
 		want, wantNext := []string{"stuck"}, 30*time.Second
 		if second < 30 {
 			want, wantNext = nil, time.Duration(30-second)*time.Second

@@ -33,7 +33,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-var shared *kubetest.APIServer
+var sharedStatusKind *kubetest.APIServer
 
 func TestMain(m *testing.M) {
 	logger := logr.Discard()
@@ -41,7 +41,7 @@ func TestMain(m *testing.M) {
 		logger = zap.New(zap.UseDevMode(true))
 	}
 	ctrl.SetLogger(logger)
-	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &shared)
+	kubetest.RunWithAPIServer(m, kubetest.APIServerOptions{}, &sharedStatusKind)
 }
 
 // bed is a namespace with a GatewayClass and a running Writer.
@@ -84,15 +84,15 @@ type roundTripper func(*http.Request) (*http.Response, error)
 func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
 func newBed(t *testing.T) *bed {
-	b := &bed{T: t, client: shared.Client, ns: shared.Namespace(t, nil), writes: writes{count: map[string]int{}}}
+	b := &bed{T: t, client: sharedStatusKind.Client, ns: sharedStatusKind.Namespace(t, nil), writes: writes{count: map[string]int{}}}
 	b.controller = gatewayv1.GatewayController("example.com/" + b.ns)
 	b.class = &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: b.ns}, Spec: gatewayv1.GatewayClassSpec{ControllerName: b.controller}}
 	b.create(b.class)
 
-	config := rest.CopyConfig(shared.Config)
+	config := rest.CopyConfig(sharedStatusKind.Config)
 	config.QPS = -1
 	config.WrapTransport = transport.Wrappers(config.WrapTransport, b.writes.wrap)
-	mgr, err := ctrl.NewManager(config, ctrl.Options{Scheme: shared.Environment.Scheme, Metrics: server.Options{BindAddress: "0"}})
+	mgr, err := ctrl.NewManager(config, ctrl.Options{Scheme: sharedStatusKind.Environment.Scheme, Metrics: server.Options{BindAddress: "0"}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -62,7 +62,7 @@ type Writer struct {
 	// modelRoutes starts reconcileModel.
 	modelRoutes scope.Trigger
 	scaleToZero *scaletozero.Loop
-	shared      []*shared
+	shared      []*sharedStatusKind
 	// checked has the results of checkRemovedFields.
 	checked *lru.Cache
 
@@ -70,7 +70,7 @@ type Writer struct {
 	result  *translate.Result
 	history history
 	// counting has the Gateways of which only numbers of routes have to be written.
-	counting       map[types.NamespacedName]*counting
+	counting       map[types.NamespacedName]*pendingRouteCounts
 	infrastructure map[types.NamespacedName]infrastructure
 	lags           map[types.NamespacedName]lag
 	auditHistories map[types.NamespacedName]*auditHistory
@@ -102,7 +102,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	}
 	w := &Writer{
 		options: o, client: mgr.GetClient(), live: mgr.GetAPIReader(), dataPlanes: dataPlanes, shared: sharedKinds(), checked: lru.New(maxChecked),
-		counting: map[types.NamespacedName]*counting{}, infrastructure: map[types.NamespacedName]infrastructure{},
+		counting: map[types.NamespacedName]*pendingRouteCounts{}, infrastructure: map[types.NamespacedName]infrastructure{},
 		lags: map[types.NamespacedName]lag{}, auditHistories: map[types.NamespacedName]*auditHistory{},
 	}
 	var replicas client.Reader
@@ -150,7 +150,7 @@ func (w *Writer) triggerGateways(result *translate.Result) {
 
 // triggerShared starts a pass for each route and policy whose translation has changed.
 func (w *Writer) triggerShared(last, result *translate.Result) {
-	byKind := map[string]*shared{}
+	byKind := map[string]*sharedStatusKind{}
 	for _, kind := range w.shared {
 		byKind[kind.name] = kind
 	}

@@ -86,7 +86,7 @@ func New(o Options) *Translator {
 	// The Snapshots and the status.
 	assembled := assembly.New(assembly.Input{
 		Cluster: objects, Gateways: gateways, Backends: allBackends, Servers: allServers, Attachments: attachments,
-		Policies: allPolicies, DifferingGuards: differingGuards, Hosts: allHosts, Controller: o.ControllerName,
+		Policies: allPolicies, DifferingAccessPolicies: differingGuards, Hosts: allHosts, Controller: o.ControllerName,
 	})
 	return &Translator{cluster: objects, result: collectResult(gateways, allPolicies, policyStatus, assembled)}
 }

@@ -33,8 +33,8 @@ type Object interface {
 	runtime.Object
 }
 
-// Memory has the changes by the UID of their object. It is safe for concurrent use.
-type Memory struct {
+// Tracker has the changes by the UID of their object. It is safe for concurrent use.
+type Tracker struct {
 	writes *cache.Expiring
 	// forgotten has, by kind, the time of the last Forget.
 	forgotten sync.Map
@@ -47,11 +47,11 @@ type write struct {
 	recorded, renewed time.Time
 }
 
-// NewMemory returns an empty Memory.
-func NewMemory() *Memory { return &Memory{writes: cache.NewExpiring()} }
+// NewTracker returns an empty Tracker.
+func NewTracker() *Tracker { return &Tracker{writes: cache.NewExpiring()} }
 
-// Record notes the differences between what was sent and what was stored. It returns a *Defeat if they are harmful.
-func (m *Memory) Record(sent, stored Object) error {
+// Record notes the differences between what was sent and what was stored. It returns a *HarmfulChange if they are harmful.
+func (m *Tracker) Record(sent, stored Object) error {
 	a, errSent := content(sent)
 	b, errStored := content(stored)
 	if err := errors.Join(errSent, errStored); err != nil {
@@ -64,16 +64,16 @@ func (m *Memory) Record(sent, stored Object) error {
 	}
 	kind, lifetime := kindOf(sent), keepFor
 	if field := defeatedField(kind, a, b, w.changes); field != "" {
-		w.defeat, lifetime = &Defeat{kind, sent.GetName(), field}, retryAfter
+		w.defeat, lifetime = &HarmfulChange{kind, sent.GetName(), field}, retryAfter
 	}
 	m.writes.Set(stored.GetUID(), w, lifetime)
 	return w.defeat
 }
 
 // Forget drops the changes of all objects of a kind, so that each is written once more.
-func (m *Memory) Forget(kind string) { m.forgotten.Store(kind, time.Now()) }
+func (m *Tracker) Forget(kind string) { m.forgotten.Store(kind, time.Now()) }
 
-func (m *Memory) last(obj Object) (w write, known bool) {
+func (m *Tracker) last(obj Object) (w write, known bool) {
 	entry, known := m.writes.Get(obj.GetUID())
 	if !known {
 		return write{}, false
@@ -90,8 +90,8 @@ func (m *Memory) last(obj Object) (w write, known bool) {
 }
 
 // AsSent returns an observed object without the changes that its last write got, or the object itself if it has none of
-// them. The error is the *Defeat of that write, if there was one.
-func AsSent[T Object](m *Memory, observed T) (T, error) {
+// them. The error is the *HarmfulChange of that write, if there was one.
+func AsSent[T Object](m *Tracker, observed T) (T, error) {
 	w, known := m.last(observed)
 	if !known {
 		return observed, nil
@@ -123,8 +123,8 @@ func AsSent[T Object](m *Memory, observed T) (T, error) {
 }
 
 // Repeats reports whether all that an update would change was sent before, with the result that is stored now. The error is
-// the *Defeat of that write, if there was one. read gets the stored object; if it fails, the API server must decide.
-func Repeats[T Object](m *Memory, wanted T, read func(T) error) (bool, error) {
+// the *HarmfulChange of that write, if there was one. read gets the stored object; if it fails, the API server must decide.
+func Repeats[T Object](m *Tracker, wanted T, read func(T) error) (bool, error) {
 	w, known := m.last(wanted)
 	if !known {
 		return false, nil

@@ -11,7 +11,7 @@ import (
 func TestReadingTakesNoMemory(t *testing.T) {
 	sent := &corev1.Service{ObjectMeta: metav1.ObjectMeta{UID: "a"}}
 	stored := &corev1.Service{ObjectMeta: metav1.ObjectMeta{UID: "a", Labels: map[string]string{"team": "chat"}}}
-	m := NewMemory()
+	m := NewTracker()
 	if err := m.Record(sent, stored); err != nil {
 		t.Fatal(err)
 	}

@@ -53,13 +53,13 @@ func keysOf(a, b map[string]any) []string {
 	return slices.Compact(keys)
 }
 
-// Defeated is the kind of the fault for a Defeat.
-const Defeated = "Defeated"
+// KindHarmfulChange is the kind of the fault for a HarmfulChange.
+const KindHarmfulChange = "Defeated"
 
-// Defeat is a change after which an object cannot do its job.
-type Defeat struct{ Kind, Name, Field string }
+// HarmfulChange is a change after which an object cannot do its job.
+type HarmfulChange struct{ Kind, Name, Field string }
 
-func (d *Defeat) Error() string {
+func (d *HarmfulChange) Error() string {
 	return fmt.Sprintf("an admission webhook or policy changes %s of %s %q, which only works with the value that Gangway sets; exclude the object from that webhook or policy", d.Field, d.Kind, d.Name)
 }
 

@@ -63,17 +63,17 @@ type Observation struct {
 	Complete bool
 	// Replicas are those that were asked for, and Serving those of them that answer requests.
 	Replicas, Serving int
-	// NoRoom says that some replicas cannot be scheduled or created.
-	NoRoom bool
-	// Asleep says that no replica serves because the model is idle.
-	Asleep bool
+	// LacksCapacity says that some replicas cannot be scheduled or created.
+	LacksCapacity bool
+	// ScaledToZero says that no replica serves because the model is idle.
+	ScaledToZero bool
 }
 
 // Decision is the result of Decide.
 type Decision struct {
 	Replicas int
-	// Piled are the requests that add no replicas, because they have piled up.
-	Piled int
+	// Backlogged are the requests that add no replicas, because they have piled up.
+	Backlogged int
 	// Peak is the highest number of requests in the last half minute.
 	Peak int
 	// AboveMax says that the load has needed more than Max within the Delay.
@@ -90,9 +90,9 @@ type Decision struct {
 	LoadingTime time.Duration
 }
 
-// Memory is what Decide needs of earlier Observations. The zero value is that of a new leader. It does not know how calm the
+// History is what Decide needs of earlier Observations. The zero value is that of a new leader. It does not know how calm the
 // load has been, nor for how long a backlog has piled up, so it removes nothing for a Delay and takes no backlog at its word.
-type Memory struct {
+type History struct {
 	last Observation
 	// highs has the numbers of requests, and lows their negatives. floors are the replicas that stay whatever the load.
 	highs, lows, floors peaks
@@ -106,8 +106,8 @@ type Memory struct {
 	reported, cancelled time.Time
 }
 
-// Fresh returns the Memory for a target that has never been scaled. All requests that it has at first count.
-func Fresh() Memory { return Memory{last: Observation{Complete: true}} }
+// Fresh returns the History for a target that has never been scaled. All requests that it has at first count.
+func Fresh() History { return History{last: Observation{Complete: true}} }
 
 const (
 	// recently and maxChanceTime are the limits of chanceTime.
@@ -118,15 +118,15 @@ const (
 	burstEnd = 10 * time.Second
 )
 
-// Decide returns the replicas to ask for, and the Memory for the next call. It does not change its arguments.
-func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
+// Decide returns the replicas to ask for, and the History for the next call. It does not change its arguments.
+func Decide(p Policy, m History, o Observation) (Decision, History) {
 	m = m.observe(p, o)
 	isComplete, o := o.Complete, m.last
 	d := Decision{Peak: m.highs.within(o.Time, recently), LoadingTime: m.loading.expected(o.Time)}
 	rising := -m.lows.within(o.Time, chanceTime(o))
 	if m.backlog.exists() {
 		rising = m.backlog.counted(p, d.LoadingTime)
-		d.Piled = o.Demand() - rising
+		d.Backlogged = o.Demand() - rising
 	}
 
 	burstHasEnded, keep := m.burstHasEnded(p), p.Delay
@@ -140,7 +140,7 @@ func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 		kept := max(p.replicasFor(m.highs.within(o.Time, p.Delay)), m.floors.within(o.Time, p.Delay))
 		d.Replicas = min(o.Replicas, kept)
 	}
-	if !o.NoRoom {
+	if !o.LacksCapacity {
 		d.Replicas = max(d.Replicas, p.replicasFor(rising))
 	}
 	d.Replicas = min(max(d.Replicas, p.Min), p.Max)
@@ -168,15 +168,15 @@ func chanceTime(o Observation) time.Duration {
 }
 
 // burstHasEnded reports whether the replicas that load were added for a backlog which the others have worked off.
-func (m Memory) burstHasEnded(p Policy) bool {
+func (m History) burstHasEnded(p Policy) bool {
 	o := m.last
 	return m.loading.mayCancel && m.highs.within(o.Time, burstEnd) <= o.Serving*p.Target
 }
 
-// observe returns the Memory with one more Observation.
-func (m Memory) observe(p Policy, o Observation) Memory {
+// observe returns the History with one more Observation.
+func (m History) observe(p Policy, o Observation) History {
 	if !m.last.Time.IsZero() && o.Time.Sub(m.last.Time) > maxGap {
-		m = Memory{loading: loading{measured: m.loading.measured}}
+		m = History{loading: loading{measured: m.loading.measured}}
 	}
 	if o.Complete {
 		m.reported = o.Time
@@ -189,8 +189,8 @@ func (m Memory) observe(p Policy, o Observation) Memory {
 		o.Requests, o.OnlyFor = m.last.Requests, m.last.OnlyFor
 	}
 	// While all replicas load, requests fail at once, so their number says nothing. Those without room may never serve.
-	isDown := o.Serving == 0 && !o.Asleep && !o.NoRoom
-	// Replicas that are new to this Memory get a whole Delay to prove needless.
+	isDown := o.Serving == 0 && !o.ScaledToZero && !o.LacksCapacity
+	// Replicas that are new to this History get a whole Delay to prove needless.
 	floor := (o.Replicas + 1) / 2
 	if !o.Complete || isDown || o.Replicas > m.last.Replicas {
 		floor = o.Replicas

@@ -15,7 +15,7 @@ import (
 type model struct {
 	Policy
 	Observation
-	memory Memory
+	memory History
 	last   Decision
 }
 
@@ -155,7 +155,7 @@ func TestEachRemovalTakesOneDelay(t *testing.T) {
 
 func TestBacklogThatStaysIsLoad(t *testing.T) {
 	m, flood := newModel(2), demand.Requests{Open: 64, Waiting: 176, Finished: 600}
-	m.memory = Memory{}
+	m.memory = History{}
 	expect(t, "a new leader", m.run(5*time.Second, flood), 2)
 	for range 6 {
 		m.Serving = m.run(15*time.Second, flood)
@@ -187,9 +187,9 @@ func TestGrowsWhileAReplicaNeverServes(t *testing.T) {
 func TestStuckBacklogCountsItsGrowthOnce(t *testing.T) {
 	m := newModel(2)
 	m.run(time.Minute, overload(48))
-	m.NoRoom = true
+	m.LacksCapacity = true
 	m.run(20*time.Second, overload(80))
-	m.NoRoom = false
+	m.LacksCapacity = false
 	for second := 1; second <= 300; second++ {
 		m.run(time.Second, overload(80+second))
 	}
@@ -207,7 +207,7 @@ func TestWakingModelDoesNotGrowToItsMaximum(t *testing.T) {
 
 func TestOnlyAKnownCalmRemovesReplicas(t *testing.T) {
 	for name, interrupt := range map[string]func(*model){
-		"new leader":     func(m *model) { m.memory = Memory{} },
+		"new leader":     func(m *model) { m.memory = History{} },
 		"pause":          func(m *model) { m.Time = m.Time.Add(time.Hour) },
 		"one busy time":  func(m *model) { m.run(time.Second, open(8*24)) },
 		"missing report": func(m *model) { m.Complete = false; m.run(time.Hour, open(0)); m.Complete = true },
@@ -238,7 +238,7 @@ func TestPileCountsOnceWhateverFails(t *testing.T) {
 	for name, fail := range map[string]func(m *model, second int){
 		"new leader": func(m *model, second int) {
 			if second == 100 {
-				m.memory = Memory{}
+				m.memory = History{}
 			}
 		},
 		"short gaps": func(m *model, second int) { m.Complete = second%60 < 57 },
@@ -266,7 +266,7 @@ func TestMissingReportStillAllowsGrowth(t *testing.T) {
 
 func TestNothingIsAddedWithoutRoom(t *testing.T) {
 	m := newModel(4)
-	m.Serving, m.NoRoom = 2, true
+	m.Serving, m.LacksCapacity = 2, true
 	expect(t, "under load", m.run(time.Hour, open(500)), 4)
 	expect(t, "when it has fallen", m.run(5*time.Minute+time.Second, open(30)), 2)
 	m.Serving = 0
@@ -283,7 +283,7 @@ func TestRandomLoadsKeepTheRules(t *testing.T) {
 		for second := range 1000 {
 			if random.IntN(40) == 0 {
 				m.Requests = demand.Requests{Open: random.IntN(1 << random.IntN(10)), Waiting: random.IntN(2), Finished: random.Float64() * 9}
-				m.Complete, m.NoRoom, m.Serving = random.IntN(5) > 0, random.IntN(5) == 0, random.IntN(m.Replicas+1)
+				m.Complete, m.LacksCapacity, m.Serving = random.IntN(5) > 0, random.IntN(5) == 0, random.IntN(m.Replicas+1)
 			}
 			before, serving, need := m.Replicas, m.Serving, m.replicasFor(m.All())
 			needs, sizes = append(needs, need), append(sizes, before)
@@ -295,7 +295,7 @@ func TestRandomLoadsKeepTheRules(t *testing.T) {
 				need = slices.Max(needs[max(0, second-gap):])
 			}
 			got, calm := m.run(time.Second, m.Requests), max(0, second-60)
-			mayAdd := !m.NoRoom && got <= need
+			mayAdd := !m.LacksCapacity && got <= need
 			mayRemove := m.Complete && got >= slices.Max(needs[calm:]) && 2*got >= slices.Max(sizes[calm:])
 			mayRemove = mayRemove || m.Complete && m.last.Cancelled && got >= max(serving, need)
 			if got > before && !mayAdd || got < before && !mayRemove {

@@ -60,9 +60,9 @@ func TestBurstBuysReplicasOnlyIfTheyLoadInTime(t *testing.T) {
 
 func TestWakingShowsTheLoadingTime(t *testing.T) {
 	m := calmModel()
-	m.Serving, m.Asleep = 0, true
+	m.Serving, m.ScaledToZero = 0, true
 	m.run(time.Minute, open(0))
-	m.Asleep = false
+	m.ScaledToZero = false
 	m.run(39*time.Second, demand.Requests{Waiting: 1})
 	m.Serving = 1
 	m.run(time.Minute, open(1))

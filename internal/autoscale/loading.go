@@ -29,7 +29,7 @@ func (l loading) follow(last, o Observation, forBurst bool) loading {
 	idle := loading{measured: l.measured}
 	wereAdded := !last.Time.IsZero() && o.Replicas > last.Replicas
 	if l.began.IsZero() {
-		wakes := last.Asleep && !o.Asleep
+		wakes := last.ScaledToZero && !o.ScaledToZero
 		// With replicas that load already, it would not be known which of them is the next to serve.
 		canBeTimed := wakes || wereAdded && last.Serving >= last.Replicas
 		if !canBeTimed {
@@ -38,7 +38,7 @@ func (l loading) follow(last, o Observation, forBurst bool) loading {
 		l.began, l.from, l.mayCancel = last.Time, last.Serving, !wakes
 	}
 	switch {
-	case o.Replicas <= l.from || o.NoRoom || o.Asleep:
+	case o.Replicas <= l.from || o.LacksCapacity || o.ScaledToZero:
 		return idle
 	case o.Serving > l.from:
 		return loading{measured: o.Time.Sub(l.began)}

@@ -92,7 +92,7 @@ func (p Policy) keptFor(side Side, requests, replicas int) int {
 
 // followNames corrects a Decision by the rules of Split. Of all requests, counted may add replicas. Those for the names of a
 // Side keep their replicas for the time keep.
-func (m Memory) followNames(p Policy, d Decision, counted int, keep time.Duration) Decision {
+func (m History) followNames(p Policy, d Decision, counted int, keep time.Duration) Decision {
 	o := m.last
 	lasting, present := nameLoad{all: counted}, nameLoad{o.OnlyFor, o.Demand()}
 	for side, h := range m.onlyFor {
@@ -104,7 +104,7 @@ func (m Memory) followNames(p Policy, d Decision, counted int, keep time.Duratio
 		d.Replicas, d.AboveMax, cause = n, false, present
 	}
 	from := max(d.Replicas, o.Replicas)
-	if n := p.whileUseful(from, lasting); n > from && lasting.only != [Sides]int{} && !o.NoRoom {
+	if n := p.whileUseful(from, lasting); n > from && lasting.only != [Sides]int{} && !o.LacksCapacity {
 		d.Replicas, d.AboveMax = min(n, p.Max), n > p.Max
 	}
 	for side := range Sides {

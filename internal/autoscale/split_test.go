@@ -62,9 +62,9 @@ func TestANameGrowsWithinTheLimits(t *testing.T) {
 	m := splitModel(partitionOf3)
 	m.runNames(time.Minute, 0, 5, 0)
 	expect(t, "after a rise that could be chance", m.runNames(20*time.Second, 0, 40, 0), 4)
-	m.NoRoom = true
+	m.LacksCapacity = true
 	expect(t, "without room", m.runNames(time.Minute, 0, 40, 0), 4)
-	m.NoRoom, m.Max = false, 6
+	m.LacksCapacity, m.Max = false, 6
 	expect(t, "with a Max", m.runNames(time.Minute, 0, 40, 0), 6)
 	if !m.last.AboveMax {
 		t.Errorf("%+v, want AboveMax", m.last)

@@ -91,7 +91,7 @@ func (c *Cluster) allocationOf(claim podClaim) (node string, isAllocated bool) {
 }
 
 // candidatesOn returns the devices of a node that each request of a shape can get.
-func (sh *shape) candidatesOn(node *Node, visit func(r deviceRequest, candidates []*devices.Device, count int64)) {
+func (sh *podShape) candidatesOn(node *Node, visit func(r deviceRequest, candidates []*devices.Device, count int64)) {
 	for i, r := range slices.Concat(sh.devices.counted, sh.devices.extended) {
 		pluginAmount := node.Status.Allocatable[r.resource]
 		if isExtended := i >= len(sh.devices.counted); isExtended && pluginAmount.Sign() > 0 {
@@ -103,8 +103,8 @@ func (sh *shape) candidatesOn(node *Node, visit func(r deviceRequest, candidates
 }
 
 // withPools returns a copy of the cluster whose nodes offer the devices that some shapes can get, and completes the shapes.
-func (c *Cluster) withPools(shapes []shape) *Cluster {
-	if !slices.ContainsFunc(shapes, func(sh shape) bool { return len(sh.devices.counted)+len(sh.devices.extended) > 0 }) {
+func (c *Cluster) withPools(shapes []podShape) *Cluster {
+	if !slices.ContainsFunc(shapes, func(sh podShape) bool { return len(sh.devices.counted)+len(sh.devices.extended) > 0 }) {
 		return c
 	}
 	counted := *c
@@ -138,7 +138,7 @@ func (c *Cluster) withPools(shapes []shape) *Cluster {
 }
 
 // addSurplus records what a shape needs on one node beyond its requests.
-func (c *Cluster) addSurplus(sh *shape, index int) {
+func (c *Cluster) addSurplus(sh *podShape, index int) {
 	node, surplus := &c.Nodes[index], Amounts{}
 	sh.candidatesOn(node, func(r deviceRequest, candidates []*devices.Device, count int64) {
 		pooled := c.pools[r.resource][node.Name]
@@ -250,7 +250,7 @@ func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(
 }
 
 // promise reserves free devices on a node for one Pod of a shape. It prefers the devices in the pools of contested.
-func (c *Cluster) promise(sh *shape, node *Node, contested *Cluster) {
+func (c *Cluster) promise(sh *podShape, node *Node, contested *Cluster) {
 	sh.candidatesOn(node, func(_ deviceRequest, candidates []*devices.Device, count int64) {
 		var preferred []*devices.Device
 		for _, name := range slices.Sorted(maps.Keys(contested.pools)) {
@@ -265,7 +265,7 @@ func (c *Cluster) promise(sh *shape, node *Node, contested *Cluster) {
 }
 
 // devicesNotCounted names what the estimate leaves out about the devices of a question.
-func (c *Cluster) devicesNotCounted(q question) []string {
+func (c *Cluster) devicesNotCounted(q fitQuery) []string {
 	names := sets.New[string]()
 	for _, sh := range q.shapes {
 		names.Insert(sh.devices.notCounted...)

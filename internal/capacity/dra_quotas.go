@@ -69,7 +69,7 @@ func (d *DRA) takenByClaims(pod *corev1.Pod, measure claimMeasure) (sum int64) {
 
 // withClaimUses adds the existing claims of a namespace to the uses of its Pods. countsPods means that these uses already include
 // the extended resources for which the scheduler has created claims.
-func (d *DRA) withClaimUses(podUses []use, namespace string, measure claimMeasure, countsPods bool) (uses []use) {
+func (d *DRA) withClaimUses(podUses []limitUse, namespace string, measure claimMeasure, countsPods bool) (uses []limitUse) {
 	byPod := map[*corev1.Pod]int64{}
 	for _, u := range podUses {
 		byPod[u.pod] += u.amount
@@ -89,7 +89,7 @@ func (d *DRA) withClaimUses(podUses []use, namespace string, measure claimMeasur
 	for pod, amount := range byPod {
 		// If the quota has rejected a Pod's claim, the Pod must not be listed as a user, or its request would count as already granted.
 		if amount > 0 {
-			uses = append(uses, use{pod: pod, amount: amount})
+			uses = append(uses, limitUse{pod: pod, amount: amount})
 		}
 	}
 	return uses

@@ -61,9 +61,9 @@ func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 			return e
 		}
 	}
-	short := slices.DeleteFunc(q.byPool(), func(pool question) bool { return pool.answer() != DoesNotFit })
+	short := slices.DeleteFunc(q.byPool(), func(pool fitQuery) bool { return pool.answer() != DoesNotFit })
 	if len(short) == 0 {
-		short = []question{q}
+		short = []fitQuery{q}
 	}
 	for _, pool := range short {
 		s := c.shortage(pool)
@@ -101,7 +101,7 @@ func (c *Cluster) verdictFor(pods []*corev1.Pod) Verdict {
 	return c.verdict(q)
 }
 
-func (c *Cluster) verdict(q question) Verdict {
+func (c *Cluster) verdict(q fitQuery) Verdict {
 	if len(q.shapes) == 0 {
 		return Fits
 	}
@@ -113,19 +113,19 @@ func (c *Cluster) verdict(q question) Verdict {
 }
 
 // ask builds the question of whether some Pods fit. Evaluate it on the returned cluster, which also counts the Pods' DRA devices.
-func (c *Cluster) ask(pods []*corev1.Pod) (*Cluster, question) {
-	var q question
+func (c *Cluster) ask(pods []*corev1.Pod) (*Cluster, fitQuery) {
+	var q fitQuery
 	sharedClaims := sets.New[types.NamespacedName]()
 	for _, pod := range pods {
 		requests := Requests(pod)
 		maps.DeleteFunc(requests, func(name corev1.ResourceName, _ int64) bool { return c.isLeftToScheduler(name) })
 		needs := c.devicesFor(pod, requests, sharedClaims)
-		i := slices.IndexFunc(q.shapes, func(sh shape) bool {
+		i := slices.IndexFunc(q.shapes, func(sh podShape) bool {
 			return maps.Equal(sh.requests, requests) && sh.devices.equal(needs) && asksForSameNodes(&sh.example.Spec, &pod.Spec)
 		})
 		if i < 0 {
 			i = len(q.shapes)
-			q.shapes = append(q.shapes, shape{example: pod, requests: requests, devices: needs})
+			q.shapes = append(q.shapes, podShape{example: pod, requests: requests, devices: needs})
 			q.shapes[i].barriers = q.shapes[i].barriersOn(c.Nodes, Barrier{})
 		} else {
 			q.shapes[i].devices.notCounted = append(q.shapes[i].devices.notCounted, needs.notCounted...)
@@ -138,7 +138,7 @@ func (c *Cluster) ask(pods []*corev1.Pod) (*Cluster, question) {
 	return c, q.on(c)
 }
 
-func mostGPUsFirst(a, b shape) int { return cmp.Compare(b.requests.GPUs(), a.requests.GPUs()) }
+func mostGPUsFirst(a, b podShape) int { return cmp.Compare(b.requests.GPUs(), a.requests.GPUs()) }
 
 func asksForSameNodes(a, b *corev1.PodSpec) bool {
 	nodeAffinity := func(spec *corev1.PodSpec) *corev1.NodeAffinity {
@@ -149,7 +149,7 @@ func asksForSameNodes(a, b *corev1.PodSpec) bool {
 }
 
 // on asks the question of a cluster with the same nodes.
-func (q question) on(c *Cluster) question {
+func (q fitQuery) on(c *Cluster) fitQuery {
 	q.free = make([]Amounts, len(c.Nodes))
 	for i := range c.Nodes {
 		q.free[i] = c.Nodes[i].Free
@@ -158,18 +158,18 @@ func (q question) on(c *Cluster) question {
 }
 
 // byPool splits the Pods into sets that may use the same nodes, and need the same kinds of GPUs.
-func (q question) byPool() []question {
-	gpuKinds := func(sh shape) []corev1.ResourceName {
+func (q fitQuery) byPool() []fitQuery {
+	gpuKinds := func(sh podShape) []corev1.ResourceName {
 		return slices.DeleteFunc(sh.requests.names(), func(name corev1.ResourceName) bool { return !IsGPU(name) })
 	}
-	var pools []question
+	var pools []fitQuery
 	for _, sh := range q.shapes {
-		i := slices.IndexFunc(pools, func(pool question) bool {
+		i := slices.IndexFunc(pools, func(pool fitQuery) bool {
 			first := pool.shapes[0]
 			return slices.Equal(first.barriers, sh.barriers) && slices.Equal(gpuKinds(first), gpuKinds(sh)) && maps.EqualFunc(first.surplus, sh.surplus, maps.Equal)
 		})
 		if i < 0 {
-			i, pools = len(pools), append(pools, question{free: q.free})
+			i, pools = len(pools), append(pools, fitQuery{free: q.free})
 		}
 		pools[i].shapes = append(pools[i].shapes, sh)
 	}
@@ -178,7 +178,7 @@ func (q question) byPool() []question {
 
 // mayPreempt reports whether the Pods could fit in place of Pods with a lower priority. Whether the scheduler preempts
 // those depends on its configuration.
-func (c *Cluster) mayPreempt(q question, pods []*corev1.Pod) bool {
+func (c *Cluster) mayPreempt(q fitQuery, pods []*corev1.Pod) bool {
 	isLower := func(other *corev1.Pod) bool {
 		return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 			isUnresolved := pod.Spec.Priority == nil && pod.Spec.PriorityClassName != "" && pod.Spec.PriorityClassName != other.Spec.PriorityClassName

@@ -49,7 +49,7 @@ func (f *Footprint) Nodes() sets.Set[string] {
 // Fit tracks whether some Pods fit while other Pods are removed from the cluster and restored. It gives the same result as
 // Without followed by HasRoom, but a step costs only as much as the Pods that it changes. The Cluster is not modified.
 type Fit struct {
-	shapes    []shape
+	shapes    []podShape
 	isPartial bool
 	// cluster has the pools of DRA devices, and released are the holders that are currently removed.
 	cluster  *Cluster
@@ -69,7 +69,7 @@ type Fit struct {
 // trackedLimit is a quota or queue that the Pods of a Fit count against.
 type trackedLimit struct {
 	Excess
-	shares map[*corev1.Pod]share
+	shares map[*corev1.Pod]podContribution
 }
 
 // NewFit returns a Fit for Pods that are not on the cluster's nodes yet.
@@ -90,8 +90,8 @@ func (c *Cluster) NewFit(pods []*corev1.Pod) *Fit {
 	}
 	for _, l := range c.Limits.all {
 		if l.appliesTo(pods) {
-			shares := make(map[*corev1.Pod]share, len(l.uses()))
-			e := l.count(pods, c.Limits.gone, func(pod *corev1.Pod, s share) { shares[pod] = s })
+			shares := make(map[*corev1.Pod]podContribution, len(l.uses()))
+			e := l.count(pods, c.Limits.gone, func(pod *corev1.Pod, s podContribution) { shares[pod] = s })
 			f.limits = append(f.limits, trackedLimit{e, shares})
 		}
 	}
@@ -189,7 +189,7 @@ func (f *Fit) slotsOn(node, shape int) int {
 
 // search looks for a placement of Pods with different shapes. It leaves out the nodes that cannot take any of them.
 func (f *Fit) search() Verdict {
-	q := question{shapes: f.shapes, free: make([]Amounts, len(f.free))}
+	q := fitQuery{shapes: f.shapes, free: make([]Amounts, len(f.free))}
 	for node, free := range f.free {
 		for shape := range f.shapes {
 			if f.slotsOn(node, shape) > 0 {

@@ -13,8 +13,8 @@ import (
 )
 
 // UnhealthyDevices returns a sentence for each sign of a failure in a running Pod's devices, or in devices of the same type on its
-// node. The kubelet, device plugins and DRA drivers each report failures differently. dra can be nil.
-func UnhealthyDevices(dra *DRA, node *corev1.Node, pod *corev1.Pod) (sentences []string) {
+// node. The kubelet, device plugins and DRA drivers each report failures differently. resources can be nil.
+func UnhealthyDevices(resources *DRA, node *corev1.Node, pod *corev1.Pod) (sentences []string) {
 	for i := range pod.Status.ContainerStatuses {
 		for _, allocated := range pod.Status.ContainerStatuses[i].AllocatedResourcesStatus {
 			for _, device := range allocated.Resources {
@@ -26,13 +26,13 @@ func UnhealthyDevices(dra *DRA, node *corev1.Node, pod *corev1.Pod) (sentences [
 	}
 	// Without the feature gate ResourceHealthStatus, only the node and its ResourceSlices show such a device.
 	for _, name := range Requests(pod).names() {
-		if units := unhealthyUnits(node, name); units > 0 && isDevice(name) && !devices.Replaces(dra.Devices(), node.Name, name) {
+		if units := unhealthyUnits(node, name); units > 0 && isDevice(name) && !devices.Replaces(resources.Devices(), node.Name, name) {
 			installed := node.Status.Capacity[name]
 			sentences = append(sentences, fmt.Sprintf("the node reports %d of its %d %s as unhealthy", units, installed.Value(), name))
 		}
 	}
-	for _, result := range dra.allocationsOf(pod) {
-		sentences = append(sentences, dra.faultsOfAllocation(result, node.Name, pod.Name)...)
+	for _, result := range resources.allocationsOf(pod) {
+		sentences = append(sentences, resources.faultsOfAllocation(result, node.Name, pod.Name)...)
 	}
 	return sentences
 }
@@ -78,8 +78,8 @@ func (d *DRA) faultsOfAllocation(result resourcev1.DeviceRequestAllocationResult
 
 // ContestedResource returns a device plugin's resource whose GPUs a DRA driver also manages on a node, or "". Such a GPU can be
 // given to two Pods. That remains possible after the device plugin has stopped, until the Pods that got GPUs from it have ended.
-func ContestedResource(dra *DRA, node *corev1.Node, pods []*corev1.Pod) corev1.ResourceName {
-	if len(dra.Devices().OnNode(node.Name)) == 0 {
+func ContestedResource(resources *DRA, node *corev1.Node, pods []*corev1.Pod) corev1.ResourceName {
+	if len(resources.Devices().OnNode(node.Name)) == 0 {
 		return ""
 	}
 	inUse := amountsOf(node.Status.Allocatable)
@@ -93,7 +93,7 @@ func ContestedResource(dra *DRA, node *corev1.Node, pods []*corev1.Pod) corev1.R
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(inUse)) {
-		if inUse[name] > 0 && devices.Replaces(dra.Catalog, node.Name, name) {
+		if inUse[name] > 0 && devices.Replaces(resources.Catalog, node.Name, name) {
 			return name
 		}
 	}

@@ -76,11 +76,11 @@ type limit struct {
 	// passesReservations reports whether a Pod can take room that is only reserved. It is nil for a quota.
 	passesReservations func(*corev1.Pod) bool
 	// uses is computed at its first call, because a question concerns few of the quotas of a large cluster.
-	uses func() []use
+	uses func() []limitUse
 }
 
-// use is a part of a limit that is taken.
-type use struct {
+// limitUse is a part of a limit that is taken.
+type limitUse struct {
 	// pod is nil if the Pods that take the amount are not known.
 	pod    *corev1.Pod
 	amount int64
@@ -89,13 +89,13 @@ type use struct {
 }
 
 // withUnknownPods adds what an object's status reports beyond the known uses.
-func withUnknownPods(uses []use, reported int64) []use {
+func withUnknownPods(uses []limitUse, reported int64) []limitUse {
 	for _, u := range uses {
 		if !u.isReserved {
 			reported -= u.amount
 		}
 	}
-	return append(uses, use{amount: max(0, reported)})
+	return append(uses, limitUse{amount: max(0, reported)})
 }
 
 // NewLimits keeps pointers into pods.
@@ -161,7 +161,7 @@ func (l Limits) Exceeded(pods []*corev1.Pod) (all []Excess) {
 			continue
 		}
 		held := map[modelinfo.ID]int64{}
-		one.count(pods, l.gone, func(pod *corev1.Pod, s share) { held[OwnerOf(pod)] += s.used })
+		one.count(pods, l.gone, func(pod *corev1.Pod, s podContribution) { held[OwnerOf(pod)] += s.used })
 		maps.DeleteFunc(held, func(_ modelinfo.ID, amount int64) bool { return amount == 0 })
 		e.Holders = largestFirst(held)
 		all = append(all, e)
@@ -179,12 +179,12 @@ func (l Limits) FirstExceeded(pods []*corev1.Pod) *Limit {
 	return nil
 }
 
-// share is an existing Pod's part of an Excess. alreadyHeld is what it has subtracted from Needed as one of the requested Pods.
-type share struct{ used, alreadyHeld int64 }
+// podContribution is an existing Pod's part of an Excess. alreadyHeld is what it has subtracted from Needed as one of the requested Pods.
+type podContribution struct{ used, alreadyHeld int64 }
 
 // count returns what some Pods need of the limit beyond what they hold already, and what is used beside that need. If visit is
 // not nil, it receives each known Pod that is counted.
-func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(*corev1.Pod, share)) Excess {
+func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(*corev1.Pod, podContribution)) Excess {
 	e := Excess{Limit: l.Limit}
 	asked, heedsReservations := map[identity]int64{}, false
 	for _, pod := range pods {
@@ -208,7 +208,7 @@ func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(
 		}
 		e.Used, e.Needed = e.Used+u.amount, e.Needed-ownNeed
 		if u.pod != nil && visit != nil {
-			visit(u.pod, share{used: u.amount, alreadyHeld: ownNeed})
+			visit(u.pod, podContribution{used: u.amount, alreadyHeld: ownNeed})
 		}
 	}
 	return e

@@ -32,7 +32,7 @@ const (
 )
 
 // barriersOn is barriers for the Pods of a shape, including their allocated claims.
-func (sh shape) barriersOn(nodes []Node, lifted Barrier) []Barrier {
+func (sh podShape) barriersOn(nodes []Node, lifted Barrier) []Barrier {
 	found := barriers(sh.example, sh.requests, nodes, lifted)
 	for i := range nodes {
 		if sh.devices.pinnedTo != "" && sh.devices.pinnedTo != nodes[i].Name {

@@ -30,7 +30,7 @@ type gpuNodes struct {
 	mayUseDRA bool
 }
 
-func (c *Cluster) gpuNodesOf(q question, s *Shortage) (found gpuNodes) {
+func (c *Cluster) gpuNodesOf(q fitQuery, s *Shortage) (found gpuNodes) {
 	resource, catalog := s.Resource, c.DRA.Devices()
 	if !IsGPU(resource) {
 		return found
@@ -41,8 +41,8 @@ func (c *Cluster) gpuNodesOf(q question, s *Shortage) (found gpuNodes) {
 	class, _, _ = strings.Cut(class, ":")
 	for i := range c.Nodes {
 		node := &c.Nodes[i]
-		mayUse := func(sh shape) bool { return sh.requests[resource] > 0 && sh.barriers[i] == Barrier{} }
-		hasTaints := func(sh shape) bool { return mayUse(sh) && sh.devices.lacksTolerationOn(node.Name) }
+		mayUse := func(sh podShape) bool { return sh.requests[resource] > 0 && sh.barriers[i] == Barrier{} }
+		hasTaints := func(sh podShape) bool { return mayUse(sh) && sh.devices.lacksTolerationOn(node.Name) }
 		switch {
 		case isOnlyForPlugin && node.Allocatable[resource] == 0 && devices.Replaces(catalog, node.Name, resource):
 			// A node can lose the labels that the Pods select along with its device plugin.

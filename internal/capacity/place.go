@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// shape is a number of Pods that are alike to the estimate.
-type shape struct {
+// podShape is a number of Pods that are alike to the estimate.
+type podShape struct {
 	example  *corev1.Pod
 	count    int
 	requests Amounts
@@ -25,7 +25,7 @@ type shape struct {
 }
 
 // requestsOn returns what one of the Pods takes from a node. The caller must not change it.
-func (sh shape) requestsOn(node int) Amounts {
+func (sh podShape) requestsOn(node int) Amounts {
 	if len(sh.surplus[node]) == 0 {
 		return sh.requests
 	}
@@ -34,9 +34,9 @@ func (sh shape) requestsOn(node int) Amounts {
 	return requests
 }
 
-// question is whether some Pods have room. The causes of a shortage are found by asking it again with one thing changed.
-type question struct {
-	shapes []shape
+// fitQuery is whether some Pods have room. The causes of a shortage are found by asking it again with one thing changed.
+type fitQuery struct {
+	shapes []podShape
 	// free has an entry for each node of the cluster.
 	free []Amounts
 }
@@ -46,11 +46,11 @@ const maxSteps = 100_000
 
 // answer searches for a place for each Pod. The search is complete, since a scheduler may find a placement that a greedy
 // one misses: on nodes with 4 and 3 free GPUs, Pods of 3, 2 and 2 fit only if the largest Pod gets the smaller node.
-func (q question) answer() Verdict {
+func (q fitQuery) answer() Verdict {
 	if len(q.shapes) == 1 {
 		return q.answerForOneShape()
 	}
-	s := search{shapes: q.shapes, failed: map[string]int{}}
+	s := placementSearch{shapes: q.shapes, failed: map[string]int{}}
 	for node, free := range q.free {
 		slots := make([]int, len(q.shapes))
 		for i, sh := range q.shapes {
@@ -74,7 +74,7 @@ func (q question) answer() Verdict {
 }
 
 // answerForOneShape needs no search, because identical Pods can take each other's places.
-func (q question) answerForOneShape() Verdict {
+func (q fitQuery) answerForOneShape() Verdict {
 	left := q.shapes[0].count
 	for node := 0; node < len(q.free) && left > 0; node++ {
 		left -= q.shapes[0].slotsOn(node, q.free[node])
@@ -86,7 +86,7 @@ func (q question) answerForOneShape() Verdict {
 }
 
 // slotsOn returns how many of the Pods a node could take, if it took no others.
-func (sh shape) slotsOn(node int, free Amounts) int {
+func (sh podShape) slotsOn(node int, free Amounts) int {
 	if sh.barriers[node] != (Barrier{}) {
 		return 0
 	}
@@ -94,13 +94,13 @@ func (sh shape) slotsOn(node int, free Amounts) int {
 }
 
 // hasSlotOn reports whether a node could take at least one of the Pods.
-func (q question) hasSlotOn(node int) bool {
-	return slices.ContainsFunc(q.shapes, func(sh shape) bool { return sh.slotsOn(node, q.free[node]) > 0 })
+func (q fitQuery) hasSlotOn(node int) bool {
+	return slices.ContainsFunc(q.shapes, func(sh podShape) bool { return sh.slotsOn(node, q.free[node]) > 0 })
 }
 
-// search fills one node after the other, and takes Pods back when the rest do not fit.
-type search struct {
-	shapes []shape
+// placementSearch fills one node after the other, and takes Pods back when the rest do not fit.
+type placementSearch struct {
+	shapes []podShape
 	nodes  []candidate
 	// left is the number of Pods of each shape that have no place yet.
 	left []int
@@ -120,7 +120,7 @@ type candidate struct {
 	freeFromHere  Amounts
 }
 
-func (s *search) sumUp() {
+func (s *placementSearch) sumUp() {
 	slots, free := make([]int, len(s.shapes)), Amounts{}
 	for i := len(s.nodes) - 1; i >= 0; i-- {
 		node := &s.nodes[i]
@@ -135,7 +135,7 @@ func (s *search) sumUp() {
 }
 
 // placeFrom reports whether the Pods that are left fit on a node and the later ones.
-func (s *search) placeFrom(node int) bool {
+func (s *placementSearch) placeFrom(node int) bool {
 	if slices.Max(s.left) == 0 {
 		return true
 	}
@@ -153,7 +153,7 @@ func (s *search) placeFrom(node int) bool {
 	return false
 }
 
-func (s *search) sumsSuffice(from *candidate) bool {
+func (s *placementSearch) sumsSuffice(from *candidate) bool {
 	needed := Amounts{}
 	for i, sh := range s.shapes {
 		if s.left[i] > from.slotsFromHere[i] {
@@ -170,7 +170,7 @@ func (s *search) sumsSuffice(from *candidate) bool {
 }
 
 // fill tries each number of Pods of one shape on a node, the largest number first, and goes on with the next shape.
-func (s *search) fill(node, shape int) bool {
+func (s *placementSearch) fill(node, shape int) bool {
 	if shape == len(s.shapes) {
 		s.steps++
 		return s.placeFrom(node + 1)

@@ -71,18 +71,18 @@ func (r *Rules) queueLimits(pods []corev1.Pod) (limits []limit) {
 				return Requests(r.afterAdmission(pod))[resource]
 			}
 			l.passesReservations = func(pod *corev1.Pod) bool { return gangs[gangName(pod)].IsAdmitted }
-			l.uses = sync.OnceValue(func() []use { return r.usesOfQueue(l, queue, pods) })
+			l.uses = sync.OnceValue(func() []limitUse { return r.usesOfQueue(l, queue, pods) })
 			limits = append(limits, l)
 		}
 	}
 	return limits
 }
 
-func (r *Rules) usesOfQueue(l limit, queue *Queue, pods []corev1.Pod) (uses []use) {
-	allocated, waiting := map[types.NamespacedName]int64{}, map[types.NamespacedName][]use{}
+func (r *Rules) usesOfQueue(l limit, queue *Queue, pods []corev1.Pod) (uses []limitUse) {
+	allocated, waiting := map[types.NamespacedName]int64{}, map[types.NamespacedName][]limitUse{}
 	for i := range pods {
 		pod := &pods[i]
-		switch u := (use{pod: pod, amount: l.takes(pod)}); {
+		switch u := (limitUse{pod: pod, amount: l.takes(pod)}); {
 		case u.amount == 0, isTerminating(pod), isFinished(pod):
 		case IsHolding(pod):
 			uses = append(uses, u)
@@ -101,7 +101,7 @@ func (r *Rules) usesOfQueue(l limit, queue *Queue, pods []corev1.Pod) (uses []us
 			uses, reserved = append(uses, u), reserved-u.amount
 		}
 		if !g.FollowsPods || r.UnreadPods.has(g.Namespace) {
-			uses = append(uses, use{amount: reserved, isReserved: true})
+			uses = append(uses, limitUse{amount: reserved, isReserved: true})
 		}
 	}
 	if r.UnreadPods.Any || r.UnreadGangs.Any {

@@ -59,7 +59,7 @@ func (r *Rules) quotaLimit(l Limit, quota *corev1.ResourceQuota, pods []corev1.P
 		}
 		return takenByPod(pod) + r.DRA.takenByClaims(pod, measureClaim)
 	}
-	return limit{Limit: l, takes: takes, uses: sync.OnceValue(func() []use {
+	return limit{Limit: l, takes: takes, uses: sync.OnceValue(func() []limitUse {
 		uses, isComplete := r.usesOfQuota(quota.Namespace, pods, takenByPod), !r.UnreadPods.has(quota.Namespace) && l.Key != keyOfAllPods
 		if measureClaim != nil {
 			uses, isComplete = r.DRA.withClaimUses(uses, quota.Namespace, measureClaim, measure != nil), isComplete && !r.DRA.UnreadClaims.has(quota.Namespace)
@@ -73,10 +73,10 @@ func (r *Rules) quotaLimit(l Limit, quota *corev1.ResourceQuota, pods []corev1.P
 
 // usesOfQuota adds up the Pods if they are all known. The quota's status still counts a Pod for a moment after the Pod has
 // gone, and in that moment a second model would give way in vain.
-func (r *Rules) usesOfQuota(namespace string, pods []corev1.Pod, takes func(*corev1.Pod) int64) (uses []use) {
+func (r *Rules) usesOfQuota(namespace string, pods []corev1.Pod, takes func(*corev1.Pod) int64) (uses []limitUse) {
 	for i := range pods {
 		if pod := &pods[i]; pod.Namespace == namespace && !isFinished(pod) && !r.isStuck(pod) {
-			uses = append(uses, use{pod: pod, amount: takes(pod)})
+			uses = append(uses, limitUse{pod: pod, amount: takes(pod)})
 		}
 	}
 	return uses

@@ -28,7 +28,7 @@ type Remedies struct {
 }
 
 // remedies tries changes that could end a shortage. self is the owner of the Pods that wait.
-func (c *Cluster) remedies(q question, s Shortage, self modelinfo.ID) Remedies {
+func (c *Cluster) remedies(q fitQuery, s Shortage, self modelinfo.ID) Remedies {
 	var r Remedies
 	if s.Cause == Releasing {
 		return r
@@ -52,7 +52,7 @@ func (c *Cluster) remedies(q question, s Shortage, self modelinfo.ID) Remedies {
 
 // spreading asks the question for Pods that are split into parts with at most so much of a resource. It counts no other
 // resource of those Pods, because it is not known what the parts would request.
-func (q question) spreading(resource corev1.ResourceName, most int64) question {
+func (q fitQuery) spreading(resource corev1.ResourceName, most int64) fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
 		if sh := &q.shapes[i]; sh.requests[resource] > most {
@@ -70,7 +70,7 @@ func sortedBarriers(barriers map[Barrier]int) []Barrier {
 }
 
 // lifting asks the question without one barrier. A node can have further barriers behind it, which stay.
-func (c *Cluster) lifting(q question, lifted Barrier) question {
+func (c *Cluster) lifting(q fitQuery, lifted Barrier) fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
 		q.shapes[i].barriers = q.shapes[i].barriersOn(c.Nodes, lifted)
@@ -79,7 +79,7 @@ func (c *Cluster) lifting(q question, lifted Barrier) question {
 }
 
 // nodesToAdd returns how many copies of the best matching node make room.
-func (c *Cluster) nodesToAdd(q question, matching []int) (count int, example string) {
+func (c *Cluster) nodesToAdd(q fitQuery, matching []int) (count int, example string) {
 	best, bestSlots, pods := 0, 0, 0
 	for _, node := range matching {
 		slots := 0
@@ -115,7 +115,7 @@ func (c *Cluster) newCopy(original int) Node {
 	return fresh
 }
 
-func (q question) withCopies(node Node, original, n int) question {
+func (q fitQuery) withCopies(node Node, original, n int) fitQuery {
 	q.free = slices.Concat(q.free, slices.Repeat([]Amounts{node.Free}, n))
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
@@ -142,7 +142,7 @@ const maxRemovals = 16
 
 // ownersToRemove returns owners whose removal makes room, and of which none can be spared. It begins with the nodes on
 // which the most is free already. Terminating Pods count as gone, since their owner has been scaled down already.
-func (c *Cluster) ownersToRemove(q question, resource corev1.ResourceName, matching []int, self modelinfo.ID) []modelinfo.ID {
+func (c *Cluster) ownersToRemove(q fitQuery, resource corev1.ResourceName, matching []int, self modelinfo.ID) []modelinfo.ID {
 	c, matching = c.Without(isTerminating), slices.Clone(matching)
 	slices.SortStableFunc(matching, func(a, b int) int { return cmp.Compare(c.Nodes[b].Free[resource], c.Nodes[a].Free[resource]) })
 	var holders []Holder
@@ -176,7 +176,7 @@ func fewestOwners(holders []Holder, self modelinfo.ID, hasRoomWithout func(gone 
 }
 
 // largestRequestThatFits returns the highest limit on each Pod's request for a resource with which all Pods fit.
-func (q question) largestRequestThatFits(resource corev1.ResourceName, now int64) int64 {
+func (q fitQuery) largestRequestThatFits(resource corev1.ResourceName, now int64) int64 {
 	step := int64(1 << 20) // Bytes are advised in whole mebibytes, and CPUs in tenths.
 	if resource == corev1.ResourceCPU {
 		step = 100

@@ -65,7 +65,7 @@ type Shortage struct {
 }
 
 // shortage explains a question whose answer is DoesNotFit.
-func (c *Cluster) shortage(q question) Shortage {
+func (c *Cluster) shortage(q fitQuery) Shortage {
 	s := Shortage{IsPartial: c.isPartial()}
 	s.Cause, s.Resource = c.cause(q)
 	for _, sh := range q.shapes {
@@ -98,7 +98,7 @@ func (c *Cluster) shortage(q question) Shortage {
 }
 
 // cause asks the question again under better and better conditions, to find the first one that is not met.
-func (c *Cluster) cause(q question) (Cause, corev1.ResourceName) {
+func (c *Cluster) cause(q fitQuery) (Cause, corev1.ResourceName) {
 	if len(c.Nodes) == 0 {
 		return NoNodes, q.resources()[0]
 	}
@@ -110,7 +110,7 @@ func (c *Cluster) cause(q question) (Cause, corev1.ResourceName) {
 	}
 	for _, sh := range q.shapes {
 		sh.count = 1
-		if one := (question{shapes: []shape{sh}, free: empty.free}).withoutBarriers(); one.answer() == DoesNotFit {
+		if one := (fitQuery{shapes: []podShape{sh}, free: empty.free}).withoutBarriers(); one.answer() == DoesNotFit {
 			return TooLarge, one.lacking()
 		}
 	}
@@ -130,7 +130,7 @@ func (c *Cluster) cause(q question) (Cause, corev1.ResourceName) {
 
 // lacking returns the first resource at which the Pods no longer fit, if the scarcer kinds of resources count too. So a
 // node with free GPUs and no free memory lacks memory, and a node with neither lacks GPUs.
-func (q question) lacking() corev1.ResourceName {
+func (q fitQuery) lacking() corev1.ResourceName {
 	names := q.resources()
 	for i, name := range names {
 		if q.countingOnly(names[:i+1]).answer() == DoesNotFit {
@@ -141,7 +141,7 @@ func (q question) lacking() corev1.ResourceName {
 }
 
 // largestWithScarcer returns the most of a resource that a node offers which has enough of the scarcer resources.
-func (c *Cluster) largestWithScarcer(q question, resource corev1.ResourceName) (largest int64) {
+func (c *Cluster) largestWithScarcer(q fitQuery, resource corev1.ResourceName) (largest int64) {
 	names := q.resources()
 	scarcer := q.countingOnly(names[:slices.Index(names, resource)])
 	for i, sh := range q.shapes {
@@ -156,7 +156,7 @@ func (c *Cluster) largestWithScarcer(q question, resource corev1.ResourceName) (
 
 // matching returns the nodes that could take one of the Pods that request a resource if they were empty, and what
 // excludes the other nodes that are large enough.
-func (c *Cluster) matching(q question, resource corev1.ResourceName) (nodes []int, barriers map[Barrier]int) {
+func (c *Cluster) matching(q fitQuery, resource corev1.ResourceName) (nodes []int, barriers map[Barrier]int) {
 	barriers = map[Barrier]int{}
 	for i := range c.Nodes {
 		var barrier Barrier
@@ -177,7 +177,7 @@ func (c *Cluster) matching(q question, resource corev1.ResourceName) (nodes []in
 }
 
 // resources returns what the Pods request, the scarcest kinds first.
-func (q question) resources() []corev1.ResourceName {
+func (q fitQuery) resources() []corev1.ResourceName {
 	all := Amounts{}
 	for _, sh := range q.shapes {
 		all.add(sh.requests, 1)
@@ -186,7 +186,7 @@ func (q question) resources() []corev1.ResourceName {
 }
 
 // onEmpty asks the question of the cluster's nodes without their Pods.
-func (q question) onEmpty(c *Cluster) question {
+func (q fitQuery) onEmpty(c *Cluster) fitQuery {
 	q.free = make([]Amounts, len(c.Nodes))
 	for i := range c.Nodes {
 		q.free[i] = c.Nodes[i].Allocatable
@@ -195,7 +195,7 @@ func (q question) onEmpty(c *Cluster) question {
 }
 
 // countingOnly asks the question for some of the resources.
-func (q question) countingOnly(names []corev1.ResourceName) question {
+func (q fitQuery) countingOnly(names []corev1.ResourceName) fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	only := func(all Amounts) Amounts {
 		all = maps.Clone(all)
@@ -213,7 +213,7 @@ func (q question) countingOnly(names []corev1.ResourceName) question {
 }
 
 // withoutBarriers asks the question as if the Pods could use all nodes.
-func (q question) withoutBarriers() question {
+func (q fitQuery) withoutBarriers() fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
 		q.shapes[i].barriers = make([]Barrier, len(q.free))

@@ -25,11 +25,11 @@ func WithShortfalls(c *Cluster, waiting *corev1.Pod, shortfalls []Shortfall, pod
 	limited.Limits.all, limited.Limits.pods = slices.Clone(c.Limits.all), pods
 	for _, s := range shortfalls {
 		l := limit{Limit: Limit{Kind: s.Kind, Name: s.Name}}
-		var uses []use
+		var uses []limitUse
 		for pod, amount := range s.Held {
-			uses, l.Most = append(uses, use{pod: pod, amount: amount}), l.Most+amount
+			uses, l.Most = append(uses, limitUse{pod: pod, amount: amount}), l.Most+amount
 		}
-		l.uses = func() []use { return uses }
+		l.uses = func() []limitUse { return uses }
 		l.takes = func(pod *corev1.Pod) int64 {
 			if pod != waiting {
 				return 0

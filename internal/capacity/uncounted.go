@@ -36,7 +36,7 @@ var uncounted = []struct {
 	{"RuntimeClass overhead and constraints", func(pod *corev1.Pod) bool { return pod.Spec.RuntimeClassName != nil && !isCreated(pod) }},
 }
 
-func (c *Cluster) notCounted(pods []*corev1.Pod, q question) []string {
+func (c *Cluster) notCounted(pods []*corev1.Pod, q fitQuery) []string {
 	names := c.devicesNotCounted(q)
 	for _, u := range uncounted {
 		if slices.ContainsFunc(pods, u.concerns) {

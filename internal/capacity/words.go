@@ -22,13 +22,13 @@ func Need(pods []*corev1.Pod) string { return (*DRA)(nil).Need(pods) }
 
 // Need is like the function Need, but includes the devices of the Pods' claims.
 func (d *DRA) Need(pods []*corev1.Pod) string {
-	var shapes []shape
+	var shapes []podShape
 	for _, pod := range pods {
 		requests := d.Requests(pod)
 		delete(requests, corev1.ResourcePods)
-		i := slices.IndexFunc(shapes, func(sh shape) bool { return maps.Equal(sh.requests, requests) })
+		i := slices.IndexFunc(shapes, func(sh podShape) bool { return maps.Equal(sh.requests, requests) })
 		if i < 0 {
-			i, shapes = len(shapes), append(shapes, shape{requests: requests})
+			i, shapes = len(shapes), append(shapes, podShape{requests: requests})
 		}
 		shapes[i].count++
 	}
@@ -44,7 +44,7 @@ func (d *DRA) Need(pods []*corev1.Pod) string {
 	return strings.Join(parts, ", and ")
 }
 
-func (sh shape) need() string {
+func (sh podShape) need() string {
 	switch {
 	case len(sh.requests) == 0:
 		return words.Count(sh.count, "Pod") + " without resource requests"
@@ -174,8 +174,8 @@ func (s Shortage) barriers() string {
 // them would be evicted, or would not start.
 var passingTaint = regexp.MustCompile(`^(node\.(cloudprovider\.)?kubernetes\.io/|karpenter\.sh/|ToBeDeletedByClusterAutoscaler)|/agent-not-ready`)
 
-// IsPassingTaint reports whether a taint says that its node is ill, still starts, or is about to be removed.
-func IsPassingTaint(taint string) bool { return passingTaint.MatchString(taint) }
+// IsTransientTaint reports whether a taint says that its node is ill, still starts, or is about to be removed.
+func IsTransientTaint(taint string) bool { return passingTaint.MatchString(taint) }
 
 // Ways returns what a reader in a namespace can do. Each way alone ends the shortage.
 func (s Shortage) Ways(namespace string) []string { return s.ways(namespace, nil) }
@@ -190,7 +190,7 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 		ways = s.gpuNodes.fixes(s.Resource)
 	}
 	for _, b := range s.Lift {
-		if IsPassingTaint(b.Taint) {
+		if IsTransientTaint(b.Taint) {
 			ways = append(ways, "wait until the nodes no longer have the taint "+b.Taint)
 			continue
 		}

@@ -30,8 +30,8 @@ const PrefixOfSecret = "GANGWAY_SECRET_"
 type Task string
 
 const (
-	// ToClaim downloads to a volume of its own.
-	ToClaim Task = ""
+	// ToPVC downloads to a volume of its own.
+	ToPVC Task = ""
 	// ToNode downloads to a folder of the node, and leaves 15% of that disk free.
 	ToNode Task = "ToNode"
 	// ToPod downloads to a folder of the Pod.

@@ -31,7 +31,7 @@ func TestTheKubeletFindsNothingToExpand(t *testing.T) {
 }
 
 func TestTheCommandTakesAtMost14KB(t *testing.T) {
-	for _, task := range []Task{ToClaim, ToNode, ToPod, Resolve} {
+	for _, task := range []Task{ToPVC, ToNode, ToPod, Resolve} {
 		request := Request{Model: "meta-llama/Llama-4-Maverick-17B-128E-Instruct-FP8", Revision: commit, Format: HuggingFace, Task: task}
 		if size := len(strings.Join(Command("/gangway/volume", request), " ")); size > 14_000 {
 			t.Errorf("task %q: the command has %d bytes", task, size)

@@ -40,8 +40,8 @@ func DialWithin(timeout time.Duration) Dial {
 	}
 }
 
-// Way says how requests leave.
-type Way struct {
+// Options says how requests leave.
+type Options struct {
 	Guard Guard
 	Proxy Proxy
 	// Authorities are those that the author of the URL names, in PEM. They replace those of the system.
@@ -65,7 +65,7 @@ type Way struct {
 //
 // A Transport remembers the way to each host, so replace it about once a minute.
 type Transport struct {
-	way    Way
+	way    Options
 	direct *http.Transport
 	// proxied is nil without a proxy.
 	proxied *tunnels
@@ -74,7 +74,7 @@ type Transport struct {
 }
 
 // NewTransport returns a Transport with the limits and timeouts of a template.
-func NewTransport(w Way, template *http.Transport) *Transport {
+func NewTransport(w Options, template *http.Transport) *Transport {
 	t := &Transport{way: w, direct: template.Clone()}
 	t.direct.DialContext = func(ctx context.Context, _, address string) (net.Conn, error) {
 		return w.Dial(ctx, address, w.Guard.Control)
@@ -142,7 +142,7 @@ func (t *Transport) choose(ctx context.Context, host string) (isDirect bool, err
 	return isDirect, err
 }
 
-func (w *Way) choose(ctx context.Context, host string) (isDirect bool, err error) {
+func (w *Options) choose(ctx context.Context, host string) (isDirect bool, err error) {
 	if w.Proxy.IsBypassedBy(host, w.Guard) {
 		return true, nil
 	}

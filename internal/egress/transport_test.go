@@ -46,13 +46,13 @@ var names = map[string]string{
 	"engine": "10.1.0.2", "engine.team": "10.1.0.2", "engine.team.svc": "10.2.0.2",
 }
 
-// newWay returns a Way on which each connection ends at a server of the test: at the proxy, or at one that answers "directly".
-func newWay(t *testing.T, proxy http.HandlerFunc) Way {
+// newWay returns a Options on which each connection ends at a server of the test: at the proxy, or at one that answers "directly".
+func newWay(t *testing.T, proxy http.HandlerFunc) Options {
 	direct := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "directly") }))
 	t.Cleanup(direct.Close)
 	server := httptest.NewServer(proxy)
 	t.Cleanup(server.Close)
-	return Way{
+	return Options{
 		Guard: Guard{Private: ParseRanges("10.1.0.0/16"), Cluster: ParseRanges("192.88.99.100")},
 		Proxy: Proxy{URL: server.URL, Bypass: []string{".Near.test", "192.88.99.192/26"}, Resolves: []string{"*.listed.test"}},
 		Dial: func(ctx context.Context, address string, check Control) (net.Conn, error) {
@@ -73,7 +73,7 @@ func newWay(t *testing.T, proxy http.HandlerFunc) Way {
 }
 
 // get returns the body of the answer, or the error.
-func get(ctx context.Context, w Way, address string) string {
+func get(ctx context.Context, w Options, address string) string {
 	r, _ := http.NewRequestWithContext(ctx, http.MethodGet, address, http.NoBody)
 	response, err := (&http.Client{Transport: NewTransport(w, &http.Transport{DisableKeepAlives: true, ForceAttemptHTTP2: true})}).Do(r)
 	if err != nil {
@@ -204,7 +204,7 @@ func TestAuthorities(t *testing.T) {
 		"directly, that of the chart":            {"near.test", "", ofServer, served},
 		"directly, the author's is the only one": {"near.test", ofProxy, ofServer, "unknown authority"},
 	} {
-		w := Way{Proxy: Proxy{URL: "https://proxy.test", Bypass: []string{"near.test"}, Authorities: tc.ofChart}, Authorities: tc.ofAuthor, Dial: dial}
+		w := Options{Proxy: Proxy{URL: "https://proxy.test", Bypass: []string{"near.test"}, Authorities: tc.ofChart}, Authorities: tc.ofAuthor, Dial: dial}
 		wantText(t, name, get(t.Context(), w, "https://"+tc.host), tc.want)
 	}
 }

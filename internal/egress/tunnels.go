@@ -45,11 +45,11 @@ func (e *ProxyError) Error() string {
 
 // tunnels sends requests through the proxy, and tells the failures of the proxy from those of the servers.
 type tunnels struct {
-	way       Way
+	way       Options
 	transport *http.Transport
 }
 
-func newTunnels(w Way, template *http.Transport) *tunnels {
+func newTunnels(w Options, template *http.Transport) *tunnels {
 	t := &tunnels{way: w, transport: template.Clone()}
 	t.transport.TLSClientConfig = trusting(w.Authorities, w.Proxy.Authorities)
 	proxy, err := w.Proxy.urlWithLogin()

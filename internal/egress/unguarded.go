@@ -21,7 +21,7 @@ type Unguarded struct {
 func NewUnguarded(host string, p Proxy, dial Dial, template *http.Transport) *Unguarded {
 	u := &Unguarded{proxy: p, dial: dial}
 	if !p.IsBypassedBy(host, Guard{}) {
-		u.proxied = newTunnels(Way{Proxy: p, Dial: dial}, template)
+		u.proxied = newTunnels(Options{Proxy: p, Dial: dial}, template)
 		return u
 	}
 	u.direct = template.Clone()

@@ -75,11 +75,11 @@ type Engine struct {
 	// ranks returns those of a call that takes requests. reducedRanks returns the least flags from which it reads them.
 	ranks        func(call) Ranks
 	reducedRanks func(Ranks) []string
-	// rankFault implements Replica.RankFault for this engine.
-	rankFault func(Replica) *RankFault
+	// rankFault implements Replica.RankProblem for this engine.
+	rankFault func(Replica) *RankProblem
 	// These are behind the methods of Server with the same names.
 	transport, unusedRDMA func(*Server) string
-	ranksContradiction    func(*Server) *Contradiction
+	ranksContradiction    func(*Server) *FlagConflict
 
 	// What its plugin adds: flags, variables, the time for open requests after SIGTERM, and all else.
 	settings        func(*Server) []Setting

@@ -30,7 +30,7 @@ func ModelOf(ms *workloadv1alpha1.ModelServing) Model {
 
 // Entry returns the server of a role's entry Pods.
 func (m Model) Entry(role *workloadv1alpha1.Role) *Server {
-	return read(&role.EntryTemplate, m.PlaceOf(role, false))
+	return read(&role.EntryTemplate, m.RoleContextOf(role, false))
 }
 
 // Worker returns what the workers of a role run, or nil if it has none.
@@ -38,12 +38,12 @@ func (m Model) Worker(role *workloadv1alpha1.Role) *Server {
 	if role.WorkerReplicas <= 0 || role.WorkerTemplate == nil {
 		return nil
 	}
-	return read(role.WorkerTemplate, m.PlaceOf(role, true)).Behind(m.Entry(role))
+	return read(role.WorkerTemplate, m.RoleContextOf(role, true)).Behind(m.Entry(role))
 }
 
-// PlaceOf returns that of the entry Pods or of the workers of a role.
-func (m Model) PlaceOf(role *workloadv1alpha1.Role, isWorker bool) Place {
-	place := Place{
+// RoleContextOf returns that of the entry Pods or of the workers of a role.
+func (m Model) RoleContextOf(role *workloadv1alpha1.Role, isWorker bool) RoleContext {
+	place := RoleContext{
 		Role: role.Name, Phase: m.Route.PhaseOf(role.Name), IsWorker: isWorker, Pods: 1 + max(0, int(role.WorkerReplicas)),
 		TakesRequests: !isWorker && role.Name == m.Route.requestRole(m.Roles), entry: &role.EntryTemplate,
 		hasNamedPort: m.Route.Port != 0,

@@ -112,14 +112,14 @@ func (s *Server) SupervisorPort() int32 {
 	return vllmSupervisorPort(s.call)
 }
 
-// Contradiction is a reason why some flags cannot start an engine together.
-type Contradiction struct {
+// FlagConflict is a reason why some flags cannot start an engine together.
+type FlagConflict struct {
 	// Flags are the written ones, and Fix is the way out.
 	Flags, Fix string
 }
 
-// RanksContradiction returns the first one among the flags for data parallelism, or nil.
-func (s *Server) RanksContradiction() *Contradiction {
+// RankFlagConflict returns the first one among the flags for data parallelism, or nil.
+func (s *Server) RankFlagConflict() *FlagConflict {
 	if s.call.form == hidden || s.call.hasBranches() || s.Engine.ranksContradiction == nil {
 		return nil
 	}

@@ -125,7 +125,7 @@ func TestContradictionsAmongRankFlags(t *testing.T) {
 		`sglang, serve, m, --tp=8, --attn-dp-size=16`:          "set --tp-size to 16",
 		`sglang, serve, m, --dp-size=2, --enable-dp-attention`: "set --tp-size to 2",
 	} {
-		got := readOne(t, called(args)).RanksContradiction()
+		got := readOne(t, called(args)).RankFlagConflict()
 		if (got == nil) != (fix == "") || got != nil && !strings.Contains(got.Fix, fix) {
 			t.Errorf("%s: got %+v, want %q", args, got, fix)
 		}

@@ -25,8 +25,8 @@ type Replica struct {
 	MayHavePeers bool
 }
 
-// RankFault is a reason why the Pods of a Replica do not start each rank exactly once.
-type RankFault struct {
+// RankProblem is a reason why the Pods of a Replica do not start each rank exactly once.
+type RankProblem struct {
 	// Pod is the index of the first Pod whose flags must change.
 	Pod int
 	// Problem names the flags, and Fix says how to change them.
@@ -38,8 +38,8 @@ type RankFault struct {
 // condition matches a shell conditional, with which a script might run different commands in different Pods.
 var condition = regexp.MustCompile(`\b(if|case)\b`)
 
-// RankFault returns the first missing, duplicate or out-of-range rank. It returns nil if there is none, or if that is unknown.
-func (r Replica) RankFault() *RankFault {
+// RankProblem returns the first missing, duplicate or out-of-range rank. It returns nil if there is none, or if that is unknown.
+func (r Replica) RankProblem() *RankProblem {
 	entry := r.Servers[0]
 	for _, s := range r.Servers {
 		hasCondition := s.IsInScript() && r.Pods > 1 && slices.ContainsFunc(slices.Concat(s.Container().Command, s.Container().Args), condition.MatchString)
@@ -117,7 +117,7 @@ func wrongRank(flag string, got, want, pod int) string {
 }
 
 // nodeFault checks the flags that number the nodes. Requests and the other nodes reach the entry Pod, so it must be node 0.
-func (r Replica) nodeFault() *RankFault {
+func (r Replica) nodeFault() *RankProblem {
 	e := r.Servers[0].Engine
 	meansToJoin := r.Pods > 1 && (r.has(e.joinFlag...) || r.has(headlessFlag))
 	if !meansToJoin && !r.has(e.NodesFlag...) && !r.has(e.RankFlag...) {
@@ -128,28 +128,28 @@ func (r Replica) nodeFault() *RankFault {
 		rank, hasRank := s.call.integer(0, e.RankFlag...)
 		switch isComplete := r.isComplete(e.joinFlag...) || hasNodes && nodes <= 1; {
 		case isComplete && hasNodes && nodes != r.Pods:
-			return &RankFault{
+			return &RankProblem{
 				Pod: i, Nodes: nodes, Problem: fmt.Sprintf("%s is %d, but the replica has %s", e.NodesFlag[0], nodes, words.Count(r.Pods, "Pod")),
 				Fix: r.passOrRemove(e.NodesFlag[0], naming.EnvGroupSize),
 			}
 		case isComplete && hasRank && rank != i:
-			return &RankFault{Pod: i, Problem: wrongRank(e.RankFlag[0], rank, i, i), Fix: r.passOrRemove(e.RankFlag[0], naming.EnvWorkerIndex)}
+			return &RankProblem{Pod: i, Problem: wrongRank(e.RankFlag[0], rank, i, i), Fix: r.passOrRemove(e.RankFlag[0], naming.EnvWorkerIndex)}
 		case hasNodes && hasRank && (rank < 0 || rank >= nodes):
-			return &RankFault{Problem: fmt.Sprintf("%s is %d", e.RankFlag[0], rank), Fix: fmt.Sprintf("use a number from 0 to %d", nodes-1)}
+			return &RankProblem{Problem: fmt.Sprintf("%s is %d", e.RankFlag[0], rank), Fix: fmt.Sprintf("use a number from 0 to %d", nodes-1)}
 		}
 	}
 	return nil
 }
 
 // sizeFault checks that all Pods have the same parallel sizes, and that the nodes can divide the ranks evenly.
-func (r Replica) sizeFault(nodes int) *RankFault {
+func (r Replica) sizeFault(nodes int) *RankProblem {
 	entry := r.Servers[0]
 	_, sizeFlags := entry.Engine.layout(entry.call)
 	if fault := r.differingSize(sizeFlags...); fault != nil {
 		return fault
 	}
 	if ranks, isExact := entry.Layout().Sizes.Product(); isExact && entry.ShowsAllFlags() && nodes > 1 && ranks%nodes != 0 {
-		return &RankFault{
+		return &RankProblem{
 			Problem: fmt.Sprintf("the product of the parallel sizes is %d for %d nodes", ranks, nodes),
 			Fix:     fmt.Sprintf("make it a multiple of %d", nodes),
 		}
@@ -157,12 +157,12 @@ func (r Replica) sizeFault(nodes int) *RankFault {
 	return nil
 }
 
-func (r Replica) differingSize(sizeFlags ...[]string) *RankFault {
+func (r Replica) differingSize(sizeFlags ...[]string) *RankProblem {
 	for i, s := range r.Servers {
 		for _, names := range sizeFlags {
 			ofEntry, isEntryKnown := r.Servers[0].call.integer(1, names...)
 			if size, isKnown := s.call.integer(1, names...); isKnown && isEntryKnown && size != ofEntry {
-				return &RankFault{Pod: i, Problem: fmt.Sprintf("%s is %d here but %d in the entry Pod", names[0], size, ofEntry), Fix: "use the same sizes"}
+				return &RankProblem{Pod: i, Problem: fmt.Sprintf("%s is %d here but %d in the entry Pod", names[0], size, ofEntry), Fix: "use the same sizes"}
 			}
 		}
 	}

@@ -19,14 +19,14 @@ type Server struct {
 	Engine *Engine
 	// Index is that of the server's container.
 	Index int
-	Place
+	RoleContext
 
 	template *workloadv1alpha1.PodTemplateSpec
 	call     call
 }
 
-// Place is what a model says of the Pods of one template. A Pod that is read alone has none.
-type Place struct {
+// RoleContext is what a model says of the Pods of one template. A Pod that is read alone has none.
+type RoleContext struct {
 	Role     string
 	Phase    Phase
 	IsWorker bool
@@ -53,11 +53,11 @@ type Place struct {
 
 // Read returns the server of a Pod, or of a template that has all variables of its Pods, such as that of a Deployment.
 func Read(pod *corev1.PodSpec) *Server {
-	return read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, Place{})
+	return read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, RoleContext{})
 }
 
-func read(template *workloadv1alpha1.PodTemplateSpec, place Place) *Server {
-	s := &Server{Index: likeliestContainer(template.Spec.Containers), Place: place, template: template}
+func read(template *workloadv1alpha1.PodTemplateSpec, place RoleContext) *Server {
+	s := &Server{Index: likeliestContainer(template.Spec.Containers), RoleContext: place, template: template}
 	c := s.started()
 	s.Engine = engineOf(&c)
 	s.call = s.Engine.readCall(c, false)
@@ -66,8 +66,8 @@ func read(template *workloadv1alpha1.PodTemplateSpec, place Place) *Server {
 
 // Read returns the server in one container of a template, for the engine's plugin: where the container has no command, it is
 // read with the one that the plugin gives it.
-func (e *Engine) Read(template *workloadv1alpha1.PodTemplateSpec, index int, place Place) *Server {
-	s := &Server{Engine: e, Index: index, Place: place, template: template}
+func (e *Engine) Read(template *workloadv1alpha1.PodTemplateSpec, index int, place RoleContext) *Server {
+	s := &Server{Engine: e, Index: index, RoleContext: place, template: template}
 	s.call = e.readCall(s.started(), true)
 	return s
 }

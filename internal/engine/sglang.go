@@ -85,13 +85,13 @@ func sglangRanks(c call) Ranks {
 	return Ranks{Count: c.number(1, sglangDataSize...) * c.number(1, sglangAttentionSize...)}
 }
 
-func sglangRanksContradiction(s *Server) *Contradiction {
+func sglangRanksContradiction(s *Server) *FlagConflict {
 	c := s.call
 	copies, tensor, attention := c.number(1, sglangDataSize...), c.number(1, sglangTensorSize...), c.number(1, sglangAttentionSize...)
 	flag := sglangAttentionSize[0]
 	switch {
 	case copies > 1 && attention > 1:
-		return &Contradiction{
+		return &FlagConflict{
 			fmt.Sprintf("%s=%d %s=%d", sglangDataSize[0], copies, flag, attention),
 			"SGLang accepts only one of them: remove " + sglangDataSize[0],
 		}
@@ -99,7 +99,7 @@ func sglangRanksContradiction(s *Server) *Contradiction {
 		flag, attention = sglangDataSize[0], copies
 	}
 	if attention > 1 && tensor%attention != 0 && s.ShowsAllFlags() {
-		return &Contradiction{
+		return &FlagConflict{
 			fmt.Sprintf("%s=%d", flag, attention),
 			fmt.Sprintf("these ranks are a subdivision of the %d tensor-parallel ranks: set %s to %d or a multiple of that", tensor, sglangTensorSize[0], attention),
 		}
@@ -109,14 +109,14 @@ func sglangRanksContradiction(s *Server) *Contradiction {
 
 // sglangRankFault checks the node ranks and parallel sizes. It does not check a Pod's data-parallel ranks, because SGLang derives them
 // from the node rank.
-func sglangRankFault(r Replica) *RankFault {
+func sglangRankFault(r Replica) *RankProblem {
 	entry := r.Servers[0]
 	nodes, _ := entry.call.integer(1, entry.Engine.NodesFlag...)
 	if fault := r.nodeFault(); fault != nil || nodes <= 1 {
 		return fault
 	}
 	if copies := entry.Layout().LocalCopies; copies > 1 {
-		return &RankFault{Problem: fmt.Sprint(sglangDataSize[0], "=", copies), Fix: SGLangCopiesFix}
+		return &RankProblem{Problem: fmt.Sprint(sglangDataSize[0], "=", copies), Fix: SGLangCopiesFix}
 	}
 	return cmp.Or(r.differingSize(sglangDataSize, sglangAttentionSize), r.sizeFault(nodes))
 }

@@ -141,29 +141,29 @@ func (s *Server) LacksLocalSize() bool {
 	return slices.Contains(flags, VLLMMultiPortFlag) || slices.Contains(flags, VLLMHybridFlag) && !s.Has(vllmNodes...)
 }
 
-func vllmRanksContradiction(s *Server) *Contradiction {
+func vllmRanksContradiction(s *Server) *FlagConflict {
 	c, r := s.call, s.Ranks()
 	flags, size := vllmPortFlags(c), c.number(1, vllmDataSize...)
 	switch {
 	case len(flags) == 0, c.has(headlessFlag):
 		return nil
 	case len(flags) > 1:
-		return &Contradiction{flags[0] + " " + flags[1], fmt.Sprintf("vLLM accepts only one of them: remove %s", flags[1])}
+		return &FlagConflict{flags[0] + " " + flags[1], fmt.Sprintf("vLLM accepts only one of them: remove %s", flags[1])}
 	case size == 1 && s.ShowsAllFlags() && (flags[0] == VLLMMultiPortFlag || s.Pods > 1):
-		return &Contradiction{flags[0], fmt.Sprintf("it needs several ranks: set %s, or remove the flag", VLLMDataSizeFlag)}
+		return &FlagConflict{flags[0], fmt.Sprintf("it needs several ranks: set %s, or remove the flag", VLLMDataSizeFlag)}
 	case r.Ports != PortForEachRank:
 		return nil
 	case r.Count == 1 && s.Pods > 1 && size/s.Pods > 1:
-		return &Contradiction{flags[0], fmt.Sprintf("it needs at least two ranks in each Pod: pass %s=%d in every Pod", VLLMLocalSizeFlag, size/s.Pods)}
+		return &FlagConflict{flags[0], fmt.Sprintf("it needs at least two ranks in each Pod: pass %s=%d in every Pod", VLLMLocalSizeFlag, size/s.Pods)}
 	case r.Count == 1:
-		return &Contradiction{flags[0], fmt.Sprintf("it needs at least two ranks in each Pod: replace it with %s", VLLMHybridFlag)}
+		return &FlagConflict{flags[0], fmt.Sprintf("it needs at least two ranks in each Pod: replace it with %s", VLLMHybridFlag)}
 	}
 	if servers := c.number(1, vllmServerCount...); servers > 1 {
-		return &Contradiction{fmt.Sprintf("%s %s=%d", flags[0], vllmServerCount[0], servers), "each rank has one API server: remove " + vllmServerCount[0]}
+		return &FlagConflict{fmt.Sprintf("%s %s=%d", flags[0], vllmServerCount[0], servers), "each rank has one API server: remove " + vllmServerCount[0]}
 	}
 	first, supervisor := int(s.ListenPort()), int(vllmSupervisorPort(c))
 	if last := first + r.PortCount() - 1; first > 0 && first <= supervisor && supervisor <= last {
-		return &Contradiction{
+		return &FlagConflict{
 			fmt.Sprintf("%s=%d", vllmSupervisorFlag, supervisor),
 			fmt.Sprintf("the ranks listen on ports %d to %d: set the flag to a different port", first, last),
 		}

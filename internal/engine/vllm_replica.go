@@ -13,7 +13,7 @@ import (
 // flag, each Pod specifies its number of ranks and its first rank. The entry Pod waits forever for a missing rank, and exits if a
 // duplicate or unknown rank connects.
 
-func vllmRankFault(r Replica) *RankFault {
+func vllmRankFault(r Replica) *RankProblem {
 	entry := r.Servers[0].call
 	if slices.ContainsFunc(r.Servers, func(s *Server) bool { return vllmUsesLauncher(s.call) }) {
 		return nil
@@ -25,7 +25,7 @@ func vllmRankFault(r Replica) *RankFault {
 		return n != 1
 	})
 	statesRanks := r.has(slices.Concat(vllmLocalSize, vllmStartRank, vllmOwnRank)...) || size > 1 && r.has(vllmDataAddress...)
-	var fault *RankFault
+	var fault *RankProblem
 	if expectsNodes || !statesRanks || r.Pods == 1 {
 		fault = r.nodeFault()
 	}
@@ -57,10 +57,10 @@ func vllmFirstRank(c call) (flag string, first int, isKnown bool) {
 func vllmHasOneRank(c call) bool { return slices.ContainsFunc(vllmPortFlags(c), hasOneRankInEachPod) }
 
 // vllmDividedRanksFault checks that no flag contradicts the even division of the ranks among the nodes.
-func vllmDividedRanksFault(r Replica, size, nodes int) *RankFault {
+func vllmDividedRanksFault(r Replica, size, nodes int) *RankProblem {
 	ofSize, each := fmt.Sprint(VLLMDataSizeFlag, "=", size), max(1, size/nodes)
 	if size%nodes != 0 && nodes%size != 0 {
-		return &RankFault{
+		return &RankProblem{
 			Problem: fmt.Sprintf("%s cannot be divided evenly among %d nodes", ofSize, nodes), Fix: fmt.Sprintf("use a multiple or a divisor of %d", nodes),
 		}
 	}
@@ -70,17 +70,17 @@ func vllmDividedRanksFault(r Replica, size, nodes int) *RankFault {
 		flag, first, hasFirst := vllmFirstRank(s.call)
 		switch {
 		case hasLocal && local != each:
-			return &RankFault{
+			return &RankProblem{
 				Pod: i, Problem: fmt.Sprintf("%s is %d, but %s leaves %d for each of the %d nodes", VLLMLocalSizeFlag, local, ofSize, each, nodes),
 				Fix: fmt.Sprintf("pass %s=%d in every Pod", VLLMLocalSizeFlag, each),
 			}
 		case each > 1 && vllmHasOneRank(s.call):
-			return &RankFault{
+			return &RankProblem{
 				Pod: i, Problem: fmt.Sprintf("%s allows one rank per Pod, but %s needs %d", s.Layout().PortsFlag, ofSize, each),
 				Fix: vllmDropFix(s, s.Layout().PortsFlag),
 			}
 		case flag != "" && hasFirst && hasNode && first != node*size/nodes:
-			return &RankFault{Pod: i, Problem: wrongRank(flag, first, node*size/nodes, i), Fix: vllmDropFix(s, flag)}
+			return &RankProblem{Pod: i, Problem: wrongRank(flag, first, node*size/nodes, i), Fix: vllmDropFix(s, flag)}
 		}
 	}
 	return nil
@@ -96,7 +96,7 @@ func vllmDropFix(s *Server, flag string) string {
 }
 
 // vllmStatedRanksFault checks that the Pods' ranks are consecutive, and that their number equals the data-parallel size.
-func vllmStatedRanksFault(r Replica, size int) *RankFault {
+func vllmStatedRanksFault(r Replica, size int) *RankProblem {
 	locals, total := make([]int, len(r.Servers)), 0
 	for i, s := range r.Servers {
 		byDefault := size
@@ -127,17 +127,17 @@ func vllmStatedRanksFault(r Replica, size int) *RankFault {
 		switch {
 		case !isKnown, locals[i] == 0:
 		case isComplete && first != next:
-			return &RankFault{Pod: i, Problem: wrongRank(flag, first, next, i), Fix: vllmFirstRankFix(r, flag, i, next)}
+			return &RankProblem{Pod: i, Problem: wrongRank(flag, first, next, i), Fix: vllmFirstRankFix(r, flag, i, next)}
 		case first < 0 || first+locals[i] > size:
-			return &RankFault{Problem: fmt.Sprintf("%s is %d", flag, first), Fix: fmt.Sprintf("use a number from 0 to %d", size-locals[i])}
+			return &RankProblem{Problem: fmt.Sprintf("%s is %d", flag, first), Fix: fmt.Sprintf("use a number from 0 to %d", size-locals[i])}
 		}
 		next += locals[i]
 	}
 	return nil
 }
 
-func vllmRankCountFault(r Replica, size, total int) *RankFault {
-	fault := &RankFault{Problem: fmt.Sprintf("%s is %d, but the replica starts %s", VLLMDataSizeFlag, size, words.Count(total, "rank"))}
+func vllmRankCountFault(r Replica, size, total int) *RankProblem {
+	fault := &RankProblem{Problem: fmt.Sprintf("%s is %d, but the replica starts %s", VLLMDataSizeFlag, size, words.Count(total, "rank"))}
 	if size%r.Pods == 0 && (size == r.Pods || !slices.ContainsFunc(r.Servers, func(s *Server) bool { return vllmHasOneRank(s.call) })) {
 		fault.Fix = fmt.Sprintf("pass %s=%d in every Pod", VLLMLocalSizeFlag, size/r.Pods)
 	} else {

@@ -37,17 +37,17 @@ type Operation struct {
 	MayHaveEffects bool
 
 	// Prompt has the members with the text that a server continues, and keeps in its prefix cache.
-	Prompt []payload.Member
+	Prompt []payload.Field
 	// Limits are the places of the greatest number of tokens for an answer. Servers differ in which of them wins.
-	Limits []Place
+	Limits []FieldPath
 	// Batch has the members that can be a list of prompts, each of which the model runs on. The first that is present counts.
-	Batch []payload.Member
+	Batch []payload.Field
 	// joinable says that the answer to a batch is a numbered list, so that the answers to its parts can be joined.
 	joinable bool
 	// Choices is the place of the number of answers to each prompt, or nil.
-	Choices *Place
-	// HandsOver says that vLLM takes and returns kv_transfer_params, by which one server continues the prompt of another.
-	HandsOver bool
+	Choices *FieldPath
+	// SupportsKVTransfer says that vLLM takes and returns kv_transfer_params, by which one server continues the prompt of another.
+	SupportsKVTransfer bool
 	// UsageOnRequest says that a stream has the usage only if stream_options asks for it.
 	UsageOnRequest bool
 	// bareRefusals says that an error event with nothing but a message is about a bad request, as in older versions of SGLang.
@@ -69,60 +69,60 @@ const (
 	CountTokens = "messages/count_tokens"
 )
 
-// Place is a member of a request, or with Inner a member of that one. Dots in Inner lead further down.
-type Place struct {
-	Member payload.Member
-	Inner  string
+// FieldPath is a member of a request, or with Inner a member of that one. Dots in Inner lead further down.
+type FieldPath struct {
+	Field payload.Field
+	Inner string
 }
 
 var (
-	conversation = []payload.Member{payload.Messages, payload.Input, payload.Prompt}
+	conversation = []payload.Field{payload.Messages, payload.Input, payload.Prompt}
 	// llama.cpp reads all three on each of its paths.
-	limits  = []Place{{Member: payload.MaxTokens}, {Member: payload.MaxCompletionTokens}, {Member: payload.NPredict}}
-	choices = &Place{Member: payload.N}
-	prompts = []payload.Member{payload.Prompt, payload.PromptEmbeds}
+	limits  = []FieldPath{{Field: payload.MaxTokens}, {Field: payload.MaxCompletionTokens}, {Field: payload.NPredict}}
+	choices = &FieldPath{Field: payload.N}
+	prompts = []payload.Field{payload.Prompt, payload.PromptEmbeds}
 	// readInputs are the lists of the operations that embed, classify or score. Each API has its own name for them.
-	readInputs = []payload.Member{
+	readInputs = []payload.Field{
 		payload.Questions, payload.Documents, payload.Items, payload.Text2, payload.Data2,
 		payload.Input, payload.Inputs, payload.Texts, payload.Text, payload.InputIDs, payload.Content,
 	}
 
 	chat = Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, HandsOver: true,
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, SupportsKVTransfer: true,
 		UsageOnRequest: true, AtProviders: true,
 	}
 	completion = Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, HandsOver: true,
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, SupportsKVTransfer: true,
 		UsageOnRequest: true, AtProviders: true, Batch: prompts, joinable: true,
 	}
 	// generation is that of SGLang, of TGI, and of vLLM's simple server.
 	generation = Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Member{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
-		Limits:       []Place{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Member: payload.MaxTokens}},
-		Batch:        []payload.Member{payload.Text, payload.InputIDs},
-		Choices:      &Place{payload.SamplingParams, "n"},
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Field{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
+		Limits:       []FieldPath{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Field: payload.MaxTokens}},
+		Batch:        []payload.Field{payload.Text, payload.InputIDs},
+		Choices:      &FieldPath{payload.SamplingParams, "n"},
 		bareRefusals: true,
 		joinable:     true,
 	}
 	// tokenGeneration is vLLM's for prompts that are already tokens.
 	tokenGeneration = Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Member{payload.TokenIDs},
-		Limits: []Place{{payload.SamplingParams, "max_tokens"}}, Choices: &Place{payload.SamplingParams, "n"}, UsageOnRequest: true,
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Field{payload.TokenIDs},
+		Limits: []FieldPath{{payload.SamplingParams, "max_tokens"}}, Choices: &FieldPath{payload.SamplingParams, "n"}, UsageOnRequest: true,
 	}
 	// vertexGeneration is SGLang's generation in the envelope of Vertex AI.
 	vertexGeneration = Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Batch: []payload.Member{payload.Instances},
-		Limits:  []Place{{payload.Parameters, "sampling_params.max_new_tokens"}},
-		Choices: &Place{payload.Parameters, "sampling_params.n"},
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Batch: []payload.Field{payload.Instances},
+		Limits:  []FieldPath{{payload.Parameters, "sampling_params.max_new_tokens"}},
+		Choices: &FieldPath{payload.Parameters, "sampling_params.n"},
 	}
 	free = Operation{Dialect: OpenAI, Repeatable: true}
 
-	responseLimits = []Place{{Member: payload.MaxOutputTokens}}
+	responseLimits = []FieldPath{{Field: payload.MaxOutputTokens}}
 
 	// unknown is a POST to another path. It may do anything.
 	unknown = Operation{
 		Dialect: OpenAI, Work: Generates, Limits: append(responseLimits, limits...),
-		Batch: []payload.Member{payload.Prompt, payload.Text, payload.InputIDs},
+		Batch: []payload.Field{payload.Prompt, payload.Text, payload.InputIDs},
 	}
 )
 
@@ -134,7 +134,7 @@ var operations = []struct {
 	{Chat, chat},
 	{"completions", completion},
 	{Responses, Operation{
-		Dialect: OpenAI, Work: Generates, MayHaveEffects: true, Prompt: conversation, Limits: responseLimits, HandsOver: true, AtProviders: true,
+		Dialect: OpenAI, Work: Generates, MayHaveEffects: true, Prompt: conversation, Limits: responseLimits, SupportsKVTransfer: true, AtProviders: true,
 		Stores: true,
 	}},
 	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, MayHaveEffects: true, Prompt: conversation, AtProviders: true, Stores: true}},
@@ -143,7 +143,7 @@ var operations = []struct {
 	{"audio/transcriptions audio/translations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, AtProviders: true}},
 	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, AtProviders: true}},
 
-	{Messages, Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, HandsOver: true, AtProviders: true}},
+	{Messages, Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, SupportsKVTransfer: true, AtProviders: true}},
 	{CountTokens, Operation{Dialect: Anthropic, Repeatable: true, AtProviders: true}},
 
 	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
@@ -154,13 +154,13 @@ var operations = []struct {
 	{"completion", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Batch: prompts, joinable: true}},
 	{"infill chat", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
 	{"chat/completions/batch", Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, Batch: []payload.Member{payload.Messages}, joinable: true,
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, Batch: []payload.Field{payload.Messages}, joinable: true,
 	}},
 	{"generate generate_stream", generation},
 	{"inference/v1/generate", tokenGeneration},
 	{"vertex_generate", vertexGeneration},
 	// Each instance of llama.cpp's /predict is a request to any of its other paths.
-	{"predict", Operation{Dialect: OpenAI, Work: Generates, Limits: unknown.Limits, Batch: []payload.Member{payload.Instances}}},
+	{"predict", Operation{Dialect: OpenAI, Work: Generates, Limits: unknown.Limits, Batch: []payload.Field{payload.Instances}}},
 	{"embedding embed encode pooling classify score reranking", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs}},
 	// These score labels, for which they generate at most one token.
 	{"generative_scoring decisions systemone", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs}},
@@ -173,7 +173,7 @@ var operations = []struct {
 	// These act on a session or an answer whose tokens other requests pay for.
 	{"open_session close_session chat/completions/control", Operation{Dialect: OpenAI}},
 
-	{"api/chat api/generate", Operation{Dialect: Ollama, Work: Generates, Repeatable: true, Prompt: conversation, Limits: []Place{{payload.Options, "num_predict"}}}},
+	{"api/chat api/generate", Operation{Dialect: Ollama, Work: Generates, Repeatable: true, Prompt: conversation, Limits: []FieldPath{{payload.Options, "num_predict"}}}},
 	{"api/embed", Operation{Dialect: Ollama, Work: Reads, Repeatable: true, Batch: readInputs}},
 	{"api/show", Operation{Dialect: Ollama, Repeatable: true}},
 }

@@ -41,14 +41,14 @@ func (o *Operation) SequencesPerPrompt(p *payload.Request) int64 {
 
 // Prompts returns the size of a batch, which can be 1, or 0 for a request that is none.
 func (o *Operation) Prompts(p *payload.Request) int64 {
-	if m, ok := o.BatchMember(p); ok {
+	if m, ok := o.BatchField(p); ok {
 		return p.Batch(m)
 	}
 	return 0
 }
 
-// BatchMember returns the member in which a request has its prompts, if that can be a list.
-func (o *Operation) BatchMember(p *payload.Request) (m payload.Member, ok bool) {
+// BatchField returns the member in which a request has its prompts, if that can be a list.
+func (o *Operation) BatchField(p *payload.Request) (m payload.Field, ok bool) {
 	if i := slices.IndexFunc(o.Batch, p.Has); i >= 0 {
 		return o.Batch[i], true
 	}
@@ -69,11 +69,11 @@ func (o *Operation) choices(p *payload.Request) int64 {
 
 // Int returns the number at a place, clamped to 32 bits. A batch can have a list of objects in the place of one: then the
 // greatest of their numbers counts.
-func (place Place) Int(p *payload.Request) (n int64, ok bool) {
+func (place FieldPath) Int(p *payload.Request) (n int64, ok bool) {
 	if place.Inner == "" {
-		return p.Int(place.Member)
+		return p.Int(place.Field)
 	}
-	return greatest(gjson.ParseBytes(p.Raw(place.Member)), place.Inner)
+	return greatest(gjson.ParseBytes(p.Raw(place.Field)), place.Inner)
 }
 
 // greatest returns the greatest number at a path in an object, or in a list of objects.

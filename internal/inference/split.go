@@ -16,9 +16,9 @@ func (o *Operation) CanSplit(p *payload.Request) bool {
 	if !o.joinable || prompts < 2 || p.Ambiguous != "" {
 		return false
 	}
-	list, _ := o.BatchMember(p)
+	list, _ := o.BatchField(p)
 	// With prompts in two members, engines differ in which they run, and in how they number the answers.
-	isOtherPrompt := func(m payload.Member) bool { return m != list && p.Has(m) }
+	isOtherPrompt := func(m payload.Field) bool { return m != list && p.Has(m) }
 	if slices.ContainsFunc(o.Batch, isOtherPrompt) || slices.ContainsFunc(o.Prompt, isOtherPrompt) {
 		return false
 	}

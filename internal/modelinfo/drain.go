@@ -47,6 +47,6 @@ func DrainingNodes(st *workloadv1alpha1.ModelServingStatus) (nodes []string) {
 	return nodes
 }
 
-// RemovalReasonStandIn is the reason in status.removals for a replica whose replacement has taken over, and for a replacement that
+// RemovalReasonReplacement is the reason in status.removals for a replica whose replacement has taken over, and for a replacement that
 // is no longer needed.
-const RemovalReasonStandIn = "StandIn"
+const RemovalReasonReplacement = "StandIn"

@@ -29,7 +29,7 @@ type View struct {
 	Conditions         []metav1.Condition
 	Address            string
 	Host               *workloadv1alpha1.HostStatus
-	Turn               *workloadv1alpha1.TurnStatus
+	SwapStatus         *workloadv1alpha1.TurnStatus
 }
 
 // Of returns the View of a ModelServing or VLLMService, and the zero View for anything else.
@@ -41,7 +41,7 @@ func Of(object any) View {
 			Replicas: ptr.Deref(o.Spec.Replicas, 1), Available: o.Status.AvailableReplicas,
 			GatewayRef: o.Spec.GatewayRef, Weights: o.Spec.Weights,
 			ObservedGeneration: o.Status.ObservedGeneration, Conditions: o.Status.Conditions,
-			Address: o.Status.Address, Host: o.Status.Host, Turn: o.Status.Turn,
+			Address: o.Status.Address, Host: o.Status.Host, SwapStatus: o.Status.Turn,
 		}
 	case *aiinfrav1alpha1.VLLMService:
 		return View{
@@ -49,7 +49,7 @@ func Of(object any) View {
 			Replicas: ptr.Deref(o.Spec.Replicas, 1), Available: o.Status.ReadyReplicas,
 			GatewayRef: convertGatewayRef(o.Spec.GatewayRef), Weights: o.Spec.Weights, StorageClaim: o.Spec.Storage.PVCName,
 			ObservedGeneration: o.Status.ObservedGeneration, Conditions: o.Status.Conditions,
-			Address: o.Status.Address, Host: (*workloadv1alpha1.HostStatus)(o.Status.Host), Turn: o.Status.Turn,
+			Address: o.Status.Address, Host: (*workloadv1alpha1.HostStatus)(o.Status.Host), SwapStatus: o.Status.Turn,
 		}
 	}
 	return View{}
@@ -78,5 +78,5 @@ func (v View) ScaleToZero() *workloadv1alpha1.ScaleToZero {
 	return v.GatewayRef.ScaleToZero
 }
 
-// TakesTurns reports whether a model with these settings takes turns on GPUs with other models.
-func TakesTurns(s *workloadv1alpha1.ScaleToZero) bool { return s != nil && s.YieldSeconds > 0 }
+// UsesSwapping reports whether a model with these settings takes turns on GPUs with other models.
+func UsesSwapping(s *workloadv1alpha1.ScaleToZero) bool { return s != nil && s.YieldSeconds > 0 }

@@ -33,10 +33,10 @@ type Revision struct {
 type Rule struct {
 	hashes   []string
 	get      func(hash string) *Revision
-	verdicts map[[2]Origin]verdict
+	verdicts map[[2]Origin]pairResult
 }
 
-type verdict struct {
+type pairResult struct {
 	isPair   bool
 	evidence [2]string
 }
@@ -44,7 +44,7 @@ type verdict struct {
 // New returns the rule for the revisions with these hashes. get returns nil for one that is lost. It is called only for
 // servers of different revisions, and for other revisions than theirs only if the weights have changed.
 func New(hashes []string, get func(hash string) *Revision) *Rule {
-	return &Rule{hashes: slices.Sorted(slices.Values(hashes)), get: get, verdicts: map[[2]Origin]verdict{}}
+	return &Rule{hashes: slices.Sorted(slices.Values(hashes)), get: get, verdicts: map[[2]Origin]pairResult{}}
 }
 
 // Pairs reports whether two servers of one ServingGroup are a pair.
@@ -54,9 +54,9 @@ func (r *Rule) Pairs(prefill, decode Origin) bool { return r.verdict(prefill, de
 // no longer be one.
 func (r *Rule) Evidence(prefill, decode Origin) [2]string { return r.verdict(prefill, decode).evidence }
 
-func (r *Rule) verdict(prefill, decode Origin) verdict {
+func (r *Rule) verdict(prefill, decode Origin) pairResult {
 	if prefill.Revision == decode.Revision {
-		return verdict{isPair: true}
+		return pairResult{isPair: true}
 	}
 	key := [2]Origin{prefill, decode}
 	v, known := r.verdicts[key]
@@ -68,7 +68,7 @@ func (r *Rule) verdict(prefill, decode Origin) verdict {
 }
 
 // judge looks for a revision of the prefill server and one of the decode server that agree. They may be the same one.
-func (r *Rule) judge(prefill, decode Origin) verdict {
+func (r *Rule) judge(prefill, decode Origin) pairResult {
 	var ofPrefill, ofDecode []string
 	for _, hash := range slices.Concat([]string{prefill.Revision, decode.Revision}, r.hashes) {
 		if r.describes(hash, prefill) {
@@ -81,13 +81,13 @@ func (r *Rule) judge(prefill, decode Origin) verdict {
 			for _, d := range ofDecode {
 				isUntried := p == hash || d == hash
 				if isUntried && (p == d || r.keepsCache(prefill.Role, p, d) && r.keepsCache(decode.Role, d, p)) {
-					return verdict{isPair: true, evidence: [2]string{p, d}}
+					return pairResult{isPair: true, evidence: [2]string{p, d}}
 				}
 			}
 		}
 	}
 	// Nothing is known of a server whose revision is lost, and that must not become an outage.
-	return verdict{isPair: len(ofPrefill) == 0 || len(ofDecode) == 0}
+	return pairResult{isPair: len(ofPrefill) == 0 || len(ofDecode) == 0}
 }
 
 // describes reports whether a revision has the template of a server.

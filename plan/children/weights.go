@@ -30,12 +30,12 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 		spec.Additional = nil // The init container for the links would pull the engine's image onto the node of a router.
 	}
 	files := weightsmount.Files{Spec: &spec, Namespace: ms.Namespace, Commit: t.Commit, Format: t.Choice.Found, Additional: t.Choice.Additional}
-	weightsfetch.Give(&pod.Spec, files, engine.Read(weightsfetch.EnginePod(t.Roles)).Container().Image)
+	weightsfetch.AddWeights(&pod.Spec, files, engine.Read(weightsfetch.EnginePod(t.Roles)).Container().Image)
 	// A revision of Gangway 0.4.0 has no Choice, and its Pods stay as they were.
 	if t.Choice != (weightsmount.Choice{}) {
 		scripts := weightsfetch.Scripts{DownloadImage: spec.Image, UseShell: !t.Choice.WithoutShell}
 		if t.Choice.WithoutShell {
-			weightsfetch.GiveAccess(weightsfetch.Of(&pod.Spec), &pod.Spec, t.Weights.SecretName)
+			weightsfetch.AddHubAccess(weightsfetch.Of(&pod.Spec), &pod.Spec, t.Weights.SecretName)
 		}
 		compilecache.SeparateNodes(&pod.Spec, t.Weights.Model, scripts)
 		loranames.AcceptBoth(&pod.Spec, t.Weights.Model, scripts)

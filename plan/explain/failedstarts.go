@@ -97,7 +97,7 @@ func (x *explanation) swapToOtherNode(failure start.EngineFailure) []string {
 		return len(moves.Nodes(r.Moves)) >= modelinfo.MaxMoves
 	}
 	mayMove := modelinfo.LeavesFailingNodes(&x.ms.Spec) && !slices.ContainsFunc(x.ms.Status.FailedStarts, isExhausted)
-	isSwappableAndDown := modelinfo.TakesTurns(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
+	isSwappableAndDown := modelinfo.UsesSwapping(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
 	if !mayMove || !isSwappableAndDown || exitlog.IsUnrelatedToNode(errorOf(failure)) {
 		return nil
 	}

@@ -17,8 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// fault is a flaw of a node or a network that other programs report in their own words.
-type fault struct {
+// knownFailure is a flaw of a node or a network that other programs report in their own words.
+type knownFailure struct {
 	message       *regexp.Regexp
 	cause, advice string
 }
@@ -26,7 +26,7 @@ type fault struct {
 func anyOf(patterns ...string) *regexp.Regexp { return regexp.MustCompile(strings.Join(patterns, "|")) }
 
 // faults has the old driver first, since that also makes an engine report that it has no GPU.
-var faults = []fault{
+var faults = []knownFailure{
 	{
 		message: anyOf(
 			`unsatisfied condition: cuda ?>=`,                                                       // NVIDIA's container toolkit

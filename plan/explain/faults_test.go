@@ -13,11 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-func wantFault(t *testing.T, f *fixture.Fixture, fault realnodes.Fault) {
+func wantFault(t *testing.T, f *fixture.Fixture, fault realnodes.Failure) {
 	t.Helper()
 	got := format(explain.ModelServing(f.Snapshot, f.Observed))
-	if !strings.Contains(got, fault.Cause) || !strings.Contains(got, fault.WayOut) {
-		t.Errorf("want %q and %q:\n%s", fault.Cause, fault.WayOut, got)
+	if !strings.Contains(got, fault.Cause) || !strings.Contains(got, fault.Remedy) {
+		t.Errorf("want %q and %q:\n%s", fault.Cause, fault.Remedy, got)
 	}
 }
 
@@ -35,8 +35,8 @@ func recreate(t *testing.T, f *fixture.Fixture) {
 }
 
 func TestAnEvictionIsStillNamedAfterItsRecovery(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults["kubelet-full-disk"]
-	event := fault.Strike(&f.Pod("ms-0-a-0-0").Pod)
+	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures["kubelet-full-disk"]
+	event := fault.Inject(&f.Pod("ms-0-a-0-0").Pod)
 	event.LastTimestamp.Time = f.Now
 	f.Events = append(f.Events, *event)
 	recreate(t, f)
@@ -44,34 +44,34 @@ func TestAnEvictionIsStillNamedAfterItsRecovery(t *testing.T) {
 }
 
 func TestACrashIsStillNamedAfterItsRecovery(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults["torch-old-driver"]
+	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures["torch-old-driver"]
 	f.Pod("ms-0-a-0-0").Restarted(f.Now).Status.ContainerStatuses[0].LastTerminationState.Terminated.Message = fault.Message
 	recreate(t, f)
 	wantFault(t, f, fault)
 }
 
 func TestAFaultOfTheDownloadJob(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)), realnodes.Faults["containerd-full-disk"]
+	f, fault := fixture.New(t, model(1, 1)), realnodes.Failures["containerd-full-disk"]
 	f.ChangeSpec(func(spec *workloadv1alpha1.ModelServingSpec) {
 		spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B"}
 	})
 	f.Reconcile()
 	f.Weights.JobPod = &corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "download"}}}}
-	fault.Strike(f.Weights.JobPod)
+	fault.Inject(f.Weights.JobPod)
 	wantFault(t, f, fault)
 }
 
 func TestCompiledCodeOnADiskWithNoexec(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults["linker-noexec"]
-	fault.Strike(&f.Pod("ms-0-a-0-0").Pod)
+	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures["linker-noexec"]
+	fault.Inject(&f.Pod("ms-0-a-0-0").Pod)
 	wantFault(t, f, fault)
 }
 
 func TestFaultsOfTheContainerToolkit(t *testing.T) {
 	for _, name := range []string{"toolkit-geforce", "toolkit-no-driver", "toolkit-1.18-no-driver", "toolkit-1.19-no-driver", "containerd-stale-cdi"} {
 		t.Run(name, func(t *testing.T) {
-			f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Faults[name]
-			fault.Strike(&f.Pod("ms-0-a-0-0").Pod)
+			f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures[name]
+			fault.Inject(&f.Pod("ms-0-a-0-0").Pod)
 			wantFault(t, f, fault)
 		})
 	}

@@ -33,7 +33,7 @@ func (x *explanation) nodeSelectorOf(pod *corev1.Pod) map[string]string {
 }
 
 // withFlavor replaces the advice for Pods that are unschedulable because of the labels that Kueue has added.
-func (x *explanation) withFlavor(w waiter, f Finding) Finding {
+func (x *explanation) withFlavor(w pendingReplica, f Finding) Finding {
 	pod := w.pods[0]
 	added := labels.Set(maps.Clone(pod.Spec.NodeSelector))
 	maps.DeleteFunc(added, func(key, _ string) bool { return labels.Set(w.ownSelector).Has(key) })

@@ -75,7 +75,7 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 
 // groups explains the ServingGroups, after their nodes. The groups without a problem come last, because they may wait for the others.
 func (x *explanation) groups() []Finding {
-	var waiters []waiter
+	var waiters []pendingReplica
 	var troubled, others []Finding
 	var replicas []*state.Replica
 	for i := range x.plan.Groups {
@@ -266,7 +266,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 // standInWait returns what a stand-in waits for, or nil if the role replica is no stand-in. An empty roleID asks about the whole group.
 func standInWait(g *plan.GroupState, roleID string) *action.Wait {
 	for i, w := range g.Waits {
-		if (w.Reason == arbiter.WaitEviction || w.Reason == arbiter.WaitDeparture) && w.RoleID == roleID {
+		if (w.Reason == arbiter.WaitEviction || w.Reason == arbiter.WaitNodeDisruption) && w.RoleID == roleID {
 			return &g.Waits[i]
 		}
 	}
@@ -289,10 +289,10 @@ func (x *explanation) whyUnwanted(g *plan.GroupState) string {
 		return why
 	}
 	isOusted := func(r workloadv1alpha1.RemovalStatus) bool {
-		return r.Group == g.Name && r.Reason == arbiter.ReasonStandIn
+		return r.Group == g.Name && r.Reason == arbiter.ReasonReplacement
 	}
 	if slices.ContainsFunc(x.plan.Status.Removals, isOusted) {
-		return writeReasons[arbiter.ReasonStandIn]
+		return writeReasons[arbiter.ReasonReplacement]
 	}
 	if replicas := ptr.Deref(x.ms.Spec.Replicas, 1); x.ms.Status.SurgeReplicas == 0 {
 		return fmt.Sprintf("spec.replicas is %d", replicas)

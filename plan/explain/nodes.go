@@ -42,7 +42,7 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 		}
 		f.Subject, f.Names = "Node", []string{name}
 		f.Why = append(f.Why, "it hosts "+words.Plural(len(own), "Pod ", "Pods ")+list(podNames))
-		if standby := x.standbyPods(own, pods); len(standby) > 0 && nodestate.MayGoAway(node) {
+		if standby := x.standbyPods(own, pods); len(standby) > 0 && nodestate.IsDisrupted(node) {
 			f.Why = append(f.Why, "a replacement is serving, so new requests no longer go to "+words.Plural(len(standby), "Pod ", "Pods ")+list(standby),
 				"the standby replica keeps its GPUs, its quota and any stored responses until its capacity is needed")
 			f.Advice = x.adviceForStandby(own, pods)

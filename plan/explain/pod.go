@@ -156,7 +156,7 @@ func failureOf(g *plan.GroupState, p position) string {
 		return ""
 	}
 	for _, w := range waitsFor(g, p) {
-		if w.Cause != "" && w.Reason != arbiter.WaitDeparture {
+		if w.Cause != "" && w.Reason != arbiter.WaitNodeDisruption {
 			return w.Cause
 		}
 	}
@@ -228,7 +228,7 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 		f.Advice = advice(problem)
 		a.Summary = fmt.Sprintf("Pod %q is %s, created %s ago", p.pod, f.State, age(pod.CreationTimestamp.Time))
 		if w, waits := x.groupWaiter(g, f, problem); waits && pod.Spec.NodeName == "" {
-			f = x.explainWaiters([]waiter{w}, x.fewerGroups())[0]
+			f = x.explainWaiters([]pendingReplica{w}, x.fewerGroups())[0]
 		}
 	}
 	a.Findings = []Finding{f}

@@ -30,8 +30,8 @@ import (
 
 // This file adds the estimate of room to the findings about replicas that wait for nodes.
 
-// waiter is a replica of a model, a ServingGroup or a Pod of a VLLMService, for which the scheduler has no nodes.
-type waiter struct {
+// pendingReplica is a replica of a model, a ServingGroup or a Pod of a VLLMService, for which the scheduler has no nodes.
+type pendingReplica struct {
 	finding Finding
 	// pods are those that need nodes together, and fewest are one replica of each of their roles.
 	pods, fewest []*corev1.Pod
@@ -52,13 +52,13 @@ type waiter struct {
 }
 
 // groupWaiter returns false for a group with another problem than a lack of nodes. shown is the problem that f describes.
-func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproblem.Problem) (waiter, bool) {
+func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproblem.Problem) (pendingReplica, bool) {
 	isIgnored := problemOfGroup(g).Cause == podproblem.IgnoredByScheduler
 	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnored)
 	if !g.Wanted {
-		return waiter{}, false
+		return pendingReplica{}, false
 	}
-	w := waiter{finding: f, isServing: g.Serving, blamesQueue: shown.Obstacle.BlamesQueue()}
+	w := pendingReplica{finding: f, isServing: g.Serving, blamesQueue: shown.Obstacle.BlamesQueue()}
 	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
 	if main := installed.Main(g.Name, g.PodGroup); main != nil {
 		scheduler := installed.OfGang(main)
@@ -79,7 +79,7 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproble
 	case isUnexplained && x.blocksClaims(w.pods):
 		w.finding.Why, w.finding.Next, w.blamesQueue = []string{claimsAreBlocked}, nil, false
 	case len(w.pods) == 0, hasOtherProblem, g.Problem == nil && ofPods.Reason != workloadv1alpha1.ReasonUnschedulable:
-		return waiter{}, false
+		return pendingReplica{}, false
 	case g.Problem == nil: // The group is available without the further replica of a role.
 		w.finding.Why, w.finding.Advice = append([]string{ofPods.Message}, f.Why...), advice(ofPods)
 	}
@@ -154,7 +154,7 @@ func isPositive(n *intstr.IntOrString) bool {
 }
 
 // podWaiter returns false for a Pod of a VLLMService with another problem than a lack of nodes.
-func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
+func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (pendingReplica, bool) {
 	var obstacles gang.Obstacles
 	switch {
 	case problemOfPod(pod).Reason == workloadv1alpha1.ReasonUnschedulable:
@@ -162,9 +162,9 @@ func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (wa
 	case capacity.IsWaiting(pod) && x.blocksClaims([]*corev1.Pod{pod}):
 		f.Why, f.Next = []string{claimsAreBlocked}, nil
 	default:
-		return waiter{}, false
+		return pendingReplica{}, false
 	}
-	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: obstacles, blamesQueue: obstacles.MostSpecific().BlamesQueue()}
+	w := pendingReplica{finding: f, pods: []*corev1.Pod{pod}, obstacles: obstacles, blamesQueue: obstacles.MostSpecific().BlamesQueue()}
 	d := s.Deployment
 	if d != nil {
 		w.ownSelector = d.Spec.Template.Spec.NodeSelector
@@ -182,8 +182,8 @@ func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (wa
 
 // explainWaiters returns a finding for each set of replicas that wait for the same. They get one estimate together,
 // because advice that makes room for one of them would leave the others waiting.
-func (x *explanation) explainWaiters(waiters []waiter, fewer []string) (findings []Finding) {
-	var sets [][]waiter
+func (x *explanation) explainWaiters(waiters []pendingReplica, fewer []string) (findings []Finding) {
+	var sets [][]pendingReplica
 	index := map[string]int{}
 	for _, w := range waiters {
 		if x.Capacity == nil {
@@ -206,7 +206,7 @@ func (x *explanation) explainWaiters(waiters []waiter, fewer []string) (findings
 }
 
 // explainSet explains replicas that wait for the same. fewer is the way to ask only for the replicas that have nodes.
-func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
+func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding {
 	w := set[0]
 	account := x.Capacity.Explain(w.pods)
 	ownWays := x.smallerWays(w, fewer)
@@ -223,7 +223,7 @@ func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 	f.State = "waiting for " + cmp.Or(account.Lack, "nodes")
 	need := subject + " " + x.Capacity.Need(pods)
 	switch {
-	case w.standIn != nil && w.standIn.Reason == arbiter.WaitDeparture:
+	case w.standIn != nil && w.standIn.Reason == arbiter.WaitNodeDisruption:
 		need = "it is a replacement replica because " + w.standIn.Cause + ", and " + need
 	case w.standIn != nil:
 		need = "the drain of node " + w.standIn.For[0] + " is waiting for a replacement replica, and " + need
@@ -243,7 +243,7 @@ func (x *explanation) explainSet(set []waiter, fewer []string) []Finding {
 
 // afterTheScheduler explains replicas for which the estimate finds no shortage of nodes. The scheduler knows more
 // than the estimate, so its reason stands first.
-func afterTheScheduler(set []waiter, account capacity.Account, ownWays []string) (findings []Finding) {
+func afterTheScheduler(set []pendingReplica, account capacity.Account, ownWays []string) (findings []Finding) {
 	for _, w := range set {
 		f := w.finding
 		f.Why = slices.Concat(f.Why, account.Why)
@@ -262,7 +262,7 @@ func afterTheScheduler(set []waiter, account capacity.Account, ownWays []string)
 }
 
 // surgeWays advises a rollout without a further replica, if the new replica fits in place of an old one.
-func (x *explanation) surgeWays(w waiter) []string {
+func (x *explanation) surgeWays(w pendingReplica) []string {
 	isReplaced := func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(w.replaced, func(old *corev1.Pod) bool { return old.Namespace == pod.Namespace && old.Name == pod.Name })
 	}
@@ -273,8 +273,8 @@ func (x *explanation) surgeWays(w waiter) []string {
 }
 
 // smallerWays advises a smaller model, if that has room. A stand-in is needed at any size.
-func (x *explanation) smallerWays(w waiter, fewer []string) (ways []string) {
-	if w.standIn != nil && w.standIn.Reason == arbiter.WaitDeparture {
+func (x *explanation) smallerWays(w pendingReplica, fewer []string) (ways []string) {
+	if w.standIn != nil && w.standIn.Reason == arbiter.WaitNodeDisruption {
 		return nil
 	}
 	if w.standIn != nil {

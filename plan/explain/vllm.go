@@ -113,7 +113,7 @@ func keepFailedWrites(p *vllm.Plan, v *aiinfrav1alpha1.VLLMService) {
 // deploymentPods explains the Pods of a VLLMService that are not Ready. cleanup is what happens to those that have ended.
 func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings []Finding) {
 	var finished []*corev1.Pod
-	var waiters []waiter
+	var waiters []pendingReplica
 	for _, pod := range sorted(s.Pods) {
 		f, isReady := x.podFinding(pod)
 		switch w, waits := x.podWaiter(s, pod, f); {
@@ -161,7 +161,7 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 		if isInQueue(s, pod) {
 			answer.Findings = x.gatedPods(s, []*corev1.Pod{pod})
 		} else if w, waits := x.podWaiter(s, pod, answer.Findings[0]); waits {
-			answer.Findings = x.explainWaiters([]waiter{w}, x.fewerPods(s))
+			answer.Findings = x.explainWaiters([]pendingReplica{w}, x.fewerPods(s))
 		}
 	}
 	x.nameFaults(answer.Findings, s.Pods)

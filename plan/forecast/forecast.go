@@ -176,7 +176,7 @@ func (s *simulation) plan() (recorded, done bool) {
 	s.plans--
 	snapshot := s.snapshot()
 	p := plan.Compute(withoutNewWaits(snapshot), s.now)
-	if asksGateway := !servers.SurveyAsked(p.Status.Conditions).IsZero() && p.RequeueAfter > 0; asksGateway {
+	if asksGateway := !servers.LoadQueryTime(p.Status.Conditions).IsZero() && p.RequeueAfter > 0; asksGateway {
 		// Nobody answers here, so the scale-down goes on after its timeout.
 		s.setStatus(p.Status)
 		s.now = s.now.Add(p.RequeueAfter)

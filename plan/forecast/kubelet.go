@@ -107,7 +107,7 @@ func (c *cluster) gangOf(pod *corev1.Pod) gang.Object {
 func (c *cluster) stayingNode() string {
 	for i := 0; ; i++ {
 		name := "node-" + strconv.Itoa(i)
-		if node := c.observed.Nodes[name]; node == nil || !nodestate.MayGoAway(node) {
+		if node := c.observed.Nodes[name]; node == nil || !nodestate.IsDisrupted(node) {
 			return name
 		}
 	}

@@ -28,7 +28,7 @@ func (in *Input) addAliases(aliases *[]string) {
 	}
 }
 
-// withOldNames applies served.Lineup.Names. It adds the old names to Models if the HTTPRoute has room for them.
+// withOldNames applies served.ServedRevisions.Names. It adds the old names to Models if the HTTPRoute has room for them.
 func withOldNames(in Input) Input {
 	if in.Ref == nil || len(in.Models) == 0 {
 		return in
@@ -42,7 +42,7 @@ func withOldNames(in Input) Input {
 		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
 		return name == hosts.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)
 	})
-	old, aliases := served.LineupIn(&in.lineup).Names(r)
+	old, aliases := served.ServedRevisionsIn(&in.servedRevisions).Names(r)
 	if (len(in.Models)+len(old))*len(httpRouteMatches(nil, in.paths)) <= maxRules*matchesPerRule {
 		in.Models = slices.Concat(in.Models, old)
 	}

@@ -27,7 +27,7 @@ func (in Input) Claim() Claim {
 }
 
 // pastOf returns what a status says of the host that the object asks for now.
-func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition, generation int64) (past hosts.Past) {
+func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition, generation int64) (past hosts.PreviousState) {
 	ready := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady)
 	switch {
 	case tenure.Joining:
@@ -100,7 +100,7 @@ func (c Claim) wants() []string {
 }
 
 // share returns what the object gets of its host, and, if it does not get everything, the claim that is in its way.
-func share(in Input, listener *gatewayv1.Listener) (got hosts.Share, rival *Claim) {
+func share(in Input, listener *gatewayv1.Listener) (got hosts.Allocation, rival *Claim) {
 	claims := []Claim{in.Claim()}
 	for _, c := range in.Claims {
 		if competes(c, *in.Ref, listener) {
@@ -111,10 +111,10 @@ func share(in Input, listener *gatewayv1.Listener) (got hosts.Share, rival *Clai
 	// A caller that builds its own Claims says nothing of what they hold, so that only their order can count.
 	hasPasts := !slices.ContainsFunc(claims, func(c Claim) bool { return c.past == nil })
 	canShare := !ignoresWeights(in)
-	all := make([]hosts.Claim, len(claims))
+	all := make([]hosts.HostClaim, len(claims))
 	for i := range claims {
 		c := &claims[i]
-		all[i] = hosts.Claim{
+		all[i] = hosts.HostClaim{
 			UID: c.Owner.UID, Namespace: c.Owner.Namespace, Host: strings.ToLower(hostpattern.Narrower(c.Ref.Host, cmp.Or(listenerHostname(listener), c.Ref.Host))),
 			Wants: c.wants(), Allows: c.Allows,
 		}
@@ -122,12 +122,12 @@ func share(in Input, listener *gatewayv1.Listener) (got hosts.Share, rival *Clai
 			all[i].Offer = sharedalias.Of(c)
 		}
 		if hasPasts {
-			all[i].Past = *c.past
+			all[i].PreviousState = *c.past
 		}
 	}
-	got = hosts.Divide(all, slices.IndexFunc(claims, func(c Claim) bool { return c.Owner == in.Owner }))
+	got = hosts.Allocate(all, slices.IndexFunc(claims, func(c Claim) bool { return c.Owner == in.Owner }))
 	if got.Conflict != nil {
-		rival = &claims[got.Conflict.Rival]
+		rival = &claims[got.Conflict.Competitor]
 	}
 	return got, rival
 }

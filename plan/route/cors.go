@@ -51,12 +51,12 @@ func corsFilters(in Input) []gatewayv1.HTTPRouteFilter {
 // withAnswerHeader lets pages read which model has answered.
 func withAnswerHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.HTTPHeaderName {
 	coversIt := func(name gatewayv1.HTTPHeaderName) bool {
-		return name == "*" || strings.EqualFold(string(name), bymodel.AnswerHeader)
+		return name == "*" || strings.EqualFold(string(name), bymodel.RespondingModelHeader)
 	}
 	if slices.ContainsFunc(exposed, coversIt) || len(exposed) >= maxExposeHeaders {
 		return exposed
 	}
-	return append(exposed, bymodel.AnswerHeader)
+	return append(exposed, bymodel.RespondingModelHeader)
 }
 
 // corsHint ends the message of RouteReady until the HTTPRoute has the filter. Older CRDs refuse the whole write.

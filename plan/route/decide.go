@@ -114,7 +114,7 @@ func decide(in Input) Output {
 
 // sharedRouteActions is routeActions for the names that the object gets. If another object holds one of its names,
 // the route keeps the remaining names, because clients may be using them.
-func sharedRouteActions(in Input, got hosts.Share) ([]action.Action, metav1.Condition) {
+func sharedRouteActions(in Input, got hosts.Allocation) ([]action.Action, metav1.Condition) {
 	if len(got.Record.Models)+len(got.Leaving) == 0 {
 		return deleteRoute(in), metav1.Condition{}
 	}

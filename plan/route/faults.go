@@ -25,7 +25,7 @@ func (o Output) WithFaults(faults []action.Fault) Output {
 		switch f.Kind {
 		case action.NameConflict:
 			reason = workloadv1alpha1.ReasonNameConflict
-		case admitted.Defeated:
+		case admitted.KindHarmfulChange:
 			reason = workloadv1alpha1.ReasonOverwritten
 		}
 		o.Condition = &metav1.Condition{Type: o.Condition.Type, Status: metav1.ConditionFalse, Reason: reason, Message: f.Message}

@@ -74,7 +74,7 @@ type Claim struct {
 	NamespaceLabels map[string]string
 
 	// past is nil unless the Claim is from Input.Claim.
-	past *hosts.Past
+	past *hosts.PreviousState
 	// hasServerReport: the status of its HTTPRoute shows that the Gateway runs Gangway's own data plane.
 	hasServerReport bool
 	carrier
@@ -83,8 +83,8 @@ type Claim struct {
 // carrier has the sharedalias.Offer of a Claim, under a name that is not exported.
 type carrier = sharedalias.Carrier
 
-// lineup has the served.Lineup of an Input, under a name that is not exported.
-type lineup = served.Carrier
+// servedRevisions has the served.ServedRevisions of an Input, under a name that is not exported.
+type servedRevisions = served.Carrier
 
 // Input is what was observed for one object's route. The planner treats it as read-only.
 type Input struct {
@@ -104,13 +104,13 @@ type Input struct {
 	StillAliases []string
 	// aliases come from the spec, and nextAliases go to the HTTPRoute. They differ during a rename.
 	aliases, nextAliases reach.Aliases
-	// lineup has the revisions of the model. The planners set it through served.LineupIn.
-	lineup
+	// lineup has the revisions of the model. The planners set it through served.ServedRevisionsIn.
+	servedRevisions
 	// weight and fallback are those fields of the gatewayRef.
 	weight   *int32
 	fallback string
 	// past is what the status says of the host.
-	past hosts.Past
+	past hosts.PreviousState
 	// AllowedNamespaces may share the host, if the object is the first on it.
 	AllowedNamespaces []string
 	// paths are the prefixes that are forwarded; none for all but the operator paths.

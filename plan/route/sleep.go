@@ -24,8 +24,8 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 	case idle == nil:
 		c.Reason = workloadv1alpha1.ReasonNoDemandReports
 		c.Message = "the model cannot scale to zero until its route is served by Gangway's own Gateway with gangway-proxy, which reports requests"
-	case rollingOut && modelinfo.TakesTurns(in.ScaleToZero) && (idle.Status != metav1.ConditionTrue || !wasAsleep):
-		c.Reason, c.Message = turn.ReasonCannotGiveWay, "the model does not scale to zero or yield its GPUs until its rollout is complete"
+	case rollingOut && modelinfo.UsesSwapping(in.ScaleToZero) && (idle.Status != metav1.ConditionTrue || !wasAsleep):
+		c.Reason, c.Message = turn.ReasonCannotYield, "the model does not scale to zero or yield its GPUs until its rollout is complete"
 	case idle.Status != metav1.ConditionTrue:
 		c.Message = "the model is not scaled to zero: " + idle.Message
 	case rollingOut && !wasAsleep:

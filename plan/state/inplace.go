@@ -93,7 +93,7 @@ func (r *Replica) StartUpdate(update *workloadv1alpha1.InPlaceUpdateStatus, rev 
 	for _, p := range r.Pods {
 		if !p.IsTerminating() {
 			p.Ready, p.Updating, p.AwaitsImages = false, true, p.imageChange().Revision != rev.Hash
-			member{p, r.Role}.setOrigin(rev)
+			rolePod{p, r.Role}.setOrigin(rev)
 		}
 	}
 }

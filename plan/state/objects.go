@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// place is the position in its group that the name of an object gives it. A PodGroup has no role.
-type place struct {
+// positionedObject is the position in its group that the name of an object gives it. A PodGroup has no role.
+type positionedObject struct {
 	replica, index int
 	role           string
 	object         any
@@ -25,19 +25,19 @@ type place struct {
 const discoveryIndex = -1
 
 // places returns the positions of all objects by the ordinal of their group, and records the objects without one.
-func (v *View) places() map[int][]place {
+func (v *View) places() map[int][]positionedObject {
 	name, groups := v.ModelServing.Name, max(1, int(ptr.Deref(v.ModelServing.Spec.Replicas, 1)))
-	all, usual := map[int][]place{}, min(1+(len(v.Pods)+len(v.Services))/groups, 64)
-	add := func(group int, at place) {
+	all, usual := map[int][]positionedObject{}, min(1+(len(v.Pods)+len(v.Services))/groups, 64)
+	add := func(group int, at positionedObject) {
 		places := all[group]
 		if places == nil {
-			places = make([]place, 0, usual)
+			places = make([]positionedObject, 0, usual)
 		}
 		all[group] = append(places, at)
 	}
 	for _, pod := range v.Pods {
 		if g, role, r, n, ok := names.ParsePod(name, pod.Name); ok {
-			add(g, place{r, n, role, pod})
+			add(g, positionedObject{r, n, role, pod})
 		} else {
 			v.UnexpectedPods = append(v.UnexpectedPods, pod)
 		}
@@ -49,27 +49,27 @@ func (v *View) places() map[int][]place {
 			if discovery {
 				n = discoveryIndex
 			}
-			add(g, place{r, n, role, service})
+			add(g, positionedObject{r, n, role, service})
 		}
 	}
 	for _, pg := range v.PodGroups {
 		if g, ok := names.GroupOrdinal(name, pg.Name); ok {
-			add(g, place{object: pg})
+			add(g, positionedObject{object: pg})
 		} else {
 			v.UnexpectedPodGroups = append(v.UnexpectedPodGroups, pg)
 		}
 	}
 	for _, o := range schedulers.Gangs(nil, v.Gang.Scheduler) {
 		if g, ok := naming.GroupOfGang(name, o.GetName()); ok {
-			add(g, place{object: o})
+			add(g, positionedObject{object: o})
 		}
 	}
 	return all
 }
 
 // addObjects builds the role replicas of a group in order. Groups share no array, because one can outlive its View.
-func (g *Group) addObjects(places []place) {
-	slices.SortFunc(places, func(a, b place) int {
+func (g *Group) addObjects(places []positionedObject) {
+	slices.SortFunc(places, func(a, b positionedObject) int {
 		return cmp.Or(strings.Compare(a.role, b.role), cmp.Compare(a.replica, b.replica), cmp.Compare(a.index, b.index))
 	})
 	r := &Replica{}

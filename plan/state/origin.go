@@ -15,23 +15,23 @@ import (
 // Pod is unknown, and the planner judges it by its content.
 type origin struct{ revision, roleHash string }
 
-// member is an active Pod of a group, with the name of its role.
-type member struct {
+// rolePod is an active Pod of a group, with the name of its role.
+type rolePod struct {
 	*Pod
 	role string
 }
 
 // isOf reports whether both labels match the revision.
-func (m member) isOf(r *Revision) bool {
+func (m rolePod) isOf(r *Revision) bool {
 	return r != nil && m.Revision() == r.Hash && r.hasRoleHash(m.role, m.RoleHash())
 }
 
 // couldBeOf reports whether at least one of the labels matches the revision.
-func (m member) couldBeOf(r *Revision) bool {
+func (m rolePod) couldBeOf(r *Revision) bool {
 	return r.hasRoleHash(m.role, m.RoleHash()) || (m.Revision() == r.Hash && r.Workers(m.role) >= 0)
 }
 
-func (m member) setOrigin(r *Revision) { m.origin = origin{r.Hash, r.Template.RoleHashes[m.role]} }
+func (m rolePod) setOrigin(r *Revision) { m.origin = origin{r.Hash, r.Template.RoleHashes[m.role]} }
 
 // hasRoleHash reports whether the role's template in the revision has that hash.
 func (r *Revision) hasRoleHash(role, roleHash string) bool {
@@ -44,14 +44,14 @@ func (r *Revision) hasRoleHash(role, roleHash string) bool {
 // appear to have one more. Under RoleRollingUpdate (byRole), the Pods of a group can have several revisions,
 // and the hash of the role's template decides.
 func (g *Group) findOrigins(revisions *Revisions, byRole bool, recoveries []workloadv1alpha1.RecoveryStatus) {
-	var mismatched []member
+	var mismatched []rolePod
 	matched := map[*Revision]bool{}
 	for _, r := range g.Replicas {
 		for _, p := range r.Pods {
 			if p.IsTerminating() {
 				continue
 			}
-			m := member{p, r.Role}
+			m := rolePod{p, r.Role}
 			own := revisions.Get(p.Revision())
 			switch {
 			case m.isOf(own):
@@ -94,7 +94,7 @@ func (v *View) SetOrigins(g *Group, origins map[*Replica]*Revision) {
 	for _, r := range g.Replicas {
 		for _, p := range r.Pods {
 			if rev := origins[r]; rev != nil {
-				member{p, r.Role}.setOrigin(rev)
+				rolePod{p, r.Role}.setOrigin(rev)
 			}
 		}
 		r.ActivePods, r.Cost = 0, 0
@@ -105,13 +105,13 @@ func (v *View) SetOrigins(g *Group, origins map[*Replica]*Revision) {
 
 // commonRevision returns the revision that all members can have: that of the PodGroup, or one with exactly
 // their roles and role hashes.
-func (g *Group) commonRevision(revisions *Revisions, members []member, recoveries []workloadv1alpha1.RecoveryStatus) []*Revision {
-	all := func(is func(member) bool) bool {
-		return !slices.ContainsFunc(members, func(m member) bool { return !is(m) })
+func (g *Group) commonRevision(revisions *Revisions, members []rolePod, recoveries []workloadv1alpha1.RecoveryStatus) []*Revision {
+	all := func(is func(rolePod) bool) bool {
+		return !slices.ContainsFunc(members, func(m rolePod) bool { return !is(m) })
 	}
 	if len(g.gangs) > 0 {
 		r := revisions.Get(g.gangs[0].GetLabels()[names.LabelRevision])
-		if r != nil && all(func(m member) bool { return m.couldBeOf(r) }) {
+		if r != nil && all(func(m rolePod) bool { return m.couldBeOf(r) }) {
 			return []*Revision{r}
 		}
 	}
@@ -120,14 +120,14 @@ func (g *Group) commonRevision(revisions *Revisions, members []member, recoverie
 		roles[m.role] = true
 	}
 	for _, r := range revisions.withRoleHash(members[0].role, members[0].RoleHash()) {
-		if len(r.Template.Roles) == len(roles) && all(func(m member) bool { return r.hasRoleHash(m.role, m.RoleHash()) }) {
+		if len(r.Template.Roles) == len(roles) && all(func(m rolePod) bool { return r.hasRoleHash(m.role, m.RoleHash()) }) {
 			return []*Revision{r}
 		}
 	}
 	// A group without a PodGroup can lack whole roles during a recovery, whose record then has the revision.
 	for _, record := range recoveries {
 		r := revisions.Get(revisions.HashOf(record.Revision))
-		if record.Group == g.Name && r != nil && all(func(m member) bool { return m.couldBeOf(r) }) {
+		if record.Group == g.Name && r != nil && all(func(m rolePod) bool { return m.couldBeOf(r) }) {
 			return []*Revision{r}
 		}
 	}

@@ -59,7 +59,7 @@ func checkFaults(faults []action.Fault, kind string, exists bool) (result, bool)
 		switch f.Kind {
 		case action.NameConflict:
 			r.reason, r.permanent, r.exists = v1alpha1.ReasonNameConflict, true, false
-		case admitted.Defeated:
+		case admitted.KindHarmfulChange:
 			r.reason = workloadv1alpha1.ReasonOverwritten
 		case action.Refused:
 			r.permanent = true

@@ -171,11 +171,11 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 	if version >= defaultsEngine && s.Weights != nil {
 		scripts := weightsfetch.Scripts{DownloadImage: s.Weights.Image, UseShell: version < defaultsNoShell}
 		if version >= defaultsNoShell {
-			weightsfetch.GiveAccess(weightsfetch.Of(&pod), &pod, s.Weights.SecretName)
+			weightsfetch.AddHubAccess(weightsfetch.Of(&pod), &pod, s.Weights.SecretName)
 		}
 		compilecache.SeparateNodes(&pod, s.Weights.Model, scripts)
 		loranames.AcceptBoth(&pod, s.Weights.Model, scripts)
-		loranames.KeepNameOfHub(&pod, s.Weights.Model)
+		loranames.KeepHubName(&pod, s.Weights.Model)
 	}
 	if version >= defaultsNoSubPath && s.Weights != nil {
 		weightsmount.AvoidSubPaths(&pod)

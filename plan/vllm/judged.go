@@ -25,7 +25,7 @@ func judgedRevisions(s Snapshot, now time.Time) []judged.Entry {
 	if v.Spec.GatewayRef == nil || !s.ownsDeployment() {
 		return nil
 	}
-	judge := judged.Judge{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: servers.Read(s.Route.HTTPRoute, v.UID), Now: now}
+	judge := judged.Analyzer{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: servers.Read(s.Route.HTTPRoute, v.UID), Now: now}
 	judge.Replica = func(name string) []*corev1.Pod {
 		if i := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return p.Name == name }); i >= 0 {
 			return s.Pods[i : i+1]
@@ -83,7 +83,7 @@ func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 // The manager may not be allowed to read ReplicaSets, and Kubernetes' hash of a template differs between its releases. But the
 // Deployment counts its updated Pods, and earlier entries rule out the Pods of other templates. Of the ReplicaSets that still fit, the
 // new ReplicaSet is the last to have got its first Pod.
-func openComparison(s Snapshot, judge judged.Judge) *judged.Entry {
+func openComparison(s Snapshot, judge judged.Analyzer) *judged.Entry {
 	d, active := s.Deployment, activePods(s)
 	if isStatusStale(d) || int(d.Status.Replicas) != len(active) {
 		return nil

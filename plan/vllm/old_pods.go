@@ -37,7 +37,7 @@ func withLineup(s Snapshot) Snapshot {
 			replicas = append(replicas, served.Replica[*corev1.PodSpec]{Revision: templates[hash], IsAvailable: isAvailable})
 		}
 	}
-	*served.LineupIn(&s.Route) = served.NewLineup(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
+	*served.ServedRevisionsIn(&s.Route) = served.NewServedRevisions(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
 	return s
 }
 
@@ -53,7 +53,7 @@ func namesOf(pod *corev1.PodSpec) engine.Names { return engine.Read(pod).NamesAt
 
 // checkNames fails if the engine refuses a name of gatewayRef.models. It has no condition of its own: Ready reports it.
 func checkNames(s Snapshot) result {
-	if refusal := served.LineupIn(&s.Route).FindRefused(s.models()...); refusal != "" {
+	if refusal := served.ServedRevisionsIn(&s.Route).FindRefused(s.models()...); refusal != "" {
 		return pending(v1alpha1.ReasonNameNotServed, refusal)
 	}
 	return passed("", "")

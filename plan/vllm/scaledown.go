@@ -30,7 +30,7 @@ type scaleDown struct {
 	// ready are the Pods to choose from.
 	ready  []*corev1.Pod
 	hung   []*corev1.Pod
-	survey survey.Survey
+	survey survey.Query
 }
 
 func findScaleDown(s Snapshot, now time.Time) scaleDown {

@@ -54,11 +54,11 @@ func shrinking(t *testing.T) *Snapshot {
 }
 
 func (s *Snapshot) answer(states ...demand.ServerState) {
-	answer := &demand.Survey{Asked: servers.SurveyAsked(s.VLLMService.Status.Conditions)}
+	answer := &demand.Survey{Asked: servers.LoadQueryTime(s.VLLMService.Status.Conditions)}
 	for i, state := range states {
 		answer.Add(servers.Key(s.Pods[i]), state)
 	}
-	s.report(&servers.Report{Survey: answer})
+	s.report(&servers.Report{LoadQueryResult: answer})
 }
 
 func TestScaleDownMarksThePodsToRemove(t *testing.T) {
@@ -75,7 +75,7 @@ func TestScaleDownMarksThePodsToRemove(t *testing.T) {
 		if got := s.carryOut(now); got != c.want {
 			t.Errorf("%s: it writes %q, want %q", name, got, c.want)
 		}
-		if got := s.carryOut(now); got != "" || !servers.SurveyAsked(s.VLLMService.Status.Conditions).IsZero() {
+		if got := s.carryOut(now); got != "" || !servers.LoadQueryTime(s.VLLMService.Status.Conditions).IsZero() {
 			t.Errorf("%s: the next plan writes %q, with the conditions %v", name, got, s.VLLMService.Status.Conditions)
 		}
 	}

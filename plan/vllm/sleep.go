@@ -9,7 +9,7 @@ import (
 
 // sleepCondition returns the condition Asleep, or nil.
 func sleepCondition(s Snapshot) *metav1.Condition {
-	if observed := s.VLLMService.Status.Conditions; start.IsHopeless(observed...) && !serves(s) {
+	if observed := s.VLLMService.Status.Conditions; start.CannotStart(observed...) && !serves(s) {
 		return route.Asleep(s.Route, observed, false)
 	}
 	rollingOut := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas

@@ -26,19 +26,19 @@ import (
 func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), state.IsReady) }
 
 // judgeStart also returns when to judge again; 0 for never.
-func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict, time.Duration) {
+func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Analysis, time.Duration) {
 	if s.turn == nil || serves(s) {
-		return start.Verdict{}, 0
+		return start.Analysis{}, 0
 	}
 	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // All of it was decoded from JSON.
 	template = append(template, restartedAt(s)...)                       // Failures from before a restart do not count.
 	active, rejection := activePods(s), findRejection(s, faults)
 	seen := start.Observed{
 		TemplateHash: revision.Hash(template, nil), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
-		WasDown:    s.VLLMService.Status.ReadyReplicas == 0,
-		HasAllPods: len(active) >= int(ptr.Deref(s.VLLMService.Spec.Replicas, 1)) || capacity.IsQuotaRefusal(rejection),
-		IsPlaced:   slices.ContainsFunc(active, podstate.HasNode),
-		FreesRoom:  slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && podstate.HasNode(pod) }),
+		WasDown:       s.VLLMService.Status.ReadyReplicas == 0,
+		HasAllPods:    len(active) >= int(ptr.Deref(s.VLLMService.Spec.Replicas, 1)) || capacity.IsQuotaRefusal(rejection),
+		IsPlaced:      slices.ContainsFunc(active, podstate.HasNode),
+		FreesCapacity: slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && podstate.HasNode(pod) }),
 	}
 	if s.ownsDeployment() {
 		// A Deployment whose status is stale may be about to create Pods.
@@ -52,17 +52,17 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 	}
 	switch {
 	case len(active) > 0:
-		seen.LacksRoom = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool {
+		seen.LacksCapacity = !slices.ContainsFunc(active, func(pod *corev1.Pod) bool {
 			isQueued := kueue.IsGated(pod) && s.admission.why != nil
 			return !isQueued && !facts.IsUnschedulable(&state.Pod{Pod: pod})
 		})
 	case capacity.IsQuotaRefusal(rejection):
-		seen.LacksRoom = true
+		seen.LacksCapacity = true
 	default:
 		seen.Rejection = rejection
 	}
 	clock := &facts.Clock{Now: now}
-	verdict := start.Judge(s.lastTurn().Start, seen, clock)
+	verdict := start.Analyze(s.lastTurn().Start, seen, clock)
 	return verdict, clock.RequeueAfter
 }
 
@@ -70,7 +70,7 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Verdict
 // empty if the annotation comes from spec.podAnnotations, where a new value is an ordinary edit.
 func restartedAt(s Snapshot) string {
 	_, isInSpec := s.VLLMService.Spec.PodAnnotations[naming.AnnotationRestartedAt]
-	if isInSpec || !s.ownsDeployment() || !modelinfo.TakesTurns(s.Route.ScaleToZero) {
+	if isInSpec || !s.ownsDeployment() || !modelinfo.UsesSwapping(s.Route.ScaleToZero) {
 		return ""
 	}
 	return podAnnotations(s.Deployment, s.VLLMService)[naming.AnnotationRestartedAt]

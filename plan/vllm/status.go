@@ -85,7 +85,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		c.set(v1alpha1.ConditionRouteReady, r)
 		results = append(results, r, checkNames(s))
 	}
-	for _, found := range []*metav1.Condition{routestatus.FallbackResolved(s.Route), routestatus.GuardsDiffer(s.Route)} {
+	for _, found := range []*metav1.Condition{routestatus.FallbackResolved(s.Route), routestatus.AccessPoliciesDiffer(s.Route)} {
 		if found != nil {
 			c.set(found.Type, result{status: found.Status, reason: found.Reason, message: found.Message})
 		}
@@ -104,7 +104,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	}
 	findHangs(s, now).describe(&c)
 	if down := findScaleDown(s, now); down.excess > 0 {
-		c.result = append(c.result, down.survey.Question(v.Generation))
+		c.result = append(c.result, down.survey.RequestCondition(v.Generation))
 	}
 	ready := firstProblem(results, available)
 	c.set(v1alpha1.ConditionReady, ready)

@@ -30,7 +30,7 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 	v, owner := s.VLLMService, s.Route.Owner
 	in := weights.Input{
 		Observed: s.Weights, Owner: v, OwnerRef: *metav1.NewControllerRef(v, schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind)),
-		Records: v.Status.Weights, Conditions: v.Status.Conditions, Faults: faults, Now: now,
+		Records: v.Status.Weights, Conditions: v.Status.Conditions, FailedWrites: faults, Now: now,
 	}
 	if v.Spec.Weights != nil {
 		s.VLLMService = v.DeepCopy()
@@ -85,9 +85,9 @@ func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
 			VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext,
 		}},
 	}
-	weightsfetch.Give(&pod, files, s.Image)
+	weightsfetch.AddWeights(&pod, files, s.Image)
 	if s.Weights.ClaimName == "" && s.Weights.HostPath == "" {
-		weightsfetch.RequestRoom(&pod, decided.Bytes)
+		weightsfetch.RequestDiskSpace(&pod, decided.Bytes)
 	}
 	s.Volumes, s.InitContainers = pod.Volumes[len(storage):], pod.InitContainers
 	s.Env, s.VolumeMounts = pod.Containers[0].Env, pod.Containers[0].VolumeMounts

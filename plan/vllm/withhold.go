@@ -19,7 +19,7 @@ import (
 
 // withTurn counts the urgent replicas of an awake model with yieldSeconds, and withholds the others if the route says so.
 func withTurn(s Snapshot) Snapshot {
-	if !modelinfo.TakesTurns(s.Route.ScaleToZero) || s.replicas() == 0 {
+	if !modelinfo.UsesSwapping(s.Route.ScaleToZero) || s.replicas() == 0 {
 		return s
 	}
 	last, active := s.lastTurn(), activePods(s)

@@ -24,7 +24,7 @@ func turnSnapshot(nodes ...string) Snapshot {
 	s.VLLMService.Spec.Replicas, s.Deployment.Spec.Replicas = new(int32(4)), new(int32(4))
 	s.Route.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 30}
 	said := &s.Route.HTTPRoute.Status.Parents[0].Conditions
-	*said = append(*said, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *turn.Turn{Withholds: true}.Condition())
+	*said = append(*said, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *turn.State{Withholds: true}.Condition())
 	for i, node := range nodes {
 		pod := podOf(fmt.Sprint("qwen-a-", i), corev1.PodCondition{Type: corev1.PodScheduled, Status: corev1.ConditionFalse})
 		pod.Spec.NodeName, pod.CreationTimestamp.Time = node, woke
@@ -74,10 +74,10 @@ func expectAsleep(t *testing.T, s Snapshot, after time.Duration, want string) {
 }
 
 func TestRefusedPodsAreNoRoomOrAFailure(t *testing.T) {
-	expectAsleep(t, turnSnapshot(""), 0, turn.ReasonNoRoom)
+	expectAsleep(t, turnSnapshot(""), 0, turn.ReasonLacksCapacity)
 	expectAsleep(t, turnSnapshot("a", ""), 0, workloadv1alpha1.ReasonAwake)
 	for message, want := range map[string][2]string{
-		"exceeded quota: gpus": {turn.ReasonNoRoom, turn.ReasonNoRoom},
+		"exceeded quota: gpus": {turn.ReasonLacksCapacity, turn.ReasonLacksCapacity},
 		"violates PodSecurity": {workloadv1alpha1.ReasonAwake, turn.ReasonFailedToStart},
 	} {
 		s := turnSnapshot()
@@ -97,9 +97,9 @@ func TestFailedModelSleepsDuringItsRollout(t *testing.T) {
 	// The old Pod says nothing about the new template. The rollout counts again once the failure has left the status.
 	s.VLLMService.Spec.Image, s.Deployment.Status.UpdatedReplicas = "other", 0
 	expectAsleep(t, s, 2*time.Minute, workloadv1alpha1.ReasonAwake)
-	expectAsleep(t, s, 3*time.Minute, turn.ReasonCannotGiveWay)
+	expectAsleep(t, s, 3*time.Minute, turn.ReasonCannotYield)
 	s.Pods[0].CreationTimestamp.Time = woke.Add(3 * time.Minute)
-	expectAsleep(t, s, 4*time.Minute, turn.ReasonCannotGiveWay)
+	expectAsleep(t, s, 4*time.Minute, turn.ReasonCannotYield)
 	expectAsleep(t, s, 5*time.Minute, turn.ReasonFailedToStart)
 
 	meta.FindStatusCondition(s.Route.HTTPRoute.Status.Parents[0].Conditions, names.ConditionIdle).Status = metav1.ConditionTrue
@@ -149,14 +149,14 @@ func TestOldPodFailsAStartOnlyIfTheSchedulerRefusesTheNewPod(t *testing.T) {
 	old, surge := s.Pods[0], s.Pods[1]
 	old.Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}
 	*s.VLLMService.Spec.Replicas, *s.Deployment.Spec.Replicas, s.Deployment.Status.UpdatedReplicas, s.Pods = 1, 1, 0, s.Pods[:1]
-	expectAsleep(t, s, 30*time.Second, turn.ReasonCannotGiveWay)
+	expectAsleep(t, s, 30*time.Second, turn.ReasonCannotYield)
 
 	refusal := surge.Status.Conditions
 	surge.CreationTimestamp.Time, surge.Status.Conditions, s.Pods = woke.Add(31*time.Second), nil, []*corev1.Pod{old, surge}
-	expectAsleep(t, s, time.Minute, turn.ReasonCannotGiveWay)
-	expectAsleep(t, s, 2*time.Minute, turn.ReasonCannotGiveWay)
+	expectAsleep(t, s, time.Minute, turn.ReasonCannotYield)
+	expectAsleep(t, s, 2*time.Minute, turn.ReasonCannotYield)
 
 	surge.Status.Conditions = refusal
-	expectAsleep(t, s, 3*time.Minute, turn.ReasonCannotGiveWay)
+	expectAsleep(t, s, 3*time.Minute, turn.ReasonCannotYield)
 	expectAsleep(t, s, 4*time.Minute, turn.ReasonFailedToStart)
 }

@@ -34,7 +34,7 @@ func stopsAll(limits rollout.Limits, replicas int) bool {
 // downtimeWarnings leaves out invalid limits, which are reported as errors.
 func downtimeWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) (warnings []Warning) {
 	// No model gives way to the further replica of a surge, and a model that takes turns is often without Pods anyway.
-	if ref := ms.Spec.GatewayRef; ref != nil && modelinfo.TakesTurns(ref.ScaleToZero) {
+	if ref := ms.Spec.GatewayRef; ref != nil && modelinfo.UsesSwapping(ref.ScaleToZero) {
 		return nil
 	}
 	groups := int(ptr.Deref(ms.Spec.Replicas, 1))

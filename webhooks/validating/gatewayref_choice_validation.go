@@ -52,7 +52,7 @@ var (
 	})
 )
 
-func validateFallback(s served, path *field.Path) field.ErrorList {
+func validateFallback(s routedNames, path *field.Path) field.ErrorList {
 	switch name := s.fallback; {
 	case name == "":
 	case strings.Contains(name, "*") || !isPrintableName(name):
@@ -67,7 +67,7 @@ func validateFallback(s served, path *field.Path) field.ErrorList {
 }
 
 // choiceWarnings looks only at the models of the object's own namespace, so it reveals nothing of others.
-func choiceWarnings(in route.Input, s served, others []route.Claim, path *field.Path) (warnings []Warning) {
+func choiceWarnings(in route.Input, s routedNames, others []route.Claim, path *field.Path) (warnings []Warning) {
 	if s.weight != nil && len(ptr.Deref(s.aliases, nil)) == 0 {
 		warnings = append(warnings, warnWeightWithoutAliases.warn(path.Child("weight"), "%d has no effect: %s", *s.weight, warnWeightWithoutAliases.Fix))
 	}
@@ -76,7 +76,7 @@ func choiceWarnings(in route.Input, s served, others []route.Claim, path *field.
 }
 
 // unsharedWarnings is about the names that the object holds. claimWarnings has those that it asks for.
-func unsharedWarnings(in route.Input, s served, team []route.Claim, path *field.Path) (warnings []Warning) {
+func unsharedWarnings(in route.Input, s routedNames, team []route.Claim, path *field.Path) (warnings []Warning) {
 	own, held := sharedalias.Of(in.Claim()), s.heldNames(in)
 	for i, name := range s.names() {
 		if !slices.Contains(held, name) {
@@ -95,7 +95,7 @@ func unsharedWarnings(in route.Input, s served, team []route.Claim, path *field.
 }
 
 // unknownFallbackWarnings knows only models. The webhook drops the warning if the HTTPRoute of a user has the name.
-func unknownFallbackWarnings(in route.Input, s served, team []route.Claim, path *field.Path) []Warning {
+func unknownFallbackWarnings(in route.Input, s routedNames, team []route.Claim, path *field.Path) []Warning {
 	hasName := func(c route.Claim) bool {
 		return slices.Contains(c.Models, s.fallback) && route.HostCovers(c.Ref.Host, in.Ref.Host)
 	}
@@ -105,7 +105,7 @@ func unknownFallbackWarnings(in route.Input, s served, team []route.Claim, path 
 	return []Warning{warnFallbackUnknown.warn(path, "correct %q, or add that name to a model or an HTTPRoute in this namespace", clip(s.fallback))}
 }
 
-func ignoredChoiceWarnings(models served, s ClusterState, path *field.Path) (warnings []Warning) {
+func ignoredChoiceWarnings(models routedNames, s ClusterState, path *field.Path) (warnings []Warning) {
 	if s.Gateway == nil || !s.hasForeignDataPlane() {
 		return nil
 	}

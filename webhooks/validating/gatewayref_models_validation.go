@@ -66,40 +66,40 @@ var (
 // maxNames limits models and aliases together, which an HTTPRoute must have room for.
 const maxNames = 64
 
-// served has the names in a gatewayRef of either kind, and status.host.
-type served struct {
+// routedNames has the names in a gatewayRef of either kind, and status.host.
+type routedNames struct {
 	models, aliases *[]string
 	weight          *int32
 	fallback        string
 	held            *workloadv1alpha1.HostStatus
 }
 
-func servedBy(model modelinfo.View) served {
+func servedBy(model modelinfo.View) routedNames {
 	ref := model.GatewayRef
-	return served{ref.Models, ref.Aliases, ref.Weight, ref.Fallback, model.Host}
+	return routedNames{ref.Models, ref.Aliases, ref.Weight, ref.Fallback, model.Host}
 }
 
 // heldNames returns the names that the object has on the host that it asks for now.
-func (s served) heldNames(in route.Input) []string {
+func (s routedNames) heldNames(in route.Input) []string {
 	if s.held == nil || in.Tenure.Joining {
 		return nil
 	}
 	return s.held.Models
 }
 
-func (s served) names() []string {
+func (s routedNames) names() []string {
 	return slices.Concat(ptr.Deref(s.models, nil), ptr.Deref(s.aliases, nil))
 }
 
 // field returns the place of an entry of names, and its rule.
-func (s served) field(i int, path *field.Path) (*field.Path, *Rule) {
+func (s routedNames) field(i int, path *field.Path) (*field.Path, *Rule) {
 	if models := len(ptr.Deref(s.models, nil)); i >= models {
 		return path.Child("aliases").Index(i - models), ruleRefAliases
 	}
 	return path.Child("models").Index(i), ruleRefModels
 }
 
-func validateModels(s served, path *field.Path) (errs field.ErrorList) {
+func validateModels(s routedNames, path *field.Path) (errs field.ErrorList) {
 	all, aliases := s.names(), ptr.Deref(s.aliases, nil)
 	switch {
 	case len(aliases) == 0:
@@ -136,7 +136,7 @@ func validateAllowedNamespaces(in route.Input, path *field.Path) (errs field.Err
 }
 
 // claimWarnings describes the conflicts with the objects whose hosts overlap. What the object holds already is none.
-func claimWarnings(in route.Input, s served, others []route.Claim, path *field.Path) (warnings []Warning) {
+func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *field.Path) (warnings []Warning) {
 	namespace, all, held := in.Owner.Namespace, s.names(), s.heldNames(in)
 	isNew := func(name string) bool { return !slices.Contains(held, name) }
 	if len(all) == 0 && !isNew("*") || len(all) > 0 && !slices.ContainsFunc(all, isNew) {
@@ -203,7 +203,7 @@ func hostOwners(in route.Input, others []route.Claim) (owners []route.Claim) {
 	return owners
 }
 
-func aliasWarnings(models served, s ClusterState, path *field.Path) []Warning {
+func aliasWarnings(models routedNames, s ClusterState, path *field.Path) []Warning {
 	if len(ptr.Deref(models.aliases, nil)) == 0 || s.Gateway == nil || s.ControllerName == names.GatewayController && !runsEnvoy(s.Gateway) {
 		return nil
 	}

@@ -90,7 +90,7 @@ func separateServersError(r engineRole, s *engineplugin.Server) *field.Error {
 			"give them that flag without --headless, or remove it from the entry Pod",
 			r.entry.Layout().PortsFlag)
 	}
-	if found := s.RanksContradiction(); found != nil {
+	if found := s.RankFlagConflict(); found != nil {
 		return ruleEngineServers.invalid(args, found.Flags, "%s", found.Fix)
 	}
 	size, each := fmt.Sprint(engine.VLLMDataSizeFlag, "=", layout.DataSize), layout.DataSize/s.Pods

@@ -149,8 +149,8 @@ func claimsGPUs(s server, state ClusterState) bool {
 }
 
 // claimFaults compares the parallel sizes with the claimed GPUs. Earlier releases accepted any claim, so a shortage is
-// a warning like every startFault, and only an edit that introduces it is rejected.
-func claimFaults(s server, l roleLayout) []startFault {
+// a warning like every startupFailure, and only an edit that introduces it is rejected.
+func claimFaults(s server, l roleLayout) []startupFailure {
 	gpus, isKnown := claimedGPUs(s.Server, l.state)
 	if !isKnown {
 		return nil
@@ -164,7 +164,7 @@ func claimFaults(s server, l roleLayout) []startFault {
 	if claimsGPUs(s, l.state) {
 		verb = "claim"
 	}
-	return []startFault{{
+	return []startupFailure{{
 		Warning: warnClaimedGPUs.warn(gpuPath(s, l.state), "%s needs %d in each Pod, but it %ss %d: %[3]s %[2]d GPUs%[5]s%[6]s",
 			clip(layout.Sizes.String()), needed, verb, gpus, l.orSetWorkers(", ", layout.WorldSize/gpus), orLowerSizes(s.Server, gpus, "parallel sizes")),
 		value:     fmt.Sprintf("%d of %d", gpus, needed),
@@ -174,7 +174,7 @@ func claimFaults(s server, l roleLayout) []startFault {
 
 // addedClaimFaults returns the certain shortages that an edit introduces. A model that already has a shortage can
 // still be changed in other ways.
-func addedClaimFaults(state ClusterState, servers, old []server) (added []startFault) {
+func addedClaimFaults(state ClusterState, servers, old []server) (added []startupFailure) {
 	isOld := map[string]bool{}
 	for _, s := range old {
 		for _, fault := range claimFaults(s, roleLayout{state: state}) {
@@ -184,5 +184,5 @@ func addedClaimFaults(state ClusterState, servers, old []server) (added []startF
 	for _, s := range servers {
 		added = append(added, claimFaults(s, s.layoutIn(state))...)
 	}
-	return slices.DeleteFunc(added, func(fault startFault) bool { return !fault.isCertain || isOld[fault.value] })
+	return slices.DeleteFunc(added, func(fault startupFailure) bool { return !fault.isCertain || isOld[fault.value] })
 }

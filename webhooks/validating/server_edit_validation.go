@@ -30,7 +30,7 @@ var (
 )
 
 // addedFaults returns the certain faults that an edit adds. A model that has one already can still be changed in other ways.
-func addedFaults(servers, old []server) (added []startFault) {
+func addedFaults(servers, old []server) (added []startupFailure) {
 	type identity struct{ rule, value string }
 	isOld := map[identity]bool{}
 	for _, s := range old {
@@ -50,7 +50,7 @@ func addedFaults(servers, old []server) (added []startFault) {
 }
 
 // joinedArgumentFaults returns those of argumentWarnings that keep an engine from starting: it knows no such flag.
-func joinedArgumentFaults(s server) (faults []startFault) {
+func joinedArgumentFaults(s server) (faults []startupFailure) {
 	if !s.IsCertain() {
 		return nil
 	}
@@ -66,14 +66,14 @@ func joinedArgumentFaults(s server) (faults []startFault) {
 		if isMisspelled && !isShortFlag && len(faults) < maxErrors && offset+i >= 0 && s.IsNoValue(offset+i) {
 			warning := argumentWarnings([]string{word}, path)[0]
 			warning.Field = path.Index(i).String()
-			faults = append(faults, startFault{Warning: warning, value: word, isCertain: true})
+			faults = append(faults, startupFailure{Warning: warning, value: word, isCertain: true})
 		}
 	}
 	return faults
 }
 
 // refuse turns the warnings about some faults into errors, whose messages begin with a cause.
-func refuse(faults []startFault, cause string, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
+func refuse(faults []startupFailure, cause string, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
 	for _, fault := range faults {
 		warnings = slices.DeleteFunc(warnings, func(w Warning) bool { return w == fault.Warning })
 		errs = append(errs, &field.Error{
@@ -124,7 +124,7 @@ func ignoresPlugins(ms *workloadv1alpha1.ModelServing) bool {
 
 // pluginFaults returns the old errors, which have become warnings, that keep a command from starting once a plugin has changed it.
 // Admission refuses them in new objects, so a model that has one has never run with its plugin.
-func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults []startFault) {
+func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults []startupFailure) {
 	for _, r := range engineRoles(ms) {
 		if r.entry == nil {
 			continue // The plugin leaves this role alone.
@@ -140,9 +140,9 @@ func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults
 		getsBadName := r.entry.Engine == engine.SGLang && r.entry.IsDirect() && len(served) > 0 && strings.Contains(served[0], ":")
 		for _, w := range warnings {
 			isOfRole := slices.Contains(fatal, w.Rule) && strings.HasPrefix(w.Field, r.path.String()+".")
-			isKnown := slices.ContainsFunc(faults, func(fault startFault) bool { return fault.Warning == w })
+			isKnown := slices.ContainsFunc(faults, func(fault startupFailure) bool { return fault.Warning == w })
 			if (isOfRole || getsBadName && w.Rule == ruleEngineName.ID) && !isKnown {
-				faults = append(faults, startFault{Warning: w})
+				faults = append(faults, startupFailure{Warning: w})
 			}
 		}
 	}

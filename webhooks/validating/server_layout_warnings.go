@@ -124,7 +124,7 @@ func (l roleLayout) warnings(servers []server) (warnings []Warning) {
 }
 
 func (l roleLayout) rankWarnings(servers []server) []Warning {
-	fault := l.replica(servers[0]).RankFault()
+	fault := l.replica(servers[0]).RankProblem()
 	if fault == nil {
 		return nil
 	}

@@ -23,18 +23,18 @@ var (
 )
 
 // rankFaults checks the flags for data parallelism against each other.
-func rankFaults(s server) []startFault {
+func rankFaults(s server) []startupFailure {
 	if s.hasPlugin && joinsServers(s.Server) {
 		return nil // validateLayout refuses them.
 	}
-	found := s.RanksContradiction()
+	found := s.RankFlagConflict()
 	if found == nil && s.LacksLocalSize() {
-		found = &engine.Contradiction{Flags: s.Layout().PortsFlag, Fix: "add " + engine.VLLMLocalSizeFlag + " with the number of ranks in one Pod"}
+		found = &engine.FlagConflict{Flags: s.Layout().PortsFlag, Fix: "add " + engine.VLLMLocalSizeFlag + " with the number of ranks in one Pod"}
 	}
 	if found == nil {
 		return nil
 	}
-	return []startFault{{Warning: warnRankFlags.warn(s.argsPath, "%s: %s", found.Flags, found.Fix), value: found.Flags, isCertain: s.IsCertain()}}
+	return []startupFailure{{Warning: warnRankFlags.warn(s.argsPath, "%s: %s", found.Flags, found.Fix), value: found.Flags, isCertain: s.IsCertain()}}
 }
 
 // unreachedRanksWarnings warns of ranks that a Service does not lead to. With Envoy as its data plane, Gangway's own control plane

@@ -51,9 +51,9 @@ var (
 	})
 )
 
-// startFault is a reason why a command cannot start. A wrapper, an image or a policy of the cluster can do what nobody here sees, so
+// startupFailure is a reason why a command cannot start. A wrapper, an image or a policy of the cluster can do what nobody here sees, so
 // it leads to a warning. Only an edit that adds a certain one is refused.
-type startFault struct {
+type startupFailure struct {
 	Warning
 	// value is what is wrong. With the rule, it identifies the fault in the old and the new object.
 	value     string
@@ -62,7 +62,7 @@ type startFault struct {
 	isShownBy func(old server) bool
 }
 
-func startFaults(s server) []startFault {
+func startFaults(s server) []startupFailure {
 	return slices.Concat(unsetVariableFaults(s), shellVariableFaults(s), numberFaults(s), dtypeFaults(s), shutdownFaults(s), commandFaults(s), rankFaults(s))
 }
 
@@ -71,14 +71,14 @@ var counterparts = map[string]string{
 	"LWS_GROUP_SIZE": names.EnvGroupSize, "LWS_WORKER_INDEX": names.EnvWorkerIndex, "LWS_LEADER_ADDRESS": names.EnvEntryAddress,
 }
 
-func unsetVariableFaults(s server) (faults []startFault) {
+func unsetVariableFaults(s server) (faults []startupFailure) {
 	vital := vitalVariables(s)
 	check := func(c *corev1.Container, path *field.Path, isServer bool) {
 		for _, name := range commandline.Unset(c) {
 			if len(faults) >= maxErrors {
 				return
 			}
-			fault := startFault{Warning: warnUnsetVariable.warn(path, "%s is not set: %s", clip(name), variableFix(s, name)), value: name}
+			fault := startupFailure{Warning: warnUnsetVariable.warn(path, "%s is not set: %s", clip(name), variableFix(s, name)), value: name}
 			if commandline.IsOfLeaderWorkerSet(name) {
 				fault.value = "LWS_" // If a policy gives a model one of them, it gives it the others too.
 			}
@@ -140,7 +140,7 @@ func vitalVariables(s server) (vital []string) {
 // shellVariable matches an argument whose value is a variable that only a shell would replace.
 var shellVariable = regexp.MustCompile(`^(?:-\S+=)?(\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\})`)
 
-func shellVariableFaults(s server) (faults []startFault) {
+func shellVariableFaults(s server) (faults []startupFailure) {
 	numbers := s.NumberFlags()
 	for i, word := range s.Written().Words {
 		match := shellVariable.FindStringSubmatch(word)
@@ -152,7 +152,7 @@ func shellVariableFaults(s server) (faults []startFault) {
 			continue // The rules for weights report it.
 		}
 		isNumber := slices.ContainsFunc(numbers, func(flag commandline.Flag) bool { return flag.Index+len(flag.Words)-1 == i })
-		faults = append(faults, startFault{
+		faults = append(faults, startupFailure{
 			Warning: warnUnsetVariable.warn(s.argsPath, "%s is not expanded without a shell: "+
 				"write $(%s), and set it in env", clip(match[1]), clip(name)),
 			value: match[1], isCertain: s.IsCertain() && (isNumber || i == s.PositionalModel()),
@@ -161,7 +161,7 @@ func shellVariableFaults(s server) (faults []startFault) {
 	return faults
 }
 
-func numberFaults(s server) (faults []startFault) {
+func numberFaults(s server) (faults []startupFailure) {
 	if !s.IsDirect() && !s.IsInScript() {
 		return nil // The flags may be those of the wrapper.
 	}
@@ -169,7 +169,7 @@ func numberFaults(s server) (faults []startFault) {
 		_, isNumber := commandline.Integer(flag.Value)
 		hasOwnRule := s.service != nil && vllmspec.IsShutdownFlag(flag.Name)
 		if !isNumber && engine.IsReadable(flag.Value) && !hasOwnRule {
-			faults = append(faults, startFault{
+			faults = append(faults, startupFailure{
 				Warning: warnNoNumber.warn(s.pathOf(flag), "%s is set to %q: %s", flag.Name, clip(flag.Value), warnNoNumber.Fix),
 				value:   flag.Name + "=" + flag.Value, isCertain: s.IsCertain(),
 			})
@@ -183,7 +183,7 @@ func (s server) isOfficial() bool {
 	return s.IsCertain() && engine.IsOfficialVLLMImage(s.Container().Image)
 }
 
-func dtypeFaults(s server) []startFault {
+func dtypeFaults(s server) []startupFailure {
 	flag, found := s.Last("--dtype")
 	if !found || s.Engine == nil || len(s.Engine.DTypes) == 0 || slices.Contains(s.Engine.DTypes, flag.Value) || !engine.IsReadable(flag.Value) {
 		return nil
@@ -192,18 +192,18 @@ func dtypeFaults(s server) []startFault {
 	if s.service != nil && s.service.EngineArgs.Dtype == flag.Value {
 		path = s.containerPath.Child("engineArgs", "dtype")
 	}
-	return []startFault{{
+	return []startupFailure{{
 		Warning: warnDtype.warn(path, "replace %q with one of %s", clip(flag.Value), strings.Join(s.Engine.DTypes, ", ")),
 		value:   flag.Value, isCertain: s.isOfficial(),
 	}}
 }
 
-func shutdownFaults(s server) []startFault {
+func shutdownFaults(s server) []startupFailure {
 	image := s.Container().Image
 	if s.Engine != engine.VLLM || !s.Has(engine.VLLMShutdownFlag) || engine.VLLMShutdownSupport(image) != engine.Unsupported {
 		return nil
 	}
-	return []startFault{{
+	return []startupFailure{{
 		Warning: warnShutdownUnsupported.warn(s.containerPath.Child("image"),
 			"use a newer image than %q, or use gatewayRef.drainSeconds instead of the timeout", clip(image)),
 		value: image, isCertain: s.isOfficial(),
@@ -214,12 +214,12 @@ func shutdownFaults(s server) []startFault {
 var anyArgument = regexp.MustCompile(`\$\{?[@*\d]`)
 
 // commandFaults checks that the engine gets its arguments. Those of a VLLMService are Gangway's, which its command must pass on.
-func commandFaults(s server) []startFault {
+func commandFaults(s server) []startupFailure {
 	if s.service != nil {
 		return vllmCommandFaults(s)
 	}
-	fault := func(isCertain bool, fix string, args ...any) []startFault {
-		return []startFault{{Warning: warnIncompleteCommand.warn(s.argsPath, fix, args...), value: fmt.Sprintf(fix, args...), isCertain: isCertain}}
+	fault := func(isCertain bool, fix string, args ...any) []startupFailure {
+		return []startupFailure{{Warning: warnIncompleteCommand.warn(s.argsPath, fix, args...), value: fmt.Sprintf(fix, args...), isCertain: isCertain}}
 	}
 	words := slices.Concat(s.Container().Command, s.Container().Args)
 	script, hasShell := afterScriptFlag(words)

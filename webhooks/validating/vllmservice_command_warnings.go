@@ -34,7 +34,7 @@ func vllmCommandLineWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Pat
 		containerCommandLineWarnings(s.InitContainers, spec.Child("initContainers")))
 }
 
-func vllmCommandFaults(s server) []startFault {
+func vllmCommandFaults(s server) []startupFailure {
 	command := s.service.Command
 	fix := vllmCommandFix(command)
 	if fix == "" {
@@ -43,7 +43,7 @@ func vllmCommandFaults(s server) []startFault {
 	// A script can start a server with arguments of its own.
 	script, hasShell := afterScriptFlag(command)
 	isCertain := hasShell && len(script) == 0 || !hasShell && len(command) == 1
-	return []startFault{{Warning: warnVLLMCommand.warn(s.containerPath.Child("command"), "%s", fix), value: fix, isCertain: isCertain}}
+	return []startupFailure{{Warning: warnVLLMCommand.warn(s.containerPath.Child("command"), "%s", fix), value: fix, isCertain: isCertain}}
 }
 
 // afterScriptFlag returns what follows the -c of a shell: the script, the value of $0, and the arguments.

@@ -71,7 +71,7 @@ func runDiff(ctx context.Context, o *cli.Options, argument string, from, to int6
 	if err != nil {
 		return err
 	}
-	sides := [2]side{{ControllerRevision: a}, {ControllerRevision: b}}
+	sides := [2]diffSide{{ControllerRevision: a}, {ControllerRevision: b}}
 	for i := range sides {
 		m, err := manifest(sides[i].ControllerRevision)
 		if err != nil {
@@ -106,13 +106,13 @@ func runDiff(ctx context.Context, o *cli.Options, argument string, from, to int6
 	return cli.ExitCode(1)
 }
 
-// side is one of the two revisions of a comparison, with its template in YAML.
-type side struct {
+// diffSide is one of the two revisions of a comparison, with its template in YAML.
+type diffSide struct {
 	*appsv1.ControllerRevision
 	text string
 }
 
-func (s side) title() string { return fmt.Sprintf("revision %d (%s)", s.Revision, s.Name) }
+func (s diffSide) title() string { return fmt.Sprintf("revision %d (%s)", s.Revision, s.Name) }
 
 // pair returns the revisions to compare; 0 selects the default.
 func (h *history) pair(from, to int64) (a, b *appsv1.ControllerRevision, err error) {
@@ -153,7 +153,7 @@ func (h *history) byName(name string) *appsv1.ControllerRevision {
 }
 
 // externalDiff runs a program with two directories that contain one file each, as kubectl diff does.
-func externalDiff(ctx context.Context, o *cli.Options, program []string, file string, sides [2]side) error {
+func externalDiff(ctx context.Context, o *cli.Options, program []string, file string, sides [2]diffSide) error {
 	root, err := os.MkdirTemp("", "kubectl-gangway-diff-")
 	if err != nil {
 		return fmt.Errorf("create the files for %s: %w", program[0], err)

@@ -172,18 +172,18 @@ func (h *history) describe(pods []corev1.Pod) []Revision {
 	return all
 }
 
-// use is what has a revision.
-type use struct {
+// revisionUsers is what has a revision.
+type revisionUsers struct {
 	groups map[string]bool
 	pods   int
 }
 
 // countPods returns the use of each ControllerRevision by name. With RoleRollingUpdate, a Pod also has the revision of
 // the spec if the template of its role is the same there: the rollout does not replace it.
-func (h *history) countPods(pods []corev1.Pod) map[string]*use {
-	all := map[string]*use{}
+func (h *history) countPods(pods []corev1.Pod) map[string]*revisionUsers {
+	all := map[string]*revisionUsers{}
 	for _, r := range h.revisions {
-		all[r.Name] = &use{groups: map[string]bool{}}
+		all[r.Name] = &revisionUsers{groups: map[string]bool{}}
 	}
 	var updated map[string]string
 	if h.update != nil && rollout.IsRoleRollingUpdate(&h.ms.Spec) {
@@ -196,7 +196,7 @@ func (h *history) countPods(pods []corev1.Pod) map[string]*use {
 		if pod.DeletionTimestamp != nil || !metav1.IsControlledBy(pod, h.ms) {
 			continue
 		}
-		var u *use
+		var u *revisionUsers
 		if hash := updated[pod.Labels[names.LabelRole]]; hash != "" && hash == pod.Labels[names.LabelRoleTemplateHash] {
 			u = all[h.update.Name]
 		} else {

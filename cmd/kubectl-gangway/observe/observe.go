@@ -158,7 +158,7 @@ func (o *Observer) assumeQueue(s *state.Snapshot) {
 	if !isVolcano || v.Queue.Name == "" {
 		return
 	}
-	v.RecallHold(s.ModelServing.Status.Conditions)
+	v.RecallBlocker(s.ModelServing.Status.Conditions)
 	if v.Queue.State == volcano.QueueUnknown || o.isFiles && v.Queue.State == volcano.QueueMissing {
 		v.Recall(s.ModelServing.Status.Conditions)
 	}

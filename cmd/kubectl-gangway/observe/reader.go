@@ -99,7 +99,7 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	return r.indexes.Filter(list, indexed)
 }
 
-// Inventory implements inventory.Sharer. It bypasses List, which would hide the Pods of other workloads and missing permissions.
+// Inventory implements inventory.SharedReader. It bypasses List, which would hide the Pods of other workloads and missing permissions.
 func (r *reader) Inventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
 	return inventory.Read(ctx, r.source, namespace)
 }

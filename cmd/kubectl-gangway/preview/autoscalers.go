@@ -107,10 +107,10 @@ func readScalers(ctx context.Context, from client.Reader, namespace string, inpu
 	}
 	isComplete := err == nil
 	for _, a := range s.Items {
-		rival, err := s.Rival(ctx, from, &a)
+		rival, err := s.Competitor(ctx, from, &a)
 		knowsRivals := isComplete && err == nil
 		if apierrors.IsForbidden(err) { // The user may not list HorizontalPodAutoscalers.
-			rival, err = s.Rival(ctx, objectstore.New(nil), &a)
+			rival, err = s.Competitor(ctx, objectstore.New(nil), &a)
 		}
 		if err != nil {
 			return s, err

@@ -80,7 +80,7 @@ func readInventory(ctx context.Context, cluster client.Reader, namespace string)
 }
 
 func takesTurns(model client.Object) bool {
-	return modelinfo.TakesTurns(modelinfo.Of(model).ScaleToZero())
+	return modelinfo.UsesSwapping(modelinfo.Of(model).ScaleToZero())
 }
 
 // describeRoom also reports whether the Pods fit at the end. earlier is what the objects before this one in the input need.

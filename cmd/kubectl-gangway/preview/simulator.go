@@ -55,7 +55,7 @@ func (c *simulator) fork() (*simulator, error) {
 
 func (c *simulator) modelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	s, err := c.observer.ModelServing(ctx, ms)
-	room.AssumeClaim(&s.Weights)
+	room.AssumePVC(&s.Weights)
 	if end, isSimulated := c.ends[client.ObjectKeyFromObject(ms)]; isSimulated {
 		s.Weights.Job = end.Weights.Job
 		s.Revisions, s.Pods, s.Services = end.Revisions, end.Pods, end.Services

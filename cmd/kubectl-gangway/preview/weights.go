@@ -10,7 +10,7 @@ import (
 
 // afterDownload returns the snapshot of a VLLMService whose download has succeeded, and how far that download is now.
 func afterDownload(s vllm.Snapshot, now time.Time) (after vllm.Snapshot, pending string) {
-	room.AssumeClaim(&s.Weights)
+	room.AssumePVC(&s.Weights)
 	status := vllm.Compute(s, now).Status
 	s.VLLMService = s.VLLMService.DeepCopy()
 	s.VLLMService.Status.Weights, pending = weightsjob.AssumeComplete(status.Weights, status.Conditions)

@@ -37,7 +37,7 @@ func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *
 	a := &all.inForce[i]
 	o.wakes = true
 	warning := fmt.Sprintf("the model is scaled to zero, and the schedule %q of ModelAutoscaler %q scales it up", p.openedWindow(a), a.Name)
-	if modelinfo.TakesTurns(in.ScaleToZero) {
+	if modelinfo.UsesSwapping(in.ScaleToZero) {
 		warning += " when it can be swapped in; models that are busy or have an active schedule do not yield their GPUs"
 	}
 	o.Warnings = append(o.Warnings, warning)

@@ -160,7 +160,7 @@ func (p printer) row(s similar, indent string) []cli.Cell {
 	switch {
 	case s.Healthy:
 		paint = p.style.Good
-	case modelstatus.IsPassing(s.State):
+	case modelstatus.IsTransient(s.State):
 		paint = p.style.Warn
 	}
 	restarts := ""

@@ -24,30 +24,30 @@ func (s shell) says(texts ...string) {
 }
 
 func TestFaultsOfRealNodes(t *testing.T) {
-	for name, fault := range realnodes.Faults {
+	for name, fault := range realnodes.Failures {
 		t.Run(name, func(t *testing.T) {
 			namespace := createWithPods(t, func(pod *corev1.Pod) {
-				event := fault.Strike(pod)
+				event := fault.Inject(pod)
 				if event != nil {
 					create(t, pod.Namespace, event)
 				}
 			})
-			shell{t, withLogs(t, http.StatusOK, ""), namespace}.says(fault.Cause, fault.WayOut)
+			shell{t, withLogs(t, http.StatusOK, ""), namespace}.says(fault.Cause, fault.Remedy)
 		})
 	}
 }
 
 func TestFaultThatOnlyTheLogHas(t *testing.T) {
-	fault := realnodes.Faults["torch-old-driver"]
+	fault := realnodes.Failures["torch-old-driver"]
 	namespace := createExited(t, corev1.ContainerStateTerminated{ExitCode: 1, Reason: "Error"})
-	shell{t, withLogs(t, http.StatusOK, fault.Message), namespace}.says(fault.Cause, fault.WayOut)
+	shell{t, withLogs(t, http.StatusOK, fault.Message), namespace}.says(fault.Cause, fault.Remedy)
 }
 
 func TestWarningsAndMendedFaultsExplainNoCrash(t *testing.T) {
-	crash := realnodes.Fault{Reason: "Error", Message: "WARNING: libcuda.so.1: cannot open shared object file\nValueError: no such parser\n"}
+	crash := realnodes.Failure{Reason: "Error", Message: "WARNING: libcuda.so.1: cannot open shared object file\nValueError: no such parser\n"}
 	namespace := createWithPods(t, func(pod *corev1.Pod) {
-		create(t, pod.Namespace, realnodes.Faults["kubelet-read-only"].Strike(pod))
-		crash.Strike(pod)
+		create(t, pod.Namespace, realnodes.Failures["kubelet-read-only"].Inject(pod))
+		crash.Inject(pod)
 	})
 	shell{t, withLogs(t, http.StatusOK, ""), namespace}.says("read its logs")
 }

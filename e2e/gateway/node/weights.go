@@ -21,7 +21,7 @@ func hasWeights(pod *corev1.Pod) bool {
 
 // skipsDownload also accepts a longer tag, so that a test can change the image.
 func skipsDownload(pod *corev1.Pod) bool {
-	return strings.HasPrefix(pod.Spec.Containers[0].Image, registry.StandInEngine)
+	return strings.HasPrefix(pod.Spec.Containers[0].Image, registry.MockEngine)
 }
 
 // skippedDownload stands for the Job of the weights, and only writes its report.

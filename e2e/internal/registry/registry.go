@@ -21,6 +21,6 @@ var images = regexp.MustCompile(Pattern)
 // Has reports whether an image can be pulled.
 func Has(image string) bool { return images.MatchString(image) }
 
-// StandInEngine is an image of vLLM that needs no Python. On the local cluster, its download of weights succeeds without
+// MockEngine is an image of vLLM that needs no Python. On the local cluster, its download of weights succeeds without
 // any file, and package modelserver answers its requests.
-const StandInEngine = "registry.example/stand-in:v0.36.0"
+const MockEngine = "registry.example/stand-in:v0.36.0"

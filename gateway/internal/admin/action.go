@@ -84,7 +84,7 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
 		e.Operation = describeOperation(&operation)
 	}
-	reserve := slices.IndexFunc(e.Backends, func(b adminapi.Share) bool {
+	reserve := slices.IndexFunc(e.Backends, func(b adminapi.WeightedBackend) bool {
 		provider := e.gateway.providers[b.Name]
 		return b.Note == noteReserve && provider != nil && provider.Serves(r.Method, &operation)
 	})
@@ -99,7 +99,7 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	case served == total:
 	case reserve >= 0:
 		e.Result += "; the fallback " + e.Backends[reserve].Name + " replaces the backends without servers"
-	case served == 0 && slices.ContainsFunc(e.Backends, func(b adminapi.Share) bool { return len(b.Avoided) > 0 }):
+	case served == 0 && slices.ContainsFunc(e.Backends, func(b adminapi.WeightedBackend) bool { return len(b.Avoided) > 0 }):
 		e.respond(http.StatusServiceUnavailable, "no backend has a server for the model %q", e.name.Model)
 	case served == 0:
 		e.respond(http.StatusServiceUnavailable, "no backend has a server")
@@ -132,7 +132,7 @@ const noteReserve = "fallback"
 // addBackends returns the weight of the backends that have servers, and that of all.
 func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *inference.Operation) (served, total uint32) {
 	for _, b := range backends {
-		share := adminapi.Share{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
+		share := adminapi.WeightedBackend{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
 		e.gateway.chooseByName(&share, e.name)
 		if b.Backend == "" {
 			share.Problems = []string{"the backendRef is not valid; see the route's ResolvedRefs condition"}
@@ -140,7 +140,7 @@ func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *infe
 		if b.Weight == 0 && strings.HasPrefix(b.Backend, "AIService/") {
 			share.Note = noteReserve
 		}
-		if share.WakesOnRequest && len(share.Servers) == 0 {
+		if share.ScalesToZero && len(share.Servers) == 0 {
 			share.Note = "the request is buffered while the model scales up from zero"
 		}
 		if b.Picker != nil {

@@ -27,7 +27,7 @@ type candidate struct {
 
 func (c comparison) Object() string { return objectOf(c.compiled) }
 
-func (c candidate) SharesName() bool { return c.rules.Shares }
+func (c candidate) SharesName() bool { return c.rules.SharesAlias }
 
 func (c comparison) namespace() string { return path.Dir(c.Object()) }
 
@@ -42,7 +42,7 @@ func (e *explanation) behind(routes *routing.Routes, from comparison, name strin
 			found = append(found, candidate{c, rules, e.gateway.readiness(c.source, rules)})
 		}
 	}
-	found = bymodel.Behind(found)
+	found = bymodel.RulesForName(found)
 	slices.SortStableFunc(found, func(a, b candidate) int {
 		return cmp.Or(cmp.Compare(b.readiness, a.readiness), cmp.Compare(b.rules.Weight, a.rules.Weight))
 	})
@@ -61,8 +61,8 @@ func (g *gateway) readiness(source *ir.Route, rules reach.Rules) bymodel.Readine
 		switch b := g.backends[weighted.Backend]; {
 		case len(b.Servers) > 0 && !slices.ContainsFunc(g.snapshot.Backends, holdsRequests):
 			return bymodel.Serving
-		case b.WakesOnRequest:
-			readiness = bymodel.Asleep
+		case b.ScalesToZero:
+			readiness = bymodel.ScaledToZero
 		}
 	}
 	return readiness
@@ -75,7 +75,7 @@ func (e *explanation) sharers(routes *routing.Routes, compared []comparison) []c
 		return nil
 	}
 	rules, _ := rulesOf(compared[first].source)
-	if !rules.Shares {
+	if !rules.SharesAlias {
 		return nil
 	}
 	return e.behind(routes, compared[first], rules.Alias)
@@ -91,7 +91,7 @@ func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
 	}
 	all := slices.DeleteFunc(e.behind(routes, chosen, rules.Fallback), func(c candidate) bool { return c.Object() == chosen.Object() })
 	e.Fallback = &adminapi.Fallback{Name: rules.Fallback, Routes: describeCandidates(all)}
-	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= bymodel.Asleep {
+	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= bymodel.ScaledToZero {
 		e.respond(0, "%s, so the request goes to the fallback %q", e.Result, rules.Fallback)
 	}
 }
@@ -106,7 +106,7 @@ func describeCandidates(all []candidate) (list []adminapi.Candidate) {
 	}
 	for _, c := range all {
 		item := adminapi.Candidate{Route: c.Object(), Model: c.rules.Model, Note: c.note()}
-		if c.rules.Shares {
+		if c.rules.SharesAlias {
 			item.Weight = new(c.rules.Weight)
 		}
 		switch {
@@ -126,7 +126,7 @@ func (c candidate) note() string {
 	switch c.readiness {
 	case bymodel.Down, bymodel.FallsBack:
 		notes = append(notes, "no server is ready")
-	case bymodel.Asleep:
+	case bymodel.ScaledToZero:
 		notes = append(notes, "asleep")
 	}
 	for _, f := range c.source.Filters {

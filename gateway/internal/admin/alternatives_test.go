@@ -15,7 +15,7 @@ func TestExplainSharesAndFallbacks(t *testing.T) {
 	explainAll(t, s, "testdata/alternatives.txt", chat+"chat", chat+"down", chat+"canary", "llm/tokenize&model=chat", "llm/tokenize&model=down")
 
 	(*s.gateways.Load())()[0].envoy = true
-	if e := get[adminapi.Explanation](t, s, "/v1/explain?url="+chat+"chat").Items[0]; e.Sharers != nil || e.Fallback != nil || e.Route.Name != "demo/down" {
+	if e := get[adminapi.Explanation](t, s, "/v1/explain?url="+chat+"chat").Items[0]; e.AliasMembers != nil || e.Fallback != nil || e.Route.Name != "demo/down" {
 		t.Errorf("with Envoy: %+v", e)
 	}
 }

@@ -44,7 +44,7 @@ func (g *gateway) addBackends() {
 			b.RequestsPerServer = source.Balancing.Queue.RequestsPerServer
 			b.SlotsFollowEngines = source.Balancing.Queue.FollowsEngines
 		}
-		b.WakesOnRequest = source.ScaleToZero.Model != ""
+		b.ScalesToZero = source.ScaleToZero.Model != ""
 		b.Problems = missingServers(&b)
 		g.backends[b.Name] = b
 	}
@@ -52,7 +52,7 @@ func (g *gateway) addBackends() {
 
 func missingServers(b *adminapi.Backend) (problems []string) {
 	switch {
-	case len(b.Servers) == 0 && !b.WakesOnRequest:
+	case len(b.Servers) == 0 && !b.ScalesToZero:
 		return []string{"no server is ready"}
 	case len(b.Servers) > 0 && b.PrefillDecode != nil && b.PrefillDecode.Groups == 0:
 		return []string{"no prefill server is ready"}

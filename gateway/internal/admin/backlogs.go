@@ -19,7 +19,7 @@ const backlogTimeout = 4 * time.Second
 
 // addBacklogs asks the data planes of a Gateway what they have sent to the servers of its prefix-aware backends, and which
 // servers of any backend they have ejected.
-func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminapi.Share, name naming.Name) {
+func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminapi.WeightedBackend, name naming.Name) {
 	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
 	defer cancel()
 	readNodes := sync.OnceValues(func() (map[*gateway][]adminapi.Node, error) { return s.readNodes(ctx, []*gateway{g}) })

@@ -46,7 +46,7 @@ func serverWithDataPlane(t *testing.T, plane *httptest.Server, settings *balanci
 	return s
 }
 
-func explainQwen(t *testing.T, s *Server, request string) adminapi.Share {
+func explainQwen(t *testing.T, s *Server, request string) adminapi.WeightedBackend {
 	t.Helper()
 	return get[adminapi.Explanation](t, s, "/v1/explain?model=qwen&url=llm/v1/"+request).Items[0].Backends[0]
 }

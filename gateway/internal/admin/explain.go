@@ -183,7 +183,7 @@ func (e *explanation) match(routes *routing.Routes) {
 	chosen, compared := routes.Match(r.Request, r.path), e.compare(routes, r.Request)
 	sharers := e.sharers(routes, compared)
 	if len(sharers) > 0 {
-		chosen, e.Sharers = sharers[0].compiled, describeCandidates(sharers)
+		chosen, e.AliasMembers = sharers[0].compiled, describeCandidates(sharers)
 	}
 	for _, c := range compared {
 		object, m := e.gateway.origin(c.source, r.host)
@@ -207,7 +207,7 @@ func (e *explanation) match(routes *routing.Routes) {
 			addOther(&e.unlikely, name, "it requires "+describeFailed(&c.source.Match, c.failed))
 		case c.failed != "":
 			addOther(&e.Others, name, "it requires "+describeFailed(&c.source.Match, c.failed))
-		case rules.Shares && len(sharers) > 0 && refusal != "":
+		case rules.SharesAlias && len(sharers) > 0 && refusal != "":
 			addOther(&e.Others, name, "it shares the alias, but "+refusal)
 		default:
 			addOther(&e.Others, name, "it also matches, but has lower precedence")

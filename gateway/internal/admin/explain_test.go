@@ -123,8 +123,8 @@ func explainAll(t *testing.T, s *Server, golden string, requests ...string) {
 			if e.Route != nil {
 				line("  route", *e.Route, "filters", e.Filters)
 			}
-			if e.Sharers != nil || e.Fallback != nil {
-				text, err := json.Marshal([]any{e.Sharers, e.Fallback})
+			if e.AliasMembers != nil || e.Fallback != nil {
+				text, err := json.Marshal([]any{e.AliasMembers, e.Fallback})
 				must(t, err)
 				line("  sharers and fallback", string(text))
 			}

@@ -25,7 +25,7 @@ func (r *request) name(rules reach.Rules) naming.Name {
 }
 
 // chooseByName leaves a share the servers that can get a request for a name.
-func (g *gateway) chooseByName(share *adminapi.Share, name naming.Name) {
+func (g *gateway) chooseByName(share *adminapi.WeightedBackend, name naming.Name) {
 	at := slices.IndexFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Name == share.Name })
 	if at < 0 || g.snapshot.Backends[at].Balancing == nil {
 		return

@@ -90,7 +90,7 @@ func (e *explanation) addPolicies(object *route, source *ir.Route) {
 // addAllowedClients says for whom the result holds if the route is private. An explanation is for no particular client.
 func (e *explanation) addAllowedClients(source *ir.Route) {
 	outcome := "receive status 404"
-	if len(e.Sharers) > 1 {
+	if len(e.AliasMembers) > 1 {
 		outcome = "are routed to another model of the alias that allows them"
 	}
 	for _, f := range source.Filters {

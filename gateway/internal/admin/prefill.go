@@ -38,7 +38,7 @@ func describeCalls(roles *adminapi.PrefillDecode, operation *inference.Operation
 	switch isSGLang := roles.Protocol == balancing.SGLang; {
 	case operation.Work != inference.Generates:
 		return "decode only, because the operation does not generate tokens", true
-	case isSGLang && operation.Prompt == nil, !isSGLang && !operation.HandsOver:
+	case isSGLang && operation.Prompt == nil, !isSGLang && !operation.SupportsKVTransfer:
 		return "decode only, because the engine does not support KV cache transfer for the operation", true
 	case roles.Groups == 0 && isSGLang:
 		return "with SGLang, decode cannot serve requests without prefill", false

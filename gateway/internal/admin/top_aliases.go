@@ -38,7 +38,7 @@ func (g *gateway) sharedAliasesOn(host ir.Host) (aliases []adminapi.SharedAlias)
 	found := map[aliasKey]map[string]adminapi.AliasModel{}
 	for _, r := range host.Routes {
 		rules, _ := rulesOf(r)
-		if !rules.Shares || len(r.Backends) == 0 {
+		if !rules.SharesAlias || len(r.Backends) == 0 {
 			continue
 		}
 		namespace, _, _ := strings.Cut(r.Name, "/")
@@ -48,7 +48,7 @@ func (g *gateway) sharedAliasesOn(host ir.Host) (aliases []adminapi.SharedAlias)
 		}
 		backend := g.backends[r.Backends[0].Backend]
 		model := spending.ModelOf(backend.Name)
-		found[key][model] = adminapi.AliasModel{Name: model, Weight: rules.Weight, Servers: len(backend.Servers), WakesOnRequest: backend.WakesOnRequest}
+		found[key][model] = adminapi.AliasModel{Name: model, Weight: rules.Weight, Servers: len(backend.Servers), ScalesToZero: backend.ScalesToZero}
 	}
 	for key, models := range found {
 		if len(models) > 1 {

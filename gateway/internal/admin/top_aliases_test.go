@@ -63,7 +63,7 @@ spec:
 func TestTopHasTheModelsThatShareAnAlias(t *testing.T) {
 	s := serverWithAliases(t)
 	demo := adminapi.SharedAlias{Name: "chat", Namespace: "demo", Host: "a.test", Models: []adminapi.AliasModel{
-		{Name: "demo/a", Weight: 90, Servers: 1}, {Name: "demo/asleep", Weight: 10, WakesOnRequest: true}, {Name: "demo/down"},
+		{Name: "demo/a", Weight: 90, Servers: 1}, {Name: "demo/asleep", Weight: 10, ScalesToZero: true}, {Name: "demo/down"},
 	}}
 	other := adminapi.SharedAlias{Name: "chat", Namespace: "other", Host: "b.test", Models: []adminapi.AliasModel{{Name: "other/x", Weight: 1}, {Name: "other/z", Weight: 2}}}
 	for query, want := range map[string][]adminapi.SharedAlias{

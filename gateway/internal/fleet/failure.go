@@ -26,5 +26,5 @@ func (m *model) failure(last *servers.Failure, planes []demand.Plane, key string
 	for i, p := range planes {
 		loads[i] = p.Report[key]
 	}
-	return servers.Verdict(m.evidenceIn(loads), m.podAt, now)
+	return servers.Analyze(m.evidenceIn(loads), m.podAt, now)
 }

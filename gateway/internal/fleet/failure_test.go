@@ -58,7 +58,7 @@ func TestAVerdictNamesTheSuspectPod(t *testing.T) {
 				}
 				b.report("llm", plane, report)
 			}
-			b.expect(address, []servers.Suspect{{Pod: want, Requests: 6, Contradictions: 6}}, b.servers().Failure.Suspects)
+			b.expect(address, []servers.Suspect{{Pod: want, Requests: 6, NewPodFailures: 6}}, b.servers().Failure.Suspects)
 		})
 	}
 }

@@ -105,7 +105,7 @@ func reports(planes []Plane) []demand.Plane {
 			next.Missing = "sent a report that is too large for its Lease; split its models across more Gateways"
 		case p.Load.ByModel == nil:
 			next.Missing = "has stopped reporting"
-		case p.Doubted:
+		case p.MayBeStale:
 			next.Report, next.Missing = p.Load.ByModel, "has not reported to the new control plane leader yet"
 		default:
 			next.Report = p.Load.ByModel
@@ -141,7 +141,7 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 			}
 			a.SetMeasured(planes, key)
 		}
-		a.Draining, a.ForeignPorts, a.SurveyAsked = m.draining, m.foreignPorts, m.surveyAsked
+		a.Draining, a.ForeignPorts, a.LoadQueryTime = m.draining, m.foreignPorts, m.surveyAsked
 		asksAboutPods := len(m.draining) > 0 || !m.surveyAsked.IsZero()
 		if routed.hasQueue || asksAboutPods || a.Measured != [demand.Roles]int{} {
 			for _, backend := range routed.backends {

@@ -181,7 +181,7 @@ func TestClaimsAndSequencesPassThroughLeases(t *testing.T) {
 		load.Sequences[demand.Main].Open = 9
 		load.Claims = []demand.Claim{{Priority: 1, Slots: 5}, {Slots: 4, Server: 1<<63 + 1}}
 		b.report("llm", "a", demand.Report{service: load})
-		want := demand.BackendAdvice{Claims: [][]demand.Claim{load.Claims, nil}, Own: 1, Others: []int{2}}
+		want := demand.BackendAdvice{SlotClaims: [][]demand.Claim{load.Claims, nil}, Own: 1, Others: []int{2}}
 		got := b.report("llm", "b", demand.Report{})[service]
 		got.Draining = nil
 		b.expect("advice", want, got)

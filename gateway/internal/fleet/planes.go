@@ -48,8 +48,8 @@ type Plane struct {
 	*discovery.Report
 	// Replica is that of the control plane to which it is connected, or empty.
 	Replica string
-	// Doubted says that the Report may be from before a restart of the control plane.
-	Doubted bool
+	// MayBeStale says that the Report may be from before a restart of the control plane.
+	MayBeStale bool
 
 	pod *corev1.Pod
 }
@@ -68,7 +68,7 @@ func (p Plane) Annotation(key string) string { return p.pod.Annotations[key] }
 // IsTerminating reports whether the Pod is being deleted. It can still serve requests on open connections.
 func (p Plane) IsTerminating() bool { return p.pod.DeletionTimestamp != nil }
 
-type parsed struct {
+type parsedLease struct {
 	resourceVersion string
 	report          *discovery.Report
 }
@@ -76,8 +76,8 @@ type parsed struct {
 // Lead notes that this replica has become the leader.
 func (p *Planes) Lead() { p.leadsSince.Store(new(time.Now())) }
 
-// Doubts returns for how long Leases can still be Doubted.
-func (p *Planes) Doubts() time.Duration {
+// ReconnectTimeLeft returns for how long Leases can still be MayBeStale.
+func (p *Planes) ReconnectTimeLeft() time.Duration {
 	return ReconnectTime - time.Since(ptr.Deref(p.leadsSince.Load(), time.Now()))
 }
 
@@ -100,7 +100,7 @@ func (p *Planes) Of(ctx context.Context, gateways ...types.NamespacedName) (all 
 			}
 			plane := Plane{Name: name.String(), Report: &discovery.Report{}, pod: pod}
 			if report := p.Read(lease); report != nil {
-				plane.Report, plane.Replica, plane.Doubted = report, ptr.Deref(lease.Spec.HolderIdentity, ""), p.doubts(lease)
+				plane.Report, plane.Replica, plane.MayBeStale = report, ptr.Deref(lease.Spec.HolderIdentity, ""), p.doubts(lease)
 			}
 			all = append(all, plane)
 		}
@@ -111,18 +111,18 @@ func (p *Planes) Of(ctx context.Context, gateways ...types.NamespacedName) (all 
 
 // Read returns nil for an invalid Lease. Each data plane has those of all others read in each second, so the results are kept.
 func (p *Planes) Read(lease *coordinationv1.Lease) *discovery.Report {
-	if last, ok := p.reports.Get(lease.UID); ok && last.(parsed).resourceVersion == lease.ResourceVersion {
-		return last.(parsed).report
+	if last, ok := p.reports.Get(lease.UID); ok && last.(parsedLease).resourceVersion == lease.ResourceVersion {
+		return last.(parsedLease).report
 	}
 	report, _, _ := nodes.Read(lease) // The admin API shows the error.
-	p.reports.Set(lease.UID, parsed{lease.ResourceVersion, report}, time.Minute)
+	p.reports.Set(lease.UID, parsedLease{lease.ResourceVersion, report}, time.Minute)
 	return report
 }
 
 func (p *Planes) doubts(lease *coordinationv1.Lease) bool {
 	since, written := p.leadsSince.Load(), lease.Spec.RenewTime
 	isNew := since != nil && written != nil && written.After(*since)
-	return p.Doubts() > 0 && !isNew
+	return p.ReconnectTimeLeft() > 0 && !isNew
 }
 
 // CheckReplicas disconnects the data planes whose replica is gone or not ready. One that is lost with its node, or cut off

@@ -63,7 +63,7 @@ func TestASurveyAddsUpThePortsOfAReplica(t *testing.T) {
 		b.addWorkers()
 		b.report("llm", "a", demand.Report{service: {Survey: &demand.Survey{Asked: asked, Servers: states{"10.0.0.1:8001": {Work: 2}, "10.0.1.1:8000": {Work: 3}}}}})
 		b.report("llm", "b", demand.Report{service: {Survey: &demand.Survey{Asked: asked, Servers: states{"10.0.1.2:8001": {Unresponsive: true}}}}})
-		b.expect("sum", states{servers.Key(b.pods[0]): {Work: 5}, servers.Key(b.pods[1]): {Unresponsive: true}}, b.servers().Survey.Servers)
+		b.expect("sum", states{servers.Key(b.pods[0]): {Work: 5}, servers.Key(b.pods[1]): {Unresponsive: true}}, b.servers().LoadQueryResult.Servers)
 	})
 }
 

@@ -33,7 +33,7 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 	all, now := reports(planes), time.Now().UTC().Truncate(time.Second)
 	next := nextReport(last, all, key, drains, now)
 	next.Failure = x.models[key].failure(last.Failure, all, key, now)
-	next.Survey = x.models[key].totalSurvey(last.Survey, all, key)
+	next.LoadQueryResult = x.models[key].totalSurvey(last.LoadQueryResult, all, key)
 	return next, isWatched, err
 }
 

@@ -13,7 +13,7 @@ import (
 // addQuestions notes the models of which the manager wants a survey.
 func (x *index) addQuestions(r *translate.Resources) {
 	add := func(view modelinfo.View) {
-		asked := servers.SurveyAsked(view.Conditions)
+		asked := servers.LoadQueryTime(view.Conditions)
 		if asked.IsZero() {
 			return
 		}

@@ -23,7 +23,7 @@ func TestASurveyIsReportedOnceAndOnlyOnRequest(t *testing.T) {
 		ms.Status.Conditions = []metav1.Condition{{Type: servers.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(asked)}}
 		b.servings, b.queue = append(b.servings, ms), balancing.Queue{}
 		b.publish()
-		b.expect("question", asked, b.report("llm", "a", nil)[service].SurveyAsked)
+		b.expect("question", asked, b.report("llm", "a", nil)[service].LoadQueryTime)
 
 		b.start("llm", "disconnected")
 		b.write("disconnected", "", "{}")
@@ -33,9 +33,9 @@ func TestASurveyIsReportedOnceAndOnlyOnRequest(t *testing.T) {
 
 		want := &demand.Survey{Asked: asked, Servers: states{servers.Key(b.pods[0]): {Work: 5, Unresponsive: true}}}
 		answer("b", asked, states{"10.0.0.1:8000": {Work: 3}})
-		b.expect("sum", want, b.servers().Survey)
+		b.expect("sum", want, b.servers().LoadQueryResult)
 		answer("b", asked, nil)
-		b.expect("after b has restarted", want, b.servers().Survey)
+		b.expect("after b has restarted", want, b.servers().LoadQueryResult)
 
 		b.servings = nil
 		b.publish()

@@ -46,7 +46,7 @@ type metadata struct {
 }
 
 // fetch returns errors for the status of a policy, with the way out.
-func (f *fetcher) fetch(ctx context.Context, w *Wanted) (jwks.Set, error) {
+func (f *fetcher) fetch(ctx context.Context, w *DesiredIssuer) (jwks.Set, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
 	if w.Service.Name == "" && w.KeysURL == "" && f.isClusterIssuer(ctx, w.URL) {

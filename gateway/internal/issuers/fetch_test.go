@@ -75,7 +75,7 @@ func TestFetch(t *testing.T) {
 			if tc.address == "" {
 				tc.address = "10.1.0.1"
 			}
-			w := &Wanted{
+			w := &DesiredIssuer{
 				Issuer: policies.Issuer{URL: issuer, KeysURL: tc.keysURL, Authorities: others + ServeTLS(t, "login.example.com", tc.address, tc.server)},
 				Guard:  egress.Guard{Private: egress.ParseRanges("10.1.0.0/16,127.0.0.0/8"), Cluster: egress.ParseRanges("192.88.99.0/24")},
 			}
@@ -91,7 +91,7 @@ func TestFetch(t *testing.T) {
 
 	t.Run("a jwksURL keeps its TLS if the issuer has none", func(t *testing.T) {
 		authority := ServeTLS(t, "login.example.com", "10.1.0.1", redirect("http://keys.example.com/keys"))
-		_, err := f.fetch(t.Context(), &Wanted{
+		_, err := f.fetch(t.Context(), &DesiredIssuer{
 			Issuer: policies.Issuer{URL: "http://login.example.com", KeysURL: issuer + "keys", Authorities: authority},
 			Guard:  egress.Guard{Private: egress.ParseRanges("10.1.0.0/16")},
 		})
@@ -103,7 +103,7 @@ func TestFetch(t *testing.T) {
 	t.Run("the end of the time", func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 0)
 		defer cancel()
-		if _, err := f.fetch(ctx, &Wanted{Issuer: policies.Issuer{URL: issuer}}); err == nil || !strings.Contains(err.Error(), "did not respond in time") {
+		if _, err := f.fetch(ctx, &DesiredIssuer{Issuer: policies.Issuer{URL: issuer}}); err == nil || !strings.Contains(err.Error(), "did not respond in time") {
 			t.Errorf("got %v", err)
 		}
 	})

@@ -31,46 +31,46 @@ var interval = time.Minute
 // After a failure, the time doubles from firstRetry to the interval.
 const firstRetry = 2 * time.Second
 
-// Wanted is an issuer whose keys some Gateways need.
-type Wanted struct {
+// DesiredIssuer is an issuer whose keys some Gateways need.
+type DesiredIssuer struct {
 	policies.Issuer
 	Guard    egress.Guard
 	Proxy    egress.Proxy
 	Gateways sets.Set[types.NamespacedName]
 }
 
-// Keeper keeps the keys of issuers up to date. It is a Runnable of a manager, for the leader.
-type Keeper struct {
+// Syncer keeps the keys of issuers up to date. It is a Runnable of a manager, for the leader.
+type Syncer struct {
 	records
 	fetcher *fetcher
-	// changed tells Start of a new value of Want.
+	// changed tells Start of a new value of SetDesired.
 	changed   chan struct{}
 	refreshes singleflight.Group
 
 	mu     sync.Mutex
-	wanted map[string]*Wanted
+	wanted map[string]*DesiredIssuer
 	named  sets.Set[string]
 	// latest has the result of the last Refresh of each issuer.
-	latest map[string]refreshed
+	latest map[string]refreshResult
 }
 
-// SetupWithManager adds a Keeper that stores the keys in a namespace.
-func SetupWithManager(mgr ctrl.Manager, namespace string) (*Keeper, error) {
+// SetupWithManager adds a Syncer that stores the keys in a namespace.
+func SetupWithManager(mgr ctrl.Manager, namespace string) (*Syncer, error) {
 	apiServer, _, err := rest.DefaultServerUrlFor(mgr.GetConfig())
 	if err != nil {
 		return nil, fmt.Errorf("find the URL of the API server: %w", err)
 	}
-	k := &Keeper{
+	k := &Syncer{
 		records: records{namespace: namespace, reader: mgr.GetAPIReader(), writer: mgr.GetClient()},
 		fetcher: &fetcher{apiServer: apiServer, apiClient: mgr.GetHTTPClient(), endpoints: mgr.GetCache()},
-		changed: make(chan struct{}, 1), latest: map[string]refreshed{},
+		changed: make(chan struct{}, 1), latest: map[string]refreshResult{},
 	}
 	return k, mgr.Add(k)
 }
 
-// Want says which keys are fetched, by ID. The keys of the named issuers are kept even if no Gateway serves their policies, so
+// SetDesired says which keys are fetched, by ID. The keys of the named issuers are kept even if no Gateway serves their policies, so
 // that a Gateway can be recreated while an issuer is down.
-func (k *Keeper) Want(wanted map[string]*Wanted, named sets.Set[string]) {
+func (k *Syncer) SetDesired(wanted map[string]*DesiredIssuer, named sets.Set[string]) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.wanted, k.named = wanted, named
@@ -85,28 +85,28 @@ func (k *Keeper) Want(wanted map[string]*Wanted, named sets.Set[string]) {
 	}
 }
 
-func (k *Keeper) current(id string) *Wanted {
+func (k *Syncer) current(id string) *DesiredIssuer {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.wanted[id]
 }
 
-// follower fetches the keys of one issuer. Each has a goroutine, so that a slow issuer delays no other.
-type follower struct {
-	*Wanted
+// issuerPoller fetches the keys of one issuer. Each has a goroutine, so that a slow issuer delays no other.
+type issuerPoller struct {
+	*DesiredIssuer
 	stop context.CancelFunc
 }
 
 // isOutdated reports whether the user has changed something that may mend a failure, and so deserves a fetch at once.
-func (f follower) isOutdated(now *Wanted) bool {
+func (f issuerPoller) isOutdated(now *DesiredIssuer) bool {
 	return now == nil || now.Issuer != f.Issuer || !slices.Equal(now.Guard.Private, f.Guard.Private) || !now.Proxy.Equal(f.Proxy)
 }
 
 // Start follows the wanted issuers, and deletes the keys of those that no policy names, until ctx ends.
-func (k *Keeper) Start(ctx context.Context) error {
+func (k *Syncer) Start(ctx context.Context) error {
 	var running sync.WaitGroup
 	defer running.Wait()
-	followers := map[string]follower{}
+	followers := map[string]issuerPoller{}
 	var kept sets.Set[string]
 	var retry <-chan time.Time
 	for {
@@ -128,7 +128,7 @@ func (k *Keeper) Start(ctx context.Context) error {
 		for id, w := range wanted {
 			if _, runs := followers[id]; !runs {
 				following, stop := context.WithCancel(ctx)
-				followers[id] = follower{w, stop}
+				followers[id] = issuerPoller{w, stop}
 				running.Go(func() { k.follow(following, id) })
 			}
 		}
@@ -143,7 +143,7 @@ func (k *Keeper) Start(ctx context.Context) error {
 	}
 }
 
-func (k *Keeper) follow(ctx context.Context, id string) {
+func (k *Syncer) follow(ctx context.Context, id string) {
 	retry := firstRetry
 	for w := k.current(id); w != nil; w = k.current(id) {
 		delay := interval
@@ -161,7 +161,7 @@ func (k *Keeper) follow(ctx context.Context, id string) {
 }
 
 // fetchRegularly reads the record before it asks the issuer, so that it cannot overwrite newer keys from a Refresh.
-func (k *Keeper) fetchRegularly(ctx context.Context, w *Wanted) (succeeded bool) {
+func (k *Syncer) fetchRegularly(ctx context.Context, w *DesiredIssuer) (succeeded bool) {
 	r, err := k.get(ctx, w.Issuer)
 	if err == nil {
 		keys, failure := k.fetcher.fetch(ctx, w)

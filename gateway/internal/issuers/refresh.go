@@ -18,15 +18,15 @@ const (
 	pollInterval = 100 * time.Millisecond
 )
 
-// refreshed is the result of a Refresh, which holds until the next fetch is allowed.
-type refreshed struct {
+// refreshResult is the result of a Refresh, which holds until the next fetch is allowed.
+type refreshResult struct {
 	keyIDs []string
 	until  time.Time
 }
 
 // Refresh fetches the keys of an issuer for a data plane of a Gateway. All data planes and replicas share one fetch, and the
 // pause after it. The leader's regular fetches cause no pause, so they never keep a new key waiting.
-func (k *Keeper) Refresh(ctx context.Context, gateway types.NamespacedName, id string) (jwks.Answer, error) {
+func (k *Syncer) Refresh(ctx context.Context, gateway types.NamespacedName, id string) (jwks.Answer, error) {
 	w := k.current(id)
 	if w == nil || !w.Gateways.Has(gateway) {
 		return jwks.Answer{}, fmt.Errorf("the keys %q are not fetched for Gateway %s; see the status of its TokenPolicies", id, gateway)
@@ -37,12 +37,12 @@ func (k *Keeper) Refresh(ctx context.Context, gateway types.NamespacedName, id s
 	case <-ctx.Done():
 		return jwks.Answer{}, ctx.Err()
 	case result := <-shared:
-		r := result.Val.(refreshed)
+		r := result.Val.(refreshResult)
 		return jwks.Answer{KeyIDs: r.keyIDs, NextFetch: time.Until(r.until)}, result.Err
 	}
 }
 
-func (k *Keeper) refresh(ctx context.Context, w *Wanted) (refreshed, error) {
+func (k *Syncer) refresh(ctx context.Context, w *DesiredIssuer) (refreshResult, error) {
 	k.mu.Lock()
 	latest := k.latest[w.KeySetID]
 	k.mu.Unlock()
@@ -53,9 +53,9 @@ func (k *Keeper) refresh(ctx context.Context, w *Wanted) (refreshed, error) {
 	defer cancel()
 	r, err := k.fetchOrAwait(ctx, w)
 	if err != nil {
-		return refreshed{}, fmt.Errorf("store the keys of %s: %w", w.URL, err)
+		return refreshResult{}, fmt.Errorf("store the keys of %s: %w", w.URL, err)
 	}
-	latest = refreshed{r.keyIDs(), r.askedAt().Add(refreshPause)}
+	latest = refreshResult{r.keyIDs(), r.askedAt().Add(refreshPause)}
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.latest[w.KeySetID] = latest
@@ -64,7 +64,7 @@ func (k *Keeper) refresh(ctx context.Context, w *Wanted) (refreshed, error) {
 
 // fetchOrAwait returns the record after a fetch that began within the refreshPause. The replica that gets the time of its
 // request into the record does the fetch.
-func (k *Keeper) fetchOrAwait(ctx context.Context, w *Wanted) (record, error) {
+func (k *Syncer) fetchOrAwait(ctx context.Context, w *DesiredIssuer) (record, error) {
 	for {
 		r, err := k.get(ctx, w.Issuer)
 		if err != nil {
@@ -92,7 +92,7 @@ func (k *Keeper) fetchOrAwait(ctx context.Context, w *Wanted) (record, error) {
 	}
 }
 
-func (k *Keeper) fetchForToken(ctx context.Context, w *Wanted) (r record, err error) {
+func (k *Syncer) fetchForToken(ctx context.Context, w *DesiredIssuer) (r record, err error) {
 	keys, failure := k.fetcher.fetch(ctx, w)
 	err = retry.OnError(retry.DefaultRetry, isLostRace, func() error {
 		r, err = k.get(ctx, w.Issuer)

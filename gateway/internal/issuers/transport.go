@@ -42,13 +42,13 @@ type transport struct {
 	guarded       http.RoundTripper
 }
 
-func (f *fetcher) clientFor(ctx context.Context, w *Wanted) (*http.Client, error) {
+func (f *fetcher) clientFor(ctx context.Context, w *DesiredIssuer) (*http.Client, error) {
 	start, err := url.Parse(cmp.Or(w.KeysURL, w.URL))
 	if err != nil {
 		return nil, fmt.Errorf("%w; correct that URL", err)
 	}
 	t := &transport{start: start, needsTLS: start.Scheme == "https" || strings.HasPrefix(w.URL, "https:"), serviceScheme: w.Service.Scheme}
-	t.guarded = egress.NewTransport(egress.Way{Guard: w.Guard, Proxy: w.Proxy, Authorities: w.Authorities, Dial: dial}, limits())
+	t.guarded = egress.NewTransport(egress.Options{Guard: w.Guard, Proxy: w.Proxy, Authorities: w.Authorities, Dial: dial}, limits())
 	if w.Service.Name != "" {
 		endpoints, err := f.endpointsOf(ctx, w.Service)
 		if err != nil {
@@ -58,7 +58,7 @@ func (f *fetcher) clientFor(ctx context.Context, w *Wanted) (*http.Client, error
 			return dialAny(ctx, endpoints)
 		}
 		withoutProxy := egress.Proxy{Authorities: w.Proxy.Authorities}
-		t.toService = egress.NewTransport(egress.Way{Proxy: withoutProxy, Authorities: w.Authorities, Dial: toEndpoints}, limits())
+		t.toService = egress.NewTransport(egress.Options{Proxy: withoutProxy, Authorities: w.Authorities, Dial: toEndpoints}, limits())
 	}
 	return &http.Client{Transport: t, CheckRedirect: func(_ *http.Request, before []*http.Request) error {
 		if len(before) > maxRedirects {

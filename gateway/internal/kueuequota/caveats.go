@@ -28,7 +28,7 @@ func (o *Objects) mayShareQuota(a, b string) bool {
 func (o *Objects) excess(clusterQueue string, quota Quota) (amount int64) {
 	for i := range o.Workloads {
 		if w := &o.Workloads[i]; w.ClusterQueue == clusterQueue {
-			amount += w.Held(quota)
+			amount += w.ReservedQuota(quota)
 		}
 	}
 	for _, group := range o.clusterQueue(clusterQueue).Spec.ResourceGroups {
@@ -76,6 +76,6 @@ func (o *Objects) IsOutdated(w *Workload, quota Quota) bool {
 		return f.Subresource == "" && f.Time != nil && !f.Time.Time.Before(created)
 	}
 	return slices.ContainsFunc(o.clusterQueue(w.ClusterQueue).ManagedFields, isEdit) || slices.ContainsFunc(o.Workloads, func(other Workload) bool {
-		return other.Held(quota) > 0 && other.HoldsQuota() && !other.reservedAt().Before(created) && o.mayShareQuota(other.ClusterQueue, w.ClusterQueue)
+		return other.ReservedQuota(quota) > 0 && other.HoldsQuota() && !other.reservedAt().Before(created) && o.mayShareQuota(other.ClusterQueue, w.ClusterQueue)
 	})
 }

@@ -30,7 +30,7 @@ type Objects struct {
 	LocalQueues   []LocalQueue
 	ClusterQueues []ClusterQueue
 	Flavors       []Flavor
-	// Workloads includes finished Workloads until Link is called.
+	// Workloads includes finished Workloads until Resolve is called.
 	Workloads []Workload
 	// IsForbidden is true if the control plane lacks permission to list one of these kinds.
 	IsForbidden bool
@@ -88,7 +88,7 @@ func IsSubmitted(pod *corev1.Pod) bool {
 	return kueue.QueueOf(pod) != "" && pod.Spec.SchedulerName != naming.SchedulerVolcano
 }
 
-// Read lists Kueue's objects. Call Link next.
+// Read lists Kueue's objects. Call Resolve next.
 func Read(ctx context.Context, c client.Reader) (Objects, error) {
 	var o Objects
 	var err error
@@ -126,8 +126,8 @@ func list[T any](ctx context.Context, c client.Reader, kind string) ([]T, error)
 	return items, nil
 }
 
-// Link drops the finished Workloads, and sets the ClusterQueue and the Pods of the others. It keeps pointers into pods.
-func (o *Objects) Link(pods []corev1.Pod) {
+// Resolve drops the finished Workloads, and sets the ClusterQueue and the Pods of the others. It keeps pointers into pods.
+func (o *Objects) Resolve(pods []corev1.Pod) {
 	o.Workloads = slices.DeleteFunc(o.Workloads, func(w Workload) bool { return w.has(conditionFinished) })
 	queues := map[types.NamespacedName]string{}
 	for i := range o.LocalQueues {

@@ -24,7 +24,7 @@ type flavorsByPodSet map[string][]string
 // Options returns the ways in which Kueue could admit a replica whose Workload is w. There are none if some PodSet has no usable
 // flavor. Without a verdict, for example because w is nil, any flavor is possible and no shortfall is known.
 func (o *Objects) Options(w *Workload, clusterQueue string, pods []*corev1.Pod) (options []Option) {
-	switch w.Verdict() {
+	switch w.AdmissionState() {
 	case Admitted, AwaitsChecks:
 		flavors := flavorsByPodSet{}
 		for _, a := range w.Status.Admission.PodSetAssignments {

@@ -60,7 +60,7 @@ func read(t *testing.T, workloads string, pods ...corev1.Pod) Objects {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o.Link(pods)
+	o.Resolve(pods)
 	return o
 }
 
@@ -76,7 +76,7 @@ func TestOptions(t *testing.T) {
 	)
 	for name, c := range map[string]struct {
 		message, podSetGroup string
-		verdict              Verdict
+		verdict              AdmissionState
 		// want has the flavors of the entry Pod and the worker, and the shortfalls.
 		want []string
 	}{
@@ -123,8 +123,8 @@ func TestOptions(t *testing.T) {
     conditions: [{type: QuotaReserved, status: 'False', message: %q}]
     resourceRequests: [{name: entry, resources: &requests {gpu: '2', cpu: '1'}}, {name: worker, resources: *requests}]`, c.podSetGroup, c.message), pods...)
 		w := &o.Workloads[0]
-		if w.Verdict() != c.verdict {
-			t.Errorf("%s: got the verdict %d, want %d", name, w.Verdict(), c.verdict)
+		if w.AdmissionState() != c.verdict {
+			t.Errorf("%s: got the verdict %d, want %d", name, w.AdmissionState(), c.verdict)
 		}
 		if c.verdict != LacksCapacity {
 			continue

@@ -9,13 +9,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// Verdict is Kueue's decision on a Workload. A higher value is closer to running.
-type Verdict int
+// AdmissionState is Kueue's decision on a Workload. A higher value is closer to running.
+type AdmissionState int
 
 const (
 	// Undecided means that Kueue has not evaluated the Workload. It skips the Workloads behind the head of a StrictFIFO queue, and
 	// those that are equivalent to one that does not fit.
-	Undecided Verdict = iota
+	Undecided AdmissionState = iota
 	// Rejected means that free quota would not help, for example because the queue is missing or the request exceeds the whole quota.
 	Rejected
 	// Preempting means that Kueue is already freeing quota for the Workload.
@@ -28,8 +28,8 @@ const (
 	Admitted
 )
 
-// Verdict returns Kueue's decision. w can be nil if Kueue has not created the Workload yet.
-func (w *Workload) Verdict() Verdict {
+// AdmissionState returns Kueue's decision. w can be nil if Kueue has not created the Workload yet.
+func (w *Workload) AdmissionState() AdmissionState {
 	if w == nil {
 		return Undecided
 	}

@@ -116,8 +116,8 @@ func (w *Workload) IsAbandoned() bool {
 	return isOfPods && !w.has(conditionEvicted) && !slices.ContainsFunc(w.Pods, isActive)
 }
 
-// Held returns how much of a quota the Workload holds.
-func (w *Workload) Held(quota Quota) (amount int64) {
+// ReservedQuota returns how much of a quota the Workload holds.
+func (w *Workload) ReservedQuota(quota Quota) (amount int64) {
 	for _, a := range w.Status.Admission.PodSetAssignments {
 		if a.Flavors[quota.Resource] == quota.Flavor {
 			amount += quota.amountOf(a.ResourceUsage[quota.Resource])

@@ -20,9 +20,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Lineup says how the Pods behind a backend differ from the spec of their model, as they do during a rollout or under a partition.
+// ServedRevisions says how the Pods behind a backend differ from the spec of their model, as they do during a rollout or under a partition.
 // It is zero if they do not.
-type Lineup struct {
+type ServedRevisions struct {
 	// Ports has the port of each Pod by its name, if any of them is not that of the backend.
 	Ports map[string]int32
 	// Names is set if it matters which server gets a request for a name.
@@ -36,20 +36,20 @@ type Port struct {
 	IsOfRoute bool
 }
 
-// LineupOfModelServing gets all Pods of the model.
-func LineupOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision, pods []*corev1.Pod, port Port) Lineup {
+// ServedRevisionsOfModelServing gets all Pods of the model.
+func ServedRevisionsOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision, pods []*corev1.Pod, port Port) ServedRevisions {
 	if isAtRest(ms, pods) {
-		return Lineup{}
+		return ServedRevisions{}
 	}
-	origins, ofRoute := NewOrigins(ms, revisions), route.ForModelServing(ms).Backend.Port
-	var members []member
+	origins, ofRoute := NewPodRevisions(ms, revisions), route.ForModelServing(ms).Backend.Port
+	var members []servingPod
 	for _, pod := range Newest(pods) {
 		role := origins.placeOf(pod)
 		if role == "" || HasEnded(pod) {
 			continue
 		}
 		own, newest := origins.server(pod), origins.newest(role)
-		m := member{pod: pod, port: port.Number}
+		m := servingPod{pod: pod, port: port.Number}
 		portOfNewest := port.Number
 		if port.IsOfRoute {
 			m.port, portOfNewest = origins.Port(pod, ofRoute), newest.RequestPort(ofRoute, nil)
@@ -61,7 +61,7 @@ func LineupOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1
 	if ref, host := ms.Spec.GatewayRef, ms.Status.Host; ref != nil && host != nil {
 		models, routed = ptr.Deref(ref.Models, nil), host.Models
 	}
-	return lineupOf(members, port.Number, models, routed)
+	return servedRevisionsOf(members, port.Number, models, routed)
 }
 
 // isAtRest reports whether all Pods are known to have the revision of the spec. It saves the decoding of the revisions.
@@ -72,14 +72,14 @@ func isAtRest(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) bool {
 	})
 }
 
-// LineupOfVLLMService gets all Pods of the model. It has only one port.
-func LineupOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, port int32) Lineup {
+// ServedRevisionsOfVLLMService gets all Pods of the model. It has only one port.
+func ServedRevisionsOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, port int32) ServedRevisions {
 	if len(pods) == 0 {
-		return Lineup{}
+		return ServedRevisions{}
 	}
 	namesOfSpec := namesOfVLLMService(v)
-	byTemplate := map[Template]member{}
-	var members []member
+	byTemplate := map[Template]servingPod{}
+	var members []servingPod
 	for _, pod := range Newest(pods) {
 		if HasEnded(pod) {
 			continue
@@ -88,7 +88,7 @@ func LineupOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, por
 		m, isKnown := byTemplate[template]
 		if !isKnown {
 			own := engine.Read(&pod.Spec)
-			m = member{port: declaredPort(own, port), namesOfSpec: namesOfSpec}
+			m = servingPod{port: declaredPort(own, port), namesOfSpec: namesOfSpec}
 			m.names = namesOf(own, m.port)
 			byTemplate[template] = m
 		}
@@ -99,7 +99,7 @@ func LineupOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, por
 	if ref, host := v.Spec.GatewayRef, v.Status.Host; ref != nil && host != nil {
 		models, routed = ptr.Deref(ref.Models, nil), host.Models
 	}
-	return lineupOf(members, port, models, routed)
+	return servedRevisionsOf(members, port, models, routed)
 }
 
 // inferNames adds what the flags of the revisions do not say.
@@ -168,8 +168,8 @@ func HasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 }
 
-// member is a Pod that gets requests, or will get them once it is ready.
-type member struct {
+// servingPod is a Pod that gets requests, or will get them once it is ready.
+type servingPod struct {
 	pod  *corev1.Pod
 	port int32
 	// namesOfSpec are those that its successor would have. Neither has Servers.
@@ -192,18 +192,18 @@ func compareNames(a, b balancing.Revision) int {
 	return cmp.Or(slices.Compare(a.Models, b.Models), slices.Compare(a.Adapters, b.Adapters), cmp.Compare(a.Others, b.Others))
 }
 
-// lineupOf is for both kinds of model. models is gatewayRef.models, and routed has the names of status.host, where the planner
+// servedRevisionsOf is for both kinds of model. models is gatewayRef.models, and routed has the names of status.host, where the planner
 // keeps an old name while Pods serve it.
-func lineupOf(members []member, port int32, models, routed []string) (l Lineup) {
-	if slices.ContainsFunc(members, func(m member) bool { return m.port != port }) {
+func servedRevisionsOf(members []servingPod, port int32, models, routed []string) (l ServedRevisions) {
+	if slices.ContainsFunc(members, func(m servingPod) bool { return m.port != port }) {
 		l.Ports = make(map[string]int32, len(members))
 		for _, m := range members {
 			l.Ports[m.pod.Name] = m.port
 		}
 	}
-	differs := func(m member) bool { return compareNames(m.names, m.namesOfSpec) != 0 }
-	canRefuse := func(m member) bool { return m.names.Others != balancing.AcceptsOthers }
-	showsNames := func(m member) bool { return len(m.names.Models)+len(m.names.Adapters) > 0 }
+	differs := func(m servingPod) bool { return compareNames(m.names, m.namesOfSpec) != 0 }
+	canRefuse := func(m servingPod) bool { return m.names.Others != balancing.AcceptsOthers }
+	showsNames := func(m servingPod) bool { return len(m.names.Models)+len(m.names.Adapters) > 0 }
 	if slices.ContainsFunc(members, differs) && slices.ContainsFunc(members, canRefuse) && slices.ContainsFunc(members, showsNames) {
 		l.Names = &balancing.Names{Revisions: revisionsOf(members)}
 		inferNames(l.Names.Revisions, models, routed)
@@ -212,7 +212,7 @@ func lineupOf(members []member, port int32, models, routed []string) (l Lineup) 
 }
 
 // revisionsOf returns the names of the members and of the spec, each with its servers.
-func revisionsOf(members []member) (all []balancing.Revision) {
+func revisionsOf(members []servingPod) (all []balancing.Revision) {
 	add := func(r balancing.Revision) *balancing.Revision {
 		i, found := slices.BinarySearchFunc(all, r, compareNames)
 		if !found {
@@ -221,7 +221,7 @@ func revisionsOf(members []member) (all []balancing.Revision) {
 		return &all[i]
 	}
 	// With the network of the host, a Pod that terminates can have the address of its successor.
-	slices.SortFunc(members, func(a, b member) int {
+	slices.SortFunc(members, func(a, b servingPod) int {
 		return cmp.Or(cmp.Compare(Precedence(a.pod), Precedence(b.pod)), cmp.Compare(a.pod.Name, b.pod.Name))
 	})
 	isTaken := map[string]bool{}

@@ -6,23 +6,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/nodestate"
 )
 
-// NodeTrouble is a state of a node that concerns the requests of its Pods.
-type NodeTrouble int
+// NodeHealth is a state of a node that concerns the requests of its Pods.
+type NodeHealth int
 
-// The values of NodeTrouble.
+// The values of NodeHealth.
 const (
-	NodeIsWell NodeTrouble = iota
+	NodeIsHealthy NodeHealth = iota
 	NodeShutsDown
 	NodeIsUnreachable
 )
 
-// TroubleOf reads only the taints and the conditions of a node.
-func TroubleOf(node *corev1.Node) NodeTrouble {
+// NodeHealthOf reads only the taints and the conditions of a node.
+func NodeHealthOf(node *corev1.Node) NodeHealth {
 	if nodestate.IsShuttingDown(node) {
 		return NodeShutsDown
 	}
 	if _, isUnreachable := nodestate.UnreachableSince(node); isUnreachable {
 		return NodeIsUnreachable
 	}
-	return NodeIsWell
+	return NodeIsHealthy
 }

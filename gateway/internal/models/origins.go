@@ -18,8 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Origins says from which templates the Pods of a ModelServing were created. It is not safe for concurrent use.
-type Origins struct {
+// PodRevisions says from which templates the Pods of a ModelServing were created. It is not safe for concurrent use.
+type PodRevisions struct {
 	ms *workloadv1alpha1.ModelServing
 	// revisions are nil if they are broken. The manager reports that, and it must not become an outage.
 	revisions *state.Revisions
@@ -28,10 +28,10 @@ type Origins struct {
 	servers map[[2]string]*engine.Server
 }
 
-// NewOrigins reads the revisions of a ModelServing.
-func NewOrigins(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision) Origins {
+// NewPodRevisions reads the revisions of a ModelServing.
+func NewPodRevisions(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision) PodRevisions {
 	decoded, _ := decode(ms, revisions)
-	o := Origins{ms: ms, revisions: decoded, servers: map[[2]string]*engine.Server{}}
+	o := PodRevisions{ms: ms, revisions: decoded, servers: map[[2]string]*engine.Server{}}
 	if decoded == nil {
 		return o
 	}
@@ -48,7 +48,7 @@ func NewOrigins(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.Controlle
 	return o
 }
 
-func (o Origins) modelOf(t revision.Template) engine.Model {
+func (o PodRevisions) modelOf(t revision.Template) engine.Model {
 	return modelinfo.Template(t).EngineModel(engine.RouteOf(o.ms))
 }
 
@@ -61,7 +61,7 @@ func decode(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRev
 }
 
 // of returns nil for a Pod whose revision is lost.
-func (o Origins) of(pod *corev1.Pod) *state.Revision {
+func (o PodRevisions) of(pod *corev1.Pod) *state.Revision {
 	if o.revisions == nil {
 		return nil
 	}
@@ -69,7 +69,7 @@ func (o Origins) of(pod *corev1.Pod) *state.Revision {
 }
 
 // Template returns that of an entry Pod. Without its revision, that of the spec is the best guess.
-func (o Origins) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpec {
+func (o PodRevisions) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpec {
 	var template revision.Template
 	if own := o.of(pod); own != nil {
 		template = own.Template
@@ -81,7 +81,7 @@ func (o Origins) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpec {
 }
 
 // server returns that of an entry Pod. Without its revision, the Pod has to tell, and if it does not, the spec is the best guess.
-func (o Origins) server(pod *corev1.Pod) *engine.Server {
+func (o PodRevisions) server(pod *corev1.Pod) *engine.Server {
 	role := pod.Labels[names.LabelRole]
 	if own := o.of(pod); own != nil {
 		return o.read(own.Hash, role, func() engine.Model { return o.modelOf(own.Template) })
@@ -93,7 +93,7 @@ func (o Origins) server(pod *corev1.Pod) *engine.Server {
 }
 
 // Engines returns the engines that serve the requests of the model now, or will after a rollout. An unknown engine is nil.
-func (o Origins) Engines(pods []*corev1.Pod) []*engine.Engine {
+func (o PodRevisions) Engines(pods []*corev1.Pod) []*engine.Engine {
 	engines := []*engine.Engine{o.newest(engine.RequestRole(o.ms)).Engine}
 	for _, pod := range pods {
 		if o.placeOf(pod) == "" {
@@ -107,7 +107,7 @@ func (o Origins) Engines(pods []*corev1.Pod) []*engine.Engine {
 }
 
 // newest returns the server that the next entry Pod of a role gets.
-func (o Origins) newest(role string) *engine.Server {
+func (o PodRevisions) newest(role string) *engine.Server {
 	if o.revisions == nil {
 		return o.read("", role, func() engine.Model { return engine.ModelOf(engineplugin.Expand(o.ms)) })
 	}
@@ -115,7 +115,7 @@ func (o Origins) newest(role string) *engine.Server {
 	return o.read(update.Hash, role, func() engine.Model { return o.modelOf(update.Template) })
 }
 
-func (o Origins) read(hash, role string, model func() engine.Model) *engine.Server {
+func (o PodRevisions) read(hash, role string, model func() engine.Model) *engine.Server {
 	key := [2]string{hash, role}
 	if o.servers[key] == nil {
 		m := model()
@@ -127,7 +127,7 @@ func (o Origins) read(hash, role string, model func() engine.Model) *engine.Serv
 
 // placeOf returns the role of the spec in whose place a Pod gets requests, or "" if it gets none. After the rename of a role, only
 // the label that the manager has set shows that.
-func (o Origins) placeOf(pod *corev1.Pod) string {
+func (o PodRevisions) placeOf(pod *corev1.Pod) string {
 	role, serving := pod.Labels[names.LabelRole], ServingValue(pod)
 	front, prefill := engine.RequestRole(o.ms), prefilldecode.Of(o.ms).PrefillRole
 	switch {
@@ -144,7 +144,7 @@ func (o Origins) placeOf(pod *corev1.Pod) string {
 }
 
 // Port returns the port on which an entry Pod takes the requests of a route with the port of the spec.
-func (o Origins) Port(pod *corev1.Pod, ofRoute int32) int32 {
+func (o PodRevisions) Port(pod *corev1.Pod, ofRoute int32) int32 {
 	server := o.server(pod)
 	showsPort := server.ListenPort() > 0 || server.DeclaresPort(func(corev1.ContainerPort) bool { return true })
 	if o.of(pod) == nil && !showsPort {
@@ -161,7 +161,7 @@ func (o Origins) Port(pod *corev1.Pod, ofRoute int32) int32 {
 
 // Pairs returns, for the prefill and decode Pods of one group, the revisions by which they belong together. It returns nil
 // if all do. That is so while a rollout changes only one of the roles, although the labels of the Pods differ.
-func (o Origins) Pairs(prefill, decode []*corev1.Pod) map[*corev1.Pod]string {
+func (o PodRevisions) Pairs(prefill, decode []*corev1.Pod) map[*corev1.Pod]string {
 	all := slices.Concat(prefill, decode)
 	var present []*state.Revision
 	for _, pod := range all {

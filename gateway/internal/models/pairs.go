@@ -20,7 +20,7 @@ type Partners struct {
 // a partner. If any two servers are a pair, so are two of one result.
 //
 // Data planes get each result as a group of its own. So those of all releases keep them apart, also when one of them fails.
-func (o Origins) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
+func (o PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
 	isPair := func(p, d *corev1.Pod) bool { return o.pairs == nil || o.pairs.Pairs(originOf(p), originOf(d)) }
 	choices := map[pairing.Origin]int{}
 	for _, d := range decode {

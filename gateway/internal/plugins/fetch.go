@@ -17,7 +17,7 @@ const (
 )
 
 func (l *Loader) guardedTransport(r Request) http.RoundTripper {
-	way := egress.Way{Guard: egress.Guard{Private: r.Private, Cluster: *l.cluster.Load()}, Proxy: r.Proxy, Dial: egress.DialWithin(connectTimeout)}
+	way := egress.Options{Guard: egress.Guard{Private: r.Private, Cluster: *l.cluster.Load()}, Proxy: r.Proxy, Dial: egress.DialWithin(connectTimeout)}
 	return egress.NewTransport(way, &http.Transport{
 		TLSHandshakeTimeout: connectTimeout, ResponseHeaderTimeout: connectTimeout, DisableKeepAlives: true, DisableCompression: true,
 	})

@@ -68,7 +68,7 @@ type Loader struct {
 	transport func(Request) http.RoundTripper
 	cluster   atomic.Pointer[[]netip.Prefix]
 	// Both take much memory.
-	fetches, checks *turns
+	fetches, checks *jobLimiter
 	// progress wakes a Load that waits for results.
 	progress signal
 
@@ -112,7 +112,7 @@ func (s signal) clear() {
 
 // NewLoader returns a Loader that calls changed when Load has another result.
 func NewLoader(changed func()) *Loader {
-	l := &Loader{changed: changed, fetches: newTurns(maxFetches, maxFetchesOfNamespace), checks: newTurns(1, 1), progress: make(signal, 1)}
+	l := &Loader{changed: changed, fetches: newJobLimiter(maxFetches, maxFetchesOfNamespace), checks: newJobLimiter(1, 1), progress: make(signal, 1)}
 	l.transport = l.guardedTransport
 	l.SetClusterRanges(nil)
 	return l
@@ -250,9 +250,9 @@ func (l *Loader) record(j *job, result *policies.Plugin) bool {
 
 // divideRoom drops the modules that have no room, and has those loaded again that have got some. The caller holds mu.
 func (l *Loader) divideRoom() {
-	claims := make([]claim, len(l.jobs))
+	claims := make([]memoryRequest, len(l.jobs))
 	for i, j := range l.jobs {
-		claims[i] = claim{j.Namespace, j.size}
+		claims[i] = memoryRequest{j.Namespace, j.size}
 	}
 	for i, granted := range grant(claims) {
 		j := l.jobs[i]

@@ -13,15 +13,15 @@ const (
 	namespaceShare = maxModuleSize
 )
 
-// claim is the room that the module of a plugin needs.
-type claim struct {
+// memoryRequest is the room that the module of a plugin needs.
+type memoryRequest struct {
 	namespace string
 	size      int
 }
 
 // grant reports which claims get room. They are sorted by age. Nothing else counts, so all replicas decide alike,
 // in whatever order they have loaded the modules.
-func grant(claims []claim) []bool {
+func grant(claims []memoryRequest) []bool {
 	granted, held := make([]bool, len(claims)), map[string]int{}
 	free := commonRoom
 	for i, c := range claims {
@@ -42,7 +42,7 @@ func grant(claims []claim) []bool {
 	return granted
 }
 
-func (c claim) refusal() string {
+func (c memoryRequest) refusal() string {
 	return fmt.Sprintf("spec.wasm: there is not enough space for this module of %d bytes. Older WasmPlugins use up the %d MiB that all namespaces share, "+
 		"and another %d MiB is reserved for namespaces whose modules total at most %d MiB; use smaller or fewer modules",
 		c.size, commonRoom>>20, reserve>>20, namespaceShare>>20)

@@ -23,11 +23,11 @@ import (
 const mebibyte = 1 << 20
 
 func TestGrant(t *testing.T) {
-	of := func(namespace string, count, mebibytes int) []claim {
-		return slices.Repeat([]claim{{namespace, mebibytes * mebibyte}}, count)
+	of := func(namespace string, count, mebibytes int) []memoryRequest {
+		return slices.Repeat([]memoryRequest{{namespace, mebibytes * mebibyte}}, count)
 	}
 	for name, tc := range map[string]struct {
-		claims []claim
+		claims []memoryRequest
 		// want has a + for each claim that gets room.
 		want string
 	}{
@@ -51,9 +51,9 @@ func TestGrant(t *testing.T) {
 func TestGrantKeepsWhatEarlierReleasesRun(t *testing.T) {
 	for seed := range uint64(500) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		claims := make([]claim, random.IntN(40))
+		claims := make([]memoryRequest, random.IntN(40))
 		for i := range claims {
-			claims[i] = claim{fmt.Sprint(random.IntN(5)), random.IntN(maxModuleSize + 1)}
+			claims[i] = memoryRequest{fmt.Sprint(random.IntN(5)), random.IntN(maxModuleSize + 1)}
 		}
 		earlier, now := 0, 0
 		for i, granted := range grant(claims) {

@@ -5,28 +5,28 @@ import (
 	"sync"
 )
 
-// turns limits how many jobs do something at the same time. A job first waits among those of its own namespace, so a
+// jobLimiter limits how many jobs do something at the same time. A job first waits among those of its own namespace, so a
 // namespace with many plugins delays another by only a few turns.
-type turns struct {
+type jobLimiter struct {
 	all          chan struct{}
 	perNamespace int
 
 	mu sync.Mutex
 	// lines has the namespaces with a job that waits or has its turn.
-	lines map[string]*line
+	lines map[string]*namespaceQueue
 }
 
-type line struct {
+type namespaceQueue struct {
 	front chan struct{}
 	jobs  int
 }
 
-func newTurns(total, perNamespace int) *turns {
-	return &turns{all: make(chan struct{}, total), perNamespace: perNamespace, lines: map[string]*line{}}
+func newJobLimiter(total, perNamespace int) *jobLimiter {
+	return &jobLimiter{all: make(chan struct{}, total), perNamespace: perNamespace, lines: map[string]*namespaceQueue{}}
 }
 
 // take waits for a turn. Unless it returns the error of ctx, the caller must call end.
-func (t *turns) take(ctx context.Context, namespace string) (end func(), err error) {
+func (t *jobLimiter) take(ctx context.Context, namespace string) (end func(), err error) {
 	l := t.join(namespace)
 	select {
 	case l.front <- struct{}{}:
@@ -48,17 +48,17 @@ func (t *turns) take(ctx context.Context, namespace string) (end func(), err err
 	}, nil
 }
 
-func (t *turns) join(namespace string) *line {
+func (t *jobLimiter) join(namespace string) *namespaceQueue {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.lines[namespace] == nil {
-		t.lines[namespace] = &line{front: make(chan struct{}, t.perNamespace)}
+		t.lines[namespace] = &namespaceQueue{front: make(chan struct{}, t.perNamespace)}
 	}
 	t.lines[namespace].jobs++
 	return t.lines[namespace]
 }
 
-func (t *turns) leave(namespace string) {
+func (t *jobLimiter) leave(namespace string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.lines[namespace].jobs--

@@ -100,7 +100,7 @@ func newFullCluster(b *testing.B, running int, use demand.Use, now time.Time) *f
 	}
 	for i := range running / 10 {
 		since := now.Add(time.Duration(i)*time.Second - time.Minute)
-		waiting := turn.Turn{Phase: turn.Waiting, Began: since, WaitsSince: since}
+		waiting := turn.State{Phase: turn.Waiting, Began: since, WaitsSince: since}
 		ms := c.add(b, 4, demand.Wanted.Since(since), *waiting.Condition(), metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue})
 		ms.Status.Conditions = []metav1.Condition{{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue}}
 	}

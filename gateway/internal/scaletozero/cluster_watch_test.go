@@ -66,7 +66,7 @@ func TestTheClusterWatchReportsOnlyRelevantChanges(t *testing.T) {
 }
 
 func TestTheClusterIsListedAgainOnlyAfterAChange(t *testing.T) {
-	waiting := []swapping.Model{{Swap: turn.Turn{Phase: turn.Waiting}}}
+	waiting := []swapping.Model{{Swap: turn.State{Phase: turn.Waiting}}}
 	for name, tc := range map[string]struct {
 		stored     turn.Phase
 		input      []swapping.Model
@@ -84,7 +84,7 @@ func TestTheClusterIsListedAgainOnlyAfterAChange(t *testing.T) {
 		if tc.deadline > 0 {
 			recheckAt = now.Add(tc.deadline)
 		}
-		w := swapWorker{last: newCompletedPass(waiting, []Decision{{Swap: turn.Turn{Phase: tc.stored}}}, recheckAt, now, now)}
+		w := swapWorker{last: newCompletedPass(waiting, []Decision{{Swap: turn.State{Phase: tc.stored}}}, recheckAt, now, now)}
 		w.watch.changed.Store(tc.hasChanged)
 		if got := max(0, w.nextPass(tc.input).Sub(now)); got != tc.want {
 			t.Errorf("%s: the next pass is due in %s, want %s", name, got, tc.want)

@@ -141,7 +141,7 @@ func (l *Loop) Idle(
 // leader trusts all Leases, or when yieldSeconds or idleSeconds have passed since the end of a schedule.
 func (l *Loop) Recheck(model string, stored []metav1.Condition, now time.Time) time.Duration {
 	m, s := l.models()[model], readSchedule(stored, now)
-	return soonest(l.fleet.Doubts()+time.Second, s.remaining(m.Yield), s.remaining(m.Idle))
+	return soonest(l.fleet.ReconnectTimeLeft()+time.Second, s.remaining(m.Yield), s.remaining(m.Idle))
 }
 
 // soonest returns the shortest positive wait, or 0.
@@ -158,7 +158,7 @@ func reportsOn(model string, proxies []fleet.Plane) []ProxyReport {
 	all := make([]ProxyReport, len(proxies))
 	for i, p := range proxies {
 		all[i] = ProxyReport{Name: p.Name, State: p.Demand[model], Use: p.Demand[demand.UseKey(model)], Configured: ptr.Deref(p.Healthy, false)}
-		if !p.Doubted {
+		if !p.MayBeStale {
 			all[i].Replica = p.Replica
 		}
 	}

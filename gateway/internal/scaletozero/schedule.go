@@ -58,7 +58,7 @@ func (s schedule) addTo(d swapping.Demand, settings demand.Settings) swapping.De
 	d.HasActiveSchedule, d.IsKeptBySchedule = s.isActive, s.wasActiveWithin(settings.Yield)
 	d.IsPastIdleSeconds = d.IsPastIdleSeconds && !s.wasActiveWithin(settings.Idle)
 	switch {
-	case d.Use.AsksForTurn():
+	case d.Use.NeedsServer():
 	case s.isActive:
 		d.Since = time.Time{} // The end of yesterday's last request must not become the model's place in the queue.
 	case !d.Since.IsZero() && s.ended.After(d.Since):

@@ -21,7 +21,7 @@ func combineReports(reports []ProxyReport, idle time.Duration) swapping.Demand {
 		Use: demand.Released, LacksReports: len(reports) == 0, IsPastIdleSeconds: idleCondition(reports, false, idle).Status == metav1.ConditionTrue,
 	}
 	// The Use with the highest rank represents all proxy Pods.
-	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Wished: 4, demand.Busy: 5, demand.Wanted: 6}
+	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Diverted: 4, demand.Busy: 5, demand.Wanted: 6}
 	var firstWanted, lastUsed time.Time
 	for _, p := range reports {
 		use, since := demand.ParseUse(p.Use)
@@ -34,14 +34,14 @@ func combineReports(reports []ProxyReport, idle time.Duration) swapping.Demand {
 			sum.Use = use
 		}
 		switch {
-		case !use.AsksForTurn() && since.After(lastUsed):
+		case !use.NeedsServer() && since.After(lastUsed):
 			lastUsed = since
-		case use.AsksForTurn() && !since.IsZero() && !cmp.Or(firstWanted, since).Before(since):
+		case use.NeedsServer() && !since.IsZero() && !cmp.Or(firstWanted, since).Before(since):
 			firstWanted = since
 		}
 	}
 	switch {
-	case sum.Use.AsksForTurn():
+	case sum.Use.NeedsServer():
 		sum.Since = firstWanted
 	case sum.Use == demand.Busy:
 	case sum.Use == demand.Quiet || sum.LacksReports:
@@ -80,7 +80,7 @@ const whenGPUsAreAvailable = "a new request scales it up once GPUs are available
 func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.Condition {
 	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue}
 	switch cause := d.Swap.Cause.Text; d.Swap.Phase {
-	case turn.GaveWay:
+	case turn.Yielded:
 		c.Reason, c.Message = workloadv1alpha1.ReasonGaveWay, "it yielded its GPUs to another model; "+whenGPUsAreAvailable
 	case turn.Waiting:
 		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "requests are waiting for it, but "+cause
@@ -95,7 +95,7 @@ func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.C
 			c.Message = fmt.Sprintf("it was still waiting for GPUs when its last request or schedule ended at %s (%s); %s",
 				d.Swap.Began.Format(time.RFC3339), cause, whenGPUsAreAvailable)
 		}
-	case turn.Woken:
+	case turn.Activated:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it is waiting for the scheduler"
 	case turn.Asked:
 		c = m.runningCondition(s)

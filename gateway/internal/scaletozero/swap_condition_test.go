@@ -27,8 +27,8 @@ func TestCombineReports(t *testing.T) {
 		"one has not confirmed":      {[]ProxyReport{released, says(demand.Spare, early)}, swapping.Demand{Use: demand.Spare, Since: early}},
 		"one is busy":                {[]ProxyReport{released, says(demand.Busy, never)}, swapping.Demand{Use: demand.Busy}},
 		"the first request counts":   {[]ProxyReport{says(demand.Wanted, early), says(demand.Wanted, late), released}, swapping.Demand{Use: demand.Wanted, Since: early}},
-		"a wish keeps its place":     {[]ProxyReport{says(demand.Wished, early), says(demand.Wanted, late)}, swapping.Demand{Use: demand.Wanted, Since: early}},
-		"one has a wish":             {[]ProxyReport{says(demand.Wished, early), released}, swapping.Demand{Use: demand.Wished, Since: early}},
+		"a wish keeps its place":     {[]ProxyReport{says(demand.Diverted, early), says(demand.Wanted, late)}, swapping.Demand{Use: demand.Wanted, Since: early}},
+		"one has a wish":             {[]ProxyReport{says(demand.Diverted, early), released}, swapping.Demand{Use: demand.Diverted, Since: early}},
 		"no data plane":              {nil, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
 		"one is not connected":       {[]ProxyReport{released, disconnected}, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
 		"an old one is idle":         {[]ProxyReport{released, old(demand.Idle)}, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
@@ -47,7 +47,7 @@ func TestTheStatusMentionsAnEarlierWaitOnlyIfThereWasOne(t *testing.T) {
 		"":           "there was no capacity for it and no requests are waiting; ",
 		"it is busy": "it was still waiting for GPUs when its last request or schedule ended at 2026-01-01T12:00:00Z (it is busy); ",
 	} {
-		d := swapping.Decision{IsAtZero: true, Swap: turn.Turn{Phase: turn.Unneeded, Began: ended, Cause: turn.Cause{Text: cause}}}
+		d := swapping.Decision{IsAtZero: true, Swap: turn.State{Phase: turn.Unneeded, Began: ended, Cause: turn.Cause{Text: cause}}}
 		if got := (SwappableModel{}).idleCondition(d, ended).Message; got != want+whenGPUsAreAvailable {
 			t.Errorf("got %q, want %q", got, want+whenGPUsAreAvailable)
 		}

@@ -144,7 +144,7 @@ func isSwapInProgress(decisions []Decision) bool {
 	}
 	withholds := slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Withholds })
 	awaitsVerdict := slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Cause == swapping.KueueEvaluates })
-	return awaitsVerdict || has(turn.Next) || has(turn.Asked) && (withholds || has(turn.Woken))
+	return awaitsVerdict || has(turn.Next) || has(turn.Asked) && (withholds || has(turn.Activated))
 }
 
 // readPass also returns each model's route.

@@ -81,7 +81,7 @@ func (b *swapBed) Eventf(regarding, _ runtime.Object, _, reason, _, _ string, _ 
 }
 
 // reconcile returns when the Loop wants to run again.
-func (b *swapBed) reconcile(stored turn.Turn) time.Duration {
+func (b *swapBed) reconcile(stored turn.State) time.Duration {
 	b.t.Helper()
 	b.route.Status.Parents = []gatewayv1.RouteParentStatus{{}}
 	if c := stored.Condition(); c != nil {
@@ -101,15 +101,15 @@ func TestGaugesFollowTheStoredSwapState(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			b := newSwapBed(t, kind)
 			for _, step := range []struct {
-				stored turn.Turn
+				stored turn.State
 				want   string
 			}{
-				{turn.Turn{Phase: turn.Waiting, Failure: turn.Failure{Pause: 10 * time.Minute}}, "paused 0, waiting 1, backoff 600"},
-				{turn.Turn{Phase: turn.Next}, "paused 0, waiting 1, backoff 0"},
-				{turn.Turn{Phase: turn.Woken}, "paused 0, waiting 0, backoff 0"},
-				{turn.Turn{Phase: turn.Asked}, "paused 1, waiting 0, backoff 0"},
-				{turn.Turn{Phase: turn.GaveWay}, "paused 0, waiting 0, backoff 0"},
-				{turn.Turn{Phase: turn.Unneeded, WaitsSince: time.Now()}, "paused 0, waiting 0, backoff 0"},
+				{turn.State{Phase: turn.Waiting, Failure: turn.Failure{Pause: 10 * time.Minute}}, "paused 0, waiting 1, backoff 600"},
+				{turn.State{Phase: turn.Next}, "paused 0, waiting 1, backoff 0"},
+				{turn.State{Phase: turn.Activated}, "paused 0, waiting 0, backoff 0"},
+				{turn.State{Phase: turn.Asked}, "paused 1, waiting 0, backoff 0"},
+				{turn.State{Phase: turn.Yielded}, "paused 0, waiting 0, backoff 0"},
+				{turn.State{Phase: turn.Unneeded, WaitsSince: time.Now()}, "paused 0, waiting 0, backoff 0"},
 			} {
 				b.reconcile(step.stored)
 				got := fmt.Sprintf("paused %v, waiting %v, backoff %v", testutil.ToFloat64(pausedModels), testutil.ToFloat64(waitingModels), testutil.ToFloat64(swapBackoff))
@@ -122,7 +122,7 @@ func TestGaugesFollowTheStoredSwapState(t *testing.T) {
 			}
 
 			b.loop.byKey.Store(&map[string]routedModel{})
-			b.reconcile(turn.Turn{})
+			b.reconcile(turn.State{})
 			if n := countSeries(); n != 0 {
 				t.Errorf("%d series remain after the model was deleted", n)
 			}
@@ -143,19 +143,19 @@ func TestEachStoredSwapIsCountedOnce(t *testing.T) {
 	b.loop.swaps.metrics.report([]swapping.Model{before})
 	first, second := turn.Failure{Until: time.Unix(300, 0)}, turn.Failure{Until: time.Unix(900, 0)}
 	for i, step := range []struct {
-		swap turn.Turn
+		swap turn.State
 		want string
 	}{
-		{turn.Turn{Phase: turn.Asked}, "out 0, in 0, failed 0"},
-		{turn.Turn{Phase: turn.GaveWay}, "out 1, in 0, failed 0"},
-		{turn.Turn{Phase: turn.GaveWay, Withholds: true}, "out 1, in 0, failed 0"},
-		{turn.Turn{Phase: turn.Next}, "out 1, in 0, failed 0"},
-		{turn.Turn{Phase: turn.Woken}, "out 1, in 1, failed 0"},
-		{turn.Turn{Phase: turn.Woken, Withholds: true}, "out 1, in 1, failed 0"},
-		{turn.Turn{Phase: turn.Waiting, Failure: first}, "out 1, in 1, failed 1"},
-		{turn.Turn{Phase: turn.Woken, Failure: first}, "out 1, in 2, failed 1"},
-		{turn.Turn{Phase: turn.GaveWay, Failure: second}, "out 2, in 2, failed 2"},
-		{turn.Turn{Phase: turn.GaveWay}, "out 2, in 2, failed 2"},
+		{turn.State{Phase: turn.Asked}, "out 0, in 0, failed 0"},
+		{turn.State{Phase: turn.Yielded}, "out 1, in 0, failed 0"},
+		{turn.State{Phase: turn.Yielded, Withholds: true}, "out 1, in 0, failed 0"},
+		{turn.State{Phase: turn.Next}, "out 1, in 0, failed 0"},
+		{turn.State{Phase: turn.Activated}, "out 1, in 1, failed 0"},
+		{turn.State{Phase: turn.Activated, Withholds: true}, "out 1, in 1, failed 0"},
+		{turn.State{Phase: turn.Waiting, Failure: first}, "out 1, in 1, failed 1"},
+		{turn.State{Phase: turn.Activated, Failure: first}, "out 1, in 2, failed 1"},
+		{turn.State{Phase: turn.Yielded, Failure: second}, "out 2, in 2, failed 2"},
+		{turn.State{Phase: turn.Yielded}, "out 2, in 2, failed 2"},
 	} {
 		for _, b.hasConflict = range []bool{true, false} {
 			routes := map[string]*gatewayv1.HTTPRoute{b.key: b.route.DeepCopy()}
@@ -163,7 +163,7 @@ func TestEachStoredSwapIsCountedOnce(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		before.Swap, before.IsAtZero = step.swap, step.swap.Phase != turn.Asked && step.swap.Phase != turn.Woken
+		before.Swap, before.IsAtZero = step.swap, step.swap.Phase != turn.Asked && step.swap.Phase != turn.Activated
 		got := fmt.Sprintf("out %v, in %v, failed %v",
 			testutil.ToFloat64(swaps.WithLabelValues(b.key, directionOut)), testutil.ToFloat64(swaps.WithLabelValues(b.key, directionIn)), testutil.ToFloat64(swapFailures))
 		if got != step.want {
@@ -177,7 +177,7 @@ func TestEachLongPauseHasOneEvent(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			b := newSwapBed(t, kind)
 			pause := func(length time.Duration) {
-				paused := turn.Turn{Phase: turn.Asked, Began: time.Now()}
+				paused := turn.State{Phase: turn.Asked, Began: time.Now()}
 				for time.Since(paused.Began) < length {
 					time.Sleep(b.reconcile(paused))
 				}
@@ -189,7 +189,7 @@ func TestEachLongPauseHasOneEvent(t *testing.T) {
 				}
 			}
 			pause(3 * time.Second)
-			swappedOut := turn.Turn{Phase: turn.GaveWay, Began: time.Now()}
+			swappedOut := turn.State{Phase: turn.Yielded, Began: time.Now()}
 			time.Sleep(time.Minute)
 			b.reconcile(swappedOut)
 			expect("after an ordinary swap", 0)

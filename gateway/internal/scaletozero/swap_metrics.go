@@ -71,9 +71,9 @@ func (s *swapMetrics) report(stored []swapping.Model) {
 // countSwap updates the swap counters. Call it only after the decision has been stored, because a pass is repeated after a conflict.
 func countSwap(before *swapping.Model, d *Decision) {
 	switch after := d.Swap.Phase; {
-	case after == turn.GaveWay && before.Swap.Phase != turn.GaveWay:
+	case after == turn.Yielded && before.Swap.Phase != turn.Yielded:
 		swaps.WithLabelValues(d.Model, directionOut).Inc()
-	case after == turn.Woken && before.IsAtZero, (after == turn.Woken || after == turn.None) && !before.Swap.Submitted.IsZero():
+	case after == turn.Activated && before.IsAtZero, (after == turn.Activated || after == turn.None) && !before.Swap.Submitted.IsZero():
 		swaps.WithLabelValues(d.Model, directionIn).Inc()
 	}
 	if d.Swap.Failure.Until.After(before.Swap.Failure.Until) {

@@ -50,7 +50,7 @@ type Decision struct {
 	// Model is a modelinfo.ID.Key.
 	Model string
 	Idle  metav1.Condition
-	Swap  turn.Turn
+	Swap  turn.State
 }
 
 // Pass contains all models with yieldSeconds. They are decided together so that no two of them count on the same GPUs.
@@ -74,7 +74,7 @@ func (p Pass) Decide(ctx context.Context, live client.Reader, now time.Time) (_ 
 	}
 	// Victims come first, and the models that are swapped in come last. If a write fails, no model then counts on capacity that is
 	// not being freed.
-	rank := map[turn.Phase]int{turn.GaveWay: -1, turn.Next: 1, turn.Woken: 1}
+	rank := map[turn.Phase]int{turn.Yielded: -1, turn.Next: 1, turn.Activated: 1}
 	slices.SortStableFunc(decisions, func(a, b Decision) int { return cmp.Compare(rank[a.Swap.Phase], rank[b.Swap.Phase]) })
 	return decisions, recheckAt, nil
 }
@@ -87,7 +87,7 @@ func (p Pass) models(now time.Time) []swapping.Model {
 	all := make([]swapping.Model, len(p))
 	for i, m := range p {
 		all[i] = swapping.Model{
-			ID: modelinfo.ParseKey(m.Model), Pool: m.Pool, Yield: m.Yield, Hold: m.Hold,
+			ID: modelinfo.ParseKey(m.Model), Pool: m.Pool, YieldAfter: m.Yield, BufferTimeout: m.Hold,
 			Swap: turn.Read(m.Conditions), IsAtZero: meta.IsStatusConditionTrue(m.Conditions, names.ConditionIdle),
 			Demand:          readSchedule(m.Conditions, now).addTo(combineReports(m.Reports, m.Idle), m.Settings),
 			IsUnschedulable: m.Unschedulable, IsFreeingCapacity: m.FreesRoom, FailsToStart: m.FailsToStart,
@@ -142,7 +142,7 @@ func readCluster(ctx context.Context, live client.Reader, all []swapping.Model, 
 		if err != nil {
 			return nil, err
 		}
-		cluster.Kueue.Link(cluster.Pods)
+		cluster.Kueue.Resolve(cluster.Pods)
 	}
 	return cluster, nil
 }

@@ -108,7 +108,7 @@ func TestIndexFindsTheSameRivalsAsAFullList(t *testing.T) {
 		for i, a := range created {
 			related, err := autoscalers.ReadForAutoscaler(t.Context(), reader, a)
 			noError(t, err)
-			rival, err := related.Rival(t.Context(), reader, a)
+			rival, err := related.Competitor(t.Context(), reader, a)
 			noError(t, err)
 			if rival != cases[i].rival || related.SubjectOf(a) != all.SubjectOf(a) {
 				t.Errorf("%s, %s: got %v with rival %q, want %v with rival %q", name, a.Name, related.SubjectOf(a), rival, all.SubjectOf(a), cases[i].rival)

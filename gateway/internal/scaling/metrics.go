@@ -38,7 +38,7 @@ func (m *metrics) record(a *gangwayv1alpha1.ModelAutoscaler, p pass) {
 	m.serving.WithLabelValues(name).Set(float64(p.serving))
 	m.ready.WithLabelValues(name).Set(oneIf(meta.IsStatusConditionTrue(a.Status.Conditions, gangwayv1alpha1.ConditionReady)))
 	m.atMax.WithLabelValues(name).Set(oneIf(p.decision.AboveMax))
-	m.unschedulable.WithLabelValues(name).Set(oneIf(p.seen.NoRoom))
+	m.unschedulable.WithLabelValues(name).Set(oneIf(p.seen.LacksCapacity))
 }
 
 func oneIf(holds bool) float64 {

@@ -86,7 +86,7 @@ func (s nameSplit) describe(sides ...autoscale.Side) (text string) {
 
 func (s nameSplit) describeAll() string { return s.describe(autoscale.Earlier, autoscale.Update) }
 
-func (s nameSplit) whyTooMany() *state {
+func (s nameSplit) whyTooMany() *readyCondition {
 	wayOut := "finish or undo the rollout"
 	if s.division.Partition != nil && s.tooMany > s.division.leastWith(2) {
 		wayOut = "lower the partition"
@@ -95,17 +95,17 @@ func (s nameSplit) whyTooMany() *state {
 		"cannot keep a replica of each revision, although only one revision serves %s: raise maxReplicas to %d, or %s", s.describeAll(), s.tooMany, wayOut)
 }
 
-func (s nameSplit) whyFloor() *state {
+func (s nameSplit) whyFloor() *readyCondition {
 	return following(gangwayv1alpha1.ReasonNamesDiffer,
 		"keeping %d replicas so that each revision has one, because only one revision serves %s: to scale down further, finish or undo the rollout", s.floor, s.describeAll())
 }
 
-func (s nameSplit) whyKept(kept [autoscale.Sides]bool) *state {
+func (s nameSplit) whyKept(kept [autoscale.Sides]bool) *readyCondition {
 	return following(gangwayv1alpha1.ReasonNamesDiffer,
 		"not scaling down, because that could leave too few replicas for %s, which only one revision serves", s.describe(firstOf(kept)))
 }
 
-func (s nameSplit) whyStarved(starved [autoscale.Sides]bool) *state {
+func (s nameSplit) whyStarved(starved [autoscale.Sides]bool) *readyCondition {
 	side, wayOut := firstOf(starved), "lower the partition"
 	switch {
 	case side == autoscale.Earlier:

@@ -54,13 +54,13 @@ type Reconciler struct {
 	metrics  *metrics
 
 	mu       sync.Mutex
-	memories map[types.NamespacedName]memory
+	memories map[types.NamespacedName]autoscalerHistory
 }
 
-// memory is of no use to another autoscaler of the same name.
-type memory struct {
+// autoscalerHistory is of no use to another autoscaler of the same name.
+type autoscalerHistory struct {
 	uid types.UID
-	autoscale.Memory
+	autoscale.History
 }
 
 // NewReconciler returns the Reconciler of a new leader. It reads ModelAutoscalers and writes with c. It reads all else from
@@ -71,7 +71,7 @@ func NewReconciler(
 ) *Reconciler {
 	return &Reconciler{
 		client: c, cached: cached, loads: loads, clock: clock, recorder: recorder,
-		metrics: newMetrics(registry), memories: map[types.NamespacedName]memory{},
+		metrics: newMetrics(registry), memories: map[types.NamespacedName]autoscalerHistory{},
 	}
 }
 
@@ -109,7 +109,7 @@ type pass struct {
 	requests int
 	seen     autoscale.Observation
 	split    nameSplit
-	goal     goal
+	goal     requestTarget
 	decision autoscale.Decision
 	// schedule is empty without windows, and ignoredWindow says why a window does not count.
 	schedule      gangwayv1alpha1.ScheduleStatus
@@ -134,8 +134,8 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	p.seen = autoscale.Observation{
 		Time: now, Requests: p.partOf(total.InSequences()), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
 		// An adapter is also refused a number that is too low, which must not keep it from getting a higher one.
-		NoRoom: p.noRoom != nil && p.serving < p.replicas,
-		Asleep: meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
+		LacksCapacity: p.noRoom != nil && p.serving < p.replicas,
+		ScaledToZero:  meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
 	}
 	p.split = readNameSplit(p.target, int(a.Spec.MaxReplicas))
 	p.seen.OnlyFor = p.split.requestsFor(p.seen.Requests, total)
@@ -177,12 +177,12 @@ func (r *Reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, p autoscale.Poli
 	name := client.ObjectKeyFromObject(a)
 	m := r.memories[name]
 	if m.uid != a.UID {
-		m = memory{uid: a.UID}
+		m = autoscalerHistory{uid: a.UID}
 		if a.Status.LastScaleTime == nil {
-			m.Memory = autoscale.Fresh()
+			m.History = autoscale.Fresh()
 		}
 	}
-	d, m.Memory = autoscale.Decide(p, m.Memory, o)
+	d, m.History = autoscale.Decide(p, m.History, o)
 	r.memories[name] = m
 	return d
 }

@@ -10,8 +10,8 @@ import (
 )
 
 // findRival returns a state if another autoscaler has the say.
-func findRival(ctx context.Context, from client.Reader, all autoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) (*state, error) {
-	rival, err := all.Rival(ctx, from, a)
+func findRival(ctx context.Context, from client.Reader, all autoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) (*readyCondition, error) {
+	rival, err := all.Competitor(ctx, from, a)
 	if rival == "" {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ var refusals = []string{
 }
 
 // findNoRoom returns a state if some replicas of a target cannot start, unless they are canaries.
-func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time) (_ *state, unscheduledCanaries int, _ error) {
+func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time) (_ *readyCondition, unscheduledCanaries int, _ error) {
 	unscheduled, err := listUnscheduled(ctx, from, t, now)
 	if err != nil {
 		return nil, 0, err

@@ -11,8 +11,8 @@ import (
 
 const fromSpec = "spec.targetRequests"
 
-// goal is the number of requests for each replica: spec.targetRequests, or its default.
-type goal struct {
+// requestTarget is the number of requests for each replica: spec.targetRequests, or its default.
+type requestTarget struct {
 	// requests is 0 while it is not known. source says where it comes from.
 	requests int
 	source   string
@@ -24,7 +24,7 @@ type goal struct {
 // that has measured it. While no replica serves, as when the model sleeps or wakes, only flags are known. But a model that
 // sleeps has no traffic that a measurement could hold for, and must not wake with the replicas of its last job. So it
 // has a guess, until the flags of its new Pods are known.
-func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autoscale.Observation) goal {
+func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autoscale.Observation) requestTarget {
 	hasStoredDefault := a.Status.TargetRequests > 0 && a.Status.TargetRequestsSource != fromSpec
 	storedIs := func(o demand.Origin) bool { return strings.HasSuffix(a.Status.TargetRequestsSource, o.Describe()) }
 	hasNews := replica.Slots > 0 && seen.Complete && seen.Serving > 0
@@ -33,20 +33,20 @@ func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autosc
 	mayBeOfJob := storedIs(demand.Measured) && int(a.Status.TargetRequests) < autoscale.DefaultTarget(demand.Guess)
 	switch {
 	case a.Spec.TargetRequests > 0:
-		return goal{int(a.Spec.TargetRequests), fromSpec, replica}
-	case mayBeOfJob && seen.Asleep:
+		return requestTarget{int(a.Spec.TargetRequests), fromSpec, replica}
+	case mayBeOfJob && seen.ScaledToZero:
 		return defaultGoal(demand.Guess)
 	case hasStoredDefault && !hasNews && !improvesOnGuess:
-		return goal{int(a.Status.TargetRequests), a.Status.TargetRequestsSource, replica}
+		return requestTarget{int(a.Status.TargetRequests), a.Status.TargetRequestsSource, replica}
 	case replica.IsKnown():
 		return defaultGoal(replica)
 	default:
-		return goal{replica: replica}
+		return requestTarget{replica: replica}
 	}
 }
 
-func defaultGoal(replica demand.Size) goal {
-	return goal{autoscale.DefaultTarget(replica), "three quarters of " + describeReplica(replica), replica}
+func defaultGoal(replica demand.Size) requestTarget {
+	return requestTarget{autoscale.DefaultTarget(replica), "three quarters of " + describeReplica(replica), replica}
 }
 
 func describeReplica(size demand.Size) string {
@@ -54,7 +54,7 @@ func describeReplica(size demand.Size) string {
 }
 
 // applyTo sets the Target of a Policy. Without a number, the Policy keeps the replicas, as far as its limits allow.
-func (g goal) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
+func (g requestTarget) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
 	p.Target = g.requests
 	if g.requests == 0 {
 		kept := min(max(replicas, p.Min), p.Max)
@@ -64,7 +64,7 @@ func (g goal) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
 }
 
 // whyUnknown returns the state of an autoscaler that has no number.
-func (g goal) whyUnknown() *state {
+func (g requestTarget) whyUnknown() *readyCondition {
 	if g.replica.Origin == demand.Assumed {
 		return failing(gangwayv1alpha1.ReasonSizeUnknown,
 			"not scaling, because neither a flag nor the engine reports how many concurrent requests a replica can run: set spec.targetRequests")
@@ -72,7 +72,9 @@ func (g goal) whyUnknown() *state {
 	return following(gangwayv1alpha1.ReasonSizeUnknown, "not scaling until a proxy Pod finds out how many concurrent requests a server can run")
 }
 
-func (g goal) exceedsSlots() bool { return g.replica.IsKnown() && g.requests > g.replica.Slots }
+func (g requestTarget) exceedsSlots() bool {
+	return g.replica.IsKnown() && g.requests > g.replica.Slots
+}
 
 // requestsWait reports whether some do, in the Gateway's queue or in the engines.
 func (p pass) requestsWait() bool {
@@ -81,7 +83,7 @@ func (p pass) requestsWait() bool {
 }
 
 // whyRequestsWait returns the state of an autoscaler whose number says that there are enough replicas, although requests wait.
-func (g goal) whyRequestsWait() *state {
+func (g requestTarget) whyRequestsWait() *readyCondition {
 	if g.exceedsSlots() {
 		return following(gangwayv1alpha1.ReasonRequestsWait, "requests are queued because the target of %d is more than %s: remove or lower spec.targetRequests",
 			g.requests, describeReplica(g.replica))

@@ -15,30 +15,30 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// state is the condition Ready. Its message never has the number of requests, which changes all the time.
-type state struct {
+// readyCondition is the condition Ready. Its message never has the number of requests, which changes all the time.
+type readyCondition struct {
 	status          metav1.ConditionStatus
 	reason, message string
 }
 
-func following(reason, format string, args ...any) *state {
+func following(reason, format string, args ...any) *readyCondition {
 	// The API server refuses Events with longer messages, and those of schedulers can be.
 	const limit = 1024
 	message := fmt.Sprintf(format, args...)
 	if len(message) > limit {
 		message = strings.ToValidUTF8(message[:limit-len("...")], "") + "..."
 	}
-	return &state{metav1.ConditionTrue, reason, message}
+	return &readyCondition{metav1.ConditionTrue, reason, message}
 }
 
-func failing(reason, format string, args ...any) *state {
+func failing(reason, format string, args ...any) *readyCondition {
 	s := following(reason, format, args...)
 	s.status = metav1.ConditionFalse
 	return s
 }
 
 // state returns the first of the things that a user should know.
-func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
+func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondition {
 	switch {
 	case p.inactive != nil:
 		return p.inactive
@@ -52,11 +52,11 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 		return failing(gangwayv1alpha1.ReasonReportsMissing, "not scaling down, because the request count may be incomplete: %s", p.missing)
 	case p.split.tooMany > 0:
 		return p.split.whyTooMany()
-	case p.seen.Asleep && p.schedule.Window != "":
+	case p.seen.ScaledToZero && p.schedule.Window != "":
 		model := p.subject.Model
 		return following(gangwayv1alpha1.ReasonAsleep, "the schedule %q is waiting for the model to scale up from zero; run kubectl gangway why %s to find out why it has not",
 			p.schedule.Window, model.SeenFrom(model.Namespace))
-	case p.seen.Asleep:
+	case p.seen.ScaledToZero:
 		return following(gangwayv1alpha1.ReasonAsleep, "the model is scaled to zero and will scale up to the desired number of replicas")
 	case p.goal.requests == 0:
 		return p.goal.whyUnknown()
@@ -66,7 +66,7 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 }
 
 // stateOfLoad returns the state of an autoscaler that nothing keeps from following the load.
-func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
+func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondition {
 	d, noSide := p.decision, [autoscale.Sides]bool{}
 	enough := (d.Replicas - p.unusable) * p.goal.requests
 	switch {
@@ -78,7 +78,7 @@ func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	case p.serving < d.Replicas:
 		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas are serving; the others already count as capacity and will handle the backlog",
 			p.serving, d.Replicas)
-	case d.Piled > 0 && p.seen.Demand() > enough:
+	case d.Backlogged > 0 && p.seen.Demand() > enough:
 		return following(gangwayv1alpha1.ReasonScaled, "the backlog exceeds %d requests; replicas will be added unless it clears", enough)
 	case p.requestsWait() && (d.Falling || p.goal.exceedsSlots()):
 		return p.goal.whyRequestsWait()
@@ -159,7 +159,7 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 		if p.decision.Cancelled {
 			message += "; the burst ended before the new replicas finished loading"
 		}
-		if piled := p.decision.Piled; piled > 0 && reason == gangwayv1alpha1.EventScaledUp {
+		if piled := p.decision.Backlogged; piled > 0 && reason == gangwayv1alpha1.EventScaledUp {
 			message += fmt.Sprintf("; a backlog of %d requests does not add replicas, because they take about %s to load", piled, p.decision.LoadingTime.Round(time.Second))
 		}
 		all = append(all, event{corev1.EventTypeNormal, reason, message})

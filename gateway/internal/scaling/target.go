@@ -35,7 +35,7 @@ type target struct {
 	// conditions are from the status of the model.
 	conditions []metav1.Condition
 	// inactive says why the autoscaler must do nothing, and noRoom why it must add nothing.
-	inactive, noRoom *state
+	inactive, noRoom *readyCondition
 }
 
 // partOf returns the part of the model's load that the target carries.

@@ -35,7 +35,7 @@ type metrics struct {
 	settling                  prometheus.Observer
 }
 
-func metricsOf(s Scope) metrics {
+func metricsOf(s Group) metrics {
 	l := prometheus.Labels{"scope": string(s)}
 	return metrics{depth.With(l), triggers.With(l), merged.With(l), retries.With(l), settling.With(l)}
 }

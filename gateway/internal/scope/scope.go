@@ -17,15 +17,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// Scope is a group of controllers.
-type Scope string
+// Group is a group of controllers.
+type Group string
 
 // The scopes.
 const (
-	Infrastructure Scope = "infrastructure"
-	GatewayStatus  Scope = "gateway-status"
-	RouteStatus    Scope = "route-status"
-	PolicyStatus   Scope = "policy-status"
+	Infrastructure Group = "infrastructure"
+	GatewayStatus  Group = "gateway-status"
+	RouteStatus    Group = "route-status"
+	PolicyStatus   Group = "policy-status"
 )
 
 const (
@@ -42,7 +42,7 @@ const (
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // Options returns those of one controller.
-func (s Scope) Options() controller.Options {
+func (s Group) Options() controller.Options {
 	// A replica that is not the leader has the metrics, too.
 	m := metricsOf(s)
 	return controller.Options{

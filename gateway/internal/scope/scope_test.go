@@ -22,7 +22,7 @@ import (
 // passes runs a controller for an hour of simulated time, and returns the milliseconds before each pass. The first ones fail.
 func passes(t *testing.T, failures int, triggers ...handler.EventHandler) (waits []int64, m metrics) {
 	t.Helper()
-	s := Scope(uuid.NewUUID())
+	s := Group(uuid.NewUUID())
 	synctest.Test(t, func(t *testing.T) {
 		o, last := s.Options(), time.Now()
 		o.LogConstructor = func(*reconcile.Request) logr.Logger { return logr.Discard() }

@@ -95,22 +95,22 @@ func TestAGangThatAwaitsItsOldPodsDelaysNoOtherTurn(t *testing.T) {
 func TestAModelWithoutRequestsDoesNotCountAsHelped(t *testing.T) {
 	w := newWorld(1, 1)
 	gave, unneeded, holder := w.add("gave", 1, 1), w.add("unneeded", 1, 1), w.add("holder", 1, 1)
-	gave.Swap, gave.Use = turn.Turn{Phase: turn.GaveWay, Began: w.now, For: w.now.Add(-time.Minute)}, demand.Wanted
+	gave.Swap, gave.Use = turn.State{Phase: turn.Yielded, Began: w.now, For: w.now.Add(-time.Minute)}, demand.Wanted
 	unneeded.IsAtZero, unneeded.HasScaledToZero, holder.IsAtZero, holder.HasScaledToZero = false, false, false, false
 	w.replicas = []*replica{{of: unneeded, name: "pending"}, {of: holder, name: "placed", nodes: []int{0}}}
 	w.observe(unneeded)
 	got := decide([]Model{gave.Model, unneeded.Model, holder.Model}, w.cluster(), w.now)[1].Swap
-	if diff := cmp.Diff(turn.Turn{Phase: turn.Unneeded, Began: w.now}, got); diff != "" {
+	if diff := cmp.Diff(turn.State{Phase: turn.Unneeded, Began: w.now}, got); diff != "" {
 		t.Errorf("the turn (-want +got):\n%s", diff)
 	}
 }
 
 func TestModelsForDifferentGPUsAreNotInterchangeable(t *testing.T) {
-	needing := func(mib string) *member {
+	needing := func(mib string) *modelState {
 		memory := corev1.NodeSelectorRequirement{Key: "nvidia.com/gpu.memory", Operator: corev1.NodeSelectorOpGt, Values: []string{mib}}
 		required := &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchExpressions: []corev1.NodeSelectorRequirement{memory}}}}
 		pod := &corev1.Pod{Spec: corev1.PodSpec{Affinity: &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: required}}}}
-		m := &member{}
+		m := &modelState{}
 		m.Model = &Model{}
 		m.FirstReplica = []*corev1.Pod{pod}
 		return m

@@ -18,10 +18,10 @@ const (
 )
 
 // isInBackoff reports whether a model's last swap failed too recently to swap out others for it. It can still start on free GPUs.
-func (p *pass) isInBackoff(m *member) bool { return p.isBefore(m.backoffEnd()) }
+func (p *pass) isInBackoff(m *modelState) bool { return p.isBefore(m.backoffEnd()) }
 
 // backoffEnd returns when other models can be swapped out for a model again. A swap that excludes failing nodes has its own backoff.
-func (m *member) backoffEnd() time.Time {
+func (m *modelState) backoffEnd() time.Time {
 	if m.excluded != "" {
 		return m.failure.NextExclusion
 	}
@@ -30,7 +30,7 @@ func (m *member) backoffEnd() time.Time {
 
 // clearBackoff forgets a model's failures once it has served, or has been edited or restarted. An expired backoff is cleared
 // only for a model in demand, so that no route is written at rest.
-func (p *pass) clearBackoff(m *member) {
+func (p *pass) clearBackoff(m *modelState) {
 	isEdited := p.cluster != nil && m.Template != m.failure.Template
 	switch {
 	case isEdited, m.Serves, m.Use == demand.Busy:
@@ -41,7 +41,7 @@ func (p *pass) clearBackoff(m *member) {
 }
 
 // recordFailedStartup starts a backoff for a model that scales to zero without having started.
-func (p *pass) recordFailedStartup(m *member) {
+func (p *pass) recordFailedStartup(m *modelState) {
 	if m.hasFailed() && !m.IsAtZero && m.next.IsAtZero {
 		p.startBackoff(m, m.StartupFailure)
 	}
@@ -49,13 +49,13 @@ func (p *pass) recordFailedStartup(m *member) {
 
 // recordLostCapacity starts a backoff for a model that did not get the capacity that was freed for it. Otherwise, one model after
 // another would be swapped out for nothing. There is no backoff if the capacity went to another model with yieldSeconds.
-func (p *pass) recordLostCapacity(m *member) {
-	freedAt := m.next.Swap.Helped
+func (p *pass) recordLostCapacity(m *modelState) {
+	freedAt := m.next.Swap.OthersYieldedAt
 	if freedAt.IsZero() {
 		return
 	}
 	// Began must be later than the victims' swap-out, or enqueue would find it again and each pass would count another failure.
-	m.next.Swap.Helped, m.next.Swap.Began = time.Time{}, p.now
+	m.next.Swap.OthersYieldedAt, m.next.Swap.Began = time.Time{}, p.now
 	switch {
 	case !p.isOverdue(m) && p.hasScheduledSince(freedAt, m.nodes):
 	case m.kueue != nil && m.kueue.verdict < kueuequota.AwaitsChecks:
@@ -66,7 +66,7 @@ func (p *pass) recordLostCapacity(m *member) {
 	}
 }
 
-func (p *pass) startBackoff(m *member, cause string) {
+func (p *pass) startBackoff(m *modelState, cause string) {
 	backoff := min(max(minBackoff, 2*m.failure.Pause), maxBackoff)
 	m.failure = turn.Failure{Cause: cause, Template: m.Template, Pause: backoff, Until: p.now.Add(backoff), NextExclusion: m.failure.NextExclusion}
 }

@@ -35,7 +35,7 @@ func TestAModelThatDoesNotStartSitsOutEverLonger(t *testing.T) {
 	broken.isBroken, j.nodes = false, []int{1, 1}
 	j.run(20)
 	j.expect(good, broken)
-	if broken.Swap != (turn.Turn{}) {
+	if broken.Swap != (turn.State{}) {
 		t.Errorf("a model that serves on a free GPU still has %+v", broken.Swap)
 	}
 }

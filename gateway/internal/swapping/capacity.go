@@ -15,12 +15,12 @@ const stuckTimeout = time.Minute
 
 // expected returns the cluster that a waiting model will find once the terminating Pods and the given victims have stopped. It
 // also omits the Pending Pods that are withheld for the waiting model, so these do not count against its quota.
-func (p *pass) expected(waiting *member, victims []*member) *capacity.Cluster {
+func (p *pass) expected(waiting *modelState, victims []*modelState) *capacity.Cluster {
 	return p.expectedWithStandby(waiting, victims, nil)
 }
 
 // expectedWithStandby is like expected, but the models in keepStandby keep their standby replicas.
-func (p *pass) expectedWithStandby(waiting *member, victims, keepStandby []*member) *capacity.Cluster {
+func (p *pass) expectedWithStandby(waiting *modelState, victims, keepStandby []*modelState) *capacity.Cluster {
 	cluster := p.cluster.Cluster
 	if waiting.kueue != nil {
 		cluster = capacity.WithShortfalls(cluster, waiting.FirstReplica[0], waiting.kueue.shortfalls, p.cluster.Pods)
@@ -50,20 +50,20 @@ func (p *pass) willStop(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp != nil && p.isBefore(pod.DeletionTimestamp.Add(stuckTimeout))
 }
 
-func (m *member) isAdditional(pod *corev1.Pod) bool {
+func (m *modelState) isAdditional(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(m.Additional, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
 }
 
 // willFit reports whether a model's first replica will fit beside the claims and the rivals once the victims have stopped. A rival
 // takes whichever GPU becomes free first, so it is not enough that some placement has capacity for all of them.
-func (p *pass) willFit(m *member, rivals []rival, victims []*member) bool {
+func (p *pass) willFit(m *modelState, rivals []competitor, victims []*modelState) bool {
 	cluster := p.expected(m, victims)
 	rivals = p.rivalsThatFit(cluster, rivals, victims)
 	return cluster.HasRoom(p.withClaims(m, rivals)) && (len(rivals) == 0 || capacity.FitsAfter(cluster, podsOf(rivals), p.withClaims(m, nil)))
 }
 
 // withClaims returns the Pods that must fit together: the claimants' first replicas, some rivals, and a model's first replica.
-func (p *pass) withClaims(m *member, rivals []rival) []*corev1.Pod {
+func (p *pass) withClaims(m *modelState, rivals []competitor) []*corev1.Pod {
 	pods := append(firstReplicas(p.claimants), podsOf(rivals)...)
 	if !slices.Contains(p.claimants, m) {
 		pods = append(pods, m.FirstReplica...)
@@ -71,7 +71,7 @@ func (p *pass) withClaims(m *member, rivals []rival) []*corev1.Pod {
 	return pods
 }
 
-func firstReplicas(members []*member) (pods []*corev1.Pod) {
+func firstReplicas(members []*modelState) (pods []*corev1.Pod) {
 	for _, m := range members {
 		pods = append(pods, m.FirstReplica...)
 	}

@@ -48,7 +48,7 @@ func failingNodesOf(ms *workloadv1alpha1.ModelServing, startupFailure string) []
 
 // excludeFailingNodes decides which models exclude nodes in this pass. It adds the models that are leaving a failing node to the queue.
 // It also returns the failed models that cannot get another node yet.
-func (p *pass) excludeFailingNodes(queue []*member) (_, staying []*member) {
+func (p *pass) excludeFailingNodes(queue []*modelState) (_, staying []*modelState) {
 	for _, m := range p.members {
 		if len(m.FailingNodes) == 0 {
 			continue
@@ -60,7 +60,7 @@ func (p *pass) excludeFailingNodes(queue []*member) (_, staying []*member) {
 		}
 		if p.isExclusionRejected(m) {
 			p.startBackoff(m, "the scheduler found no node other than "+m.Swap.ExcludedNodes+", where it failed to start")
-			m.failure.NextExclusion, m.next.Swap.Helped = m.failure.Until, time.Time{}
+			m.failure.NextExclusion, m.next.Swap.OthersYieldedAt = m.failure.Until, time.Time{}
 			continue
 		}
 		p.tryExclusion(m, nodes)
@@ -77,7 +77,7 @@ func (p *pass) excludeFailingNodes(queue []*member) (_, staying []*member) {
 	return queue, staying
 }
 
-func (p *pass) nodesToExclude(m *member) (nodes []string) {
+func (p *pass) nodesToExclude(m *modelState) (nodes []string) {
 	for _, move := range m.FailingNodes {
 		if move.Time.IsZero() || p.isBefore(move.Time.Add(exclusionTime)) {
 			nodes = append(nodes, move.Node)
@@ -88,7 +88,7 @@ func (p *pass) nodesToExclude(m *member) (nodes []string) {
 }
 
 // isStrandedOn reports whether a model is in demand, has failed to start, and has no replica that is loading on other nodes.
-func (m *member) isStrandedOn(nodes []string) bool {
+func (m *modelState) isStrandedOn(nodes []string) bool {
 	isElsewhere := func(replica []*corev1.Pod) bool {
 		return !slices.ContainsFunc(replica, func(pod *corev1.Pod) bool {
 			return !capacity.IsHolding(pod) || slices.Contains(nodes, pod.Spec.NodeName)
@@ -98,8 +98,8 @@ func (m *member) isStrandedOn(nodes []string) bool {
 }
 
 // tryExclusion makes a model exclude the given nodes, provided that it can get GPUs on other nodes soon.
-func (p *pass) tryExclusion(m *member, nodes []string) {
-	isUnderWay := m.Swap.ExcludedNodes != "" && (p.hadClaim(m) || m.Swap.Phase == turn.Woken)
+func (p *pass) tryExclusion(m *modelState, nodes []string) {
+	isUnderWay := m.Swap.ExcludedNodes != "" && (p.hadClaim(m) || m.Swap.Phase == turn.Activated)
 	if !isUnderWay && p.isBefore(m.failure.NextExclusion) {
 		return
 	}
@@ -116,16 +116,16 @@ func (p *pass) tryExclusion(m *member, nodes []string) {
 
 // isExclusionRejected reports whether the scheduler has had enough time, and still finds no other node for a model. The estimate
 // does not know every constraint. For example, the model's volume may be on the failing node.
-func (p *pass) isExclusionRejected(m *member) bool {
+func (p *pass) isExclusionRejected(m *modelState) bool {
 	isRejected := m.Swap.ExcludedNodes != "" && m.LacksCapacity && p.isOverdue(m)
 	return isRejected && (!m.isInDemand() || !p.isBefore(m.Swap.Began.Add(schedulerTimeout)))
 }
 
 // recordRetry limits how often a model that fails on every node displaces working models. After a working model has been swapped out for
 // it, the next such swap is delayed by the model's current backoff, unless the model serves in the meantime.
-func (p *pass) recordRetry(m *member) {
-	isRetry := m.excluded != "" && m.failure.Cause != "" && m.next.Swap.Helped.Equal(p.now)
-	if isRetry && slices.ContainsFunc(m.victims, func(v *member) bool { return !v.hasFailed() }) {
+func (p *pass) recordRetry(m *modelState) {
+	isRetry := m.excluded != "" && m.failure.Cause != "" && m.next.Swap.OthersYieldedAt.Equal(p.now)
+	if isRetry && slices.ContainsFunc(m.victims, func(v *modelState) bool { return !v.hasFailed() }) {
 		m.failure.NextExclusion = p.now.Add(m.failure.Pause)
 	}
 }
@@ -144,12 +144,12 @@ func (m *Model) excluding(nodes []string) *Model {
 
 // hasOldPods reports whether the manager has yet to delete the Pods of a model that excludes nodes. If the model were swapped in before
 // then, those Pods would be mistaken for its new replica, which would end the exclusion.
-func (m *member) hasOldPods() bool {
+func (m *modelState) hasOldPods() bool {
 	return m.excluded != "" && (m.hasFailed() || slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding))
 }
 
 // isLeavingFailingNode reports whether a model must scale to zero to leave a failing node, and the manager has not acted yet.
-func (m *member) isLeavingFailingNode() bool {
+func (m *modelState) isLeavingFailingNode() bool {
 	excludesNodes := m.excluded != "" || m.Swap.ExcludedNodes != ""
 	return excludesNodes && m.next.IsAtZero && m.hasFailed()
 }

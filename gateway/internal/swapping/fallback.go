@@ -15,16 +15,18 @@ type Names struct {
 }
 
 // fallsBackSoon reports whether a model's requests go to its fallback before a swap could complete.
-func (m *member) fallsBackSoon() bool { return m.Names.Fallback != "" && m.Hold < demand.WishTime }
+func (m *modelState) fallsBackSoon() bool {
+	return m.Names.Fallback != "" && m.BufferTimeout < demand.DivertedDemandTime
+}
 
 // isDiverted reports whether other models serve the requests for which a model is waiting.
-func (m *member) isDiverted() bool {
-	return m.Use == demand.Wished || m.hasRequests() && m.fallsBackSoon()
+func (m *modelState) isDiverted() bool {
+	return m.Use == demand.Diverted || m.hasRequests() && m.fallsBackSoon()
 }
 
 // isServedBy reports whether another model serves a waiting model's requests. If that model were swapped out, nothing would serve
 // them during the cold start, and the same requests would then swap the two models back. An active schedule prevents the latter.
-func (m *member) isServedBy(other *member) bool {
+func (m *modelState) isServedBy(other *modelState) bool {
 	if !m.isDiverted() || m.HasActiveSchedule || other.hasFailed() {
 		return false
 	}
@@ -32,5 +34,5 @@ func (m *member) isServedBy(other *member) bool {
 	isOnSameHost := own.Namespace == others.Namespace && strings.EqualFold(own.Host, others.Host)
 	isFallback := isOnSameHost && (slices.Contains(others.Models, own.Fallback) || slices.Contains(others.Aliases, own.Fallback))
 	sharesAlias := slices.ContainsFunc(own.Aliases, func(alias string) bool { return own.Shares(others.Offer, alias) })
-	return isFallback || sharesAlias && m.Use == demand.Wished
+	return isFallback || sharesAlias && m.Use == demand.Diverted
 }

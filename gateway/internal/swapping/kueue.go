@@ -32,7 +32,7 @@ type submission struct {
 	clusterQueue string
 	// workload belongs to the model's first replica. It is nil until Kueue has created it.
 	workload *kueuequota.Workload
-	verdict  kueuequota.Verdict
+	verdict  kueuequota.AdmissionState
 	// shortfalls is the quota that the model lacks for the flavors that chooseOption has selected.
 	shortfalls []capacity.Shortfall
 	lacking    []kueuequota.Quota
@@ -55,7 +55,7 @@ func (p *pass) readVerdicts() {
 		if s.workload != nil {
 			s.clusterQueue = s.workload.ClusterQueue
 		}
-		m.kueue, s.verdict = s, s.workload.Verdict()
+		m.kueue, s.verdict = s, s.workload.AdmissionState()
 		if m.bypassesKueue() {
 			s.verdict = kueuequota.Admitted
 			continue
@@ -71,20 +71,20 @@ func (p *pass) readVerdicts() {
 }
 
 // bypassesKueue reports whether a model's Pods have turned out not to need admission, for example because kueue.enabled is not set.
-func (m *member) bypassesKueue() bool {
+func (m *modelState) bypassesKueue() bool {
 	return len(m.replicas) > 0 && !kueue.ManagesAny(slices.Concat(m.replicas...))
 }
 
 // firstWorkloadOf returns the Workload of a model's first replica, or nil. It prefers a Workload with enough Pods for that replica, and
 // then the one that is closest to running.
-func (p *pass) firstWorkloadOf(m *member) (first *kueuequota.Workload) {
+func (p *pass) firstWorkloadOf(m *modelState) (first *kueuequota.Workload) {
 	size := func(w *kueuequota.Workload) int { return min(len(w.Pods), len(m.FirstReplica)) }
 	for i := range p.cluster.Kueue.Workloads {
 		w := &p.cluster.Kueue.Workloads[i]
 		if p.ownerOf(w) != m || w.DeletionTimestamp != nil {
 			continue
 		}
-		if first == nil || cmp.Or(cmp.Compare(size(w), size(first)), cmp.Compare(w.Verdict(), first.Verdict())) > 0 {
+		if first == nil || cmp.Or(cmp.Compare(size(w), size(first)), cmp.Compare(w.AdmissionState(), first.AdmissionState())) > 0 {
 			first = w
 		}
 	}
@@ -92,7 +92,7 @@ func (p *pass) firstWorkloadOf(m *member) (first *kueuequota.Workload) {
 }
 
 // ownerOf returns the model with yieldSeconds that has an active Pod in a Workload, or nil.
-func (p *pass) ownerOf(w *kueuequota.Workload) *member {
+func (p *pass) ownerOf(w *kueuequota.Workload) *modelState {
 	for _, pod := range w.Pods {
 		if m := p.owners[pod]; m != nil {
 			return m
@@ -102,7 +102,7 @@ func (p *pass) ownerOf(w *kueuequota.Workload) *member {
 }
 
 // chooseOption selects the flavors for which the victims are available soonest, and then those for which the fewest GPUs are freed.
-func (p *pass) chooseOption(m *member, options []kueuequota.Option) {
+func (p *pass) chooseOption(m *modelState, options []kueuequota.Option) {
 	if len(options) == 0 {
 		return
 	}
@@ -127,7 +127,7 @@ func (p *pass) chooseOption(m *member, options []kueuequota.Option) {
 	p.useOption(m, best)
 }
 
-func (p *pass) useOption(m *member, option kueuequota.Option) {
+func (p *pass) useOption(m *modelState, option kueuequota.Option) {
 	admitted := *m.Model
 	admitted.FirstReplica = option.Pods
 	m.Model, m.kueue.shortfalls, m.kueue.lacking = &admitted, nil, nil
@@ -145,9 +145,9 @@ func (p *pass) useOption(m *member, option kueuequota.Option) {
 		for _, w := range p.workloadsBeside(m) {
 			switch {
 			case len(w.Pods) > 0:
-				shortfall.Held[p.lastToStop(w)] += w.Held(quota)
+				shortfall.Held[p.lastToStop(w)] += w.ReservedQuota(quota)
 			case p.hasOutlivedItsPods(w):
-				shortfall.Missing -= w.Held(quota)
+				shortfall.Missing -= w.ReservedQuota(quota)
 			}
 		}
 		m.kueue.shortfalls = append(m.kueue.shortfalls, shortfall)
@@ -155,7 +155,7 @@ func (p *pass) useOption(m *member, option kueuequota.Option) {
 }
 
 // workloadsBeside returns the Workloads in a model's ClusterQueue, except for the model's own.
-func (p *pass) workloadsBeside(m *member) (others []*kueuequota.Workload) {
+func (p *pass) workloadsBeside(m *modelState) (others []*kueuequota.Workload) {
 	for i := range p.cluster.Kueue.Workloads {
 		if w := &p.cluster.Kueue.Workloads[i]; w.ClusterQueue != "" && w.ClusterQueue == m.kueue.clusterQueue && p.ownerOf(w) != m {
 			others = append(others, w)
@@ -182,13 +182,13 @@ func (p *pass) lastToStop(w *kueuequota.Workload) *corev1.Pod {
 // model has scaled to zero, because the model keeps its Workloads during a recovery.
 func (p *pass) hasOutlivedItsPods(w *kueuequota.Workload) bool {
 	owner := modelinfo.ID{Namespace: w.Namespace, Kind: modelinfo.ModelServing, Name: w.Labels[names.LabelModelServing]}
-	hasScaledToZero := func(m *member) bool { return m.ID == owner && m.HasScaledToZero }
+	hasScaledToZero := func(m *modelState) bool { return m.ID == owner && m.HasScaledToZero }
 	return w.IsAbandoned() && (owner.Name == "" || slices.ContainsFunc(p.members, hasScaledToZero))
 }
 
 // awaitsReleasedQuota reports whether Kueue cannot yet admit a model that has claimed capacity, because Pods that hold quota are still
 // stopping.
-func (p *pass) awaitsReleasedQuota(m *member) bool {
+func (p *pass) awaitsReleasedQuota(m *modelState) bool {
 	if m.kueue == nil || m.kueue.verdict != kueuequota.LacksCapacity {
 		return false
 	}
@@ -203,12 +203,12 @@ func (p *pass) awaitsReleasedQuota(m *member) bool {
 }
 
 // hasOutdatedVerdict reports whether a model needs a new verdict before others are swapped out for it.
-func (p *pass) hasOutdatedVerdict(m *member) bool {
+func (p *pass) hasOutdatedVerdict(m *modelState) bool {
 	return m.kueue != nil && slices.ContainsFunc(m.kueue.lacking, func(q kueuequota.Quota) bool { return p.cluster.Kueue.IsOutdated(m.kueue.workload, q) })
 }
 
 // needsReclaimedQuota reports whether the quota that a model lacks is borrowed, and another ClusterQueue is waiting to get it back.
-func (p *pass) needsReclaimedQuota(m *member) bool {
+func (p *pass) needsReclaimedQuota(m *modelState) bool {
 	return m.kueue != nil && slices.ContainsFunc(m.kueue.lacking, func(q kueuequota.Quota) bool { return p.cluster.Kueue.IsReclaimed(m.kueue.clusterQueue, q) })
 }
 
@@ -217,7 +217,7 @@ const timeoutNoticeTime = time.Minute
 
 // recordTimeout starts a backoff for a model that Kueue has just evicted because its Pods were not Ready in time. The manager sees no
 // failure then, because the progress deadline can be longer than Kueue's timeout.
-func (p *pass) recordTimeout(m *member) {
+func (p *pass) recordTimeout(m *modelState) {
 	if !m.isQueued || p.isInBackoff(m) {
 		return
 	}
@@ -238,7 +238,7 @@ func (p *pass) recordTimeout(m *member) {
 
 // hasUnrelatedCompetitor reports whether a Workload that Gangway cannot withdraw is waiting in a model's ClusterQueue. Kueue could give
 // it the freed quota, and then neither the victim nor the waiting model would run.
-func (p *pass) hasUnrelatedCompetitor(m *member) bool {
+func (p *pass) hasUnrelatedCompetitor(m *modelState) bool {
 	return m.kueue != nil && slices.ContainsFunc(p.workloadsBeside(m), func(w *kueuequota.Workload) bool {
 		return w.IsWaiting() && !p.canWithdraw(w, m) && !w.IsAbandoned()
 	})
@@ -248,12 +248,12 @@ func (p *pass) hasUnrelatedCompetitor(m *member) bool {
 const verdictTime = 10 * time.Second
 
 // kueueObstacle returns why no swap can be planned for a model, or the zero Cause if Kueue's verdict allows one.
-func (p *pass) kueueObstacle(m *member) turn.Cause {
+func (p *pass) kueueObstacle(m *modelState) turn.Cause {
 	s := m.kueue
 	switch {
 	case s == nil:
 		return turn.Cause{}
-	case slices.ContainsFunc(p.members, func(other *member) bool { return p.mustWithdrawFor(m, other) }):
+	case slices.ContainsFunc(p.members, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
 		return turn.Cause{Text: earlierModels}
 	case s.verdict == kueuequota.Admitted, s.verdict == kueuequota.LacksCapacity:
 		return turn.Cause{}

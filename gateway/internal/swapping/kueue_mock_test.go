@@ -181,7 +181,7 @@ func (k *mockKueue) describe(cluster *Cluster, all []Model) {
 	for _, w := range k.workloads {
 		o.Workloads = append(o.Workloads, w.object())
 	}
-	o.Link(cluster.Pods)
+	o.Resolve(cluster.Pods)
 }
 
 func (w *mockWorkload) object() (o kueuequota.Workload) {

@@ -85,7 +85,7 @@ func TestNoModelIsSwappedOutWhileAJobWaitsForTheQuota(t *testing.T) {
 func TestAJobThatArrivesDuringASwapDoesNotGetTheQuota(t *testing.T) {
 	forEachStrategy(t, func(t *testing.T, isStrictFIFO bool) {
 		j, first, second := runOneOfTwo(t, 8, func(w *world) { w.useKueue(1).isStrictFIFO = isStrictFIFO })
-		for i := 0; i < 20 && first.Swap.Phase != turn.GaveWay; i++ {
+		for i := 0; i < 20 && first.Swap.Phase != turn.Yielded; i++ {
 			j.run(1)
 		}
 		j.kueue.addJob(1)

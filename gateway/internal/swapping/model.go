@@ -21,10 +21,10 @@ type Model struct {
 	modelinfo.ID
 	// Pool is the same for all models that can be swapped with each other.
 	Pool string
-	// Yield and Hold are the model's yieldSeconds and holdSeconds.
-	Yield, Hold time.Duration
+	// YieldAfter and BufferTimeout are the model's yieldSeconds and holdSeconds.
+	YieldAfter, BufferTimeout time.Duration
 	// Swap and IsAtZero are the last Decision, as stored in the model's HTTPRoute.
-	Swap     turn.Turn
+	Swap     turn.State
 	IsAtZero bool
 	Demand
 	// IsUnschedulable is true if the scheduler or a quota has rejected all of the model's replicas.
@@ -37,7 +37,7 @@ type Model struct {
 	// Observe sets the remaining fields. Decide reads them only if it has a Cluster.
 	Workload
 	Names Names
-	// LacksCapacity is true if the manager reports turn.ReasonNoRoom.
+	// LacksCapacity is true if the manager reports turn.ReasonLacksCapacity.
 	LacksCapacity bool
 	// StartupFailure is the manager's message for turn.ReasonFailedToStart.
 	StartupFailure string
@@ -63,7 +63,7 @@ type Demand struct {
 	IsKeptBySchedule bool
 }
 
-func (m *Model) hasRequests() bool { return m.Use.AsksForTurn() || m.Use == demand.Busy }
+func (m *Model) hasRequests() bool { return m.Use.NeedsServer() || m.Use == demand.Busy }
 
 func (m *Model) isInDemand() bool { return m.hasRequests() || m.HasActiveSchedule }
 
@@ -73,7 +73,7 @@ func (m *Model) isIdle() bool {
 }
 
 // idleSince is only meaningful for a model that isIdle.
-func (m *Model) idleSince() time.Time { return m.Since.Add(m.Yield) }
+func (m *Model) idleSince() time.Time { return m.Since.Add(m.YieldAfter) }
 
 // hasFailed reports whether a model has failed to start. The proxy Pods can see a late startup before the manager does.
 func (m *Model) hasFailed() bool { return m.StartupFailure != "" && m.Use != demand.Busy }
@@ -81,7 +81,7 @@ func (m *Model) hasFailed() bool { return m.StartupFailure != "" && m.Use != dem
 // NeedsCluster reports whether the decision for a model depends on the nodes and their Pods.
 func (m *Model) NeedsCluster() bool {
 	switch m.Swap.Phase {
-	case turn.Asked, turn.Waiting, turn.Next, turn.Woken:
+	case turn.Asked, turn.Waiting, turn.Next, turn.Activated:
 		return true
 	default:
 		mayLeaveNode := m.FailsToStart && m.Kind == modelinfo.ModelServing
@@ -104,9 +104,9 @@ func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []sche
 		m.Workload = OfVLLMService(o, pods, classes)
 	}
 	view := modelinfo.Of(object)
-	trouble, status := turn.Trouble(view.Conditions), view.Turn
+	trouble, status := turn.StartupProblem(view.Conditions), view.SwapStatus
 	m.Names = Names{Offer: sharedalias.Of(in.Claim()), Fallback: view.GatewayRef.Fallback}
-	m.LacksCapacity, m.IsFreeingCapacity = trouble.Reason == turn.ReasonNoRoom, turn.FreesRoom(status)
+	m.LacksCapacity, m.IsFreeingCapacity = trouble.Reason == turn.ReasonLacksCapacity, turn.FreesCapacity(status)
 	if status != nil && status.Start != nil && status.Start.RoomFreedTime != nil {
 		m.FreedCapacityAt = status.Start.RoomFreedTime.Time
 	}

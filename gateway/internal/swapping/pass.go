@@ -28,24 +28,24 @@ type Cluster struct {
 type pass struct {
 	cluster        *Cluster
 	now, recheckAt time.Time
-	members        []*member
+	members        []*modelState
 	// owners maps each Pod of a replica to its model. It omits terminating Pods.
-	owners map[*corev1.Pod]*member
+	owners map[*corev1.Pod]*modelState
 	// present is the cluster as it is now, without the Pods of the models in the queue.
 	present *capacity.Cluster
 	// unrelated caches the result of withUnrelatedPods.
 	unrelated map[string][]*corev1.Pod
 	// candidates are the members in the order in which they are preferred as victims.
-	candidates []*member
+	candidates []*modelState
 	// claimants are the models in the queue that have claimed capacity so far.
-	claimants []*member
+	claimants []*modelState
 }
 
-// member is a Model together with what the pass determines about it.
-type member struct {
+// modelState is a Model together with what the pass determines about it.
+type modelState struct {
 	*Model
 	next Decision
-	// These fields are stored regardless of the model's next phase. See turn.Turn for their meanings.
+	// These fields are stored regardless of the model's next phase. See turn.State for their meanings.
 	failure       turn.Failure
 	idleness      turn.Idleness
 	withholds     bool
@@ -68,28 +68,28 @@ type member struct {
 	// nodes are those that could run one of its Pods if it had the pool to itself. Only a model that was queued has them.
 	nodes sets.Set[string]
 	// victims are the models that this pass is swapping out for this model.
-	victims []*member
+	victims []*modelState
 	// reserved are the victims that this model pauses as they become idle, while it waits for the last of them.
-	reserved []*member
+	reserved []*modelState
 	// loadingVictim is one of the models that this model waits for, if that model is still loading.
-	loadingVictim *member
+	loadingVictim *modelState
 	// reservedFor is the waiting model that needs this model's GPUs. Models behind it in the queue must not take them.
-	reservedFor *member
+	reservedFor *modelState
 }
 
 func newPass(all []Model, cluster *Cluster, now time.Time) *pass {
-	p := &pass{cluster: cluster, now: now.UTC(), owners: map[*corev1.Pod]*member{}}
-	byOwner := make(map[modelinfo.ID]*member, len(all))
+	p := &pass{cluster: cluster, now: now.UTC(), owners: map[*corev1.Pod]*modelState{}}
+	byOwner := make(map[modelinfo.ID]*modelState, len(all))
 	for i := range all {
 		model := &all[i]
-		m := &member{Model: model, next: Decision{Swap: model.Swap, IsAtZero: model.IsAtZero}, failure: model.Swap.Failure, idleness: model.Swap.Idleness}
+		m := &modelState{Model: model, next: Decision{Swap: model.Swap, IsAtZero: model.IsAtZero}, failure: model.Swap.Failure, idleness: model.Swap.Idleness}
 		p.continueRelease(m)
 		p.members, byOwner[m.ID] = append(p.members, m), m
 	}
 	if cluster == nil {
 		return p
 	}
-	replicas := map[*member]map[string][]*corev1.Pod{}
+	replicas := map[*modelState]map[string][]*corev1.Pod{}
 	for i := range cluster.Pods {
 		pod := &cluster.Pods[i]
 		m := byOwner[capacity.OwnerOf(pod)]
@@ -126,26 +126,26 @@ func (p *pass) isBefore(deadline time.Time) bool {
 }
 
 // enter moves a model to a phase other than None. The model keeps its place in the queue.
-func (p *pass) enter(m *member, phase turn.Phase) {
+func (p *pass) enter(m *modelState, phase turn.Phase) {
 	next := &m.next.Swap
 	next.Phase, next.Began, next.Cause, next.Submitted = phase, p.now, turn.Cause{}, time.Time{}
 	if phase == m.Swap.Phase {
 		next.Began = m.Swap.Began
 	}
-	m.next.IsAtZero = phase != turn.Asked && phase != turn.Woken
+	m.next.IsAtZero = phase != turn.Asked && phase != turn.Activated
 }
 
 // isLeaving reports whether the manager is deleting a model's Pods, or is about to.
-func (m *member) isLeaving() bool {
-	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == turn.GaveWay) || m.isLeavingFailingNode()
+func (m *modelState) isLeaving() bool {
+	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == turn.Yielded) || m.isLeavingFailingNode()
 }
 
 // isHolder reports whether a model keeps its capacity unless it is swapped out. During a recovery or a rollout, it can do so
 // without having any Pods.
-func (m *member) isHolder() bool { return !m.isQueued && !m.isLeaving() }
+func (m *modelState) isHolder() bool { return !m.isQueued && !m.isLeaving() }
 
 // hasReplica reports whether a model keeps a replica that serves or whose required Pods are scheduled.
-func (m *member) hasReplica() bool {
+func (m *modelState) hasReplica() bool {
 	// Pods on a lost node still look scheduled, so the manager's report applies until their replacements are scheduled.
 	if m.LacksCapacity && len(m.Urgent) > 0 {
 		return false

@@ -46,7 +46,7 @@ func (j *judged) check(decisions []Decision) {
 			j.fail("%s falls asleep with an open request", m.Name)
 		}
 		isUnderWay := func(other Decision) bool {
-			return other.Swap.Phase == turn.Asked || other.Swap.Phase == turn.Next || other.Swap.Phase == turn.Woken || !other.Swap.Submitted.IsZero()
+			return other.Swap.Phase == turn.Asked || other.Swap.Phase == turn.Next || other.Swap.Phase == turn.Activated || !other.Swap.Submitted.IsZero()
 		}
 		if d.Swap.Withholds && !slices.ContainsFunc(decisions, isUnderWay) {
 			j.fail("%s withholds replicas although no turn is under way", m.Name)
@@ -56,7 +56,7 @@ func (j *judged) check(decisions []Decision) {
 				j.fail("%s names a model of another namespace: %s", m.Name, d.Swap.Cause.Text)
 			}
 		}
-		if d.Swap.Phase != turn.GaveWay || m.Swap.Phase == turn.GaveWay {
+		if d.Swap.Phase != turn.Yielded || m.Swap.Phase == turn.Yielded {
 			continue
 		}
 		helped := slices.IndexFunc(decisions, func(other Decision) bool {
@@ -79,7 +79,7 @@ func (j *judged) checkConsent(m *simulated, others []*simulated) {
 		switch {
 		case other.Pool != m.Pool, other.Priority > m.Priority:
 			j.fail("%s gives way to %s, which has another pool or a lower priority", other.Name, m.Name)
-		case !other.holds, !other.isBroken && (len(other.running) > 0 || j.now.Sub(other.lastServed) < other.Yield):
+		case !other.holds, !other.isBroken && (len(other.running) > 0 || j.now.Sub(other.lastServed) < other.YieldAfter):
 			j.fail("%s is swapped out although it has recently served, or can still receive a request", other.Name)
 		case !other.isBroken && len(other.held) > 0 && other.held[0].Before(m.askingSince):
 			j.fail("%s is swapped out although its requests arrived before those of %s", other.Name, m.Name)

@@ -23,11 +23,11 @@ const (
 )
 
 // needsCapacity reports whether a model belongs in the queue: it has no scheduled replica, and needs one.
-func (p *pass) needsCapacity(m *member) bool {
+func (p *pass) needsCapacity(m *modelState) bool {
 	switch phase := m.next.Swap.Phase; {
 	case p.cluster == nil, m.Replicas == 0, m.hasReplica():
 		return false
-	case phase == turn.GaveWay && !m.HasScaledToZero:
+	case phase == turn.Yielded && !m.HasScaledToZero:
 		return false // Its requests stay buffered until the manager has scaled it to zero.
 	case phase == turn.Next:
 		return true // It loads even if its requests have ended, because its victims have already been swapped out.
@@ -36,12 +36,12 @@ func (p *pass) needsCapacity(m *member) bool {
 	case m.next.IsAtZero:
 		return m.isInDemand()
 	default:
-		return m.LacksCapacity || phase == turn.Woken && !m.hasFailed()
+		return m.LacksCapacity || phase == turn.Activated && !m.hasFailed()
 	}
 }
 
 // enqueue gives a model a place in the queue, unless it already has one.
-func (p *pass) enqueue(m *member) {
+func (p *pass) enqueue(m *modelState) {
 	next := &m.next.Swap
 	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, turn.Pause{}
 	// A model that waits with gated Pods is treated as scaled to zero. At the end of the pass, submit decides whether it keeps the Pods.
@@ -58,28 +58,28 @@ func (p *pass) enqueue(m *member) {
 	// The victims' routes are written first, and the leader may have changed before this model's route was written.
 	for _, other := range p.members {
 		stored := &other.Swap // Use the stored state, because enqueue clears For in the next state.
-		if other.next.Swap.Phase == turn.GaveWay && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
-			next.Helped = stored.Began
+		if other.next.Swap.Phase == turn.Yielded && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
+			next.OthersYieldedAt = stored.Began
 		}
 	}
 }
 
 // expectsRetry reports whether a model has just left the queue because its last request ended.
-func (p *pass) expectsRetry(m *member) bool {
+func (p *pass) expectsRetry(m *modelState) bool {
 	next := &m.next.Swap
 	return next.Phase == turn.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
 }
 
 // unusedPlace makes a place in the queue unique, because a victim identifies the waiting model by that time.
 func (p *pass) unusedPlace(since time.Time) time.Time {
-	for slices.ContainsFunc(p.members, func(m *member) bool { return m.next.Swap.WaitsSince.Equal(since) }) {
+	for slices.ContainsFunc(p.members, func(m *modelState) bool { return m.next.Swap.WaitsSince.Equal(since) }) {
 		since = since.Add(time.Nanosecond)
 	}
 	return since
 }
 
 // serve decides for the models in the queue, starting with the one that has waited longest.
-func (p *pass) serve(queue []*member) {
+func (p *pass) serve(queue []*modelState) {
 	p.present = p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
 		// A claim that has outlived its Pod counts as released. The scheduler waits for it anyway, and its
@@ -90,10 +90,10 @@ func (p *pass) serve(queue []*member) {
 	p.readVerdicts()
 	queue, stranded := p.excludeFailingNodes(p.removeAwaitingChecks(queue))
 	queue = p.removeTooLarge(queue)
-	slices.SortStableFunc(queue, func(a, b *member) int { return p.placeOf(a).Compare(p.placeOf(b)) })
+	slices.SortStableFunc(queue, func(a, b *modelState) int { return p.placeOf(a).Compare(p.placeOf(b)) })
 
 	// A model keeps its claim even against one that has waited longer, because the GPUs were not freed for that one.
-	var others []*member
+	var others []*modelState
 	for _, m := range queue {
 		if p.hadClaim(m) && p.willFit(m, nil, nil) {
 			p.claim(m)
@@ -108,14 +108,14 @@ func (p *pass) serve(queue []*member) {
 		}
 	}
 	p.swapIn()
-	waiting := slices.DeleteFunc(others, func(m *member) bool { return m.next.Swap.Phase != turn.Waiting || m.victims != nil })
+	waiting := slices.DeleteFunc(others, func(m *modelState) bool { return m.next.Swap.Phase != turn.Waiting || m.victims != nil })
 	p.recordIdleness(append(waiting, stranded...))
 }
 
 // offerFreedCapacity lets the models ahead in the queue claim what a swap has freed beyond its own need. They may not have been allowed to
 // swap out that victim themselves, and the models behind them would otherwise get the rest of its GPUs. Models in a Kueue queue are
 // skipped, because their Pods are deleted during the swap and they need a new verdict.
-func (p *pass) offerFreedCapacity(ahead []*member) {
+func (p *pass) offerFreedCapacity(ahead []*modelState) {
 	for _, m := range ahead {
 		hasNoVictims := m.next.Swap.Phase == turn.Waiting && m.victims == nil && m.reserved == nil
 		if hasNoVictims && m.kueue == nil && !p.isOverdue(m) && p.willFit(m, p.rivalsOf(m), nil) {
@@ -126,7 +126,7 @@ func (p *pass) offerFreedCapacity(ahead []*member) {
 
 // removeTooLarge takes the models that no swap can help out of the queue. They get Pods anyway, so that the scheduler can
 // explain the problem and a node autoscaler can add nodes.
-func (p *pass) removeTooLarge(queue []*member) []*member {
+func (p *pass) removeTooLarge(queue []*modelState) []*modelState {
 	withoutPool := map[string]*capacity.Cluster{}
 	for _, m := range queue {
 		if withoutPool[m.Pool] == nil {
@@ -142,35 +142,35 @@ func (p *pass) removeTooLarge(queue []*member) []*member {
 			p.leaveToScheduler(m)
 		}
 	}
-	return slices.DeleteFunc(queue, func(m *member) bool { return m.isTooLarge })
+	return slices.DeleteFunc(queue, func(m *modelState) bool { return m.isTooLarge })
 }
 
 // placeOf returns the queue's sort key. A model goes last if it has no requests, or could not use the GPUs that it was given.
-func (p *pass) placeOf(m *member) time.Time {
+func (p *pass) placeOf(m *modelState) time.Time {
 	if m.next.Swap.WaitsSince.IsZero() || p.isOverdue(m) || p.isInBackoff(m) {
 		return p.now.Add(time.Hour)
 	}
 	return m.next.Swap.WaitsSince
 }
 
-func (p *pass) hadClaim(m *member) bool {
-	return m.Swap.Phase == turn.Next || m.Swap.Phase == turn.Woken && !p.isOverdue(m) || m.next.Swap.Helped.After(m.Swap.Began)
+func (p *pass) hadClaim(m *modelState) bool {
+	return m.Swap.Phase == turn.Next || m.Swap.Phase == turn.Activated && !p.isOverdue(m) || m.next.Swap.OthersYieldedAt.After(m.Swap.Began)
 }
 
 // isOverdue reports whether a model should have been scheduled by now. If it seems to fit, then the scheduler applies a
 // constraint that the estimate does not know.
-func (p *pass) isOverdue(m *member) bool {
+func (p *pass) isOverdue(m *modelState) bool {
 	timeout := schedulerTimeout
 	if m.LacksCapacity {
 		timeout = rejectionTimeout
 	}
-	return m.Swap.Phase == turn.Woken && !p.isBefore(m.Swap.Began.Add(timeout))
+	return m.Swap.Phase == turn.Activated && !p.isBefore(m.Swap.Began.Add(timeout))
 }
 
 // leaveToScheduler gives a model Pods without a claim, for as long as it may be in demand.
-func (p *pass) leaveToScheduler(m *member) {
+func (p *pass) leaveToScheduler(m *modelState) {
 	if m.isInDemand() || m.LacksReports {
-		p.enter(m, turn.Woken)
+		p.enter(m, turn.Activated)
 		return
 	}
 	p.recordLostCapacity(m)
@@ -178,12 +178,12 @@ func (p *pass) leaveToScheduler(m *member) {
 }
 
 // claim keeps the capacity for a model's first replica from the models behind it in the queue.
-func (p *pass) claim(m *member) {
+func (p *pass) claim(m *modelState) {
 	p.claimants = append(p.claimants, m)
 	p.releaseStandbyFor(m)
 	if m.next.IsAtZero {
 		p.enter(m, turn.Next)
 	} else {
-		p.enter(m, turn.Woken)
+		p.enter(m, turn.Activated)
 	}
 }

@@ -37,13 +37,13 @@ const (
 )
 
 // reserve keeps the victims of a waiting model for it while some of them are not available yet.
-func (p *pass) reserve(m *member, victims []*member, mayPause bool) {
-	isReserved := func(v *member) bool { return v.reservedFor != nil }
+func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
+	isReserved := func(v *modelState) bool { return v.reservedFor != nil }
 	if mayPause && !slices.ContainsFunc(victims, isReserved) {
 		m.reserved = victims
 	}
 	// A model that loads for its own requests becomes idle eventually, but that can take too long to pause the others.
-	if i := slices.IndexFunc(victims, func(v *member) bool { return v.Use == demand.Wanted && !v.Serves && !v.hasFailed() }); i >= 0 {
+	if i := slices.IndexFunc(victims, func(v *modelState) bool { return v.Use == demand.Wanted && !v.Serves && !v.hasFailed() }); i >= 0 {
 		m.loadingVictim = victims[i]
 	}
 	for _, v := range victims {
@@ -66,14 +66,14 @@ func (p *pass) keepPausesForRetries() {
 		if m.isQueued || !p.expectsRetry(m) {
 			continue
 		}
-		paused := slices.DeleteFunc(slices.Clone(p.members), func(v *member) bool {
+		paused := slices.DeleteFunc(slices.Clone(p.members), func(v *modelState) bool {
 			wasPaused := v.Swap.Phase == turn.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
 			return !wasPaused || !v.isHolder() || !p.canPause(v, m)
 		})
 		if p.hasPausedTooLong(m, paused) {
 			// No victims are selected for a model outside the queue, so all models that could have been victims back off.
-			couldBeVictim := func(v *member) bool { return v.Pool == m.Pool && p.wasRecentlyIdle(v) }
-			p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.members), func(v *member) bool { return !couldBeVictim(v) }))
+			couldBeVictim := func(v *modelState) bool { return v.Pool == m.Pool && p.wasRecentlyIdle(v) }
+			p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.members), func(v *modelState) bool { return !couldBeVictim(v) }))
 			continue
 		}
 		for _, v := range paused {
@@ -83,33 +83,33 @@ func (p *pass) keepPausesForRetries() {
 	}
 }
 
-func (p *pass) canPause(v, waiting *member) bool {
-	return v.Serves && v.Hold >= minHoldToPause && p.availabilityFor(waiting, v) == available
+func (p *pass) canPause(v, waiting *modelState) bool {
+	return v.Serves && v.BufferTimeout >= minHoldToPause && p.availabilityFor(waiting, v) == available
 }
 
 // maxDelay returns how long a reservation of some victims may delay requests that time out after hold. The other half of that
 // time remains for the swaps that follow.
-func maxDelay(hold time.Duration, victims []*member) time.Duration {
+func maxDelay(hold time.Duration, victims []*modelState) time.Duration {
 	var yield time.Duration
 	for _, v := range victims {
-		yield = max(yield, v.Yield)
+		yield = max(yield, v.YieldAfter)
 	}
 	return min(hold/2, yield+pauseAllowance)
 }
 
 // hasPausedTooLong reports whether a waiting model has delayed the requests of one of its victims for too long.
-func (p *pass) hasPausedTooLong(m *member, victims []*member) bool {
-	return slices.ContainsFunc(victims, func(v *member) bool {
+func (p *pass) hasPausedTooLong(m *modelState, victims []*modelState) bool {
+	return slices.ContainsFunc(victims, func(v *modelState) bool {
 		since := v.Swap.Pause.BufferedSince
-		return v.isPausedFor(m) && !since.IsZero() && !p.isBefore(since.Add(maxDelay(v.Hold, victims)))
+		return v.isPausedFor(m) && !since.IsZero() && !p.isBefore(since.Add(maxDelay(v.BufferTimeout, victims)))
 	})
 }
 
 // isReservedAgainst reports whether a waiting model must leave a running model to a model ahead of it in the queue.
-func (p *pass) isReservedAgainst(m, holder *member) bool {
+func (p *pass) isReservedAgainst(m, holder *modelState) bool {
 	owner, since := holder.reservedFor, m.next.Swap.WaitsSince
 	// A model with a short holdSeconds typically has a fallback. It must not be able to end every reservation within seconds.
-	hold := max(m.Hold, minHoldToOvertake)
+	hold := max(m.BufferTimeout, minHoldToOvertake)
 	switch {
 	case owner == nil:
 		return false
@@ -121,12 +121,12 @@ func (p *pass) isReservedAgainst(m, holder *member) bool {
 		// The wait restarts when a model overtakes the owner, so that later models cannot overtake it one after another.
 		return p.isBefore(latest(since, owner.loadingVictim.idleness.At).Add(hold / 2))
 	default:
-		return p.isBefore(since.Add(min(headStart, m.Hold/2)))
+		return p.isBefore(since.Add(min(headStart, m.BufferTimeout/2)))
 	}
 }
 
 // takeOverReservations ends the reservations that include some victims, for a model that has waited long enough behind them.
-func (p *pass) takeOverReservations(victims []*member) {
+func (p *pass) takeOverReservations(victims []*modelState) {
 	for _, v := range victims {
 		if owner := v.reservedFor; owner != nil {
 			p.giveUpReservation(owner, owner.reserved)
@@ -135,7 +135,7 @@ func (p *pass) takeOverReservations(victims []*member) {
 }
 
 // giveUpReservation resumes a waiting model's victims, and starts a backoff for those that did not become idle in time.
-func (p *pass) giveUpReservation(m *member, victims []*member) {
+func (p *pass) giveUpReservation(m *modelState, victims []*modelState) {
 	for _, v := range victims {
 		if v.hasRequests() && !v.isPausedFor(m) {
 			v.idleness = turn.Idleness{IgnoredUntil: p.now.Add(reservationBackoff)}
@@ -147,14 +147,14 @@ func (p *pass) giveUpReservation(m *member, victims []*member) {
 	m.reserved = nil
 }
 
-func (p *pass) wasRecentlyIdle(m *member) bool { return p.isBefore(m.idleness.At.Add(idleMemory)) }
+func (p *pass) wasRecentlyIdle(m *modelState) bool { return p.isBefore(m.idleness.At.Add(idleMemory)) }
 
 // recordIdleness remembers which models are idle while another model waits for their GPUs. Other idle periods do not count,
 // so a model that has been busy whenever another model waited does not cause a pause.
-func (p *pass) recordIdleness(waitingModels []*member) {
+func (p *pass) recordIdleness(waitingModels []*modelState) {
 	for _, waiting := range waitingModels {
 		var isLimited *bool
-		isInTheWay := func(m *member) bool {
+		isInTheWay := func(m *modelState) bool {
 			if overlap(m.footprint.Nodes(), waiting.nodes) || overlap(m.nodes, waiting.nodes) {
 				return true
 			}
@@ -175,11 +175,11 @@ func (p *pass) recordIdleness(waitingModels []*member) {
 
 // idleAt returns when a model's GPUs became idle, or zero if they are in use. The time is constant during an idle period, so it
 // is written only once.
-func (m *member) idleAt(waiting *member) time.Time {
+func (m *modelState) idleAt(waiting *modelState) time.Time {
 	switch {
 	case m.isIdle():
 		return m.idleSince()
-	case m.next.Swap.Phase == turn.Woken && m.next.Swap.WaitsSince.After(waiting.next.Swap.WaitsSince):
+	case m.next.Swap.Phase == turn.Activated && m.next.Swap.WaitsSince.After(waiting.next.Swap.WaitsSince):
 		// It has overtaken the waiting model on idle GPUs. If that did not count, a stream of small models could do so forever.
 		return m.next.Swap.Began
 	}

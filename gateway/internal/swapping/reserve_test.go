@@ -18,7 +18,7 @@ func alternating(t *testing.T, seed uint64, yield time.Duration, period int64) (
 	j = judge(t, newWorld(seed, 2))
 	a, b, large = j.add("a", 1, 1), j.add("b", 1, 1), j.add("large", 1, 2)
 	j.start(a, b)
-	a.Yield, a.period, b.Yield, b.period, b.offset = yield, period, yield, period, period/2
+	a.YieldAfter, a.period, b.YieldAfter, b.period, b.offset = yield, period, yield, period, period/2
 	j.run(int(period))
 	a.longestWait, b.longestWait = 0, 0
 	return j, a, b, large
@@ -64,7 +64,7 @@ func TestAStreamOfSmallModelsDoesNotStarveALargeOne(t *testing.T) {
 		large := j.add("large", 1, 2)
 		for i := range int64(5) {
 			small := j.add(fmt.Sprint("small", i), 1, 1)
-			small.Yield, small.period, small.offset = 70*time.Second, 220, 44*i
+			small.YieldAfter, small.period, small.offset = 70*time.Second, 220, 44*i
 		}
 		j.run(400 + j.random.IntN(220))
 		j.request(large)
@@ -87,7 +87,7 @@ func TestTheVictimsAvoidAModelThatIsNeverIdle(t *testing.T) {
 	j := judge(t, newWorld(1, 2, 2))
 	idle, busy, a, b, large := j.add("idle", 1, 1), j.add("busy", 1, 1), j.add("a", 1, 1), j.add("b", 1, 1), j.add("large", 1, 2)
 	j.start(idle, busy, a, b)
-	busy.isAlwaysBusy, a.Yield, a.period, b.Yield, b.period, b.offset = true, 10*time.Second, 18, 10*time.Second, 18, 9
+	busy.isAlwaysBusy, a.YieldAfter, a.period, b.YieldAfter, b.period, b.offset = true, 10*time.Second, 18, 10*time.Second, 18, 9
 	j.run(18)
 	j.request(large)
 	j.runUntil(46, "the large model is scheduled", func() bool { return j.isScheduled(large) })
@@ -100,7 +100,7 @@ func TestAReservationEndsBeforeBufferedRequestsTimeOut(t *testing.T) {
 	for hold, limit := range map[time.Duration]time.Duration{20 * time.Second: 10 * time.Second, time.Hour: 70 * time.Second} {
 		for _, clientsGiveUp := range []bool{false, true} {
 			j, a, b, large := alternating(t, 1, 10*time.Second, 18)
-			a.Hold, b.Hold = hold, hold
+			a.BufferTimeout, b.BufferTimeout = hold, hold
 			j.request(large)
 			paused := j.runUntilPaused(a, b)
 			blocker := map[*simulated]*simulated{a: b, b: a}[paused]
@@ -130,7 +130,7 @@ func TestAReservationBacksOffAfterItWasGivenUp(t *testing.T) {
 	j := judge(t, newWorld(1, 2))
 	a, b, large := j.add("a", 1, 1), j.add("b", 1, 1), j.add("large", 1, 2)
 	j.start(a, b)
-	a.Hold, b.Hold = 20*time.Second, 20*time.Second
+	a.BufferTimeout, b.BufferTimeout = 20*time.Second, 20*time.Second
 	resumed, pauses := map[*simulated]time.Time{}, 0
 	for second := range 1200 {
 		a.isAlwaysBusy, b.isAlwaysBusy = (second+45)%60 >= 12, (second+15)%60 >= 12
@@ -208,7 +208,7 @@ func TestAReservationSurvivesTheRetriesOfAnImpatientClient(t *testing.T) {
 
 func TestAReservationThatEndsBetweenRetriesBacksOff(t *testing.T) {
 	j, a, b, large := alternating(t, 1, 10*time.Second, 18)
-	a.Hold, b.Hold = 10*time.Second, 10*time.Second
+	a.BufferTimeout, b.BufferTimeout = 10*time.Second, 10*time.Second
 	j.request(large)
 	paused := j.runUntilPaused(a, b)
 	blocker := map[*simulated]*simulated{a: b, b: a}[paused]
@@ -246,7 +246,7 @@ func TestOnlyAPodThatWaitsForGPUsPreventsAReservation(t *testing.T) {
 func TestALaterModelWithAShortHoldDoesNotEndAReservation(t *testing.T) {
 	j, a, b, large := alternating(t, 1, 10*time.Second, 18)
 	small := j.add("small", 1, 1)
-	small.Hold, small.isDiverted = time.Second, true
+	small.BufferTimeout, small.isDiverted = time.Second, true
 	j.request(large)
 	j.runUntilPaused(a, b)
 	j.request(small)
@@ -256,7 +256,7 @@ func TestALaterModelWithAShortHoldDoesNotEndAReservation(t *testing.T) {
 
 func TestAModelWithAShortHoldIsNotPausedEarly(t *testing.T) {
 	j, a, b, large := alternating(t, 1, 10*time.Second, 18)
-	a.Hold = 2 * time.Second
+	a.BufferTimeout = 2 * time.Second
 	j.request(large)
 	j.runUntil(64, "the large model is scheduled", func() bool {
 		if a.Swap.Phase == turn.Asked && b.Swap.Phase != turn.Asked {

@@ -13,24 +13,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// rival is an unscheduled replica or role replica that is not withheld for a waiting model. It takes the next capacity that it
+// competitor is an unscheduled replica or role replica that is not withheld for a waiting model. It takes the next capacity that it
 // fits into. Its Pods may not exist yet.
-type rival struct {
+type competitor struct {
 	// index distinguishes the rivals of one waiting model.
 	index int
 	// model is nil for the Pods of an unrelated workload.
-	model *member
+	model *modelState
 	pods  []*corev1.Pod
 }
 
-func podsOf(rivals []rival) (pods []*corev1.Pod) {
+func podsOf(rivals []competitor) (pods []*corev1.Pod) {
 	for _, r := range rivals {
 		pods = append(pods, r.pods...)
 	}
 	return pods
 }
 
-func (p *pass) rivalsOf(waiting *member) (rivals []rival) {
+func (p *pass) rivalsOf(waiting *modelState) (rivals []competitor) {
 	for _, m := range p.members {
 		if m == waiting {
 			continue
@@ -46,7 +46,7 @@ func (p *pass) rivalsOf(waiting *member) (rivals []rival) {
 			// If the scheduler rejects a replica that fits, the replica is waiting for something other than capacity. The exception
 			// is a recovering model, whose own failure may just have freed that capacity.
 			if m.isRecovering() || !models.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
-				rivals = append(rivals, rival{len(rivals), m, pods})
+				rivals = append(rivals, competitor{len(rivals), m, pods})
 			}
 		}
 	}
@@ -55,7 +55,7 @@ func (p *pass) rivalsOf(waiting *member) (rivals []rival) {
 
 // withUnrelatedPods adds the Pending Pods that request GPUs and do not belong to a model with yieldSeconds. The Pods of a Volcano
 // gang form one rival, because they are scheduled only together.
-func (p *pass) withUnrelatedPods(rivals []rival) []rival {
+func (p *pass) withUnrelatedPods(rivals []competitor) []competitor {
 	if p.unrelated == nil {
 		p.unrelated = map[string][]*corev1.Pod{}
 		for i := range p.cluster.Pods {
@@ -69,7 +69,7 @@ func (p *pass) withUnrelatedPods(rivals []rival) []rival {
 	}
 	rivals = slices.Clone(rivals)
 	for _, gang := range slices.Sorted(maps.Keys(p.unrelated)) {
-		rivals = append(rivals, rival{index: len(rivals), pods: p.unrelated[gang]})
+		rivals = append(rivals, competitor{index: len(rivals), pods: p.unrelated[gang]})
 	}
 	return rivals
 }
@@ -85,12 +85,12 @@ func (p *pass) waitsForGPUs(pod *corev1.Pod) bool {
 }
 
 // isRecovering reports whether a model has no scheduled Pod, although the manager does not report a lack of capacity yet.
-func (m *member) isRecovering() bool {
+func (m *modelState) isRecovering() bool {
 	return !m.LacksCapacity && !m.isQueued && !slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding)
 }
 
 // rivalsThatFit returns the rivals that would be scheduled in a cluster, one after the other, beside the claims.
-func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []rival, victims []*member) (scheduled []rival) {
+func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []competitor, victims []*modelState) (scheduled []competitor) {
 	taken := firstReplicas(p.claimants)
 	for _, r := range rivals {
 		if with := slices.Concat(taken, r.pods); !slices.Contains(victims, r.model) && cluster.HasRoom(with) {
@@ -102,12 +102,12 @@ func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []rival, victims 
 
 // extendForRivals changes a selection of victims until the waiting model fits beside the rivals that would take the freed
 // capacity. It counts only those rivals, because a large rival may not fit into what a few victims free.
-func (p *pass) extendForRivals(m *member, rivals []rival, victims, candidates []candidate) (_ []candidate, fits bool) {
-	var counted []rival
-	for !p.willFit(m, rivals, membersOf(victims)) {
+func (p *pass) extendForRivals(m *modelState, rivals []competitor, victims, candidates []candidate) (_ []candidate, fits bool) {
+	var counted []competitor
+	for !p.willFit(m, rivals, modelStatesOf(victims)) {
 		before := len(counted)
-		for _, r := range p.rivalsThatFit(p.expected(m, membersOf(victims)), rivals, membersOf(victims)) {
-			if !slices.ContainsFunc(counted, func(other rival) bool { return other.index == r.index }) {
+		for _, r := range p.rivalsThatFit(p.expected(m, modelStatesOf(victims)), rivals, modelStatesOf(victims)) {
+			if !slices.ContainsFunc(counted, func(other competitor) bool { return other.index == r.index }) {
 				counted = append(counted, r)
 			}
 		}
@@ -121,16 +121,16 @@ func (p *pass) extendForRivals(m *member, rivals []rival, victims, candidates []
 }
 
 // withRivalsAsVictims selects the candidates that have rivals, and as many other candidates as are still needed.
-func (p *pass) withRivalsAsVictims(m *member, rivals []rival, candidates []candidate) (_ []candidate, fits bool) {
+func (p *pass) withRivalsAsVictims(m *modelState, rivals []competitor, candidates []candidate) (_ []candidate, fits bool) {
 	hasRival := func(c candidate) bool {
-		return slices.ContainsFunc(rivals, func(r rival) bool { return r.model == c.member })
+		return slices.ContainsFunc(rivals, func(r competitor) bool { return r.model == c.modelState })
 	}
 	owners := slices.DeleteFunc(slices.Clone(candidates), func(c candidate) bool { return !hasRival(c) })
-	all := membersOf(candidates)
+	all := modelStatesOf(candidates)
 	remaining := p.rivalsThatFit(p.expected(m, all), rivals, all)
-	others, fits := cheapestVictims(p.expected(m, membersOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasRival))
+	others, fits := cheapestVictims(p.expected(m, modelStatesOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasRival))
 	victims := slices.Concat(others, owners)
-	if fits && !p.willFit(m, rivals, membersOf(victims)) {
+	if fits && !p.willFit(m, rivals, modelStatesOf(victims)) {
 		// The rivals could be scheduled on the nodes that the model needs, so more victims are required than with the best placement.
 		victims, fits = slices.Clone(candidates), p.willFit(m, rivals, all)
 	}
@@ -142,9 +142,9 @@ func (p *pass) withRivalsAsVictims(m *member, rivals []rival, candidates []candi
 }
 
 // withoutNeedless spares the victims that a waiting model does not need, starting with the least preferred.
-func (p *pass) withoutNeedless(m *member, rivals []rival, victims []candidate) []candidate {
+func (p *pass) withoutNeedless(m *modelState, rivals []competitor, victims []candidate) []candidate {
 	for i := len(victims) - 1; i >= 0; i-- {
-		if fewer := slices.Delete(slices.Clone(victims), i, i+1); p.willFit(m, rivals, membersOf(fewer)) {
+		if fewer := slices.Delete(slices.Clone(victims), i, i+1); p.willFit(m, rivals, modelStatesOf(fewer)) {
 			victims = fewer
 		}
 	}

@@ -20,11 +20,11 @@ import (
 // standbyPods returns the Pods of the ServingGroups and role replicas that are on standby, or that are being drained because their
 // replacements have taken over. Only Pods that received requests have the standby annotation, so the rest are found by their labels.
 func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby []*corev1.Pod) {
-	type unit struct{ group, roleID string }
-	units := sets.New[unit]()
+	type replicaKey struct{ group, roleID string }
+	units := sets.New[replicaKey]()
 	for _, r := range ms.Status.Removals {
-		if r.Reason == modelinfo.RemovalReasonStandIn {
-			units.Insert(unit{r.Group, r.RoleID})
+		if r.Reason == modelinfo.RemovalReasonReplacement {
+			units.Insert(replicaKey{r.Group, r.RoleID})
 		}
 	}
 	replacesGroups := slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return s.RoleID == "" })
@@ -32,13 +32,13 @@ func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby
 		switch {
 		case pod.Annotations[servers.AnnotationStandby] == "":
 		case replacesGroups:
-			units.Insert(unit{group: pod.Labels[names.LabelGroup]})
+			units.Insert(replicaKey{group: pod.Labels[names.LabelGroup]})
 		default:
-			units.Insert(unit{pod.Labels[names.LabelGroup], pod.Labels[names.LabelRoleID]})
+			units.Insert(replicaKey{pod.Labels[names.LabelGroup], pod.Labels[names.LabelRoleID]})
 		}
 	}
 	for _, pod := range pods {
-		if group := pod.Labels[names.LabelGroup]; isActive(pod) && units.HasAny(unit{group: group}, unit{group, pod.Labels[names.LabelRoleID]}) {
+		if group := pod.Labels[names.LabelGroup]; isActive(pod) && units.HasAny(replicaKey{group: group}, replicaKey{group, pod.Labels[names.LabelRoleID]}) {
 			standby = append(standby, pod)
 		}
 	}
@@ -47,7 +47,7 @@ func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby
 
 // continueRelease keeps a release in effect until the standby replicas are gone. If that takes long, for example because of an open
 // stream or minReadySeconds, their capacity no longer counts as free, so that a waiting model looks for an idle model instead.
-func (p *pass) continueRelease(m *member) {
+func (p *pass) continueRelease(m *modelState) {
 	if len(m.Standby) == 0 {
 		return
 	}
@@ -59,19 +59,19 @@ func (p *pass) continueRelease(m *member) {
 
 // yieldsStandbyPod reports whether one of a model's Pods is on standby, and its capacity counts as free for a waiting model. After the
 // release, the capacity counts as free for all models, because their estimates include the claim that needs it.
-func (m *member) yieldsStandbyPod(pod *corev1.Pod, waiting *member) bool {
+func (m *modelState) yieldsStandbyPod(pod *corev1.Pod, waiting *modelState) bool {
 	return slices.Contains(m.standby, pod) && (!m.standbyNeeded.IsZero() || m.offersStandbyTo(waiting))
 }
 
 // offersStandbyTo reports whether a waiting model may take the capacity of m's standby replicas. A model that is not in demand cannot
 // claim that capacity, because a standby replica might hold stored responses.
-func (m *member) offersStandbyTo(waiting *member) bool {
+func (m *modelState) offersStandbyTo(waiting *modelState) bool {
 	return m.Pool == waiting.Pool && (waiting.isInDemand() || waiting.Swap.Phase == turn.Next)
 }
 
 // releaseStandbyFor releases the standby replicas whose capacity a new claimant needs. The manager then deletes them.
-func (p *pass) releaseStandbyFor(claimant *member) {
-	var kept []*member
+func (p *pass) releaseStandbyFor(claimant *modelState) {
+	var kept []*modelState
 	for _, m := range p.members {
 		if len(m.standby) == 0 || !m.isHolder() || !m.standbyNeeded.IsZero() || !m.offersStandbyTo(claimant) {
 			continue

@@ -50,7 +50,7 @@ func TestAWaitingModelGetsTheGPUsOfAStandbyReplica(t *testing.T) {
 			if got[1].Swap.Phase != test.wantIdle {
 				t.Errorf("the idle model is in phase %q, want %q", got[1].Swap.Phase, test.wantIdle)
 			}
-			if phase := got[3].Swap.Phase; phase != turn.Next && phase != turn.Woken {
+			if phase := got[3].Swap.Phase; phase != turn.Next && phase != turn.Activated {
 				t.Errorf("the bystander does not get its free GPU: %+v", got[3].Swap)
 			}
 		})

@@ -16,28 +16,28 @@ import (
 
 // removeAwaitingChecks takes the models that wait for an admission check out of the swap queue. They keep their quota, like a model that is
 // loading, because a check such as the provisioning of nodes would otherwise have to start again.
-func (p *pass) removeAwaitingChecks(queue []*member) []*member {
+func (p *pass) removeAwaitingChecks(queue []*modelState) []*modelState {
 	for _, m := range queue {
 		if m.kueue != nil && m.kueue.verdict == kueuequota.AwaitsChecks && !m.IsAtZero && (m.isInDemand() || m.LacksReports) {
 			p.enter(m, turn.Waiting)
 			m.isQueued, m.next.Swap.Cause = false, kueueAwaitsChecks
 		}
 	}
-	return slices.DeleteFunc(queue, func(m *member) bool { return !m.isQueued })
+	return slices.DeleteFunc(queue, func(m *modelState) bool { return !m.isQueued })
 }
 
 // submit lets the models that wait for Kueue create Pods, and scales the models that must withdraw to zero.
 func (p *pass) submit() {
-	inOrder := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return m.kueue == nil })
-	slices.SortStableFunc(inOrder, func(a, b *member) int { return p.placeOf(a).Compare(p.placeOf(b)) })
+	inOrder := slices.DeleteFunc(slices.Clone(p.members), func(m *modelState) bool { return m.kueue == nil })
+	slices.SortStableFunc(inOrder, func(a, b *modelState) int { return p.placeOf(a).Compare(p.placeOf(b)) })
 	for i, m := range inOrder {
 		next := &m.next.Swap
 		switch {
-		case next.Phase != turn.Waiting && next.Phase != turn.Next && next.Phase != turn.Woken:
-		case slices.ContainsFunc(p.members, func(other *member) bool { return p.mustWithdrawFor(m, other) }):
+		case next.Phase != turn.Waiting && next.Phase != turn.Next && next.Phase != turn.Activated:
+		case slices.ContainsFunc(p.members, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
 			p.enter(m, turn.Waiting)
 			next.Cause = turn.Cause{Text: earlierModels}
-		case next.Phase != turn.Woken && next.Cause != tooLargeForQuota && p.canHavePods(m, inOrder[:i]):
+		case next.Phase != turn.Activated && next.Cause != tooLargeForQuota && p.canHavePods(m, inOrder[:i]):
 			// The model's additional replicas are withheld, because Kueue might evaluate or admit them instead of the first one.
 			m.next.IsAtZero, m.withholds, next.Submitted = false, true, cmp.Or(m.Swap.Submitted, p.now)
 		}
@@ -48,7 +48,7 @@ func (p *pass) submit() {
 }
 
 // canHavePods reports whether a waiting model can keep its Pods, or create them now.
-func (p *pass) canHavePods(m *member, earlier []*member) bool {
+func (p *pass) canHavePods(m *modelState, earlier []*modelState) bool {
 	s := m.kueue
 	if s.resubmits || s.lacksResourceQuota || m.isLeavingFailingNode() || p.mustStepAside(m) {
 		return false
@@ -57,7 +57,7 @@ func (p *pass) canHavePods(m *member, earlier []*member) bool {
 		return true
 	}
 	// Models submit one at a time, so that Kueue's queue has the same order as the swap queue.
-	isSubmitting := func(other *member) bool {
+	isSubmitting := func(other *modelState) bool {
 		submitted := other.next.Swap.Submitted
 		hasNoWorkload := other.kueue.workload == nil && other.kueue.verdict == kueuequota.Undecided
 		return other.kueue.clusterQueue == s.clusterQueue && hasNoWorkload && !submitted.IsZero() && p.isBefore(submitted.Add(verdictTime))
@@ -67,10 +67,10 @@ func (p *pass) canHavePods(m *member, earlier []*member) bool {
 
 // mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, which might start. The blocking
 // model then submits new Pods, which puts it at the end of Kueue's queue.
-func (p *pass) mustStepAside(m *member) bool {
+func (p *pass) mustStepAside(m *modelState) bool {
 	isHopeless := m.kueue.verdict == kueuequota.Rejected || m.next.Swap.Cause == flavorLacksNodes
 	isAvailable := func(c candidate) bool { return c.availability == available }
-	isBlocked := func(other *member) bool {
+	isBlocked := func(other *modelState) bool {
 		return other.next.Swap.Cause == kueueUndecided && other.kueue.workload != nil && other.kueue.clusterQueue == m.kueue.clusterQueue &&
 			(isHopeless || !p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable))
 	}
@@ -79,7 +79,7 @@ func (p *pass) mustStepAside(m *member) bool {
 }
 
 // mustWithdrawFor reports whether the Pods of a waiting model could take the quota or the nodes that another model is about to get.
-func (p *pass) mustWithdrawFor(m, other *member) bool {
+func (p *pass) mustWithdrawFor(m, other *modelState) bool {
 	if m == other || m.kueue == nil || !m.isQueued && !m.isTooLarge || m.victims != nil || slices.Contains(p.claimants, m) {
 		return false
 	}
@@ -96,7 +96,7 @@ func (p *pass) mustWithdrawFor(m, other *member) bool {
 		return true
 	case !slices.Contains(p.claimants, other):
 		return false
-	case !other.next.Swap.Helped.IsZero(), sharesQueue && other.kueue.verdict != kueuequota.Admitted:
+	case !other.next.Swap.OthersYieldedAt.IsZero(), sharesQueue && other.kueue.verdict != kueuequota.Admitted:
 		return true
 	}
 	// The other model starts without a swap, so this model withdraws only if the other one would not fit beside its Pods.
@@ -105,12 +105,12 @@ func (p *pass) mustWithdrawFor(m, other *member) bool {
 }
 
 // needsFirstPlace reports whether other models' additional replicas must leave Kueue's queue so that Kueue evaluates or admits a model.
-func (p *pass) needsFirstPlace(m *member) bool {
+func (p *pass) needsFirstPlace(m *modelState) bool {
 	isSkipped := !m.next.Swap.Submitted.IsZero() && m.kueue.workload != nil && m.kueue.verdict == kueuequota.Undecided && !p.hasUnrelatedCompetitor(m)
 	return isSkipped || m.victims != nil || slices.Contains(p.claimants, m) && m.kueue.verdict != kueuequota.Admitted
 }
 
-func (p *pass) withholdWaitingReplicas(m *member) {
+func (p *pass) withholdWaitingReplicas(m *modelState) {
 	for _, other := range p.members {
 		sharesQueue := other.kueue != nil && other.kueue.clusterQueue == m.kueue.clusterQueue
 		if sharesQueue && other.isHolder() && other.withholdsFor(m) && len(other.Additional) > 0 {
@@ -120,7 +120,7 @@ func (p *pass) withholdWaitingReplicas(m *member) {
 }
 
 // canWithdraw reports whether Gangway removes a Workload from its queue during a swap for a waiting model.
-func (p *pass) canWithdraw(w *kueuequota.Workload, waiting *member) bool {
+func (p *pass) canWithdraw(w *kueuequota.Workload, waiting *modelState) bool {
 	m := p.ownerOf(w)
 	if m == nil {
 		return false
@@ -129,7 +129,7 @@ func (p *pass) canWithdraw(w *kueuequota.Workload, waiting *member) bool {
 }
 
 // awaitsWithdrawals reports whether the victims of a model must keep running, because the manager has yet to delete competing Pods.
-func (p *pass) awaitsWithdrawals(m *member) bool {
-	hasPods := func(other *member) bool { return len(other.replicas) > 0 && p.mustWithdrawFor(other, m) }
+func (p *pass) awaitsWithdrawals(m *modelState) bool {
+	hasPods := func(other *modelState) bool { return len(other.replicas) > 0 && p.mustWithdrawFor(other, m) }
 	return slices.ContainsFunc(p.members, hasPods) || m.kueue != nil && slices.ContainsFunc(p.workloadsBeside(m), (*kueuequota.Workload).IsWaiting)
 }

@@ -16,7 +16,7 @@ import (
 // put a Pod with one GPU on the node that is being emptied for a Pod with eight, so the largest Pods are created first.
 func (p *pass) swapIn() {
 	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), p.wouldTakeEarlierClaim)
-	slices.SortStableFunc(largestFirst, func(a, b *member) int {
+	slices.SortStableFunc(largestFirst, func(a, b *modelState) int {
 		// Among models of the same size, those that exclude nodes go first, because fewer nodes suit them.
 		return cmp.Or(cmp.Compare(p.largestPodGPUs(b), p.largestPodGPUs(a)), cmp.Compare(len(b.excluded), len(a.excluded)))
 	})
@@ -27,9 +27,9 @@ func (p *pass) swapIn() {
 			continue // Even if it is already Woken, it cannot take any capacity yet.
 		}
 		if m.next.Swap.Phase == turn.Next && !m.hasOldPods() && !p.awaitsReleasedQuota(m) && !p.couldDisplace(m, largestFirst[:i]) {
-			p.enter(m, turn.Woken)
+			p.enter(m, turn.Activated)
 		}
-		if m.next.Swap.Phase == turn.Woken {
+		if m.next.Swap.Phase == turn.Activated {
 			starting = with
 		}
 	}
@@ -37,16 +37,18 @@ func (p *pass) swapIn() {
 
 // wouldTakeEarlierClaim reports whether a model must stay at zero because its additional replicas could take the capacity of an
 // earlier claimant, for which it does not withhold them.
-func (p *pass) wouldTakeEarlierClaim(m *member) bool {
+func (p *pass) wouldTakeEarlierClaim(m *modelState) bool {
 	upToIt := p.claimants[:slices.Index(p.claimants, m)+1]
-	isAtRisk := func(other *member) bool { return other != m && !m.withholdsFor(other) && overlap(m.nodes, other.nodes) }
+	isAtRisk := func(other *modelState) bool {
+		return other != m && !m.withholdsFor(other) && overlap(m.nodes, other.nodes)
+	}
 	return m.next.Swap.Phase == turn.Next && slices.ContainsFunc(upToIt, isAtRisk) &&
 		!p.expected(m, nil).HasRoom(append(firstReplicas(upToIt), slices.Concat(m.Additional...)...))
 }
 
 // couldDisplace reports whether the scheduler could put one of a model's Pods on a node that some other models need. That
 // includes the nodes that are being emptied, because they can be free by the time the Pod is created.
-func (p *pass) couldDisplace(m *member, others []*member) bool {
+func (p *pass) couldDisplace(m *modelState, others []*modelState) bool {
 	var claims []*corev1.Pod
 	for _, other := range others {
 		if !p.areInterchangeable(m, other) {
@@ -61,7 +63,7 @@ func (p *pass) couldDisplace(m *member, others []*member) bool {
 	return !expected.OnNodes(func(name string) bool { return !nodes.Has(name) }).HasRoom(claims)
 }
 
-func (p *pass) largestPodGPUs(m *member) (gpus int64) {
+func (p *pass) largestPodGPUs(m *modelState) (gpus int64) {
 	for _, pod := range m.FirstReplica {
 		gpus = max(gpus, p.cluster.DRA.Requests(pod).GPUs())
 	}
@@ -69,7 +71,7 @@ func (p *pass) largestPodGPUs(m *member) (gpus int64) {
 }
 
 // areInterchangeable reports whether the Pods of two models can take each other's places.
-func (p *pass) areInterchangeable(a, b *member) bool {
+func (p *pass) areInterchangeable(a, b *modelState) bool {
 	pods, dra := slices.Concat(a.FirstReplica, b.FirstReplica), p.cluster.DRA
 	return a.excluded == b.excluded && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		return dra.Requests(pod).GPUs() != dra.Requests(pods[0]).GPUs() || !maps.Equal(pod.Spec.NodeSelector, pods[0].Spec.NodeSelector) ||

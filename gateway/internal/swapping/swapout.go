@@ -11,7 +11,7 @@ import (
 
 // swapOut pauses the victims of a waiting model. Once all of them have confirmed, it scales them to zero, and the waiting model
 // claims their capacity.
-func (p *pass) swapOut(m *member, victims []*member) (hasClaimed bool) {
+func (p *pass) swapOut(m *modelState, victims []*modelState) (hasClaimed bool) {
 	p.takeOverReservations(victims)
 	m.victims = victims
 	var lastPaused time.Time
@@ -20,26 +20,26 @@ func (p *pass) swapOut(m *member, victims []*member) (hasClaimed bool) {
 		p.pause(v, m)
 		lastPaused = latest(lastPaused, v.next.Swap.Began)
 	}
-	hasNotConfirmed := func(v *member) bool { return !v.next.Swap.Pause.IsConfirmed }
+	hasNotConfirmed := func(v *modelState) bool { return !v.next.Swap.Pause.IsConfirmed }
 	// The victims that are needed depend on where the scheduler puts a model that has just been swapped in.
-	isBeingScheduled := func(other *member) bool {
-		return other.next.Swap.Phase == turn.Woken && overlap(other.nodes, m.nodes) && !p.areInterchangeable(other, m)
+	isBeingScheduled := func(other *modelState) bool {
+		return other.next.Swap.Phase == turn.Activated && overlap(other.nodes, m.nodes) && !p.areInterchangeable(other, m)
 	}
 	if slices.ContainsFunc(victims, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingScheduled) ||
 		p.awaitsWithheldPods(m, lastPaused) || p.awaitsWithdrawals(m) {
 		return false
 	}
 	for _, v := range victims {
-		p.enter(v, turn.GaveWay)
+		p.enter(v, turn.Yielded)
 		v.next.Swap.Pause = turn.Pause{}
 	}
-	m.next.Swap.Helped = p.now
+	m.next.Swap.OthersYieldedAt = p.now
 	p.claim(m)
 	return true
 }
 
 // pause tells the proxy Pods to buffer a victim's new requests, or continues an earlier pause.
-func (p *pass) pause(v, waiting *member) {
+func (p *pass) pause(v, waiting *modelState) {
 	p.enter(v, turn.Asked)
 	next := &v.next.Swap
 	next.For, next.Pause = waiting.next.Swap.WaitsSince, turn.Pause{}
@@ -59,7 +59,7 @@ func (p *pass) pause(v, waiting *member) {
 
 // isPausedFor reports whether all proxy Pods have confirmed that they buffer a model's requests for a waiting model. Any request
 // that they report afterwards has not reached a server.
-func (m *member) isPausedFor(waiting *member) bool {
+func (m *modelState) isPausedFor(waiting *modelState) bool {
 	stored := &m.Swap
 	return stored.Pause.IsConfirmed && stored.Phase == turn.Asked && stored.For.Equal(waiting.next.Swap.WaitsSince) && m.Serves && m.Use != demand.Busy
 }

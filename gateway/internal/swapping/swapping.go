@@ -32,7 +32,7 @@ const managerTimeout = 15 * time.Second
 
 // Decision is what to store in a model's HTTPRoute.
 type Decision struct {
-	Swap turn.Turn
+	Swap turn.State
 	// IsAtZero tells the manager to scale the model to zero.
 	IsAtZero bool
 	// IsDiverted is true for a waiting model whose requests are served by other models in the meantime.
@@ -48,7 +48,7 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 	for _, m := range p.members {
 		p.cancelIgnoredSwapOut(m)
 	}
-	var queue []*member
+	var queue []*modelState
 	for _, m := range p.members {
 		p.clearBackoff(m)
 		if p.needsCapacity(m) {
@@ -81,8 +81,8 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 
 // cancelIgnoredSwapOut resumes a victim that the manager has not scaled to zero, for example because a rollout has just begun.
 // The waiting model did not get any GPUs from it, so this does not count as a failed swap.
-func (p *pass) cancelIgnoredSwapOut(m *member) {
-	if p.cluster == nil || m.Swap.Phase != turn.GaveWay || m.HasScaledToZero {
+func (p *pass) cancelIgnoredSwapOut(m *modelState) {
+	if p.cluster == nil || m.Swap.Phase != turn.Yielded || m.HasScaledToZero {
 		return
 	}
 	if !m.CannotYield && p.isBefore(m.Swap.Began.Add(managerTimeout)) {
@@ -90,18 +90,18 @@ func (p *pass) cancelIgnoredSwapOut(m *member) {
 	}
 	m.next = Decision{}
 	for _, other := range p.members {
-		if other.Swap.Helped.Equal(m.Swap.Began) {
-			other.next.Swap.Helped = time.Time{}
+		if other.Swap.OthersYieldedAt.Equal(m.Swap.Began) {
+			other.next.Swap.OthersYieldedAt = time.Time{}
 		}
 	}
 }
 
 // decideOutsideQueue decides for a model that does not need capacity. It resumes a paused model, so a model stays paused only
 // if a waiting model pauses it again later in the same pass.
-func (p *pass) decideOutsideQueue(m *member) {
+func (p *pass) decideOutsideQueue(m *modelState) {
 	waitsWithPods := !m.next.Swap.Submitted.IsZero() && p.cluster != nil && !m.hasReplica()
 	switch phase := m.next.Swap.Phase; {
-	case phase == turn.GaveWay && (p.cluster != nil || !m.isInDemand()):
+	case phase == turn.Yielded && (p.cluster != nil || !m.isInDemand()):
 	case !m.next.IsAtZero && !waitsWithPods:
 		m.next = Decision{IsAtZero: m.IsPastIdleSeconds}
 	case m.isInDemand():

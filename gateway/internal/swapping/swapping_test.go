@@ -133,7 +133,7 @@ func TestTurnThatGoesToAnotherModelIsRepeated(t *testing.T) {
 	j.run(2)
 	// The estimate has not foreseen this Pod.
 	j.replicas = []*replica{{of: holder, name: "again", nodes: []int{0}, createdAt: j.now.Add(-time.Hour), readyAt: j.now.Add(loadTime)}}
-	holder.Swap, holder.IsAtZero, holder.HasScaledToZero = turn.Turn{}, false, false
+	holder.Swap, holder.IsAtZero, holder.HasScaledToZero = turn.State{}, false, false
 	j.run(30)
 	if !j.isScheduled(waiter) {
 		t.Errorf("the model still waits:\n%s", strings.Join(j.log, "\n"))
@@ -185,7 +185,7 @@ func TestModelThatTheManagerKeepsAwakeIsLetGo(t *testing.T) {
 	j.start(a, b)
 	j.request(waiter)
 	// A rollout begins in the moment in which it gives way.
-	j.world.judge = func(decisions []Decision) { a.CannotYield = a.CannotYield || decisions[0].Swap.Phase == turn.GaveWay }
+	j.world.judge = func(decisions []Decision) { a.CannotYield = a.CannotYield || decisions[0].Swap.Phase == turn.Yielded }
 	j.run(30)
 	j.expect(a, waiter)
 	if !j.serves(a) {
@@ -283,7 +283,7 @@ func TestTheModelThatAnswersInItsPlaceKeepsItsGPUs(t *testing.T) {
 			j := judge(t, newWorld(1, 1))
 			holder, waiter := j.add("holder", 1, 1), j.add("waiter", 1, 1)
 			j.start(holder)
-			holder.Names, waiter.Names, waiter.Hold, waiter.isDiverted = test.holder, test.waiter, test.hold, test.isDiverted
+			holder.Names, waiter.Names, waiter.BufferTimeout, waiter.isDiverted = test.holder, test.waiter, test.hold, test.isDiverted
 			j.request(waiter)
 			j.run(20)
 			if test.waits {
@@ -315,9 +315,9 @@ func TestNobodySleepsBeforeTheWithheldPodsHaveGone(t *testing.T) {
 	busy.Replicas = 2
 	j.start(idle, busy)
 	cluster := j.cluster()
-	idle.Swap, idle.Use, waiter.Use = turn.Turn{Phase: turn.Asked, Began: j.now}, demand.Released, demand.Wanted
+	idle.Swap, idle.Use, waiter.Use = turn.State{Phase: turn.Asked, Began: j.now}, demand.Released, demand.Wanted
 	busy.Swap.Withholds, busy.Use, busy.Additional = true, demand.Busy, [][]*corev1.Pod{{&cluster.Pods[2]}}
-	for after, want := range map[time.Duration]turn.Phase{time.Second: turn.Asked, managerTimeout: turn.GaveWay} {
+	for after, want := range map[time.Duration]turn.Phase{time.Second: turn.Asked, managerTimeout: turn.Yielded} {
 		if got := decide([]Model{idle.Model, busy.Model, waiter.Model}, cluster, j.now.Add(after))[0].Swap.Phase; got != want {
 			t.Errorf("after %s, the idle model is %q, want %q", after, got, want)
 		}

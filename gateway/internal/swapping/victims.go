@@ -12,14 +12,14 @@ import (
 
 // candidate is a running model that could be a victim of a particular waiting model.
 type candidate struct {
-	*member
+	*modelState
 	availability availability
 }
 
 // byVictimPreference puts failed models first, and then the models that have been idle longest. It keeps the order of all
 // other models, so that a reservation does not move between nodes while their requests come and go.
-func byVictimPreference(a, b *member) int {
-	key := func(m *member) (rank int, since time.Time) {
+func byVictimPreference(a, b *modelState) int {
+	key := func(m *modelState) (rank int, since time.Time) {
 		switch {
 		case m.hasFailed():
 			return 0, time.Time{}
@@ -35,7 +35,7 @@ func byVictimPreference(a, b *member) int {
 
 // selectVictims returns the models whose GPUs a waiting model needs, and the worst availability among them. It selects a model
 // with a worse availability only if those with a better one are not enough. The result is nil if even all models are not enough.
-func (p *pass) selectVictims(m *member, rivals []rival) ([]*member, availability) {
+func (p *pass) selectVictims(m *modelState, rivals []competitor) ([]*modelState, availability) {
 	candidates, cluster := p.candidatesFor(m), p.expected(m, nil)
 	victims, fits := cheapestVictims(cluster, p.withClaims(m, nil), candidates)
 	if m.kueue != nil && len(victims) > 1 {
@@ -47,11 +47,11 @@ func (p *pass) selectVictims(m *member, rivals []rival) ([]*member, availability
 	if !fits {
 		return nil, protected
 	}
-	return membersOf(victims), worstOf(victims)
+	return modelStatesOf(victims), worstOf(victims)
 }
 
 // candidatesFor returns the running models of a waiting model's pool, ordered by availability and then by preference.
-func (p *pass) candidatesFor(m *member) []candidate {
+func (p *pass) candidatesFor(m *modelState) []candidate {
 	candidates := make([]candidate, 0, len(p.candidates))
 	for _, other := range p.candidates {
 		if other != m && other.Pool == m.Pool && other.isHolder() {
@@ -118,7 +118,7 @@ func greedyVictims(fit *capacity.Fit, candidates []candidate) (victims []candida
 }
 
 // cost is the number of working GPUs that swapping out a model frees. A failed model's GPUs do no work.
-func (m *member) cost() int64 {
+func (m *modelState) cost() int64 {
 	if m.hasFailed() {
 		return 0
 	}
@@ -139,9 +139,9 @@ func worstOf(victims []candidate) (worst availability) {
 	return worst
 }
 
-func membersOf(victims []candidate) (members []*member) {
+func modelStatesOf(victims []candidate) (members []*modelState) {
 	for _, v := range victims {
-		members = append(members, v.member)
+		members = append(members, v.modelState)
 	}
 	return members
 }

@@ -15,7 +15,7 @@ import (
 // first (swapin.go). If no swap can help it, it gets Pending Pods, and the scheduler explains the problem (queue.go).
 
 // claimOrWait decides for a model in the queue that has no claim yet.
-func (p *pass) claimOrWait(m *member) {
+func (p *pass) claimOrWait(m *modelState) {
 	rivals, cause := p.rivalsOf(m), p.kueueObstacle(m)
 	fits := cause.Text == "" && p.willFit(m, rivals, nil)
 	switch {
@@ -35,7 +35,7 @@ func (p *pass) claimOrWait(m *member) {
 }
 
 // swapOrExplain swaps out other models for a model that does not fit. It returns why the model has to wait, if it still does.
-func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
+func (p *pass) swapOrExplain(m *modelState, rivals []competitor) turn.Cause {
 	if p.isInBackoff(m) {
 		// The model's last swap failed. The status adds that failure and the end of the backoff to this text.
 		return turn.Cause{Text: "other models are using the GPUs", IsLasting: p.isBefore(m.backoffEnd().Add(-turn.LastingWait))}
@@ -70,7 +70,7 @@ func (p *pass) swapOrExplain(m *member, rivals []rival) turn.Cause {
 		p.reserve(m, victims, false)
 	case worst != protected:
 		p.reserve(m, victims, worst == intermittent)
-		if slices.ContainsFunc(m.reserved, func(v *member) bool { return v.next.Swap.Phase == turn.Asked }) {
+		if slices.ContainsFunc(m.reserved, func(v *modelState) bool { return v.next.Swap.Phase == turn.Asked }) {
 			note = "; the other models that it needs are paused as they become idle"
 		}
 	}
@@ -104,7 +104,7 @@ type obstacle struct {
 	holder, text string
 	// isLasting is true if the obstacle normally lasts for minutes, so that clients should not retry at once.
 	isLasting bool
-	applies   func(p *pass, waiting, holder *member) bool
+	applies   func(p *pass, waiting, holder *modelState) bool
 }
 
 const (
@@ -118,50 +118,52 @@ const (
 var obstacles = []obstacle{
 	{
 		availability: protected, holder: "a model with a higher priority", isLasting: true,
-		applies: func(_ *pass, waiting, h *member) bool { return h.Priority > waiting.Priority },
+		applies: func(_ *pass, waiting, h *modelState) bool { return h.Priority > waiting.Priority },
 	},
 	{
 		availability: protected, holder: "the model that is serving its requests instead",
-		applies: func(_ *pass, waiting, h *member) bool { return waiting.isServedBy(h) },
+		applies: func(_ *pass, waiting, h *modelState) bool { return waiting.isServedBy(h) },
 	},
 	{
 		availability: protected, holder: "a model with an active autoscaler schedule", isLasting: true,
-		applies: func(_ *pass, _, h *member) bool { return h.HasActiveSchedule && !h.hasFailed() },
+		applies: func(_ *pass, _, h *modelState) bool { return h.HasActiveSchedule && !h.hasFailed() },
 	},
 	{
 		availability: unavailable, holder: "a model that cannot scale to zero now, for example during a rollout", isLasting: true,
-		applies: func(_ *pass, _, h *member) bool { return h.CannotYield },
+		applies: func(_ *pass, _, h *modelState) bool { return h.CannotYield },
 	},
 	{
 		// Requests that arrived while the holder was paused for the waiting model are buffered, and came later than its own.
 		availability: intermittent, holder: "a busy model",
-		applies: func(_ *pass, waiting, h *member) bool { return h.Serves && h.hasRequests() && !h.isPausedFor(waiting) },
+		applies: func(_ *pass, waiting, h *modelState) bool {
+			return h.Serves && h.hasRequests() && !h.isPausedFor(waiting)
+		},
 	},
 	{
 		availability: unavailable, holder: "a model whose schedule ended less than its yieldSeconds ago",
-		applies: func(_ *pass, _, h *member) bool { return h.Serves && h.IsKeptBySchedule },
+		applies: func(_ *pass, _, h *modelState) bool { return h.Serves && h.IsKeptBySchedule },
 	},
 	{
 		availability: unavailable, text: missingReport,
-		applies: func(_ *pass, _, h *member) bool { return h.LacksReports },
+		applies: func(_ *pass, _, h *modelState) bool { return h.LacksReports },
 	},
 	{
 		availability: unavailable, holder: "a model that is loading",
-		applies: func(_ *pass, waiting, h *member) bool {
+		applies: func(_ *pass, waiting, h *modelState) bool {
 			return !h.hasFailed() && !h.isIdle() && !h.isPausedFor(waiting)
 		},
 	},
 	{
 		availability: unavailable, holder: "a model that is already scaling to zero",
-		applies: func(_ *pass, _, h *member) bool { return h.next.IsAtZero },
+		applies: func(_ *pass, _, h *modelState) bool { return h.next.IsAtZero },
 	},
 	{
 		availability: unavailable, text: earlierModels,
-		applies: func(p *pass, waiting, h *member) bool { return p.isReservedAgainst(waiting, h) },
+		applies: func(p *pass, waiting, h *modelState) bool { return p.isReservedAgainst(waiting, h) },
 	},
 }
 
-func (p *pass) availabilityFor(waiting, holder *member) availability {
+func (p *pass) availabilityFor(waiting, holder *modelState) availability {
 	for i := range obstacles {
 		o := &obstacles[i]
 		switch {
@@ -176,9 +178,9 @@ func (p *pass) availabilityFor(waiting, holder *member) availability {
 }
 
 // describeObstacle returns the most severe obstacle among the victims. It names only those in the waiting model's namespace.
-func (p *pass) describeObstacle(waiting *member, victims []*member) turn.Cause {
+func (p *pass) describeObstacle(waiting *modelState, victims []*modelState) turn.Cause {
 	for _, o := range obstacles {
-		holders := slices.DeleteFunc(slices.Clone(victims), func(h *member) bool { return !o.applies(p, waiting, h) })
+		holders := slices.DeleteFunc(slices.Clone(victims), func(h *modelState) bool { return !o.applies(p, waiting, h) })
 		if len(holders) == 0 {
 			continue
 		}
@@ -200,9 +202,9 @@ func (p *pass) describeObstacle(waiting *member, victims []*member) turn.Cause {
 }
 
 // describeMissingVictims explains why a model would not fit even if all other models of its pool were swapped out.
-func (p *pass) describeMissingVictims(m *member) turn.Cause {
+func (p *pass) describeMissingVictims(m *modelState) turn.Cause {
 	if m.kueue != nil && m.kueue.verdict == kueuequota.LacksCapacity {
-		switch withoutOthers := p.expected(m, membersOf(p.candidatesFor(m))); {
+		switch withoutOthers := p.expected(m, modelStatesOf(p.candidatesFor(m))); {
 		case !withoutOthers.WithinLimits(m.FirstReplica):
 			return quotaHeldByOthers
 		case !withoutOthers.HasRoom(m.FirstReplica):
@@ -214,7 +216,7 @@ func (p *pass) describeMissingVictims(m *member) turn.Cause {
 }
 
 // describeFullLimit names a quota or a queue that is too full for a model. Such a model waits even if GPUs are free.
-func (p *pass) describeFullLimit(m *member) string {
+func (p *pass) describeFullLimit(m *modelState) string {
 	if limit := p.expected(m, nil).Limits.FirstExceeded(m.FirstReplica); limit != nil {
 		return "; " + limit.Kind + " " + limit.Name + " is full"
 	}

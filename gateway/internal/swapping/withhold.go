@@ -10,7 +10,7 @@ import (
 )
 
 // withholdsFor reports whether a waiting model's first replica takes precedence over a model's additional replicas.
-func (m *member) withholdsFor(waiting *member) bool {
+func (m *modelState) withholdsFor(waiting *modelState) bool {
 	return m != waiting && m.Pool == waiting.Pool && m.Priority <= waiting.Priority
 }
 
@@ -30,31 +30,31 @@ func (p *pass) withhold() {
 }
 
 // couldStartWithoutClaim reports whether a model is left to the scheduler, and fits within its quota beside the claimants.
-func (p *pass) couldStartWithoutClaim(m *member) bool {
-	return m.isQueued && m.next.Swap.Phase == turn.Woken && p.expected(m, nil).WithinLimits(p.withClaims(m, nil))
+func (p *pass) couldStartWithoutClaim(m *modelState) bool {
+	return m.isQueued && m.next.Swap.Phase == turn.Activated && p.expected(m, nil).WithinLimits(p.withClaims(m, nil))
 }
 
 // awaitsWithheldPods reports whether the manager has yet to delete the Pods that are withheld for a model. A Volcano queue would
 // admit these Pods as soon as a victim's Pod begins to terminate.
-func (p *pass) awaitsWithheldPods(m *member, since time.Time) bool {
+func (p *pass) awaitsWithheldPods(m *modelState, since time.Time) bool {
 	exists := func(pod *corev1.Pod) bool { return p.owners[pod] != nil }
-	hasPods := slices.ContainsFunc(p.members, func(other *member) bool {
+	hasPods := slices.ContainsFunc(p.members, func(other *modelState) bool {
 		return other.Swap.Withholds && other.withholdsFor(m) && slices.ContainsFunc(slices.Concat(other.Additional...), exists)
 	})
 	return hasPods && p.isBefore(since.Add(managerTimeout))
 }
 
 // awaitsOwnCapacity reports whether a model's first replica is about to take the capacity of the Pods that it replaces.
-func (p *pass) awaitsOwnCapacity(m *member) bool {
+func (p *pass) awaitsOwnCapacity(m *modelState) bool {
 	isReplaced := m.IsFreeingCapacity || p.isBefore(m.FreedCapacityAt.Add(schedulerTimeout))
 	return isReplaced && m.isHolder() && !m.hasReplica() && !m.hasFailed() && p.willFit(m, nil, nil)
 }
 
 // freeQuotaOfTooLargeModels scales the models that are too large to zero if they use quota that m needs. Their Pods are never
 // scheduled, but a quota still counts them.
-func (p *pass) freeQuotaOfTooLargeModels(m *member) {
-	tooLarge := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
-		return !other.isTooLarge || other.next.Swap.Phase != turn.Woken || !other.withholdsFor(m)
+func (p *pass) freeQuotaOfTooLargeModels(m *modelState) {
+	tooLarge := slices.DeleteFunc(slices.Clone(p.members), func(other *modelState) bool {
+		return !other.isTooLarge || other.next.Swap.Phase != turn.Activated || !other.withholdsFor(m)
 	})
 	if len(tooLarge) == 0 || p.expected(m, m.victims).WithinLimits(append(p.withClaims(m, nil), firstReplicas(tooLarge)...)) {
 		return
@@ -65,11 +65,11 @@ func (p *pass) freeQuotaOfTooLargeModels(m *member) {
 	}
 }
 
-func (p *pass) withholdAdditionalReplicas(m *member) {
-	others := slices.DeleteFunc(slices.Clone(p.members), func(other *member) bool {
+func (p *pass) withholdAdditionalReplicas(m *modelState) {
+	others := slices.DeleteFunc(slices.Clone(p.members), func(other *modelState) bool {
 		return !other.withholdsFor(m) || len(other.Additional) == 0 && !other.MayMove || other.isLeaving()
 	})
-	if !slices.ContainsFunc(others, func(other *member) bool { return !other.withholds }) {
+	if !slices.ContainsFunc(others, func(other *modelState) bool { return !other.withholds }) {
 		return
 	}
 	wanted := p.withClaims(m, nil)

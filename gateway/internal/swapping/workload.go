@@ -146,7 +146,7 @@ func newWorkload(pods []*corev1.Pod, conditions []metav1.Condition, classes []sc
 		w.Priority = max(w.Priority, priorityOf(pod, classes))
 	}
 	atZero := ptr.Deref(meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep), metav1.Condition{})
-	w.HasScaledToZero, w.CannotYield = atZero.Status == metav1.ConditionTrue, atZero.Reason == turn.ReasonCannotGiveWay
+	w.HasScaledToZero, w.CannotYield = atZero.Status == metav1.ConditionTrue, atZero.Reason == turn.ReasonCannotYield
 	return w
 }
 

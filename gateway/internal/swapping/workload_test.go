@@ -153,7 +153,7 @@ spec:
 		in.Installed, in.HTTPRoute = true, route.HTTPRoute(in)
 		in.HTTPRoute.Status.Parents = []gatewayv1.RouteParentStatus{{
 			ParentRef: in.HTTPRoute.Spec.ParentRefs[0], ControllerName: names.GatewayController,
-			Conditions: []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *turn.Turn{Withholds: true}.Condition()},
+			Conditions: []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *turn.State{Withholds: true}.Condition()},
 		}}
 		p := plan.Compute(state.Snapshot{ModelServing: ms, Route: in}, time.Unix(1e9, 0))
 		var created []*corev1.Pod

@@ -90,7 +90,7 @@ func newWorld(seed uint64, nodes ...int) *world {
 // add creates a model that sleeps.
 func (w *world) add(name string, size, gpus int) *simulated {
 	m := &simulated{size: size, gpus: gpus, lastUse: w.now, Model: Model{
-		ID: modelinfo.ID{Namespace: "a", Kind: modelinfo.ModelServing, Name: name}, Pool: "a", Yield: yieldTime, Hold: 5 * time.Minute,
+		ID: modelinfo.ID{Namespace: "a", Kind: modelinfo.ModelServing, Name: name}, Pool: "a", YieldAfter: yieldTime, BufferTimeout: 5 * time.Minute,
 		IsAtZero: true, Workload: Workload{Replicas: 1, HasScaledToZero: true},
 	}}
 	for range size {
@@ -186,7 +186,7 @@ func (w *world) admit(m *simulated) {
 }
 
 func (w *world) runDataPlanes(m *simulated) {
-	m.holds = m.Swap.Phase.HoldsRequests()
+	m.holds = m.Swap.Phase.BuffersRequests()
 	if m.isAlwaysBusy && len(m.held) == 0 || m.period > 0 && w.now.Unix()%m.period == m.offset {
 		w.request(m)
 	}
@@ -205,17 +205,17 @@ func (w *world) runDataPlanes(m *simulated) {
 		m.lastServed = m.lastUse
 	}
 	m.running = slices.DeleteFunc(m.running, func(end time.Time) bool { return !end.After(w.now) })
-	isSpare := w.now.Sub(m.lastUse) >= m.Yield && !m.LacksReports
+	isSpare := w.now.Sub(m.lastUse) >= m.YieldAfter && !m.LacksReports
 	switch {
 	case len(m.held) > 0 && m.isDiverted:
-		m.Use, m.Since = demand.Wished, m.held[0]
+		m.Use, m.Since = demand.Diverted, m.held[0]
 	case len(m.held) > 0:
 		m.Use, m.Since = demand.Wanted, m.held[0]
 	case isSpare && m.holds:
 		m.Use, m.Since = demand.Released, m.lastUse
 	case isSpare:
 		m.Use, m.Since = demand.Spare, m.lastUse
-	case w.serves(m) && w.now.Sub(m.lastUse) < m.Yield:
+	case w.serves(m) && w.now.Sub(m.lastUse) < m.YieldAfter:
 		m.Use, m.Since = demand.Busy, time.Time{}
 	default:
 		m.Use, m.Since = demand.Quiet, time.Time{}

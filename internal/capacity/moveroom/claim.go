@@ -14,8 +14,8 @@ import (
 // claimTimeout keeps a model that cannot create its Pods from blocking all other moves.
 const claimTimeout = 5 * time.Minute
 
-// claim follows a confirmed move until its new Pods exist. Until then, no view shows that the move needs capacity.
-type claim struct {
+// confirmedMove follows a confirmed move until its new Pods exist. Until then, no view shows that the move needs capacity.
+type confirmedMove struct {
 	model types.NamespacedName
 	since time.Time
 	// leaving are the Pods of the moving replica, and dismissed are those of its pending replacement.
@@ -24,11 +24,11 @@ type claim struct {
 	wanted int
 }
 
-func (c *claim) hasBegun() bool { return c.leaving != nil }
+func (c *confirmedMove) hasBegun() bool { return c.leaving != nil }
 
-func (c *claim) hasExpired(now time.Time) bool { return now.Sub(c.since) >= claimTimeout }
+func (c *confirmedMove) hasExpired(now time.Time) bool { return now.Sub(c.since) >= claimTimeout }
 
-func (c *claim) begin(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, record *workloadv1alpha1.FailedStartsStatus) {
+func (c *confirmedMove) begin(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, record *workloadv1alpha1.FailedStartsStatus) {
 	c.leaving, c.dismissed = uidsOf(podsOf(pods, record.Group, record.RoleID)), uidsOf(waitingReplacement(ms, record, pods))
 	for _, pod := range pods {
 		if pod.DeletionTimestamp == nil && !c.dismissed.Has(pod.UID) {
@@ -38,7 +38,7 @@ func (c *claim) begin(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, rec
 }
 
 // isComplete reports whether the new Pods exist, or the move has ended in another way. It counts Pods because their names can change.
-func (c *claim) isComplete(pods []*corev1.Pod, status *workloadv1alpha1.ModelServingStatus) bool {
+func (c *confirmedMove) isComplete(pods []*corev1.Pod, status *workloadv1alpha1.ModelServingStatus) bool {
 	if !slices.ContainsFunc(status.FailedStarts, isMoving) {
 		return true
 	}

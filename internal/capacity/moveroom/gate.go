@@ -42,7 +42,7 @@ type Gate struct {
 	isOutdated bool
 	// rechecks counts the reads since a replica last began to need capacity or found some.
 	rechecks int
-	claim    *claim
+	claim    *confirmedMove
 }
 
 // Confirm is like the function Confirm, but postpones the result while it has no usable view. Call Planned with the status that
@@ -134,7 +134,7 @@ func (g *Gate) tryClaim(view *capacity.View, model types.NamespacedName) bool {
 		g.isOutdated = true
 		return false
 	}
-	g.claim = &claim{model: model, since: g.Now()}
+	g.claim = &confirmedMove{model: model, since: g.Now()}
 	return true
 }
 

@@ -27,9 +27,9 @@ var (
 	driverOfSecrets   = regexp.MustCompile(`secret|cert|vault`)
 )
 
-// GiveAccess gives a download the engine's files and token for the hub, and lets the keys of a Secret take precedence. The name of
+// AddHubAccess gives a download the engine's files and token for the hub, and lets the keys of a Secret take precedence. The name of
 // the Secret can be empty. The engine's Pod must have all its volumes and variables by now. The download can be nil.
-func GiveAccess(c *corev1.Container, pod *corev1.PodSpec, secretName string) {
+func AddHubAccess(c *corev1.Container, pod *corev1.PodSpec, secretName string) {
 	if c == nil {
 		return
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // The Pods of all releases have the container that this file builds, so it must never change. Pods since Gangway 0.6.0, and all
-// Jobs, also get GiveAccess.
+// Jobs, also get AddHubAccess.
 
 const tokenVariable = "HF_TOKEN"
 

@@ -21,10 +21,10 @@ func WithExpectedBytes(ms *workloadv1alpha1.ModelServing, bytes int64) *workload
 	return ms
 }
 
-// RequestExpectedRoom is RequestRoom for the size that a model states, if the model keeps its weights in each Pod.
-func RequestExpectedRoom(pod *corev1.PodSpec, ms *workloadv1alpha1.ModelServing) {
+// RequestExpectedDiskSpace is RequestDiskSpace for the size that a model states, if the model keeps its weights in each Pod.
+func RequestExpectedDiskSpace(pod *corev1.PodSpec, ms *workloadv1alpha1.ModelServing) {
 	bytes, err := strconv.ParseInt(ms.Annotations[annotationExpectedBytes], 10, 64)
 	if w := ms.Spec.Weights; err == nil && w != nil && w.HostPath == "" {
-		RequestRoom(pod, bytes)
+		RequestDiskSpace(pod, bytes)
 	}
 }

@@ -9,11 +9,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// RequestRoom makes a Pod that has the init container request room for files of that size on the disk of its node.
+// RequestDiskSpace makes a Pod that has the init container request room for files of that size on the disk of its node.
 //
 // Kubernetes takes the larger of an init container's resources and the sum of the containers' for the Pod. So the init
 // container asks for that sum too. The kubelet evicts a Pod whose emptyDirs exceed its limit, so the limit grows as well.
-func RequestRoom(pod *corev1.PodSpec, bytes int64) {
+func RequestDiskSpace(pod *corev1.PodSpec, bytes int64) {
 	fetch := Of(pod)
 	if fetch == nil || bytes <= 0 {
 		return

@@ -26,9 +26,9 @@ const (
 	LinksContainer    = "gangway-links"
 )
 
-// Give gives a Pod the weights, wherever they are. engineImage is the image of the download for a Pod that runs no
+// AddWeights gives a Pod the weights, wherever they are. engineImage is the image of the download for a Pod that runs no
 // engine itself, such as a router that needs the tokenizer.
-func Give(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
+func AddWeights(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
 	if files.Spec.ClaimName == "" {
 		c := NewDownload(Container, pod, files.Spec.SecretName)
 		c.Command = download.Command(weightsmount.ClaimPath, files.Request())

@@ -24,7 +24,7 @@ type Server struct {
 const weightsPath = "/" + weightsmount.EnvModelPath
 
 func (s *Source) newServer(role *workloadv1alpha1.Role, template *workloadv1alpha1.PodTemplateSpec, index int, isWorker bool) *Server {
-	e, place := engine.Named(s.PluginOf(role.Name)), engine.Model{Roles: s.Roles, Route: s.Route}.PlaceOf(role, isWorker)
+	e, place := engine.Named(s.PluginOf(role.Name)), engine.Model{Roles: s.Roles, Route: s.Route}.RoleContextOf(role, isWorker)
 	if s.WeightsModel != "" {
 		place.ModelPath = weightsPath
 	}

@@ -61,9 +61,9 @@ func Find(reference string) Image {
 	return Image{}
 }
 
-// RoomOn returns the bytes that a node's disk has for images and files together, or 0 if the node does not state its disk. That can
+// DiskCapacity returns the bytes that a node's disk has for images and files together, or 0 if the node does not state its disk. That can
 // be more than Pods may request, since GKE keeps about half of a boot disk for the system and the images.
-func RoomOn(node *corev1.Node) float64 {
+func DiskCapacity(node *corev1.Node) float64 {
 	const fillableShare = 0.85 // With its default settings, the kubelet evicts Pods from a fuller disk.
 	whole, forPods := node.Status.Capacity.StorageEphemeral(), node.Status.Allocatable.StorageEphemeral()
 	return max(fillableShare*whole.AsApproximateFloat64(), forPods.AsApproximateFloat64())

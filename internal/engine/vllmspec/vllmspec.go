@@ -17,7 +17,7 @@ func ExtraArgs(s *v1alpha1.VLLMServiceSpec) commandline.Command {
 
 // Server returns what vLLM reads of a container.
 func Server(c corev1.Container) *engine.Server {
-	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{c}}}, 0, engine.Place{})
+	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{c}}}, 0, engine.RoleContext{})
 }
 
 // GetsCachedTokens reports whether Gangway can add engine.VLLMCachedTokens: vLLM starts with it, and the user has not decided.

@@ -48,9 +48,9 @@ type Queue struct {
 	Limits []Limit
 	// Reservations are those of all queues. The controller adds them for a model with a gang that AwaitsAdmission.
 	Reservations []Reservation
-	// Reported are the shortages that Recall has found, and ReportedHold is what RecallHold has found.
-	Reported     gang.Obstacles
-	ReportedHold gang.Obstacle
+	// Reported are the shortages that Recall has found, and ReportedBlocker is what RecallBlocker has found.
+	Reported        gang.Obstacles
+	ReportedBlocker gang.Obstacle
 }
 
 // Limit is the capability of a queue, and how much of it is used.

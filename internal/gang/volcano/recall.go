@@ -57,11 +57,11 @@ func (s *Scheduler) Recall(conditions []metav1.Condition) {
 	}
 }
 
-// RecallHold takes from a model's conditions what holds its queue. Only the controller reads the gangs of all namespaces.
-func (s *Scheduler) RecallHold(conditions []metav1.Condition) {
+// RecallBlocker takes from a model's conditions what holds its queue. Only the controller reads the gangs of all namespaces.
+func (s *Scheduler) RecallBlocker(conditions []metav1.Condition) {
 	for _, c := range conditions {
 		if holds := parseObstacles(c.Message).Without(gang.QueueShortage); len(holds) > 0 {
-			s.Queue.ReportedHold = cmp.Or(s.Queue.ReportedHold, holds[0])
+			s.Queue.ReportedBlocker = cmp.Or(s.Queue.ReportedBlocker, holds[0])
 		}
 	}
 }

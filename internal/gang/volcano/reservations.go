@@ -74,7 +74,7 @@ func (q *Queue) whyHeld(pg *PodGroup) gang.Obstacle {
 	case !AwaitsAdmission(pg):
 		return gang.Obstacle{}
 	case len(q.Reservations) == 0:
-		return q.ReportedHold
+		return q.ReportedBlocker
 	}
 	others := slices.DeleteFunc(slices.Clone(q.Reservations), func(r Reservation) bool {
 		return r.Namespace == pg.Namespace && r.PodGroup == pg.Name // The two were read at different times.

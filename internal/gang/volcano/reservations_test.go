@@ -86,7 +86,7 @@ func TestWhatHoldsAQueue(t *testing.T) {
 				t.Errorf("the advice for %q is %q", got, advice)
 			}
 			user := &volcano.Scheduler{Queue: volcano.Queue{Name: "q"}}
-			user.RecallHold([]metav1.Condition{{}, {Message: "no nodes; " + got + "; more"}, {}})
+			user.RecallBlocker([]metav1.Condition{{}, {Message: "no nodes; " + got + "; more"}, {}})
 			if recalled := diagnose(user, "Pending"); recalled != got {
 				t.Errorf("recalled %q, want %q", recalled, got)
 			}

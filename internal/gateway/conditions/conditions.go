@@ -74,8 +74,8 @@ const (
 	SharedLimitsNote = "Limits apply across all proxy Pods while the rateLimitStore is available."
 	// StoredUsageNote is the same for a TokenPolicy that keeps usage in a store.
 	StoredUsageNote = "Usage is kept in the rateLimitStore."
-	// StoreAdvice says how a Gateway gets a store.
-	StoreAdvice = "set the Gateway parameter rateLimitStore, or the chart value gateway.store.enabled"
+	// ValkeyAdvice says how a Gateway gets a store.
+	ValkeyAdvice = "set the Gateway parameter rateLimitStore, or the chart value gateway.store.enabled"
 )
 
 // NoKeepAliveOnEnvoyNote is a part of the message of Accepted of a BackendLBPolicy.

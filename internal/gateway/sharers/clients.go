@@ -17,7 +17,7 @@ const maxTargets = 16
 
 // checkClients blames the policy of the strict model's route, because both models have the same levels above their routes.
 func (p pair) checkClients() string {
-	listener := p.open.Place.Listener
+	listener := p.open.Scope.Listener
 	above := policies.TokenPoliciesOn(p.policies, policies.Levels(listener.NamespacedName, listener)...)
 	ofOpen, ofStrict := p.open.ownPolicy(p.policies), p.strict.ownPolicy(p.policies)
 	if ofStrict == nil || ofStrict == ofOpen || !admitsMore(newChain(above, ofOpen), newChain(above, ofStrict), p.alias) {

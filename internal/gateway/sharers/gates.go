@@ -52,8 +52,8 @@ type credential struct {
 // stranger is a holder that no policy names.
 const stranger = ""
 
-// gate is a policy with apiKeys or jwt, together with the policies below it that use its clients.
-type gate struct {
+// authenticator is a policy with apiKeys or jwt, together with the policies below it that use its clients.
+type authenticator struct {
 	sources map[source]terms
 	// listed has the client of each holder in claimValues.
 	listed map[string]string
@@ -64,7 +64,7 @@ type gate struct {
 
 // chain is what the requests of a route pass.
 type chain struct {
-	gates []*gate
+	gates []*authenticator
 	// isClosed is set if a policy has allowedClients, and no policy finds the client.
 	isClosed bool
 }
@@ -77,7 +77,7 @@ func newChain(above []*gangwayv1alpha1.TokenPolicy, own *gangwayv1alpha1.TokenPo
 	}
 	for _, p := range all {
 		if policies.Authenticates(&p.Spec) {
-			c.gates = append(c.gates, newGate(p))
+			c.gates = append(c.gates, newAuthenticator(p))
 		}
 		if len(c.gates) > 0 {
 			c.gates[len(c.gates)-1].restrict(&p.Spec)
@@ -88,8 +88,8 @@ func newChain(above []*gangwayv1alpha1.TokenPolicy, own *gangwayv1alpha1.TokenPo
 	return c
 }
 
-func newGate(p *gangwayv1alpha1.TokenPolicy) *gate {
-	g := &gate{sources: map[source]terms{}, listed: map[string]string{}, models: map[string]sets.Set[string]{}}
+func newAuthenticator(p *gangwayv1alpha1.TokenPolicy) *authenticator {
+	g := &authenticator{sources: map[source]terms{}, listed: map[string]string{}, models: map[string]sets.Set[string]{}}
 	if p.Spec.APIKeys != nil {
 		secret := types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.APIKeys.Secret}
 		g.sources[source{secret: secret}] = terms{audiences: sets.New(audience{}), allowsUnlisted: true}
@@ -113,7 +113,7 @@ func newGate(p *gangwayv1alpha1.TokenPolicy) *gate {
 	return g
 }
 
-func (g *gate) restrict(spec *gangwayv1alpha1.TokenPolicySpec) {
+func (g *authenticator) restrict(spec *gangwayv1alpha1.TokenPolicySpec) {
 	if spec.AllowedClients != nil {
 		g.allowed = narrowed(g.allowed, spec.AllowedClients)
 	}
@@ -132,7 +132,7 @@ func narrowed(before sets.Set[string], names []string) sets.Set[string] {
 	return before.Intersection(sets.New(names...))
 }
 
-func (g *gate) judge(c credential, meantFor audience, alias string) verdict {
+func (g *authenticator) judge(c credential, meantFor audience, alias string) authResult {
 	accepted := g.sources[c.source]
 	listedAs, isListed := g.listed[c.holder]
 	client := cmp.Or(listedAs, c.holder)

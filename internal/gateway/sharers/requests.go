@@ -8,18 +8,18 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// verdict is what a gate makes of the credentials of a request.
-type verdict int8
+// authResult is what a gate makes of the credentials of a request.
+type authResult int8
 
 const (
-	noClient verdict = iota
+	noClient authResult = iota
 	refused
 	admitted
 )
 
 // request stands for all requests that get the same verdict from each gate, so a thousand clients come down to a few requests.
 // It has room for the gates of a Gateway, its listener and two routes.
-type request [4]verdict
+type request [4]authResult
 
 // admitsMore reports whether a request for an alias can pass the open chain, and not the strict chain. The two chains differ
 // only in their last policy.
@@ -34,7 +34,7 @@ func admitsMore(open, strict chain, alias string) bool {
 	}
 	gates := append(slices.Clip(open.gates), strict.gates[len(strict.gates)-1])
 	for r := range possibleRequests(gates, alias) {
-		stopsAt := slices.IndexFunc(r[:], func(v verdict) bool { return v != admitted })
+		stopsAt := slices.IndexFunc(r[:], func(v authResult) bool { return v != admitted })
 		if stopsAt == len(open.gates) {
 			return true
 		}
@@ -47,7 +47,7 @@ func admitsMore(open, strict chain, alias string) bool {
 //
 // It assumes that a Secret can have a key for any name. Admission may not read Secrets, and two routes that are equal only until
 // the next key is created do not have the same guards.
-func possibleRequests(gates []*gate, alias string) sets.Set[request] {
+func possibleRequests(gates []*authenticator, alias string) sets.Set[request] {
 	holders, audiences := sets.New(stranger), map[source]sets.Set[audience]{}
 	for _, g := range gates {
 		holders = holders.Union(g.allowed).Union(sets.KeySet(g.listed)).Union(sets.KeySet(g.models))
@@ -74,7 +74,7 @@ func keysFirst(a, b source) int {
 }
 
 // requestsWith returns the requests with one credential, which can be for several of the audiences.
-func requestsWith(c credential, audiences sets.Set[audience], gates []*gate, alias string) sets.Set[request] {
+func requestsWith(c credential, audiences sets.Set[audience], gates []*authenticator, alias string) sets.Set[request] {
 	all := sets.New(request{})
 	for meantFor := range audiences {
 		var r request

@@ -29,15 +29,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 )
 
-// Place is what models must have in common to share an alias.
-type Place struct {
+// AliasScope is what models must have in common to share an alias.
+type AliasScope struct {
 	Listener        policies.Level
 	Namespace, Host string
 }
 
 // Model is a ModelServing or VLLMService with a weight.
 type Model struct {
-	Place   Place
+	Scope   AliasScope
 	Route   policies.Level
 	Aliases []string
 
@@ -57,7 +57,7 @@ func Read(r *gatewayv1.HTTPRoute) *Model {
 	}
 	aliases, _ := reach.ParseAliases(r.Annotations[reach.AnnotationAliases]) // After an error, the Gateway knows no aliases either.
 	return &Model{
-		Place:   Place{policies.LevelOfParent(r.Spec.ParentRefs[0], r.Namespace), r.Namespace, strings.ToLower(string(r.Spec.Hostnames[0]))},
+		Scope:   AliasScope{policies.LevelOfParent(r.Spec.ParentRefs[0], r.Namespace), r.Namespace, strings.ToLower(string(r.Spec.Hostnames[0]))},
 		Route:   policies.NewLevel("HTTPRoute", r.Namespace, r.Name, ""),
 		Aliases: slices.Sorted(maps.Keys(aliases)),
 		id:      id, created: r.CreationTimestamp.Time, paths: pathsOf(r), cors: corsOf(r),
@@ -67,7 +67,7 @@ func Read(r *gatewayv1.HTTPRoute) *Model {
 func (m *Model) String() string { return fmt.Sprintf("%s %q", m.id.APIKind(), m.id.Name) }
 
 // Gateway returns the Gateway of a model. A gatewayRef cannot name a ListenerSet.
-func (m *Model) Gateway() policies.Level { return m.Place.Listener.Whole() }
+func (m *Model) Gateway() policies.Level { return m.Scope.Listener.Whole() }
 
 // CompareAge sorts the oldest model first.
 func CompareAge(a, b *Model) int {
@@ -104,7 +104,7 @@ var checks = []struct {
 // Compare returns at most one Difference for each check, and none for models that share no alias. The policies must include those
 // that name the two routes or their Gateway.
 func Compare(a, b *Model, all []gangwayv1alpha1.TokenPolicy) (found []Difference) {
-	if a.Place != b.Place || a.Route == b.Route {
+	if a.Scope != b.Scope || a.Route == b.Route {
 		return nil
 	}
 	older, younger := a, b

@@ -7,11 +7,11 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// AddFinder is the way out for a policy that names clients although no policy finds any.
-const AddFinder = "add apiKeys or jwt to this policy, or to a policy above it"
+// AddAuthenticator is the way out for a policy that names clients although no policy finds any.
+const AddAuthenticator = "add apiKeys or jwt to this policy, or to a policy above it"
 
-// NearestFinders returns those that give their clients to a policy without apiKeys and jwt.
-func NearestFinders(ways []Way) (nearest []*Finder) {
+// NearestAuthenticators returns those that give their clients to a policy without apiKeys and jwt.
+func NearestAuthenticators(ways []AuthenticatorChain) (nearest []*Authenticator) {
 	for _, way := range ways {
 		if len(way) > 0 {
 			nearest = append(nearest, way[len(way)-1])
@@ -22,12 +22,12 @@ func NearestFinders(ways []Way) (nearest []*Finder) {
 
 // UnknownClients returns the names in clients and allowedClients that none of the finders has. With a misspelled name, a client
 // silently gets the terms of the rest, or is kept from its own model.
-func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Finder) (found []Mistake) {
+func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Authenticator) (found []Mistake) {
 	if len(finders) == 0 && len(p.Spec.Clients) > 0 {
-		return []Mistake{{"spec.clients", fmt.Sprintf("no request can be attributed to %q, because no policy requires an API key or a token", p.Spec.Clients[0].Name), AddFinder}}
+		return []Mistake{{"spec.clients", fmt.Sprintf("no request can be attributed to %q, because no policy requires an API key or a token", p.Spec.Clients[0].Name), AddAuthenticator}}
 	}
 	isToReport := func(name string) bool {
-		return len(finders) > 0 && len(found) < most && !slices.ContainsFunc(finders, func(f *Finder) bool { return f.mayFind(name) })
+		return len(finders) > 0 && len(found) < most && !slices.ContainsFunc(finders, func(f *Authenticator) bool { return f.mayFind(name) })
 	}
 	for i, name := range p.Spec.AllowedClients {
 		if isToReport(name) {
@@ -47,9 +47,9 @@ func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Finder) (found [
 	return found
 }
 
-// explain says why a name in a policy is no client of the Finder. It never names a client that only a Secret has, and tells
-// another namespace neither the Secret nor the clients of the Finder.
-func (f *Finder) explain(p *gangwayv1alpha1.TokenPolicy, name string) (problem, fix string) {
+// explain says why a name in a policy is no client of the Authenticator. It never names a client that only a Secret has, and tells
+// another namespace neither the Secret nor the clients of the Authenticator.
+func (f *Authenticator) explain(p *gangwayv1alpha1.TokenPolicy, name string) (problem, fix string) {
 	lacks := fmt.Sprintf("TokenPolicy %s identifies the clients, and it has no client named %.253q", f.policy, name)
 	switch owner := f.ownerOfValue[name]; {
 	case f.policy.Namespace != p.Namespace:

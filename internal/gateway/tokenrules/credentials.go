@@ -12,8 +12,8 @@ const UseClientsAbove = "remove apiKeys and jwt from this policy, and list clien
 
 // NoCommonCredential returns a mistake if no key and no token passes both a policy and those on one of the ways to it. A request
 // could still pass with two credentials in two headers, but the clients of OpenAI and Anthropic take one key.
-func NoCommonCredential(own *Finder, ways []Way) []Mistake {
-	if own == nil || !(Way{own}).mayAdmit() {
+func NoCommonCredential(own *Authenticator, ways []AuthenticatorChain) []Mistake {
+	if own == nil || !(AuthenticatorChain{own}).mayAdmit() {
 		return nil // An empty Secret has its own message.
 	}
 	for _, above := range ways {
@@ -36,7 +36,7 @@ func NoCommonCredential(own *Finder, ways []Way) []Mistake {
 
 // mayAdmit reports whether one key or token can pass all Finders, of which there must be some. Audiences and claims are not
 // compared, since a token can have several.
-func (w Way) mayAdmit() bool {
+func (w AuthenticatorChain) mayAdmit() bool {
 	issuers := sets.New(w[0].issuers...)
 	var hashes sets.Set[string] // It is nil while any key may pass.
 	for _, f := range w {

@@ -14,9 +14,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Finder is a TokenPolicy with apiKeys or jwt, which finds the client of a request. The policies below it that have neither
+// Authenticator is a TokenPolicy with apiKeys or jwt, which finds the client of a request. The policies below it that have neither
 // share its clients.
-type Finder struct {
+type Authenticator struct {
 	policy types.NamespacedName
 	// secret is empty without apiKeys, and hashes is nil if the keys are not known.
 	secret string
@@ -29,12 +29,12 @@ type Finder struct {
 	issuers, openIssuers []string
 }
 
-// NewFinder returns nil for a policy that asks for no key and no token. keys is nil if the Secret could not be read.
-func NewFinder(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) *Finder {
+// NewAuthenticator returns nil for a policy that asks for no key and no token. keys is nil if the Secret could not be read.
+func NewAuthenticator(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) *Authenticator {
 	if !policies.Authenticates(&p.Spec) {
 		return nil
 	}
-	f := &Finder{policy: types.NamespacedName{Namespace: p.Namespace, Name: p.Name}, clients: sets.New[string](), ownerOfValue: map[string]string{}}
+	f := &Authenticator{policy: types.NamespacedName{Namespace: p.Namespace, Name: p.Name}, clients: sets.New[string](), ownerOfValue: map[string]string{}}
 	if p.Spec.APIKeys != nil {
 		f.secret = p.Spec.APIKeys.Secret
 	}
@@ -63,7 +63,7 @@ func NewFinder(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) *Finder {
 }
 
 // mayFind reports whether a request can be from a client of this name, as far as that is known.
-func (f *Finder) mayFind(name string) bool {
+func (f *Authenticator) mayFind(name string) bool {
 	isUnlisted := slices.ContainsFunc(f.openIssuers, func(issuer string) bool {
 		return strings.HasPrefix(name, issuer+"#") || strings.HasPrefix(name, issuer+"?sub=")
 	})
@@ -73,5 +73,5 @@ func (f *Finder) mayFind(name string) bool {
 // canBeListed reports whether an entry of a Secret, or of clients, can have a name.
 func canBeListed(name string) bool { return len(validation.IsConfigMapKey(name)) == 0 }
 
-// Way has the Finders that requests on one way pass before they reach a policy, the widest first.
-type Way []*Finder
+// AuthenticatorChain has the Finders that requests on one way pass before they reach a policy, the widest first.
+type AuthenticatorChain []*Authenticator

@@ -17,8 +17,8 @@ import (
 // Header has the model of a request, as in the Inference Extension.
 const Header = "X-Gateway-Model-Name"
 
-// AnswerHeader tells a client which model has answered, if its request was for a shared alias or for a model with a fallback.
-const AnswerHeader = "X-Gangway-Model"
+// RespondingModelHeader tells a client which model has answered, if its request was for a shared alias or for a model with a fallback.
+const RespondingModelHeader = "X-Gangway-Model"
 
 const (
 	listPath  = "/v1/models"

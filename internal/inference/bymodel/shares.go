@@ -16,9 +16,9 @@ type Rule interface {
 	SharesName() bool
 }
 
-// Behind returns the rules that stand behind a name: the first, and if that shares the name, the first rule of each other route
+// RulesForName returns the rules that stand behind a name: the first, and if that shares the name, the first rule of each other route
 // that shares it. It gets the rules of one namespace that match a request, by their precedence, and reuses their memory.
-func Behind[R Rule](matching []R) []R {
+func RulesForName[R Rule](matching []R) []R {
 	found := matching[:0]
 	for _, rule := range matching {
 		isOfKnownRoute := slices.ContainsFunc(found, func(known R) bool { return known.Object() == rule.Object() })
@@ -37,14 +37,14 @@ const (
 	Down Readiness = iota
 	// FallsBack: the model is down, but has a fallback.
 	FallsBack
-	// Asleep: a request wakes the model, and waits for it.
-	Asleep
+	// ScaledToZero: a request wakes the model, and waits for it.
+	ScaledToZero
 	// Serving: the model has a server.
 	Serving
 )
 
-// Share is a model's part in an alias.
-type Share struct {
+// WeightedModel is a model's part in an alias.
+type WeightedModel struct {
 	// Route is NAMESPACE/NAME of the model's HTTPRoute.
 	Route     string
 	Weight    int32
@@ -57,7 +57,7 @@ type Share struct {
 // This is weighted rendezvous hashing: each model draws a lot from its name and the conversation, and the best lot wins. So all
 // data planes agree without any state, and when the weight or the readiness of one model changes, conversations move only to
 // or from that model. The lots must stay the same in all releases.
-func Choose(conversation uint64, shares []Share) (answers, due int) {
+func Choose(conversation uint64, shares []WeightedModel) (answers, due int) {
 	var lotOfAnswering, lotOfDue float64
 	for i, s := range shares {
 		lot := s.draw(conversation)
@@ -74,7 +74,7 @@ func Choose(conversation uint64, shares []Share) (answers, due int) {
 
 // draw returns a lot that is the highest with a probability in proportion to the weight. The lots for the weight 0 are
 // negative, so these models come last, and are equal among themselves.
-func (s Share) draw(conversation uint64) float64 {
+func (s WeightedModel) draw(conversation uint64) float64 {
 	var seed [16]byte
 	binary.LittleEndian.PutUint64(seed[:], conversation)
 	binary.LittleEndian.PutUint64(seed[8:], xxhash.Sum64String(s.Route))

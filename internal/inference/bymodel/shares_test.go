@@ -8,16 +8,16 @@ import (
 
 const conversations = 20_000
 
-func serving(weights ...int32) (shares []Share) {
+func serving(weights ...int32) (shares []WeightedModel) {
 	for i, weight := range weights {
-		shares = append(shares, Share{Route: fmt.Sprint("ai/model-", i), Weight: weight, Readiness: Serving})
+		shares = append(shares, WeightedModel{Route: fmt.Sprint("ai/model-", i), Weight: weight, Readiness: Serving})
 	}
 	return shares
 }
 
 func TestSharesAreThoseOfTheWeights(t *testing.T) {
 	for _, tc := range []struct {
-		shares []Share
+		shares []WeightedModel
 		want   []float64
 	}{
 		{serving(90, 10), []float64{0.9, 0.1}},
@@ -41,7 +41,7 @@ func TestSharesAreThoseOfTheWeights(t *testing.T) {
 func TestConversationsMoveOnlyToTheModelThatGains(t *testing.T) {
 	down := serving(3, 3, 3)
 	down[2].Readiness = Down
-	for name, tc := range map[string]struct{ before, after []Share }{
+	for name, tc := range map[string]struct{ before, after []WeightedModel }{
 		"a higher weight":    {serving(90, 10), serving(50, 50)},
 		"a further model":    {serving(5, 3), serving(5, 3, 2)},
 		"a model is back":    {down, serving(3, 3, 3)},

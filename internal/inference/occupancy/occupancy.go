@@ -28,9 +28,9 @@ type Reading struct {
 	CountsOutput  bool
 }
 
-// StandsStillSince reports whether the engine has requests, and has done nothing for them since an earlier Reading. A frozen
+// StalledSince reports whether the engine has requests, and has done nothing for them since an earlier Reading. A frozen
 // engine goes on answering with the numbers of its last step. One that reads a long prompt has no output, but takes cache.
-func (r Reading) StandsStillSince(earlier Reading) bool {
+func (r Reading) StalledSince(earlier Reading) bool {
 	return r.Running+r.Waiting > 0 && r.CountsOutput && r.Output == earlier.Output && r.Cache == earlier.Cache
 }
 

@@ -9,7 +9,7 @@ import (
 
 const (
 	byteOrderMark = "\xef\xbb\xbf"
-	// longestKey is more than the longest name of a Member with every character escaped.
+	// longestKey is more than the longest name of a Field with every character escaped.
 	longestKey = 160
 	// maxElements limits the result of Request.Elements.
 	maxElements = 64
@@ -29,8 +29,8 @@ type scanner struct {
 	// within is the key of the member whose value is being skipped.
 	within []byte
 	// place is where that value stands, and part describes the innermost object.
-	place      place
-	part       partMembers
+	place      valueContext
+	part       partFields
 	linksMedia bool
 	media      []Span
 	// whiteSpace is the number of bytes that peek has skipped.
@@ -49,7 +49,7 @@ func (r *Request) scanJSON() error {
 	if s.peek(); s.at < len(s.data) {
 		return s.unexpected()
 	}
-	r.LinksMedia, r.Media, r.whiteSpace = s.linksMedia, s.foundMedia(), s.whiteSpace
+	r.ReferencesMedia, r.Media, r.whiteSpace = s.linksMedia, s.foundMedia(), s.whiteSpace
 	return nil
 }
 
@@ -98,7 +98,7 @@ func (s *scanner) value(depth int) error {
 
 func (s *scanner) object(depth int) error {
 	outer := s.part
-	s.part = partMembers{earlierMedia: len(s.media)}
+	s.part = partFields{earlierMedia: len(s.media)}
 	err := s.list(depth, '}')
 	s.notePart()
 	s.part = outer

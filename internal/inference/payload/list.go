@@ -16,7 +16,7 @@ type List struct {
 func (l *List) Size() int { return len(l.rest) }
 
 // List returns the items of a member. A member that is no JSON array has none.
-func (r *Request) List(m Member) List {
+func (r *Request) List(m Field) List {
 	rest, isArray := bytes.CutPrefix(r.Raw(m), []byte("["))
 	if r.Form || !isArray {
 		return List{}
@@ -50,7 +50,7 @@ func (s *scanner) atEndOfList() bool {
 
 // Batch returns the number of prompts in a member that is a list of them, else 0. A list with a number is the tokens of one
 // prompt, between which llama.cpp also takes text.
-func (r *Request) Batch(m Member) (prompts int64) {
+func (r *Request) Batch(m Field) (prompts int64) {
 	raw := r.Raw(m)
 	// Questions can also be the members of an object.
 	if m == Questions && bytes.HasPrefix(raw, []byte("{")) {

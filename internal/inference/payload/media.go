@@ -26,15 +26,15 @@ func (r *Request) MediaIn(within Span) []Span {
 
 // HasURLs reports whether an engine may fetch some media of the request from elsewhere.
 func (r *Request) HasURLs() bool {
-	return r.LinksMedia || slices.ContainsFunc(r.Media, func(s Span) bool { return !isEncoded(r.Data[s.Start+1 : s.End-1]) })
+	return r.ReferencesMedia || slices.ContainsFunc(r.Media, func(s Span) bool { return !isEncoded(r.Data[s.Start+1 : s.End-1]) })
 }
 
-// place says what an engine expects of a value. The items of an array have the place of the array.
-type place uint8
+// valueContext says what an engine expects of a value. The items of an array have the place of the array.
+type valueContext uint8
 
 const (
 	// inText has no media at any depth.
-	inText place = iota
+	inText valueContext = iota
 	inRequest
 	// inPart is a message, a part of its content, or the result of a tool. A string there is text.
 	inPart
@@ -55,36 +55,36 @@ const (
 )
 
 // of returns the place of a member of an object. The name has no quotes and no escapes.
-func (p place) of(name []byte) place {
+func (p valueContext) of(name []byte) valueContext {
 	switch p {
 	case inRequest:
-		return placeInRequest(name)
+		return contextInRequest(name)
 	case inPart:
-		return placeInPart(name)
+		return contextInPart(name)
 	case inNamedParts:
 		return inPart
 	case inMedia:
-		return placeInMedia(name)
+		return contextInMedia(name)
 	case inTensors:
 		return inTensors
 	}
 	return inText
 }
 
-func placeInRequest(name []byte) place {
+func contextInRequest(name []byte) valueContext {
 	switch string(name) {
 	case "tools", "functions", "tool_choice", "response_format", "text", "chat_template_kwargs", "metadata":
 		return inText // These take any JSON, and a chat template can print it.
 	case "instances":
 		return inRequest
 	}
-	if known := placeInPart(name); known != inText {
+	if known := contextInPart(name); known != inText {
 		return known
 	}
 	return inPart // Each API has its own names for its input: messages, input, prompt, query, text_1 and so on.
 }
 
-func placeInPart(name []byte) place {
+func contextInPart(name []byte) valueContext {
 	switch string(name) {
 	case "content", "output", "outputs", "source", "file", "reasoning", "messages", "parts", "multi_modal_data", "kwargs_data":
 		return inPart
@@ -109,7 +109,7 @@ func placeInPart(name []byte) place {
 	return inText
 }
 
-func placeInMedia(name []byte) place {
+func contextInMedia(name []byte) valueContext {
 	switch string(name) {
 	case "url", "data", "image_url":
 		return inMedia
@@ -119,8 +119,8 @@ func placeInMedia(name []byte) place {
 	return inText
 }
 
-// partMembers has the members of an object whose meaning depends on each other. They come in any order.
-type partMembers struct {
+// partFields has the members of an object whose meaning depends on each other. They come in any order.
+type partFields struct {
 	kind, data, url, id Span
 	// earlierMedia is the number of media before the object.
 	earlierMedia int
@@ -196,7 +196,7 @@ func (s *scanner) foundMedia() []Span {
 // textOf returns a string without its quotes.
 func (s *scanner) textOf(value Span) []byte { return s.data[value.Start+1 : value.End-1] }
 
-// noteLink sets Request.LinksMedia for a member whose value is a string. outer is the key of the member that it is within, or
+// noteLink sets Request.ReferencesMedia for a member whose value is a string. outer is the key of the member that it is within, or
 // nil. A link that is overlooked can crash a decode server, so the place does not matter here.
 func (s *scanner) noteLink(outer, name []byte, value Span) {
 	if outer == nil || len(outer) > longestKey {

@@ -33,12 +33,12 @@ var (
 	ErrAmbiguousModel = errors.New(`the request body must contain "model" only once, in lowercase and as plain text`)
 )
 
-// Member is a top-level member of a JSON object, or a field of a form.
-type Member int
+// Field is a top-level member of a JSON object, or a field of a form.
+type Field int
 
 // The members that filters need.
 const (
-	Model Member = iota
+	Model Field = iota
 	Stream
 	StreamOptions
 	MaxTokens
@@ -121,10 +121,10 @@ var names = [...]string{
 	ImageData: "image_data", AudioData: "audio_data", VideoData: "video_data", Images: "images",
 }
 
-func (m Member) String() string { return names[m] }
+func (m Field) String() string { return names[m] }
 
 // generic reports whether other APIs can have a member of this name in any case. No route or limit depends on it.
-func (m Member) generic() bool { return Text <= m }
+func (m Field) generic() bool { return Text <= m }
 
 // Span is the range of a value in Request.Data. It is zero for a member that is absent.
 type Span struct{ Start, End int }
@@ -143,8 +143,8 @@ type Request struct {
 	Model string
 	// Ambiguous names a member that occurs twice or in another case. The last one in lower case counts, as for most servers.
 	Ambiguous string
-	// LinksMedia says that the server has to get an image, a sound or a video from a URL or from its cache.
-	LinksMedia bool
+	// ReferencesMedia says that the server has to get an image, a sound or a video from a URL or from its cache.
+	ReferencesMedia bool
 	// Media are the strings that have an image, a sound, a video or a file, or a link to one, in their order.
 	Media []Span
 	// Concat makes the Data of an edited copy. The default is slices.Concat.
@@ -159,7 +159,7 @@ type Request struct {
 
 // array is a member, and where its first objects end.
 type array struct {
-	member Member
+	member Field
 	ends   []int
 }
 
@@ -189,7 +189,7 @@ func (r *Request) model() string {
 	return name
 }
 
-// record notes the value of a key, if that is a Member.
+// record notes the value of a key, if that is a Field.
 func (r *Request) record(key []byte, value Span, elements []int) error {
 	for m, name := range &names {
 		// Servers written in Go ignore the case of keys.
@@ -198,15 +198,15 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 		}
 		exact := string(key) == name
 		if !exact || r.spans[m] != (Span{}) {
-			if Member(m) == Model {
+			if Field(m) == Model {
 				return ErrAmbiguousModel
 			}
-			if !Member(m).generic() {
+			if !Field(m).generic() {
 				r.Ambiguous = name
 			}
 		}
 		if exact {
-			r.place(Member(m), value, elements)
+			r.place(Field(m), value, elements)
 		}
 		break
 	}
@@ -214,7 +214,7 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 }
 
 // place sets the Span and the Elements of a member.
-func (r *Request) place(m Member, value Span, elements []int) {
+func (r *Request) place(m Field, value Span, elements []int) {
 	r.spans[m] = value
 	if r.Elements(m) != nil {
 		r.arrays = slices.DeleteFunc(slices.Clone(r.arrays), func(a array) bool { return a.member == m })
@@ -225,10 +225,10 @@ func (r *Request) place(m Member, value Span, elements []int) {
 }
 
 // Span returns where the value of a member is.
-func (r *Request) Span(m Member) Span { return r.spans[m] }
+func (r *Request) Span(m Field) Span { return r.spans[m] }
 
 // Raw returns the value of a member as it was sent, or nil.
-func (r *Request) Raw(m Member) []byte {
+func (r *Request) Raw(m Field) []byte {
 	if s := r.spans[m]; s != (Span{}) {
 		return r.Data[s.Start:s.End:s.End]
 	}
@@ -236,7 +236,7 @@ func (r *Request) Raw(m Member) []byte {
 }
 
 // Has reports whether a member is present and not null.
-func (r *Request) Has(m Member) bool { return r.Raw(m) != nil && string(r.Raw(m)) != "null" }
+func (r *Request) Has(m Field) bool { return r.Raw(m) != nil && string(r.Raw(m)) != "null" }
 
 // Inner returns a member of an object within a request. Of two with one name that is the last, as for the engines.
 func Inner(object gjson.Result, name string) (value gjson.Result) {
@@ -249,7 +249,7 @@ func Inner(object gjson.Result, name string) (value gjson.Result) {
 }
 
 // Elements returns where in Raw the first objects of an array end, such as the messages of a chat.
-func (r *Request) Elements(m Member) []int {
+func (r *Request) Elements(m Field) []int {
 	for _, a := range r.arrays {
 		if a.member == m {
 			return a.ends
@@ -259,7 +259,7 @@ func (r *Request) Elements(m Member) []int {
 }
 
 // Text returns the value of a member if it is a string.
-func (r *Request) Text(m Member) string {
+func (r *Request) Text(m Field) string {
 	raw := r.Raw(m)
 	if r.Form {
 		return string(raw)
@@ -281,12 +281,12 @@ func (r *Request) Text(m Member) string {
 func needsDecoding(b byte) bool { return b < ' ' || b > '~' || b == '\\' }
 
 // scalar returns a value without its quotes, since vLLM converts strings to the type that it expects.
-func (r *Request) scalar(m Member) string {
+func (r *Request) scalar(m Field) string {
 	return strings.TrimSpace(cmp.Or(r.Text(m), string(r.Raw(m))))
 }
 
 // Bool reports whether a server can take a member for true.
-func (r *Request) Bool(m Member) bool {
+func (r *Request) Bool(m Field) bool {
 	switch strings.ToLower(r.scalar(m)) {
 	case "true", "t", "yes", "y", "on":
 		return true
@@ -298,7 +298,7 @@ func (r *Request) Bool(m Member) bool {
 }
 
 // Int returns the value of a member if it is a number. It is clamped to 32 bits, so that two can be multiplied.
-func (r *Request) Int(m Member) (int64, bool) {
+func (r *Request) Int(m Field) (int64, bool) {
 	if r.Raw(m) == nil {
 		return 0, false
 	}
@@ -311,8 +311,8 @@ func (r *Request) Int(m Member) (int64, bool) {
 
 // Edit gives a member a value, which is JSON, or plain text in a form.
 type Edit struct {
-	Member Member
-	Value  []byte
+	Field Field
+	Value []byte
 }
 
 // ModelEdit returns the Edit that names another model.
@@ -335,18 +335,18 @@ func (r *Request) With(edits ...Edit) *Request {
 }
 
 func (r *Request) apply(edit Edit) {
-	old, key := r.spans[edit.Member], ""
+	old, key := r.spans[edit.Field], ""
 	if old == (Span{}) {
 		if r.Form {
 			return
 		}
 		end := bytes.LastIndexByte(r.Data, '}')
-		old, key = Span{end, end}, `,"`+edit.Member.String()+`":`
+		old, key = Span{end, end}, `,"`+edit.Field.String()+`":`
 		if bytes.HasSuffix(bytes.TrimSpace(r.Data[:end]), []byte("{")) {
 			key = key[1:]
 		}
 	}
-	r.whiteSpace += whiteSpaceIn(edit.Value) - whiteSpaceIn(r.Raw(edit.Member))
+	r.whiteSpace += whiteSpaceIn(edit.Value) - whiteSpaceIn(r.Raw(edit.Field))
 	r.Data = r.Concat(r.Data[:old.Start], []byte(key), edit.Value, r.Data[old.End:])
 	value := Span{old.Start + len(key), old.Start + len(key) + len(edit.Value)}
 	moved := func(s Span) Span {
@@ -359,7 +359,7 @@ func (r *Request) apply(edit Edit) {
 		r.spans[m] = moved(s)
 	}
 	r.File = moved(r.File)
-	r.place(edit.Member, value, nil)
+	r.place(edit.Field, value, nil)
 	r.Media = slices.DeleteFunc(slices.Clone(r.Media), old.contains)
 	for i, s := range r.Media {
 		r.Media[i] = moved(s)

@@ -78,7 +78,7 @@ func TestValuesAreReadAsServersReadThem(t *testing.T) {
 	if !r.Bool(Stream) || r.Bool(User) || r.Ambiguous != "stream" {
 		t.Errorf("stream is %v, user %v, ambiguous %q", r.Bool(Stream), r.Bool(User), r.Ambiguous)
 	}
-	for m, want := range map[Member]int64{N: 3, BestOf: 2, MaxTokens: math.MaxInt32, NPredict: 0, MaxOutputTokens: 0} {
+	for m, want := range map[Field]int64{N: 3, BestOf: 2, MaxTokens: math.MaxInt32, NPredict: 0, MaxOutputTokens: 0} {
 		if got, ok := r.Int(m); got != want || ok != (want != 0) {
 			t.Errorf("%s is %d, %v, want %d", m, got, ok, want)
 		}
@@ -116,7 +116,7 @@ func FuzzJSON(f *testing.F) {
 			return
 		}
 		for m, name := range &names {
-			if got := r.Raw(Member(m)); !bytes.Equal(got, members[name]) {
+			if got := r.Raw(Field(m)); !bytes.Equal(got, members[name]) {
 				t.Errorf("%s is %s, want %s", name, got, members[name])
 			}
 		}

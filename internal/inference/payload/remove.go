@@ -27,7 +27,7 @@ func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 	}
 	for m, s := range &edited.spans {
 		if search.covers(s) {
-			edited.place(Member(m), Span{}, nil)
+			edited.place(Field(m), Span{}, nil)
 		}
 	}
 	edited.Media = slices.DeleteFunc(edited.Media, search.covers)

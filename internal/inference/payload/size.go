@@ -16,14 +16,14 @@ func (r *Request) TextSize() int {
 	return UnescapedSize(r.Data) - r.whiteSpace
 }
 
-// Weight returns the TextSize of the whole body, in which each of the Media counts as mediaSize. Models differ in what they make
+// WeightedSize returns the TextSize of the whole body, in which each of the Media counts as mediaSize. Models differ in what they make
 // of an image, but hardly by its size in bytes.
-func (r *Request) Weight(mediaSize int) int {
+func (r *Request) WeightedSize(mediaSize int) int {
 	return r.TextSize() + r.mediaSurplus(Span{0, len(r.Data)}, mediaSize)
 }
 
-// WeightOf is Weight for one value in the body.
-func (r *Request) WeightOf(value Span, mediaSize int) int {
+// WeightedSizeOf is WeightedSize for one value in the body.
+func (r *Request) WeightedSizeOf(value Span, mediaSize int) int {
 	return TextSize(r.Data[value.Start:value.End]) + r.mediaSurplus(value, mediaSize)
 }
 

@@ -26,8 +26,8 @@ type Inventory struct {
 	Missing []string
 }
 
-// Sharer is a reader that gives many callers the same Inventory, which they must not change.
-type Sharer interface {
+// SharedReader is a reader that gives many callers the same Inventory, which they must not change.
+type SharedReader interface {
 	Inventory(ctx context.Context, namespace string) (Inventory, error)
 }
 
@@ -39,7 +39,7 @@ func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, er
 
 // ReadAt is Read for a caller with its own clock. The time decides whether a quota still counts a terminating Pod.
 func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Time) (Inventory, error) {
-	if sharer, is := c.(Sharer); is {
+	if sharer, is := c.(SharedReader); is {
 		return sharer.Inventory(ctx, namespace)
 	}
 	var in Inventory

@@ -38,7 +38,7 @@ type Cache interface {
 	client.FieldIndexer
 }
 
-// Indexed wraps a cache so that ReadForModel, ReadForAutoscaler and Set.Rival use an index instead of listing a whole namespace.
+// Indexed wraps a cache so that ReadForModel, ReadForAutoscaler and Set.Competitor use an index instead of listing a whole namespace.
 // Call it only once for each cache.
 //
 // Each kind is indexed when it is first listed. Adding an index starts an informer, which fails while the CRD is missing and is

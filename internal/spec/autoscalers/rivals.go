@@ -23,9 +23,9 @@ var groups = map[string]string{
 	gangwayv1alpha1.RoleScalingAdapterKind: gangwayv1alpha1.GroupName,
 }
 
-// Rival describes the autoscaler that has the say instead of a, or returns "": any HPA, since it does not give way, or an
+// Competitor describes the autoscaler that has the say instead of a, or returns "": any HPA, since it does not give way, or an
 // older ModelAutoscaler. KEDA scales through an HPA.
-func (s Set) Rival(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler) (string, error) {
+func (s Set) Competitor(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler) (string, error) {
 	hpas, err := s.hpasOf(ctx, from, s.SubjectOf(a))
 	if err != nil {
 		return "", err

@@ -41,8 +41,8 @@ func IsUnreachable(node *corev1.Node) bool {
 	return isUnreachable
 }
 
-// MayGoAway reports whether a node has a notice, shuts down or is unreachable. A plain cordon does not count.
-func MayGoAway(node *corev1.Node) bool {
+// IsDisrupted reports whether a node has a notice, shuts down or is unreachable. A plain cordon does not count.
+func IsDisrupted(node *corev1.Node) bool {
 	return Notice(node) != nil || IsShuttingDown(node) || IsUnreachable(node)
 }
 

@@ -34,7 +34,7 @@ func (f Files) Request() download.Request {
 	}
 	switch {
 	case f.Spec.ClaimName != "":
-		request.Task = download.ToClaim
+		request.Task = download.ToPVC
 	case f.Spec.HostPath != "":
 		request.Task = download.ToNode
 	default:

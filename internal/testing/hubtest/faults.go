@@ -55,8 +55,8 @@ func (h *Hub) Recover() {
 	h.faults = nil
 }
 
-// Hold stops each download of weights half way, until release is called.
-func (h *Hub) Hold() (release func()) {
+// StallDownloads stops each download of weights half way, until release is called.
+func (h *Hub) StallDownloads() (release func()) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	released := make(chan struct{})
@@ -64,8 +64,8 @@ func (h *Hub) Hold() (release func()) {
 	return sync.OnceFunc(func() { close(released) })
 }
 
-// Held returns how many downloads wait for their release.
-func (h *Hub) Held() int {
+// StalledDownloads returns how many downloads wait for their release.
+func (h *Hub) StalledDownloads() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.held

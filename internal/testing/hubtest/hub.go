@@ -30,7 +30,7 @@ type Hub struct {
 	models    map[string]*model
 	tokens    map[string]bool
 	faults    []*Fault
-	released  chan struct{} // Not nil after Hold.
+	released  chan struct{} // Not nil after StallDownloads.
 	held      int
 	calls     map[Call]int
 	downloads map[string]int

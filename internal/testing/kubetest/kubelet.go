@@ -219,15 +219,15 @@ func (k *Kubelet) Fail(name string) {
 	})
 }
 
-// Hold keeps Pods with that name prefix in Terminating.
-func (k *Kubelet) Hold(prefix string) {
+// KeepTerminating keeps Pods with that name prefix in Terminating.
+func (k *Kubelet) KeepTerminating(prefix string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.held[prefix] = true
 }
 
-// Release ends the terminating Pods that Hold kept.
-func (k *Kubelet) Release(prefix string) {
+// FinishTerminating ends the terminating Pods that KeepTerminating kept.
+func (k *Kubelet) FinishTerminating(prefix string) {
 	k.t.Helper()
 	k.mu.Lock()
 	delete(k.held, prefix)

@@ -5,15 +5,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Fault is a message about a Pod, with parts of the cause and the way out that a user must be told.
-type Fault struct {
+// Failure is a message about a Pod, with parts of the cause and the way out that a user must be told.
+type Failure struct {
 	// Reason is the kubelet's, and decides where the Message appears.
 	Reason, Message string
-	Cause, WayOut   string
+	Cause, Remedy   string
 }
 
-// Faults are named after the program that prints the message.
-var Faults = map[string]Fault{
+// Failures are named after the program that prints the message.
+var Failures = map[string]Failure{
 	"toolkit-old-driver": {
 		"StartError", "failed to create containerd task: OCI runtime create failed: error running hook: exit status 1, stdout: , stderr: Auto-detected mode as 'legacy'\n" +
 			"nvidia-container-cli: requirement error: unsatisfied condition: cuda>=13.2, please update your driver to a newer version, or use an earlier cuda container: unknown",
@@ -98,8 +98,8 @@ var Faults = map[string]Fault{
 	},
 }
 
-// Strike gives a Pod the status that the fault leaves, and returns the kubelet's Event with the message, or nil.
-func (f Fault) Strike(pod *corev1.Pod) *corev1.Event {
+// Inject gives a Pod the status that the fault leaves, and returns the kubelet's Event with the message, or nil.
+func (f Failure) Inject(pod *corev1.Pod) *corev1.Event {
 	pod.Status = corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{Name: pod.Spec.Containers[0].Name}}}
 	c := &pod.Status.ContainerStatuses[0]
 	switch f.Reason {
@@ -119,7 +119,7 @@ func (f Fault) Strike(pod *corev1.Pod) *corev1.Event {
 	return nil
 }
 
-func (f Fault) event(pod *corev1.Pod) *corev1.Event {
+func (f Failure) event(pod *corev1.Pod) *corev1.Event {
 	return &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: pod.Namespace, Name: pod.Name},

@@ -6,7 +6,7 @@ import (
 )
 
 // Failures has what an engine answers in each Situation, by the name of the Request.
-type Failures map[Situation]map[string]Answer
+type Failures map[Situation]map[string]Response
 
 // Failures returns the recording of that name.
 func (e Engine) Failures() (Failures, error) {

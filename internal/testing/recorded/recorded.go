@@ -53,8 +53,8 @@ func Format(value any) ([]byte, error) {
 	return append([]byte("# Written by the tests in e2e/engines.\n"), text...), err
 }
 
-// Answer is a response of an engine.
-type Answer struct {
+// Response is a response of an engine.
+type Response struct {
 	// Status is 0 if no headers came.
 	Status      int    `json:"status,omitempty"`
 	ContentType string `json:"contentType,omitempty"`
@@ -76,7 +76,7 @@ const (
 )
 
 // ServeHTTP answers as the engine did.
-func (a Answer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (a Response) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.Copy(io.Discard, r.Body) // Only then does the server notice a client that leaves.
 	if a.Status != 0 {
 		w.Header().Set("Content-Type", a.ContentType)

@@ -13,10 +13,10 @@ const (
 
 // Call is a POST to an engine, its answer, and the work that it has caused.
 type Call struct {
-	Path    string `json:"path"`
-	Request string `json:"request"`
-	Answer  Answer `json:"answer"`
-	Work    Work   `json:"work"`
+	Path     string   `json:"path"`
+	Request  string   `json:"request"`
+	Response Response `json:"answer"`
+	Work     Work     `json:"work"`
 }
 
 // Work is what an engine has done according to its metrics or its log. It does not depend on the usage in the answer.

@@ -101,8 +101,8 @@ type Backend struct {
 	RequestsPerServer int `json:"requestsPerServer,omitempty"`
 	// SlotsFollowEngines says that the queue has no fixed number, so that RequestsPerServer is only an estimate.
 	SlotsFollowEngines bool `json:"slotsFollowEngines,omitempty"`
-	// WakesOnRequest says that its model scales to zero.
-	WakesOnRequest bool `json:"wakesOnRequest,omitempty"`
+	// ScalesToZero says that its model scales to zero.
+	ScalesToZero bool `json:"wakesOnRequest,omitempty"`
 	// Load is sorted by server. Only the parameter "load" asks for it.
 	Load     []ServerLoad `json:"load,omitempty"`
 	Problems []string     `json:"problems,omitempty"`
@@ -181,11 +181,11 @@ type Explanation struct {
 	Policies []Policy `json:"policies,omitempty"`
 	Filters  []string `json:"filters,omitempty"`
 	// Operation says what the request asks of a model. It is empty for other backends.
-	Operation string  `json:"operation,omitempty"`
-	Backends  []Share `json:"backends,omitempty"`
-	// Sharers are the models that share the alias of the request. The other fields follow the first, which gets the most.
-	Sharers  []Candidate `json:"sharers,omitempty"`
-	Fallback *Fallback   `json:"fallback,omitempty"`
+	Operation string            `json:"operation,omitempty"`
+	Backends  []WeightedBackend `json:"backends,omitempty"`
+	// AliasMembers are the models that share the alias of the request. The other fields follow the first, which gets the most.
+	AliasMembers []Candidate `json:"sharers,omitempty"`
+	Fallback     *Fallback   `json:"fallback,omitempty"`
 	// Status is that of the data plane's own response. 0: there is none.
 	Status int    `json:"status,omitempty"`
 	Result string `json:"result"`
@@ -220,8 +220,8 @@ type Match struct {
 	Conditions []string `json:"conditions"`
 }
 
-// Share is a Backend with its weight, and with only the servers that can get the request.
-type Share struct {
+// WeightedBackend is a Backend with its weight, and with only the servers that can get the request.
+type WeightedBackend struct {
 	Backend
 	Weight uint32 `json:"weight"`
 	// Note says how it differs from an ordinary backend.
@@ -316,8 +316,8 @@ type AliasModel struct {
 	Name   string `json:"name"`
 	Weight int32  `json:"weight"`
 	// Servers counts the ready servers, without those for prefill.
-	Servers        int  `json:"servers"`
-	WakesOnRequest bool `json:"wakesOnRequest,omitempty"`
+	Servers      int  `json:"servers"`
+	ScalesToZero bool `json:"wakesOnRequest,omitempty"`
 }
 
 // Client is the traffic of a client with one model.

@@ -10,11 +10,11 @@ type Advice map[string]BackendAdvice
 
 // BackendAdvice is what a data plane cannot see itself.
 type BackendAdvice struct {
-	// Claims has those of each data plane, in an order that is the same for all of them, and Own is the index of the data
-	// plane that gets the advice. Claims is empty if the control plane, or a data plane with requests, is of a release
+	// SlotClaims has those of each data plane, in an order that is the same for all of them, and Own is the index of the data
+	// plane that gets the advice. SlotClaims is empty if the control plane, or a data plane with requests, is of a release
 	// without claims.
-	Claims [][]Claim `json:"claims,omitempty"`
-	Own    int       `json:"own,omitempty"`
+	SlotClaims [][]Claim `json:"claims,omitempty"`
+	Own        int       `json:"own,omitempty"`
 	// Others has the requests of each other data plane that has some, in ascending order. It decides the shares where
 	// Claims is empty or not understood.
 	Others []int `json:"others,omitempty"`
@@ -27,8 +27,8 @@ type BackendAdvice struct {
 	// ForeignPorts has, by the same key, the ports at these addresses that belong to other Pods, as with the network of the host.
 	// Data planes before 0.5.0 wait for the requests of those Pods too.
 	ForeignPorts map[string][]int32 `json:"foreignPorts,omitempty"`
-	// SurveyAsked is set while the manager wants a Survey.
-	SurveyAsked time.Time `json:"surveyAsked,omitzero"`
+	// LoadQueryTime is set while the manager wants a Survey.
+	LoadQueryTime time.Time `json:"surveyAsked,omitzero"`
 }
 
 // Advise returns what the data plane with the name own needs to find its Share of a model's slots. Data planes without a
@@ -45,14 +45,14 @@ func Advise(planes []Plane, own, model string) BackendAdvice {
 		requests := load.Requests[Main].All() + load.Requests[Prefill].All()
 		switch {
 		case p.Name == own:
-			advice.Own = len(advice.Claims)
+			advice.Own = len(advice.SlotClaims)
 		case p.Report == nil:
 			continue
 		case requests > 0:
 			advice.Others = append(advice.Others, requests)
 			allSendClaims = allSendClaims && load.Claims != nil
 		}
-		advice.Claims = append(advice.Claims, load.Claims)
+		advice.SlotClaims = append(advice.SlotClaims, load.Claims)
 	}
 	slices.Sort(advice.Others)
 	if !allSendClaims {
@@ -79,5 +79,5 @@ func (a *BackendAdvice) MeasuredSize(role Role) Size {
 
 // HasPeers reports whether the slots are divided by the claims of several data planes.
 func (a *BackendAdvice) HasPeers() bool {
-	return len(a.Claims) > 1 && a.Own >= 0 && a.Own < len(a.Claims)
+	return len(a.SlotClaims) > 1 && a.Own >= 0 && a.Own < len(a.SlotClaims)
 }

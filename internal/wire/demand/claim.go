@@ -36,11 +36,11 @@ func (c *Claim) add(other Claim) {
 	c.Slots += other.Slots
 }
 
-// MergeClaims returns a short, sorted list with the same number of slots. It is nil only for nil.
+// MergeSlotClaims returns a short, sorted list with the same number of slots. It is nil only for nil.
 //
 // If there are too many claims for single servers, the last ones become claims for any server. If there are too many
 // priorities, the lowest ones count as the very lowest.
-func MergeClaims(claims []Claim) []Claim {
+func MergeSlotClaims(claims []Claim) []Claim {
 	claims = addEqualClaims(slices.Clone(claims))
 	forOneServer := 0
 	for i := range claims {

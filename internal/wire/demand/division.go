@@ -6,7 +6,7 @@ import "slices"
 // claims, so they agree on who has which slot without talking to each other.
 type division struct {
 	capacity *Capacity
-	// own is the index of the data plane that computes it, and turn is the current Turn.
+	// own is the index of the data plane that computes it, and turn is the current TimeSlice.
 	own, turn int
 	// nextServer has for each data plane the index of the server on which it looks for its next slot.
 	nextServer []int
@@ -28,8 +28,8 @@ func newDivision(c *Capacity, a *BackendAdvice, turn int64) *division {
 		ownSlots:     make([]int, len(c.Servers)),
 	}
 	// The data planes begin as far apart as they can.
-	for plane := range a.Claims {
-		d.nextServer = append(d.nextServer, plane*len(c.Servers)/len(a.Claims))
+	for plane := range a.SlotClaims {
+		d.nextServer = append(d.nextServer, plane*len(c.Servers)/len(a.SlotClaims))
 	}
 	return d
 }

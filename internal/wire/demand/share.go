@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Turn numbers the periods of 10 seconds. If several data planes need the last slot outside the reserve, each has it for one.
-func Turn(now time.Time) int64 { return now.Unix() / 10 }
+// TimeSlice numbers the periods of 10 seconds. If several data planes need the last slot outside the reserve, each has it for one.
+func TimeSlice(now time.Time) int64 { return now.Unix() / 10 }
 
 // Capacity describes the slots of a backend.
 type Capacity struct {
@@ -118,7 +118,7 @@ func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
 	if !a.HasPeers() {
 		return c.spread(shareByRequests(c.Slots(), a.Others))
 	}
-	claims := slices.Clone(a.Claims)
+	claims := slices.Clone(a.SlotClaims)
 	claims[a.Own] = append(slices.Clip(claims[a.Own]), Claim{Priority: priority, Slots: c.Slots()})
 	d := newDivision(c, a, turn)
 	d.grant(claims)
@@ -137,8 +137,8 @@ func (a *BackendAdvice) FirstChoice(c *Capacity, turn int64) []int {
 		return c.sizes()
 	}
 	d := newDivision(c, a, turn)
-	d.grant(a.Claims)
-	d.grantInRounds(slices.Repeat([]int{c.Slots()}, len(a.Claims)), true)
+	d.grant(a.SlotClaims)
+	d.grantInRounds(slices.Repeat([]int{c.Slots()}, len(a.SlotClaims)), true)
 	return d.ownSlots
 }
 

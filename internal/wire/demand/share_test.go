@@ -30,7 +30,7 @@ func TestShare(t *testing.T) {
 		"work stuck on a server":   {Claim{Slots: 1000, Server: 1}, 24},
 		"work on an unused server": {Claim{Slots: 1000, Server: 9}, 32},
 	} {
-		advice := BackendAdvice{Claims: [][]Claim{nil, {tc.other}}}
+		advice := BackendAdvice{SlotClaims: [][]Claim{nil, {tc.other}}}
 		if share := advice.Share(capacity(4, 8, 0), 0, 0); share.Slots() != tc.want {
 			t.Errorf("beside %s: got %+v, want %d slots", name, share, tc.want)
 		}
@@ -47,7 +47,7 @@ func TestTheSharesOfFloodsAddUpToEachServer(t *testing.T) {
 		}
 		sums := make([]int, len(c.Servers))
 		for plane := range claims {
-			advice := BackendAdvice{Claims: claims, Own: plane}
+			advice := BackendAdvice{SlotClaims: claims, Own: plane}
 			for server, share := range advice.Share(c, claims[plane][0].Priority, 0).Servers {
 				sums[server] += share.Slots
 			}
@@ -62,7 +62,7 @@ func TestTheSharesOfFloodsAddUpToEachServer(t *testing.T) {
 
 func TestNoDataPlaneStarvesForTheLastSlot(t *testing.T) {
 	for plane := range 2 {
-		advice := BackendAdvice{Claims: [][]Claim{{{Slots: 9}}, {{Slots: 9}}}, Own: plane}
+		advice := BackendAdvice{SlotClaims: [][]Claim{{{Slots: 9}}, {{Slots: 9}}}, Own: plane}
 		for turn := range 4 {
 			if share := advice.Share(capacity(1, 1, 0), 0, int64(turn)); share.Slots() != 1 {
 				t.Errorf("without a reserve, data plane %d has %+v", plane, share)
@@ -115,7 +115,7 @@ func TestAdviceBesideOtherReleases(t *testing.T) {
 
 func TestALowPriorityInheritsNoSlotsThatAHigherOneWaitsFor(t *testing.T) {
 	for higher, want := range map[int]int{3: 5, 100: 0} {
-		advice := BackendAdvice{Claims: [][]Claim{{{Priority: 2, Slots: 4}}, {{Priority: 1, Slots: higher}}}}
+		advice := BackendAdvice{SlotClaims: [][]Claim{{{Priority: 2, Slots: 4}}, {{Priority: 1, Slots: higher}}}}
 		if share := advice.Share(capacity(1, 8, 0), 0, 0); share.Slots() != want {
 			t.Errorf("beside %d higher requests: got %+v, want %d slots", higher, share, want)
 		}
@@ -123,7 +123,7 @@ func TestALowPriorityInheritsNoSlotsThatAHigherOneWaitsFor(t *testing.T) {
 }
 
 func TestAnIdleDataPlaneWithdrawsItsClaim(t *testing.T) {
-	var s ClaimSmoother
+	var s SlotClaimSmoother
 	s.Add(1, true)
 	before := s.Add(1, true)
 	s.Add(0, false)

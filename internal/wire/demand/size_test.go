@@ -83,7 +83,7 @@ func TestSharesFollowTheSizeOfEachServer(t *testing.T) {
 		want   []ServerShare
 	}{
 		"alone":                     {BackendAdvice{}, []ServerShare{{8, 6}, {32, 24}}},
-		"beside a flood":            {BackendAdvice{Claims: [][]Claim{flood, flood}}, []ServerShare{{4, 6}, {16, 24}}},
+		"beside a flood":            {BackendAdvice{SlotClaims: [][]Claim{flood, flood}}, []ServerShare{{4, 6}, {16, 24}}},
 		"beside an earlier release": {BackendAdvice{Others: []int{100}}, []ServerShare{{4, 3}, {16, 12}}},
 	} {
 		if diff := cmp.Diff(tc.want, tc.advice.Share(c, 1, 0).Servers); diff != "" {

@@ -75,8 +75,8 @@ func (s *level) add(sample float64) int {
 	return s.value
 }
 
-// ClaimSmoother is a Smoother for the slots of a Claim. The zero value is ready for use.
-type ClaimSmoother struct {
+// SlotClaimSmoother is a Smoother for the slots of a Claim. The zero value is ready for use.
+type SlotClaimSmoother struct {
 	level      level
 	lastSample float64
 }
@@ -85,7 +85,7 @@ type ClaimSmoother struct {
 //
 // While slots are scarce, each one that is claimed in vain stays empty although requests wait. Then the claim also follows
 // a small change as soon as two samples show it, and is rounded down.
-func (s *ClaimSmoother) Add(sample float64, scarce bool) int {
+func (s *SlotClaimSmoother) Add(sample float64, scarce bool) int {
 	// A client that sends one request after another leaves short gaps, and still needs a whole slot.
 	const gaps = 0.2
 	low, high := min(sample, s.lastSample), max(sample, s.lastSample)

@@ -91,7 +91,7 @@ func Add(loads []Load) Load {
 		sum.Hung = append(sum.Hung, l.Hung...)
 	}
 	sum.SetSequences(sequences)
-	sum.Claims = MergeClaims(sum.Claims)
+	sum.Claims = MergeSlotClaims(sum.Claims)
 	for drain, n := range left {
 		if n == 0 && answers[drain] < len(loads) {
 			delete(left, drain)

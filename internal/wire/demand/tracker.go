@@ -5,8 +5,8 @@ import "time"
 // LoadTime is how long a model without servers stays awake without further requests. Its idle time begins when it serves.
 const LoadTime = 30 * time.Minute
 
-// WishTime is how long a request that another model has answered goes on asking for a turn, unless holdSeconds is more.
-const WishTime = time.Minute
+// DivertedDemandTime is how long a request that another model has answered goes on asking for a turn, unless holdSeconds is more.
+const DivertedDemandTime = time.Minute
 
 // Tracker finds what one data plane reports of a model that can sleep. It has no clock and no lock.
 type Tracker struct {
@@ -71,7 +71,7 @@ func (t *Tracker) End(now time.Time) {
 // there at once still needs Begin.
 func (t *Tracker) Divert(now time.Time) {
 	if !t.serves() {
-		t.wishEnds = now.Add(max(WishTime, t.settings.Hold))
+		t.wishEnds = now.Add(max(DivertedDemandTime, t.settings.Hold))
 	}
 	t.End(now)
 }
@@ -82,7 +82,7 @@ func (t *Tracker) Review(now time.Time) {
 		t.status.State = Idle
 	}
 	use, since := t.use(now)
-	keepsWaiting := use.AsksForTurn() && t.status.Use.AsksForTurn()
+	keepsWaiting := use.NeedsServer() && t.status.Use.NeedsServer()
 	if !keepsWaiting {
 		t.status.Since = since
 	}
@@ -118,7 +118,7 @@ func (t *Tracker) use(now time.Time) (use Use, since time.Time) {
 	case t.settings.Yield == 0:
 		return "", time.Time{}
 	case t.open == 0 && now.Before(t.wishEnds):
-		return Wished, now
+		return Diverted, now
 	case isSpare && t.settings.HoldsRequests:
 		return Released, t.since
 	case isSpare:

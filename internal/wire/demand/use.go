@@ -13,8 +13,8 @@ type Use string
 const (
 	// Wanted: requests are open, and the model has no server for them.
 	Wanted Use = "Wanted"
-	// Wished: no request is open, but the model's fallback or a model of its alias has lately answered in its place.
-	Wished Use = "Wished"
+	// Diverted: no request is open, but the model's fallback or a model of its alias has lately answered in its place.
+	Diverted Use = "Wished"
 	// Busy: the model has servers, and has had a request within yieldSeconds.
 	Busy Use = "Busy"
 	// Quiet: the model has neither requests nor servers, and may be loading.
@@ -25,8 +25,8 @@ const (
 	Released Use = "Released"
 )
 
-// AsksForTurn reports whether the model lacks a server for its requests.
-func (u Use) AsksForTurn() bool { return u == Wanted || u == Wished }
+// NeedsServer reports whether the model lacks a server for its requests.
+func (u Use) NeedsServer() bool { return u == Wanted || u == Diverted }
 
 // UseKey returns the key of a model's Use among the states that a data plane reports.
 func UseKey(model string) string { return "use:" + model }

@@ -46,9 +46,9 @@ type Rules struct {
 	// Alias is the name that the match has, if the servers get Model in its place.
 	Alias string `json:"alias,omitzero"`
 	Model string `json:"model,omitzero"`
-	// Shares says that the route shares the Alias by its Weight, with the other routes of its namespace that say so.
-	Shares bool  `json:"shares,omitzero"`
-	Weight int32 `json:"weight,omitzero"`
+	// SharesAlias says that the route shares the Alias by its Weight, with the other routes of its namespace that say so.
+	SharesAlias bool  `json:"shares,omitzero"`
+	Weight      int32 `json:"weight,omitzero"`
 	// Fallback is the name that answers when the backend of the route cannot. Only routes of the same namespace count.
 	Fallback string `json:"fallback,omitzero"`
 }

@@ -27,9 +27,9 @@ type Failure struct {
 type Suspect struct {
 	// Pod is the Key of the entry Pod. It is empty if no Pod runs at the failing address anymore.
 	Pod string `json:"pod,omitempty"`
-	// Requests and Contradictions are the Pod's own counts.
+	// Requests and NewPodFailures are the Pod's own counts.
 	Requests       int32 `json:"requests"`
-	Contradictions int32 `json:"contradictions"`
+	NewPodFailures int32 `json:"contradictions"`
 }
 
 // ComparisonKey names one comparison of versions, so that its evidence says nothing about a later rollout of the same revision.
@@ -55,9 +55,9 @@ func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *Failure {
 	return r.Failure
 }
 
-// Verdict returns the Failure that the evidence shows, or nil if the evidence is nil or insufficient.
+// Analyze returns the Failure that the evidence shows, or nil if the evidence is nil or insufficient.
 // podAt returns the Key of the Pod at an address, or "".
-func Verdict(e *contradiction.Evidence, podAt func(address string) string, now time.Time) *Failure {
+func Analyze(e *contradiction.Evidence, podAt func(address string) string, now time.Time) *Failure {
 	if !e.IsEnough() {
 		return nil
 	}
@@ -66,7 +66,7 @@ func Verdict(e *contradiction.Evidence, podAt func(address string) string, now t
 		Statuses: e.Statuses, Clients: e.Clients, RequestIDs: e.RequestIDs,
 	}}
 	for _, s := range e.Suspects() {
-		f.Suspects = append(f.Suspects, Suspect{Pod: podAt(s.Address), Requests: int32(s.Requests), Contradictions: int32(s.Contradictions)})
+		f.Suspects = append(f.Suspects, Suspect{Pod: podAt(s.Address), Requests: int32(s.Requests), NewPodFailures: int32(s.Contradictions)})
 	}
 	return f
 }
@@ -79,11 +79,11 @@ func IsSuspect(judged []workloadv1alpha1.JudgedRevision, pod *corev1.Pod) bool {
 	})
 }
 
-// JudgedPods selects the Pods of some judged revisions.
-type JudgedPods []labels.Selector
+// AnalyzedPods selects the Pods of some judged revisions.
+type AnalyzedPods []labels.Selector
 
 // PodsOf ignores a selector that another client has damaged.
-func PodsOf(judged ...workloadv1alpha1.JudgedRevision) (pods JudgedPods) {
+func PodsOf(judged ...workloadv1alpha1.JudgedRevision) (pods AnalyzedPods) {
 	for _, j := range judged {
 		if selector, err := labels.Parse(j.PodSelector); err == nil && !selector.Empty() {
 			pods = append(pods, selector)
@@ -93,6 +93,6 @@ func PodsOf(judged ...workloadv1alpha1.JudgedRevision) (pods JudgedPods) {
 }
 
 // Include reports whether a Pod with these labels has one of the revisions.
-func (p JudgedPods) Include(pod labels.Set) bool {
+func (p AnalyzedPods) Include(pod labels.Set) bool {
 	return slices.ContainsFunc(p, func(s labels.Selector) bool { return s.Matches(pod) })
 }

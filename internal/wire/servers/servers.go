@@ -30,8 +30,8 @@ type Report struct {
 	Draining map[string]int `json:"draining,omitempty"`
 	// Hung has the Keys of the Pods that hang for all data planes.
 	Hung []string `json:"hung,omitempty"`
-	// Survey has the Pods by their Keys. It is set only while the model has the condition ScaleDownPending.
-	Survey *demand.Survey `json:"survey,omitempty"`
+	// LoadQueryResult has the Pods by their Keys. It is set only while the model has the condition ScaleDownPending.
+	LoadQueryResult *demand.Survey `json:"survey,omitempty"`
 	// Failure is set from the time when the evidence is enough until the status of the model has it.
 	Failure *Failure `json:"failure,omitempty"`
 	// Missing names a data plane that does not report, so that no drain can be confirmed. It is set only during one.

@@ -37,21 +37,21 @@ func (c *Config) HasUserClaim() bool {
 	return slices.ContainsFunc(c.Issuers, func(i Issuer) bool { return i.UserClaim != "" })
 }
 
-// issuerMembers is an Issuer without its methods for JSON.
-type issuerMembers Issuer
+// issuerFields is an Issuer without its methods for JSON.
+type issuerFields Issuer
 
 // encodedIssuer is an Issuer in JSON. A data plane of 0.5.0 would overlook an AudienceClaim, and accept tokens by their claim aud.
 // So such an issuer has its keys under names that this data plane does not know. It then refuses all tokens of the issuer, while
 // API keys and other issuers keep working, which a filter that closes the route would not allow.
 type encodedIssuer struct {
-	issuerMembers
+	issuerFields
 	HiddenKeySetID string          `json:"audienceClaimKeySetID,omitempty"`
 	HiddenKeySet   json.RawMessage `json:"audienceClaimKeySet,omitempty"`
 }
 
 // MarshalJSON implements json.Marshaler.
 func (i Issuer) MarshalJSON() ([]byte, error) {
-	e := encodedIssuer{issuerMembers: issuerMembers(i)}
+	e := encodedIssuer{issuerFields: issuerFields(i)}
 	if i.HasOwnAudienceClaim() {
 		e.HiddenKeySetID, e.HiddenKeySet = i.KeySetID, i.KeySet
 		e.KeySetID, e.KeySet = "", nil
@@ -65,7 +65,7 @@ func (i *Issuer) UnmarshalJSON(text []byte) error {
 	if err := json.Unmarshal(text, &e); err != nil {
 		return err
 	}
-	*i = Issuer(e.issuerMembers)
+	*i = Issuer(e.issuerFields)
 	if i.HasOwnAudienceClaim() {
 		i.KeySetID, i.KeySet = e.HiddenKeySetID, e.HiddenKeySet
 	}

@@ -77,11 +77,11 @@ func (k Keys) TakeDetails() (map[string]Key, error) {
 // ReadKeys returns the keys in the data of a Secret, and why it has left out others. One mistake must not lock out all
 // clients. No problem has the text of a key, or the name of a user.
 func ReadKeys(data map[string][]byte) (keys Keys, problems []string) {
-	type owned struct {
+	type ownedKey struct {
 		client string
 		Key
 	}
-	found := map[string]owned{}
+	found := map[string]ownedKey{}
 	var shared []string
 	for _, client := range slices.Sorted(maps.Keys(data)) {
 		lines := slices.DeleteFunc(Lines(data[client]), IsComment)
@@ -100,7 +100,7 @@ func ReadKeys(data map[string][]byte) (keys Keys, problems []string) {
 				problems = append(problems, fmt.Sprintf("the entry %q has the same key on two lines with different users; give each user their own", client))
 				shared = append(shared, key.Hash)
 			case !isRepeated || key.ExpiresBefore(earlier.Expires):
-				found[key.Hash] = owned{client, key}
+				found[key.Hash] = ownedKey{client, key}
 			}
 		}
 	}

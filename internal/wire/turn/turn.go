@@ -17,32 +17,32 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// ConditionType is that of the condition. Its reason is the Phase, and its message the rest of the Turn as JSON.
+// ConditionType is that of the condition. Its reason is the Phase, and its message the rest of the State as JSON.
 const ConditionType = "gangway.dev/Turn"
 
 // With these reasons of the condition Asleep, the manager tells the control plane about an awake model with yieldSeconds.
 const (
-	// ReasonCannotGiveWay says that the manager would not let the model sleep now, as during a rollout.
-	ReasonCannotGiveWay = "CannotGiveWay"
-	// ReasonNoRoom says that no replica has nodes, because the scheduler, a queue or a quota refuses the Pods.
-	ReasonNoRoom = "NoRoom"
+	// ReasonCannotYield says that the manager would not let the model sleep now, as during a rollout.
+	ReasonCannotYield = "CannotGiveWay"
+	// ReasonLacksCapacity says that no replica has nodes, because the scheduler, a queue or a quota refuses the Pods.
+	ReasonLacksCapacity = "NoRoom"
 	// ReasonFailedToStart says that no replica serves, and that the model has failed to start twice or has missed its deadline
 	// for progress. The message is the cause.
 	ReasonFailedToStart = "FailedToStart"
 )
 
-// Trouble returns the condition Asleep of a model if it has ReasonNoRoom or ReasonFailedToStart, or else an empty condition.
-func Trouble(conditions []metav1.Condition) metav1.Condition {
+// StartupProblem returns the condition Asleep of a model if it has ReasonLacksCapacity or ReasonFailedToStart, or else an empty condition.
+func StartupProblem(conditions []metav1.Condition) metav1.Condition {
 	for _, c := range conditions {
-		if c.Type == workloadv1alpha1.ConditionAsleep && (c.Reason == ReasonNoRoom || c.Reason == ReasonFailedToStart) {
+		if c.Type == workloadv1alpha1.ConditionAsleep && (c.Reason == ReasonLacksCapacity || c.Reason == ReasonFailedToStart) {
 			return c
 		}
 	}
 	return metav1.Condition{}
 }
 
-// FreesRoom reports whether a rollout or a recovery is stopping the last Pods of a model, whose new Pods will need that room.
-func FreesRoom(status *workloadv1alpha1.TurnStatus) bool {
+// FreesCapacity reports whether a rollout or a recovery is stopping the last Pods of a model, whose new Pods will need that room.
+func FreesCapacity(status *workloadv1alpha1.TurnStatus) bool {
 	return status != nil && status.Start != nil && status.Start.FreesRoom && status.Start.Failure == ""
 }
 
@@ -59,23 +59,23 @@ const (
 	None Phase = ""
 	// Asked: the model is awake, and its data planes are asked to hold new requests so that it can give way.
 	Asked Phase = "Asked"
-	// GaveWay: the model sleeps, and has made room for another.
-	GaveWay Phase = "GaveWay"
+	// Yielded: the model sleeps, and has made room for another.
+	Yielded Phase = "GaveWay"
 	// Waiting: the model sleeps although requests wait for it, because other models keep the GPUs.
 	Waiting Phase = "Waiting"
 	// Next: the model still sleeps, and has room as soon as the Pods of other models have stopped.
 	Next Phase = "Next"
-	// Woken: the model is awake, and none of its replicas is scheduled yet.
-	Woken Phase = "Woken"
+	// Activated: the model is awake, and none of its replicas is scheduled yet.
+	Activated Phase = "Woken"
 	// Unneeded: the model sleeps, because it was not scheduled and no request waited for it.
 	Unneeded Phase = "Unneeded"
 )
 
-// HoldsRequests reports whether data planes hold the new requests of the model, even if it still has servers.
-func (p Phase) HoldsRequests() bool { return p == Asked || p == GaveWay || p == Waiting || p == Next }
+// BuffersRequests reports whether data planes hold the new requests of the model, even if it still has servers.
+func (p Phase) BuffersRequests() bool { return p == Asked || p == Yielded || p == Waiting || p == Next }
 
-// Turn is the stored state of a model.
-type Turn struct {
+// State is the stored state of a model.
+type State struct {
 	Phase Phase `json:"-"`
 	// Began is when the Phase began.
 	Began time.Time `json:"began,omitzero"`
@@ -83,8 +83,8 @@ type Turn struct {
 	WaitsSince time.Time `json:"waitsSince,omitzero"`
 	// Submitted is when the manager was told to create Pods in a Kueue queue. It is set only while the model is Waiting or Next.
 	Submitted time.Time `json:"submitted,omitzero"`
-	// Helped is when other models gave way for it during this wait.
-	Helped time.Time `json:"helped,omitzero"`
+	// OthersYieldedAt is when other models gave way for it during this wait.
+	OthersYieldedAt time.Time `json:"helped,omitzero"`
 	// For is the WaitsSince of the model for which it is Asked or gave way. That model is not named, since it can be of another
 	// namespace.
 	For time.Time `json:"for,omitzero"`
@@ -95,7 +95,7 @@ type Turn struct {
 	// those replicas, and stays set until they are gone.
 	StandbyNeeded time.Time `json:"standbyNeeded,omitzero"`
 	// ExcludedNodes lists the nodes that the model's new Pods must not use, because it has failed to start there. It is set only
-	// until the model's first replica is scheduled. The names are separated by commas, so that a Turn stays comparable.
+	// until the model's first replica is scheduled. The names are separated by commas, so that a State stays comparable.
 	ExcludedNodes string `json:"excludedNodes,omitzero"`
 	// Failure stays until the model has served, or its Pods are edited.
 	Failure Failure `json:"failure,omitzero"`
@@ -156,16 +156,16 @@ func HashOfTemplate(template any) string {
 	return hex.EncodeToString(hash[:5])
 }
 
-// SitsOut reports whether requests wait for a model because its last turn has failed.
-func (t Turn) SitsOut() bool {
-	return (t.Phase == GaveWay || t.Phase == Waiting) && !t.Failure.Until.IsZero() && t.ExcludedNodes == ""
+// IsBackingOff reports whether requests wait for a model because its last turn has failed.
+func (t State) IsBackingOff() bool {
+	return (t.Phase == Yielded || t.Phase == Waiting) && !t.Failure.Until.IsZero() && t.ExcludedNodes == ""
 }
 
 // ReleasesStandby reports whether the manager must delete the model's standby replicas.
-func (t Turn) ReleasesStandby() bool { return !t.StandbyNeeded.IsZero() }
+func (t State) ReleasesStandby() bool { return !t.StandbyNeeded.IsZero() }
 
 // Excluded returns ExcludedNodes as a list.
-func (t Turn) Excluded() []string {
+func (t State) Excluded() []string {
 	return strings.FieldsFunc(t.ExcludedNodes, func(r rune) bool { return r == ',' })
 }
 
@@ -173,20 +173,20 @@ func (t Turn) Excluded() []string {
 const reasonNone = "None"
 
 // Condition returns nil if there is nothing to store.
-func (t Turn) Condition() *metav1.Condition {
-	if t == (Turn{}) {
+func (t State) Condition() *metav1.Condition {
+	if t == (State{}) {
 		return nil
 	}
 	message, _ := json.Marshal(t) // Only a time can fail, and these times were read from a clock or from the same format.
 	return &metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: cmp.Or(string(t.Phase), reasonNone), Message: string(message)}
 }
 
-// Read returns the Turn in the conditions of a route's parent.
-func Read(conditions []metav1.Condition) Turn {
-	var t Turn
+// Read returns the State in the conditions of a route's parent.
+func Read(conditions []metav1.Condition) State {
+	var t State
 	c := meta.FindStatusCondition(conditions, ConditionType)
 	if c == nil || json.Unmarshal([]byte(c.Message), &t) != nil {
-		return Turn{}
+		return State{}
 	}
 	if c.Reason != reasonNone {
 		t.Phase = Phase(c.Reason)
@@ -194,12 +194,12 @@ func Read(conditions []metav1.Condition) Turn {
 	return t
 }
 
-// Of returns the Turn of the model whose own route this is. Such a route has one parent.
-func Of(route *gatewayv1.HTTPRoute) Turn {
+// Of returns the State of the model whose own route this is. Such a route has one parent.
+func Of(route *gatewayv1.HTTPRoute) State {
 	for _, parent := range route.Status.Parents {
-		if t := Read(parent.Conditions); t != (Turn{}) {
+		if t := Read(parent.Conditions); t != (State{}) {
 			return t
 		}
 	}
-	return Turn{}
+	return State{}
 }

@@ -58,14 +58,14 @@ func (o *Outcome) firstReplica(groups []*Group) *Group {
 func (o *Outcome) isUrgentGroup(g *Group) bool {
 	hasFreedNodes := g.Replacement != nil && len(g.Replacement.ScheduledReplicas) > 0
 	return g.Surge || len(g.Record.SurgeReplicas) > 0 || hasFreedNodes || len(g.Recovery.Records) > 0 ||
-		slices.ContainsFunc(o.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return s.Group == g.Name })
+		slices.ContainsFunc(o.Replacements, func(s workloadv1alpha1.StandInStatus) bool { return s.Group == g.Name })
 }
 
 // isUrgentReplica reports whether an optional role replica is a surge or a replacement, or belongs to a group that is.
 func (o *Outcome) isUrgentReplica(g *Group, r *target.Replica) bool {
-	return r.Surge || g.Surge || g.IsStandIn() ||
+	return r.Surge || g.Surge || g.IsPendingReplacement() ||
 		slices.ContainsFunc(g.Recovery.Records, func(s workloadv1alpha1.RecoveryStatus) bool { return s.RoleID == r.ID }) ||
-		slices.ContainsFunc(o.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return s.Group == g.Name && s.RoleID == r.ID })
+		slices.ContainsFunc(o.Replacements, func(s workloadv1alpha1.StandInStatus) bool { return s.Group == g.Name && s.RoleID == r.ID })
 }
 
 // splitReplicas separates the role replicas that a group needs from the optional ones. A group that is not serving needs as many as

@@ -42,18 +42,18 @@ const (
 
 // Reasons of proposals, and so of deletions. Package propose says when each applies.
 const (
-	ReasonScaleDown  = facts.ReasonScaleDown
-	ReasonStandIn    = facts.ReasonStandIn
-	ReasonRecovery   = "Recovery"
-	ReasonReplacePod = "ReplacePod"
-	ReasonRollout    = facts.ReasonRollout
-	ReasonMakeRoom   = "MakeRoom"
-	ReasonWithheld   = "Withheld"
-	ReasonRegroup    = "Regroup"
-	ReasonReschedule = "Reschedule"
-	ReasonQuota      = "Quota"
-	ReasonUnwanted   = "Unwanted"
-	ReasonStuck      = "StuckTerminating"
+	ReasonScaleDown    = facts.ReasonScaleDown
+	ReasonReplacement  = facts.ReasonReplacement
+	ReasonRecovery     = "Recovery"
+	ReasonReplacePod   = "ReplacePod"
+	ReasonRollout      = facts.ReasonRollout
+	ReasonFreeCapacity = "MakeRoom"
+	ReasonWithheld     = "Withheld"
+	ReasonRegroup      = "Regroup"
+	ReasonReschedule   = "Reschedule"
+	ReasonQuota        = "Quota"
+	ReasonUnwanted     = "Unwanted"
+	ReasonStuck        = "StuckTerminating"
 )
 
 // Proposal asks for something to be done with a unit.
@@ -129,7 +129,7 @@ func (o *Outcome) accept(p *Proposal) {
 		if p.Pod != nil {
 			g.preconditions = append(g.preconditions, p.Pod)
 		}
-		o.MakesRoom = o.MakesRoom || p.Reason == ReasonMakeRoom
+		o.FreesCapacity = o.FreesCapacity || p.Reason == ReasonFreeCapacity
 	case Replace:
 		o.replace(p)
 	case Withhold:

@@ -68,11 +68,11 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 		switch {
 		case c.inUse[g] && o.GroupFailsRequests(g.Observed):
 			cost[g] = failsRequests
-		case c.inUse[g] && slices.Contains(o.DepartingGroups, g.Name):
+		case c.inUse[g] && slices.Contains(o.GroupsLosingNodes, g.Name):
 			cost[g] = departing
 		case c.inUse[g]:
 			cost[g] = inUse + g.CountWhole(g.Gone)
-		case o.Trial.IsLeftOver(g.Group):
+		case o.Unproven.IsLeftOver(g.Group):
 			cost[g] = leftOver
 		case g.HoldsNodes():
 			cost[g] = broken

@@ -88,7 +88,7 @@ func isTerminating(r *state.Replica) bool { return r.HasPods() && r.ActivePods =
 
 // standInKeeps reports whether a group has a stand-in with the minimum of each role.
 func standInKeeps(m *facts.Model, g *state.Group, minRoles map[string]int, gone state.Gone) bool {
-	standIn, _ := m.FindUnit(m.WaitingStandIns()[facts.UnitName{Group: g.Name}])
+	standIn, _ := m.FindUnit(m.PendingReplacements()[facts.UnitName{Group: g.Name}])
 	return standIn != nil && !slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return standIn.WholeReplicas(r.Role, gone) < minRoles[r.Role] })
 }
 

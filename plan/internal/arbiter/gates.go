@@ -122,7 +122,7 @@ func (k *gatekeeper) admit(p *Proposal) bool {
 		k.outcome.progress[u.Pool] = progress.After(k.outcome.IsLoaded(r.Replica))
 	}
 	if p.Verb == Replace {
-		k.outcome.Trial.Add(u)
+		k.outcome.Unproven.Add(u)
 		k.isRepairing = true
 	}
 	return true
@@ -149,7 +149,7 @@ func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	switch {
 	case progress == nil:
 		return ""
-	case len(progress.Missing) > 0 && k.outcome.Trial.FallbackOf(r.Role) != nil:
+	case len(progress.Missing) > 0 && k.outcome.Unproven.FallbackOf(r.Role) != nil:
 		return action.WaitDependency // It would come back with the fallback.
 	case progress.IsDown:
 		return ""
@@ -168,8 +168,8 @@ func pairGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	if p.Verb != Replace || r == nil || g.Split.Other(r.Pool) == nil {
 		return ""
 	}
-	outlook := target.Outlook{Model: k.outcome.Model.Model, Split: g.Split, Trial: &k.outcome.Trial, IsReplaced: g.isReplaced}
-	hindrance, _ := outlook.Hindrance(r, k.outcome.Update)
+	outlook := target.PairingForecast{Model: k.outcome.Model.Model, Split: g.Split, Unproven: &k.outcome.Unproven, IsReplaced: g.isReplaced}
+	hindrance, _ := outlook.Obstacle(r, k.outcome.Update)
 	switch {
 	case hindrance == target.NoPartner:
 		return WaitPartner
@@ -215,9 +215,9 @@ func unprovenGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	if p.Verb != Replace {
 		return ""
 	}
-	allowed := k.outcome.Trial.Allows(p.unit())
+	allowed := k.outcome.Unproven.Allows(p.unit())
 	if p.Replica != nil {
-		isInVain := k.outcome.Trial.WouldBeSpare(p.Replica) || k.outcome.Trial.FreesNoNodes(p.Replica)
+		isInVain := k.outcome.Unproven.WouldBeSpare(p.Replica) || k.outcome.Unproven.FreesNoNodes(p.Replica)
 		return waitIf(!allowed || isInVain, action.WaitUnproven)
 	}
 	// A group without Pods is due only because the trial had no room for it.
@@ -261,7 +261,7 @@ func (k *gatekeeper) stopsGroup(p *Proposal) bool {
 // blocksRepair reports whether a broken group may hold the nodes or the quota that a model which is down needs to try the
 // update revision. A group that broke after the revision was created has until the progress deadline to come back.
 func (k *gatekeeper) blocksRepair(g *Group) bool {
-	needsRepair := k.isDown && k.outcome.Trial.NothingServes() && !k.isRepairing
+	needsRepair := k.isDown && k.outcome.Unproven.NothingServes() && !k.isRepairing
 	holdsRoom := g.HoldsNodes() || k.outcome.QuotaExceeded
 	if !needsRepair || !holdsRoom {
 		return false

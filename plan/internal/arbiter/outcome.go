@@ -23,10 +23,10 @@ type Outcome struct {
 	// Order has the groups that the forced proposals leave, first those whose loss costs least. It is empty if none is
 	// outdated or due for an escalation.
 	Order []*Group
-	// Trial includes the replacements.
-	Trial target.Trial
-	// MakesRoom: Pods that wait for nodes are deleted, so the rollout must free no nodes before the next plan.
-	MakesRoom bool
+	// Unproven includes the replacements.
+	Unproven target.UnprovenLimiter
+	// FreesCapacity: Pods that wait for nodes are deleted, so the rollout must free no nodes before the next plan.
+	FreesCapacity bool
 	// Withheld is the new status.turn.withheld.
 	Withheld []string
 	// Moves has the failed starts, and includes the move that begins.
@@ -64,7 +64,7 @@ type Group struct {
 
 func newOutcome(t *target.Model) *Outcome {
 	o := &Outcome{
-		Model: t, Groups: make([]*Group, len(t.Groups)), Trial: t.Trial.Clone(), Moves: moves.Judge(t),
+		Model: t, Groups: make([]*Group, len(t.Groups)), Unproven: t.Unproven.Clone(), Moves: moves.Analyze(t),
 		progress: map[*target.Pool]*target.Progress{}, pods: map[*Group][]Proposal{},
 	}
 	groups, none := make([]Group, len(t.Groups)), &recovery.Output{}
@@ -153,7 +153,7 @@ func (o *Outcome) StaysAvailable(g *Group) bool {
 
 // IsSettled reports whether a group stays as available as the capacity of the cluster lets it be.
 func (o *Outcome) IsSettled(g *Group) bool {
-	return o.StaysAvailable(g) || g.Serving && !g.LosesReplicas() && o.LacksOnlyRoom(g.Observed)
+	return o.StaysAvailable(g) || g.Serving && !g.LosesReplicas() && o.LacksOnlyCapacity(g.Observed)
 }
 
 // RequestTargets returns the role replicas that get requests after the deletions.
@@ -188,7 +188,7 @@ func (o *Outcome) GetsPods(g *Group, r *target.Replica) bool {
 
 func (g *Group) isWithheld(r *target.Replica) bool {
 	wait := g.WaitOf(&r.Unit)
-	yieldsToOthers := wait == action.WaitCapacity || wait == action.WaitQuota || wait == WaitTurn || g.WaitsForTurn()
+	yieldsToOthers := wait == action.WaitCapacity || wait == action.WaitQuota || wait == WaitSwap || g.WaitsForSwap()
 	isBlocked := g.isBlocked() || g.Recovery.Blocked[r.ID]
 	return yieldsToOthers || isBlocked || r.AwaitsDependency
 }

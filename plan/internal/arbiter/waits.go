@@ -15,8 +15,8 @@ const WaitGang action.WaitReason = "Gang"
 // WaitEviction: a stand-in takes over when the unit on a drained node is evicted.
 const WaitEviction action.WaitReason = "Eviction"
 
-// WaitDeparture keeps a stand-in beside a unit whose node is going away.
-const WaitDeparture action.WaitReason = "Departure"
+// WaitNodeDisruption keeps a stand-in beside a unit whose node is going away.
+const WaitNodeDisruption action.WaitReason = "Departure"
 
 // WaitEvicting holds back the missing Pods of a role replica while an eviction of their predecessors could hit them.
 const WaitEvicting action.WaitReason = "Evicting"
@@ -27,8 +27,8 @@ const WaitProbeGrace action.WaitReason = "ProbeGrace"
 // WaitOwnWeights holds back the Pods of a group that can get no revision whose weights are there.
 const WaitOwnWeights action.WaitReason = "OwnWeights"
 
-// WaitTurn holds back an additional replica while another model is swapped in.
-const WaitTurn action.WaitReason = "Turn"
+// WaitSwap holds back an additional replica while another model is swapped in.
+const WaitSwap action.WaitReason = "Turn"
 
 // Drain is what open requests delay in a group.
 type Drain struct {
@@ -71,13 +71,13 @@ func (o *Outcome) withhold(p *Proposal) {
 		if p.Replica != nil {
 			name += "/" + p.Replica.ID
 		}
-		wait.Reason, o.Withheld = WaitTurn, append(o.Withheld, name)
+		wait.Reason, o.Withheld = WaitSwap, append(o.Withheld, name)
 	}
 	p.Group.hold(p.unit(), wait)
 }
 
-// WaitsForTurn reports whether the whole group is withheld. It then gets no gang either, which would reserve room in its queue.
-func (g *Group) WaitsForTurn() bool { return g.WaitOf(&g.Unit) == WaitTurn }
+// WaitsForSwap reports whether the whole group is withheld. It then gets no gang either, which would reserve room in its queue.
+func (g *Group) WaitsForSwap() bool { return g.WaitOf(&g.Unit) == WaitSwap }
 
 // WaitOf returns what holds back the replacement of a unit or its missing Pods; "" for nothing.
 func (g *Group) WaitOf(u *target.Unit) action.WaitReason { return g.waits[u].Reason }
@@ -154,8 +154,8 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 		waits = append(waits, action.Wait{Reason: action.WaitRevision, For: []string{o.Revisions.NameOf(g.Hash)}})
 	case facts.LacksWeights(g.Target()) && !g.Available:
 		waits = append(waits, action.Wait{Reason: WaitOwnWeights})
-	case g.IsStandIn():
-		waits = append(waits, standInWait("", g.StandsInFor))
+	case g.IsPendingReplacement():
+		waits = append(waits, standInWait("", g.ReplacementFor))
 	case g.Outdated && o.Paused:
 		waits = append(waits, action.Wait{Reason: action.WaitPaused})
 	case g.Outdated && g.Protected:
@@ -169,8 +169,8 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	return slices.Concat(waits, o.replicaWaits(g), o.graceWaits(g), o.evictionWaits(g), g.Recovery.Waits, g.updateWaits(drain))
 }
 
-func standInWait(roleID string, d facts.Departure) action.Wait {
-	wait := action.Wait{Reason: WaitDeparture, RoleID: roleID, For: []string{d.Node}, Cause: d.Cause}
+func standInWait(roleID string, d facts.NodeDisruption) action.Wait {
+	wait := action.Wait{Reason: WaitNodeDisruption, RoleID: roleID, For: []string{d.Node}, Cause: d.Cause}
 	if d.IsDrain {
 		wait.Reason = WaitEviction
 	}
@@ -210,8 +210,8 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 			waits = append(waits, action.Wait{Reason: reason, RoleID: r.ID, For: o.Awaited(g, &r.Unit)})
 		case r.Priority != target.Required && g.Target() != nil && o.Layout(g.Group).Places[r.ID].Waits:
 			waits = append(waits, action.Wait{Reason: WaitGang, RoleID: r.ID})
-		case r.IsStandIn():
-			waits = append(waits, standInWait(r.ID, r.StandsInFor))
+		case r.IsPendingReplacement():
+			waits = append(waits, standInWait(r.ID, r.ReplacementFor))
 		case r.Surge && r.Available:
 			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
 		case o.isKeptByPartition(r):

@@ -56,8 +56,8 @@ func (m *Model) isShortOfRoom(g *Observed) bool {
 	return g.TerminatingPods == 0 && (m.QuotaExceeded || slices.ContainsFunc(g.Replicas, m.WaitsForNodes))
 }
 
-// LacksOnlyRoom reports whether the replicas of a group that are not whole all wait for nodes or quota.
-func (m *Model) LacksOnlyRoom(g *Observed) bool {
+// LacksOnlyCapacity reports whether the replicas of a group that are not whole all wait for nodes or quota.
+func (m *Model) LacksOnlyCapacity(g *Observed) bool {
 	isLoading := func(r *state.Replica) bool { return r.Complete && !r.Available && !m.WaitsForNodes(r) }
 	return m.isShortOfRoom(g) && !slices.ContainsFunc(g.Replicas, isLoading)
 }

@@ -15,8 +15,8 @@ import (
 // unreachableTime is how long a node must be unreachable before its replicas get stand-ins. It outlasts the restart of a kubelet.
 const unreachableTime = time.Minute
 
-// Departure says that a unit loses a node, and so needs a stand-in. It is zero for a unit that keeps its nodes.
-type Departure struct {
+// NodeDisruption says that a unit loses a node, and so needs a stand-in. It is zero for a unit that keeps its nodes.
+type NodeDisruption struct {
 	Node string
 	// IsLost is true once a Pod on the node takes no more requests. Until then, the unit is not given up for its stand-in.
 	IsLost bool
@@ -31,22 +31,22 @@ type Departure struct {
 // readDepartures finds the groups that lose a node. It reads no Pod of a model at rest.
 func (m *Model) readDepartures() {
 	for name, node := range m.View.Nodes {
-		if nodestate.MayGoAway(node) {
+		if nodestate.IsDisrupted(node) {
 			m.troubledNodes = append(m.troubledNodes, name)
 		}
 	}
 	slices.Sort(m.troubledNodes)
 	m.suspectsNetwork = nodestate.AreMostUnreachable(m.View.Nodes)
 	for _, g := range m.View.Groups {
-		if len(m.troubledNodes)+g.TerminatingPods+len(m.Status.Drains)+len(m.Status.FailedStarts) > 0 && m.DepartureOf(g.Replicas, "").Node != "" {
-			m.DepartingGroups = append(m.DepartingGroups, g.Name)
+		if len(m.troubledNodes)+g.TerminatingPods+len(m.Status.Drains)+len(m.Status.FailedStarts) > 0 && m.NodeDisruptionOf(g.Replicas, "").Node != "" {
+			m.GroupsLosingNodes = append(m.GroupsLosingNodes, g.Name)
 		}
 	}
 }
 
-// DepartureOf returns the most pressing departure of some role replicas. recorded is the node for which they have a stand-in
+// NodeDisruptionOf returns the most pressing departure of some role replicas. recorded is the node for which they have a stand-in
 // already, or "".
-func (m *Model) DepartureOf(replicas []*state.Replica, recorded string) (first Departure) {
+func (m *Model) NodeDisruptionOf(replicas []*state.Replica, recorded string) (first NodeDisruption) {
 	for _, r := range replicas {
 		for _, p := range r.Pods {
 			d := m.departureOfPod(p, recorded)
@@ -71,7 +71,7 @@ func (m *Model) NeedsOtherNode(r *state.Replica) bool {
 		if node == nil {
 			return false
 		}
-		isClosed := node.Spec.Unschedulable || nodestate.MayGoAway(node)
+		isClosed := node.Spec.Unschedulable || nodestate.IsDisrupted(node)
 		return nodestate.IsShuttingDown(node) || isClosed && m.departureOfPod(p, node.Name).IsLost
 	})
 }
@@ -81,24 +81,24 @@ func (m *Model) IsOnTerminatingNode(r *state.Replica) bool {
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return announcesEnd(m.View.Nodes[p.Spec.NodeName]) })
 }
 
-func (m *Model) departureOfPod(p *state.Pod, recorded string) Departure {
+func (m *Model) departureOfPod(p *state.Pod, recorded string) NodeDisruption {
 	name := p.Spec.NodeName
 	node := m.View.Nodes[name]
 	switch {
 	case name == "":
-		return Departure{}
+		return NodeDisruption{}
 	case node != nil && m.isNodeLost(node, recorded):
-		return Departure{Node: name, IsLost: true, Cause: fmt.Sprintf("node %s is unreachable", name)}
+		return NodeDisruption{Node: name, IsLost: true, Cause: fmt.Sprintf("node %s is unreachable", name)}
 	case finishesAfterEviction(p, node):
-		return Departure{Node: name, IsLost: true, Cause: fmt.Sprintf("Pod %s was evicted from node %s", p.Name, name)}
+		return NodeDisruption{Node: name, IsLost: true, Cause: fmt.Sprintf("Pod %s was evicted from node %s", p.Name, name)}
 	case p.IsTerminating():
-		return Departure{}
+		return NodeDisruption{}
 	case heedsAnnouncement(p, node):
-		return Departure{Node: name, Cause: describeAnnouncement(node)}
+		return NodeDisruption{Node: name, Cause: describeAnnouncement(node)}
 	case m.isDrained(p, recorded):
-		return Departure{Node: name, IsDrain: true}
+		return NodeDisruption{Node: name, IsDrain: true}
 	default:
-		return Departure{}
+		return NodeDisruption{}
 	}
 }
 

@@ -10,9 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ReasonStandIn marks a replaced unit or an unneeded replacement in status.removals. The control plane also reads it, to learn that the
+// ReasonReplacement marks a replaced unit or an unneeded replacement in status.removals. The control plane also reads it, to learn that the
 // unit's capacity will become free.
-const ReasonStandIn = modelinfo.RemovalReasonStandIn
+const ReasonReplacement = modelinfo.RemovalReasonReplacement
 
 // isDrained reports whether a Pod must leave a node that is cordoned or deleted: its eviction was refused recently, or
 // status.standIns has recorded the node. The record keeps a stand-in loading when kubectl drain times out.
@@ -28,12 +28,12 @@ func (m *Model) isDrained(p *state.Pod, recorded string) bool {
 // IsDismissed reports whether an earlier plan has begun to delete a unit because another unit has its position.
 func (m *Model) IsDismissed(name UnitName) bool {
 	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
-		return r.Reason == ReasonStandIn && name == UnitName{r.Group, r.RoleID}
+		return r.Reason == ReasonReplacement && name == UnitName{r.Group, r.RoleID}
 	})
 }
 
-// WaitingStandIns maps the drained units to the stand-ins that wait to take over from them.
-func (m *Model) WaitingStandIns() map[UnitName]UnitName {
+// PendingReplacements maps the drained units to the stand-ins that wait to take over from them.
+func (m *Model) PendingReplacements() map[UnitName]UnitName {
 	all := map[UnitName]UnitName{}
 	for _, s := range m.Status.StandIns {
 		if s.Node == "" || m.IsDismissed(UnitName{s.Group, s.RoleID}) {
@@ -93,7 +93,7 @@ func (m *Model) IsFreeingCapacity() bool {
 	}
 	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		_, replicas := m.FindUnit(UnitName{r.Group, r.RoleID})
-		return r.Reason == ReasonStandIn && !HasPod(replicas, isUnreachable)
+		return r.Reason == ReasonReplacement && !HasPod(replicas, isUnreachable)
 	})
 }
 
@@ -126,7 +126,7 @@ func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Rep
 			}
 		}
 	}
-	for drained, standIn := range m.WaitingStandIns() {
+	for drained, standIn := range m.PendingReplacements() {
 		if !m.unitServes(standIn, gone) {
 			continue
 		}

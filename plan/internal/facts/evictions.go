@@ -23,9 +23,9 @@ const evictionDelay = 12 * time.Second
 // reasonEvicted is the reason of the condition DisruptionTarget that the API server gives a Pod when it evicts it.
 const reasonEvicted = "EvictionByEvictionAPI"
 
-// IsOnItsWay reports whether the API server may still carry out an eviction. It would then delete whichever Pod has that
+// IsEvictionInFlight reports whether the API server may still carry out an eviction. It would then delete whichever Pod has that
 // name. A refusal by a PodDisruptionBudget leaves no trace, so after one the whole delay has to pass.
-func (m *Model) IsOnItsWay(e workloadv1alpha1.AdmittedEviction) bool {
+func (m *Model) IsEvictionInFlight(e workloadv1alpha1.AdmittedEviction) bool {
 	if p := m.findPod(e.Pod); p != nil && isEvicted(p) {
 		return false
 	}
@@ -52,7 +52,7 @@ func (m *Model) ReservedNames(group int, roleID string) (pods []string, until ti
 		for _, e := range d.Admitted {
 			ordinal, role, replica, _, ok := names.ParsePod(m.Name, e.Pod)
 			isOfReplica := ok && ordinal == group && names.RoleReplica(role, replica) == roleID
-			if !isOfReplica || m.findPod(e.Pod) != nil || !m.IsOnItsWay(e) {
+			if !isOfReplica || m.findPod(e.Pod) != nil || !m.IsEvictionInFlight(e) {
 				continue
 			}
 			pods = append(pods, e.Pod)

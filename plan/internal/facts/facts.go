@@ -35,8 +35,8 @@ type Model struct {
 	View  *state.View
 	Clock *Clock
 	Stuck Stuck
-	// DepartingGroups are the names of the groups with a Pod whose node is being terminated or lost, or that has to move.
-	DepartingGroups []string
+	// GroupsLosingNodes are the names of the groups with a Pod whose node is being terminated or lost, or that has to move.
+	GroupsLosingNodes []string
 
 	Revisions *state.Revisions
 	// Update is the revision of the spec.
@@ -65,18 +65,18 @@ type Model struct {
 	Servers *servers.Report
 	// Hung are the Pods whose engines hang, by a recent report.
 	Hung []*corev1.Pod
-	// Survey is what the Gateway has found out for a scale-down.
-	Survey survey.Survey
+	// LoadQuery is what the Gateway has found out for a scale-down.
+	LoadQuery survey.Query
 	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
 	DrainLimit time.Duration
-	// Judged is the new status.judgedRevisions. Held is true if it says that the update revision, or one of its Pods, fails requests.
-	Judged []judged.Entry
-	Held   bool
+	// AnalyzedRevisions is the new status.judgedRevisions. Held is true if it says that the update revision, or one of its Pods, fails requests.
+	AnalyzedRevisions []judged.Entry
+	Held              bool
 	// HasSuspect is true if the hold is due to a single Pod, and the update revision itself works.
 	HasSuspect bool
 
-	// failing are the Pods of the entries of Judged that have a failure.
-	failing    servers.JudgedPods
+	// failing are the Pods of the entries of AnalyzedRevisions that have a failure.
+	failing    servers.AnalyzedPods
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
 	// troubledNodes are the names of the nodes that may go away. suspectsNetwork is true if most nodes are unreachable.
@@ -138,7 +138,7 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if m.Servers != nil {
 		m.DrainLimit = modelinfo.DrainLimit(ms.Spec.GatewayRef)
 	}
-	m.Survey = survey.Read(ms.Status.Conditions, m.Servers, now)
+	m.LoadQuery = survey.Read(ms.Status.Conditions, m.Servers, now)
 	m.Hung = slices.DeleteFunc(hang.Pods(m.Servers, s.Pods, now), m.waitsForOthers)
 	clock.RequeueAt(hang.Expiry(m.Servers, now))
 	for _, r := range ms.Status.Recoveries {

@@ -28,25 +28,25 @@ func (m *Model) HasAnnouncedMove(r *state.Replica) bool {
 
 // departureAfterFailedStarts requests a replacement if a role replica should move, but no other node can take it. The replica keeps
 // its GPUs while the replacement's pending Pods make a node autoscaler add a node.
-func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) Departure {
+func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) NodeDisruption {
 	record := m.failedStartsOf(r)
 	if record == nil || r.Available || !modelinfo.HasFailedEnough(record) || !modelinfo.LeavesFailingNodes(&m.Spec) || m.isPinned(r) {
-		return Departure{}
+		return NodeDisruption{}
 	}
 	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
 	// The state also changes while the replacement starts, or while another replica moves. An existing replacement stays in both cases.
 	hasStandIn := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
 	if !hasStandIn && !m.needsNewReplacement(record) {
-		return Departure{}
+		return NodeDisruption{}
 	}
 	for _, node := range suspects {
 		for _, p := range r.Pods {
 			if p.Spec.NodeName == node && !p.IsTerminating() && !p.IsFinished() {
-				return Departure{Node: node, FailsToStart: true, Cause: fmt.Sprintf("the engine in Pod %s keeps failing to start on node %s", p.Name, node)}
+				return NodeDisruption{Node: node, FailsToStart: true, Cause: fmt.Sprintf("the engine in Pod %s keeps failing to start on node %s", p.Name, node)}
 			}
 		}
 	}
-	return Departure{}
+	return NodeDisruption{}
 }
 
 // needsNewReplacement is false during another model's swap, because the replacement would take the GPUs that are being freed.

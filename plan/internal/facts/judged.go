@@ -33,7 +33,7 @@ func runningVersion(r *state.Replica) podVersion {
 	return podVersion{r.Revision, r.Role, r.RoleHash}
 }
 
-func (v podVersion) isAmong(pods servers.JudgedPods) bool {
+func (v podVersion) isAmong(pods servers.AnalyzedPods) bool {
 	return len(pods) > 0 && pods.Include(labels.Set{names.LabelRevision: v.revision, names.LabelRole: v.role, names.LabelRoleTemplateHash: v.roleHash})
 }
 
@@ -66,16 +66,16 @@ func selectorOf(versions, others []podVersion, byRole bool) string {
 	return selector
 }
 
-// readJudged sets Judged and Held.
+// readJudged sets AnalyzedRevisions and Held.
 func (m *Model) readJudged(byRole bool) {
 	if m.Spec.GatewayRef == nil {
 		return
 	}
-	judge := judged.Judge{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers, Replica: m.replicaOfEntryPod, Now: m.Clock.Now}
+	judge := judged.Analyzer{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers, Replica: m.replicaOfEntryPod, Now: m.Clock.Now}
 	failed, open := judge.Review(m.Status.JudgedRevisions)
 	outdated := m.outdatedVersions(byRole)
-	m.Judged = m.lastingFailures(failed, outdated, byRole)
-	m.failing, m.Held = servers.PodsOf(m.Judged...), judged.FailureOf(m.Judged, m.Update.Name) != nil
+	m.AnalyzedRevisions = m.lastingFailures(failed, outdated, byRole)
+	m.failing, m.Held = servers.PodsOf(m.AnalyzedRevisions...), judged.FailureOf(m.AnalyzedRevisions, m.Update.Name) != nil
 
 	// No version is compared with Pods that fail requests, or these Pods could hold an undo.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
@@ -93,11 +93,11 @@ func (m *Model) readJudged(byRole bool) {
 	m.HasSuspect = len(judged.Suspects([]judged.Entry{*open}, m.Update.Name)) > 0
 	m.Held = m.HasSuspect
 	if m.Held || len(successors) > 0 {
-		m.Judged = append(m.Judged, *open)
+		m.AnalyzedRevisions = append(m.AnalyzedRevisions, *open)
 	}
 }
 
-// replicaOfEntryPod implements judged.Judge.Replica.
+// replicaOfEntryPod implements judged.Analyzer.Replica.
 func (m *Model) replicaOfEntryPod(name string) (pods []*corev1.Pod) {
 	for _, g := range m.View.Groups {
 		for _, r := range g.Replicas {
@@ -187,7 +187,7 @@ func (m *Model) successorsOf(old []podVersion, byRole bool) (successors []podVer
 
 // FailsRequests reports whether a role replica, or its version, has failed requests that an older version served.
 func (m *Model) FailsRequests(r *state.Replica) bool {
-	isSuspect := m.HasSuspect && r.Entry() != nil && servers.IsSuspect(m.Judged, r.Entry().Pod)
+	isSuspect := m.HasSuspect && r.Entry() != nil && servers.IsSuspect(m.AnalyzedRevisions, r.Entry().Pod)
 	return isSuspect || r.HasPods() && podVersion{r.Revision, r.Role, r.RoleHash}.isAmong(m.failing)
 }
 

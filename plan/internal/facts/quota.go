@@ -28,8 +28,8 @@ func (g *Group) ClaimsQuota() bool {
 	})
 }
 
-// HeldBackGangs returns the names of the group's gangs that are waiting for something other than capacity, such as the end of a backoff.
-func (g *Group) HeldBackGangs() (held []string) {
+// BlockedGangs returns the names of the group's gangs that are waiting for something other than capacity, such as the end of a backoff.
+func (g *Group) BlockedGangs() (held []string) {
 	for _, o := range g.QuotaGangs {
 		if schedulers.APIOf(o).State(o).IsHeldBack {
 			held = append(held, o.GetName())

@@ -12,9 +12,9 @@ import (
 func MustWithhold(in *route.Input) bool { return SwapState(in).Withholds }
 
 // SwapState returns the control plane's last decision for a model. It is zero for a model without yieldSeconds.
-func SwapState(in *route.Input) turn.Turn {
-	if !modelinfo.TakesTurns(in.ScaleToZero) || in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) {
-		return turn.Turn{}
+func SwapState(in *route.Input) turn.State {
+	if !modelinfo.UsesSwapping(in.ScaleToZero) || in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) {
+		return turn.State{}
 	}
 	return turn.Of(in.HTTPRoute)
 }

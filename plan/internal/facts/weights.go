@@ -38,7 +38,7 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 	ms := s.ModelServing
 	in := weights.Input{
 		Observed: s.Weights, Owner: ms, Spec: ms.Spec.Weights,
-		Records: ms.Status.Weights, Conditions: ms.Status.Conditions, Faults: faults, Now: now,
+		Records: ms.Status.Weights, Conditions: ms.Status.Conditions, FailedWrites: faults, Now: now,
 	}
 	if in.Spec != nil {
 		in.OwnerRef, in.Pod = names.OwnerReference(ms), engineTemplate(update)
@@ -116,9 +116,9 @@ func (m *Model) PlaceNearWeights(pod *corev1.Pod, rev *state.Revision) {
 	case source.HostPath != "":
 		weightsfetch.PreferNodes(&pod.Spec, weights.PreferredNodes(m.Download.Records, source, m.hasPodOn))
 	case rev == m.Update:
-		weightsfetch.RequestRoom(&pod.Spec, m.Download.Bytes)
+		weightsfetch.RequestDiskSpace(&pod.Spec, m.Download.Bytes)
 	default:
-		weightsfetch.RequestRoom(&pod.Spec, recordedBytes(rev.Hash, m.History.Objects))
+		weightsfetch.RequestDiskSpace(&pod.Spec, recordedBytes(rev.Hash, m.History.Objects))
 	}
 }
 

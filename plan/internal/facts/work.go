@@ -18,19 +18,19 @@ func (m *Model) IsScaledDown(name UnitName) bool {
 }
 
 // KnowsServers reports whether the Gateway has named a server that is busy or does not answer. In most plans it has not.
-func (m *Model) KnowsServers() bool { return !m.Survey.IsEmpty() || len(m.Hung) > 0 }
+func (m *Model) KnowsServers() bool { return !m.LoadQuery.IsEmpty() || len(m.Hung) > 0 }
 
 // IsUnresponsive reports whether the Gateway gets no answers from a role replica, whatever its probes say.
 func (m *Model) IsUnresponsive(r *state.Replica) bool {
 	entry := r.Entry()
-	return entry != nil && m.Survey.Of(entry.Pod).Unresponsive || m.IsHung(r)
+	return entry != nil && m.LoadQuery.Of(entry.Pod).Unresponsive || m.IsHung(r)
 }
 
 // OpenWork returns the sequences that the Gateway has open on some role replicas. It is known only during a scale-down.
 func (m *Model) OpenWork(replicas ...*state.Replica) (sequences int) {
 	for _, r := range replicas {
 		if entry := r.Entry(); entry != nil {
-			sequences += m.Survey.Of(entry.Pod).Work
+			sequences += m.LoadQuery.Of(entry.Pod).Work
 		}
 	}
 	return sequences

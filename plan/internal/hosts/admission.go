@@ -30,7 +30,7 @@ func admit(all []*claimant) *host {
 	}
 	for _, c := range slices.Clone(h.members) {
 		if h.isRevoked(c) {
-			c.Past = Past{}
+			c.PreviousState = PreviousState{}
 			h.members = slices.DeleteFunc(h.members, func(m *claimant) bool { return m == c })
 			clear(h.owners)
 		}
@@ -113,7 +113,7 @@ func (h *host) admittedBy(c *claimant) []types.UID {
 func (h *host) refusal(c *claimant) *Conflict {
 	for _, owner := range h.ownersOf(c.Host) {
 		if !owner.Allows(c.Namespace) {
-			return &Conflict{Kind: NotAllowed, Rival: owner.rank}
+			return &Conflict{Kind: NotAllowed, Competitor: owner.rank}
 		}
 	}
 	return nil

@@ -26,8 +26,8 @@ const Default = "*"
 // Record is status.host.
 type Record = workloadv1alpha1.HostStatus
 
-// Claim is what one object wants and has.
-type Claim struct {
+// HostClaim is what one object wants and has.
+type HostClaim struct {
 	UID       types.UID
 	Namespace string
 	// Host is in lower case, and no wider than the hostname of the listener.
@@ -36,11 +36,11 @@ type Claim struct {
 	// Offer says which of the Wants it shares, and with whom.
 	Offer  sharedalias.Offer
 	Allows func(namespace string) bool
-	Past
+	PreviousState
 }
 
-// Past is what earlier plans have left of a Claim.
-type Past struct {
+// PreviousState is what earlier plans have left of a HostClaim.
+type PreviousState struct {
 	// Record is zero before the first plan for this host.
 	Record Record
 	// Routed are the names in its HTTPRoute, which is written before the Record.
@@ -53,12 +53,12 @@ type Past struct {
 	Refused, ChangedSinceRefusal bool
 }
 
-// Share is what one object gets.
-type Share struct {
+// Allocation is what one object gets.
+type Allocation struct {
 	Record Record
 	// Leaving are the names that it has given up, and serves until their successor in its namespace does.
 	Leaving []string
-	// AwaitsRoute: the Share changes when the HTTPRoute of another object does.
+	// AwaitsRoute: the Allocation changes when the HTTPRoute of another object does.
 	AwaitsRoute bool
 	// Conflict is the first reason why it does not get all that it wants, or nil.
 	Conflict *Conflict
@@ -67,8 +67,8 @@ type Share struct {
 // Conflict is what keeps an object from a host or a name.
 type Conflict struct {
 	Kind ConflictKind
-	// Rival is an index of the claims.
-	Rival int
+	// Competitor is an index of the claims.
+	Competitor int
 	// Name is empty for NotAllowed.
 	Name string
 }
@@ -90,16 +90,16 @@ const (
 	AboutToShare
 )
 
-// claimant is a Claim during one decision. Its Record changes when it is admitted, or its admission is revoked.
+// claimant is a HostClaim during one decision. Its Record changes when it is admitted, or its admission is revoked.
 type claimant struct {
-	Claim
-	// rank is the index of the Claim, and so the order of arrival.
+	HostClaim
+	// rank is the index of the HostClaim, and so the order of arrival.
 	rank int
 }
 
-// Divide returns the Share of claims[own]. The claims are those whose hosts overlap with its host, in the order of their
+// Allocate returns the Allocation of claims[own]. The claims are those whose hosts overlap with its host, in the order of their
 // arrival.
-func Divide(claims []Claim, own int) Share {
+func Allocate(claims []HostClaim, own int) Allocation {
 	all := make([]*claimant, len(claims))
 	for i := range claims {
 		all[i] = &claimant{claims[i], i}
@@ -109,11 +109,11 @@ func Divide(claims []Claim, own int) Share {
 	if !self.Record.Admitted {
 		// If the host has a default already, report that. Asking the owner for permission would not help a second default.
 		if i := slices.IndexFunc(h.members, (*claimant).isDefault); i >= 0 && self.isDefault() {
-			return Share{Conflict: &Conflict{Taken, h.members[i].rank, Default}}
+			return Allocation{Conflict: &Conflict{Taken, h.members[i].rank, Default}}
 		}
-		return Share{Conflict: refusal}
+		return Allocation{Conflict: refusal}
 	}
-	share := Share{Record: Record{Admitted: true, AdmittedBy: h.admittedBy(self)}, Leaving: h.leaving(self)}
+	share := Allocation{Record: Record{Admitted: true, AdmittedBy: h.admittedBy(self)}, Leaving: h.leaving(self)}
 	share.AwaitsRoute = len(share.Leaving) > 0
 	for _, name := range self.Wants {
 		conflict := refusal

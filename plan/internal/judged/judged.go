@@ -23,8 +23,8 @@ import (
 // Entry is an entry of status.judgedRevisions.
 type Entry = workloadv1alpha1.JudgedRevision
 
-// Judge is the Gateway of a model, with the model's setting.
-type Judge struct {
+// Analyzer is the Gateway of a model, with the model's setting.
+type Analyzer struct {
 	// HoldRolloutOn is as the gatewayRef has it.
 	HoldRolloutOn string
 	// Report is nil behind another Gateway than Gangway's own.
@@ -35,18 +35,18 @@ type Judge struct {
 	Now     time.Time
 }
 
-func (j Judge) countedErrors() string {
+func (j Analyzer) countedErrors() string {
 	return cmp.Or(j.HoldRolloutOn, workloadv1alpha1.HoldOnServerErrors)
 }
 
 // Compares reports whether new versions are judged at all.
-func (j Judge) Compares() bool {
+func (j Analyzer) Compares() bool {
 	return j.Report != nil && j.HoldRolloutOn != workloadv1alpha1.HoldNever
 }
 
 // Review returns the recorded entries that have a failure by now, and the entry that is still open, or nil. A change of
 // holdRolloutOn drops all entries.
-func (j Judge) Review(recorded []Entry) (failed []Entry, open *Entry) {
+func (j Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	for _, e := range recorded {
 		e = *e.DeepCopy()
 		j.noteDeletions(e.Suspects)
@@ -65,7 +65,7 @@ func (j Judge) Review(recorded []Entry) (failed []Entry, open *Entry) {
 }
 
 // Open returns an entry that begins a comparison.
-func (j Judge) Open(revision string) *Entry {
+func (j Analyzer) Open(revision string) *Entry {
 	return &Entry{Revision: revision, HoldRolloutOn: j.countedErrors(), Since: metav1.NewTime(j.Now.Truncate(time.Second))}
 }
 

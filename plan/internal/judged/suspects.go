@@ -54,7 +54,7 @@ func DescribeNodes(s *Suspect) string {
 }
 
 // noteDeletions moves the suspects that no longer run to DeletedPods. all can be nil.
-func (j Judge) noteDeletions(all *workloadv1alpha1.Suspects) {
+func (j Analyzer) noteDeletions(all *workloadv1alpha1.Suspects) {
 	if all == nil {
 		return
 	}
@@ -71,7 +71,7 @@ func (j Judge) noteDeletions(all *workloadv1alpha1.Suspects) {
 
 // runningReplica returns the Pods of the replica whose entry Pod has the given servers.Key, or nil if that Pod is gone, is terminating,
 // or has been evicted by its kubelet.
-func (j Judge) runningReplica(key string) []*corev1.Pod {
+func (j Analyzer) runningReplica(key string) []*corev1.Pod {
 	name, _, _ := strings.Cut(key, "/")
 	pods := j.Replica(name)
 	if len(pods) == 0 || servers.Key(pods[0]) != key || pods[0].DeletionTimestamp != nil || pods[0].Status.Phase == corev1.PodFailed {
@@ -82,7 +82,7 @@ func (j Judge) runningReplica(key string) []*corev1.Pod {
 
 // record adds the Gateway's verdict to an entry that has no failure yet. The revision is to blame if the verdict names no Pod, or if
 // each named Pod replaces a suspect that ran on other nodes.
-func (j Judge) record(e *Entry, verdict *servers.Failure) {
+func (j Analyzer) record(e *Entry, verdict *servers.Failure) {
 	var suspects []Suspect
 	blamesRevision := true
 	for _, reported := range verdict.Suspects {
@@ -106,7 +106,7 @@ func (j Judge) record(e *Entry, verdict *servers.Failure) {
 
 func newSuspect(pods []*corev1.Pod, reported servers.Suspect, evidence *workloadv1alpha1.RevisionFailure) Suspect {
 	s := Suspect{Name: pods[0].Name, UID: string(pods[0].UID), Failure: *evidence.DeepCopy()}
-	s.Failure.Requests, s.Failure.Contradictions = reported.Requests, reported.Contradictions
+	s.Failure.Requests, s.Failure.Contradictions = reported.Requests, reported.NewPodFailures
 	for _, p := range pods {
 		if node := p.Spec.NodeName; node != "" && !slices.Contains(s.Nodes, node) {
 			s.Nodes = append(s.Nodes, node)
@@ -116,7 +116,7 @@ func newSuspect(pods []*corev1.Pod, reported servers.Suspect, evidence *workload
 }
 
 // failsElsewhereToo reports whether a new suspect has replaced a deleted one that ran on entirely different nodes.
-func (j Judge) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bool {
+func (j Analyzer) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bool {
 	return e.Suspects != nil && slices.ContainsFunc(e.Suspects.DeletedPods, func(earlier Suspect) bool {
 		sharesNode := slices.ContainsFunc(suspect.Nodes, func(node string) bool { return slices.Contains(earlier.Nodes, node) })
 		return !sharesNode && j.replaces(pod, &earlier)
@@ -124,7 +124,7 @@ func (j Judge) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bo
 }
 
 // replaces normally compares names. Where names are not reused, as in a Deployment, any Pod that was created later counts.
-func (j Judge) replaces(pod *corev1.Pod, earlier *Suspect) bool {
+func (j Analyzer) replaces(pod *corev1.Pod, earlier *Suspect) bool {
 	namesakes := j.Replica(earlier.Name)
 	isNameReused := len(namesakes) > 0 && string(namesakes[0].UID) != earlier.UID
 	return pod.Name == earlier.Name || !isNameReused && !pod.CreationTimestamp.Before(&earlier.Failure.Time)

@@ -24,7 +24,7 @@ func pod(name, uid, node string, created time.Duration) *corev1.Pod {
 
 // blame returns an entry after the Gateway has reported the first of some Pods as a suspect.
 func blame(e Entry, pods ...*corev1.Pod) Entry {
-	j := Judge{Now: firstVerdict, Report: &servers.Report{Failure: &servers.Failure{
+	j := Analyzer{Now: firstVerdict, Report: &servers.Report{Failure: &servers.Failure{
 		Comparison: servers.ComparisonKey(&e), Suspects: []servers.Suspect{{Pod: servers.Key(pods[0])}},
 		Evidence: workloadv1alpha1.RevisionFailure{Time: metav1.NewTime(firstVerdict)},
 	}}}
@@ -56,7 +56,7 @@ func TestWhenASecondSuspectBlamesTheRevision(t *testing.T) {
 		"an earlier Pod":                           {[]*corev1.Pod{pod("b", "2", "node-2", -time.Hour)}, blamesPod},
 		"another Pod while the first still exists": {[]*corev1.Pod{pod("b", "2", "node-2", time.Minute), first}, blamesPod},
 	} {
-		opened := *Judge{Now: firstVerdict}.Open("r")
+		opened := *Analyzer{Now: firstVerdict}.Open("r")
 		e := blame(opened, first)
 		if servers.ComparisonKey(&e) == servers.ComparisonKey(&opened) {
 			t.Fatal("the first suspect's failures still count")

@@ -61,10 +61,10 @@ func AcceptBoth(pod *corev1.PodSpec, model string, scripts weightsfetch.Scripts)
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{installer})
 }
 
-// KeepNameOfHub leaves that name on the command line of a server with the resolver, as it is without weights, so that its
+// KeepHubName leaves that name on the command line of a server with the resolver, as it is without weights, so that its
 // adapters do not depend on the plugin. vLLM takes the name for a relative path, at which the folder is mounted once
 // more. That needs the image's working directory to be known, and a server without workers in other Pods.
-func KeepNameOfHub(pod *corev1.PodSpec, model string) {
+func KeepHubName(pod *corev1.PodSpec, model string) {
 	server, c, folder := withResolver(pod)
 	if c == nil || len(c.Command) > 0 || !server.Has("--served-model-name") {
 		return

@@ -24,7 +24,7 @@ func podWith(c corev1.Container, scripts weightsfetch.Scripts) *corev1.PodSpec {
 	pod := &corev1.PodSpec{Containers: []corev1.Container{c}}
 	weightsmount.Mount(pod, files)
 	AcceptBoth(pod, "org/m", scripts)
-	KeepNameOfHub(pod, "org/m")
+	KeepHubName(pod, "org/m")
 	return pod
 }
 

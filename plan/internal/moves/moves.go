@@ -63,11 +63,11 @@ type Entry struct {
 	hasSearched bool
 	// hasCheckedCapacity is true if the manager has also checked the capacity of the cluster, provided that it found another node.
 	hasCheckedCapacity bool
-	standIn            standIn
+	standIn            replacementUnit
 }
 
-// Judge continues the records of the status.
-func Judge(m *target.Model) Ledger {
+// Analyze continues the records of the status.
+func Analyze(m *target.Model) Ledger {
 	if !modelinfo.LeavesFailingNodes(&m.Spec) {
 		return Ledger{}
 	}

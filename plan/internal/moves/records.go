@@ -86,7 +86,7 @@ func (l *Ledger) passToSuccessor(m *target.Model, e *Entry) {
 // startups, but an ordinary move requires three, so the replica would otherwise return to the same node. The control plane reads
 // the move, and finds other nodes for the next startup.
 func (e *Entry) moveBySwap(m *target.Model) {
-	failure := turn.Trouble(m.Status.Conditions)
+	failure := turn.StartupProblem(m.Status.Conditions)
 	suspects := modelinfo.SuspectedNodes(e.Record.Nodes, m.Status.AvoidedNodes)
 	if m.Pool.Wanted > 0 || failure.Reason != turn.ReasonFailedToStart || len(suspects) == 0 {
 		return

@@ -12,7 +12,7 @@ import (
 
 // hasServed reports whether the model shows that the revision of a replica has served, on whichever node.
 func hasServed(m *target.Model, r *target.Replica) bool {
-	own, ofGroups, ofRole := r.Target(), m.Trial.LastServed(""), m.Trial.LastServed(r.Role)
+	own, ofGroups, ofRole := r.Target(), m.Unproven.LastServed(""), m.Unproven.LastServed(r.Role)
 	if own == ofGroups || version.SameTemplate(r.Role, own, ofRole) {
 		return true
 	}

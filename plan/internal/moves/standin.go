@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// standIn describes the group or role replica that was added because a replica fails to start. It is zero if there is none.
-type standIn struct {
+// replacementUnit describes the group or role replica that was added because a replica fails to start. It is zero if there is none.
+type replacementUnit struct {
 	// node is the node that the failing replica should leave.
 	node string
 	// isScheduled is true if all of its Pods have nodes, and isInUse if any of its role replicas is available.
@@ -20,14 +20,14 @@ type standIn struct {
 }
 
 // standInOf returns the stand-in of a role replica or of its group. r may be nil.
-func standInOf(m *target.Model, r *target.Replica) standIn {
-	if r == nil || len(m.StandIns) == 0 {
-		return standIn{}
+func standInOf(m *target.Model, r *target.Replica) replacementUnit {
+	if r == nil || len(m.Replacements) == 0 {
+		return replacementUnit{}
 	}
 	i, _ := m.Index(r.Group.Ordinal)
 	group := m.Groups[i]
 	replaces := func(u, original *target.Unit) bool {
-		return u != original && u.StandsInFor.FailsToStart && u.Pool == original.Pool && u.Position == original.Position && !original.Extra
+		return u != original && u.ReplacementFor.FailsToStart && u.Pool == original.Pool && u.Position == original.Position && !original.Extra
 	}
 	for other := range group.WantedReplicas() {
 		if replaces(&other.Unit, &r.Unit) {
@@ -39,12 +39,12 @@ func standInOf(m *target.Model, r *target.Replica) standIn {
 			return describeStandIn(&other.Unit, slices.Collect(other.WantedReplicas())...)
 		}
 	}
-	return standIn{}
+	return replacementUnit{}
 }
 
-func describeStandIn(u *target.Unit, replicas ...*target.Replica) standIn {
-	return standIn{
-		node:        u.StandsInFor.Node,
+func describeStandIn(u *target.Unit, replicas ...*target.Replica) replacementUnit {
+	return replacementUnit{
+		node:        u.ReplacementFor.Node,
 		isScheduled: len(replicas) > 0 && !slices.ContainsFunc(replicas, func(r *target.Replica) bool { return !facts.IsScheduled(r.Replica) }),
 		isInUse:     slices.ContainsFunc(replicas, func(r *target.Replica) bool { return r.Available }),
 	}

@@ -81,12 +81,12 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 
 // likeliestDeleted returns the incomplete replicas of a role that have most likely lost a Pod. had is the last status of
 // the role, and has is how many of its replicas are complete now, or were evicted.
-func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []claim) {
-	var claims []claim
+func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []quotaClaim) {
+	var claims []quotaClaim
 	var units []recovery.Incomplete
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
-		if c := (claim{g, r}); r.Role == had.Name && mayHaveLostPod(o, g, r.Replica) {
+		if c := (quotaClaim{g, r}); r.Role == had.Name && mayHaveLostPod(o, g, r.Replica) {
 			// A rollout that begins in this plan has no previous number yet, and its surge must not be taken for the loss.
 			isAdded := r.Surge || r.Position >= previous
 			claims, units = append(claims, c), append(units, describeIncomplete(r.Replica, !g.HasPods(), isAdded || c.mayBeWithheld(o)))
@@ -122,9 +122,9 @@ func describeIncomplete(r *state.Replica, isGroupEmpty, isNew bool) recovery.Inc
 }
 
 // mayBeWithheld reports whether a role replica may have no Pods only because others needed the capacity or the quota.
-func (c claim) mayBeWithheld(o *outcome) bool {
+func (c quotaClaim) mayBeWithheld(o *outcome) bool {
 	wasScarce := len(o.Status.Groups)+len(o.Status.Recoveries) > 0 || o.QuotaExceeded
-	yields := o.QuotaExceeded || c.r.Priority == target.Optional || o.Trial.IsAtRisk(c.g.Group)
+	yields := o.QuotaExceeded || c.r.Priority == target.Optional || o.Unproven.IsAtRisk(c.g.Group)
 	return wasScarce && yields && !c.r.HasPods()
 }
 

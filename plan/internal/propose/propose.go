@@ -75,7 +75,7 @@ func scaleDown(o *outcome) (all []proposal) {
 
 func whyUnwanted(p *target.Pool, ordinal int) string {
 	if p.IsSuperseded(ordinal) {
-		return arbiter.ReasonStandIn
+		return arbiter.ReasonReplacement
 	}
 	return arbiter.ReasonScaleDown
 }
@@ -198,7 +198,7 @@ func dueReplicas(o *outcome, g *arbiter.Group, role *target.Role) []*target.Repl
 
 // unblock replaces one unit that fails requests whatever the budgets are, if the rollout would otherwise wait for ever.
 func unblock(o *outcome) []proposal {
-	if len(o.Judged) == 0 || o.Held || o.AwaitsWeights() || o.Refusal != nil {
+	if len(o.AnalyzedRevisions) == 0 || o.Held || o.AwaitsWeights() || o.Refusal != nil {
 		return nil
 	}
 	p, unit := firstFailingStep(o)
@@ -206,7 +206,7 @@ func unblock(o *outcome) []proposal {
 		return nil
 	}
 	p.CanWait = false
-	if !o.Trial.Allows(unit) {
+	if !o.Unproven.Allows(unit) {
 		p.Verb = arbiter.Delete // It comes back with the fallback.
 	}
 	return []proposal{p}
@@ -246,9 +246,9 @@ func room(o *outcome) (all []proposal) {
 		switch waiting := slices.IndexFunc(r.Pods, res.wouldTake); {
 		case !res.appliesTo(o, g, r) || g.Gone(r.Replica):
 		case r.ActivePods == 0:
-			all = append(all, proposal{Verb: arbiter.Withhold, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, For: res.groups})
+			all = append(all, proposal{Verb: arbiter.Withhold, Reason: arbiter.ReasonFreeCapacity, Group: g, Replica: r, For: res.groups})
 		case waiting >= 0:
-			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, Pod: r.Pods[waiting].Pod})
+			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonFreeCapacity, Group: g, Replica: r, Pod: r.Pods[waiting].Pod})
 		}
 	}
 	return all

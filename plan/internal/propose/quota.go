@@ -19,17 +19,17 @@ import (
 // This terminates: what released its quota gets Pods again only when the best claim is met or the quota no longer rejects
 // Pods, and each release leaves one fewer that can do so.
 
-// claim is a role replica that lacks Pods.
-type claim struct {
+// quotaClaim is a role replica that lacks Pods.
+type quotaClaim struct {
 	g *arbiter.Group
 	r *target.Replica
 }
 
-func (c claim) isEssential() bool { return c.r.Priority != target.Optional }
-func (c claim) hasServed() bool   { return slices.ContainsFunc(c.r.Pods, (*state.Pod).HasBeenReady) }
+func (c quotaClaim) isEssential() bool { return c.r.Priority != target.Optional }
+func (c quotaClaim) hasServed() bool   { return slices.ContainsFunc(c.r.Pods, (*state.Pod).HasBeenReady) }
 
 // rank puts first what the model has lost, then gangs, and last optional replicas.
-func (c claim) rank() int {
+func (c quotaClaim) rank() int {
 	switch {
 	case c.isEssential() && (len(c.g.Recovery.Records) > 0 || c.g.HasServed()):
 		return 0
@@ -47,11 +47,11 @@ func (c claim) rank() int {
 }
 
 // outrankedClaims returns the role replicas whose missing Pods have to wait.
-func outrankedClaims(o *outcome) []claim {
-	var claims []claim
+func outrankedClaims(o *outcome) []quotaClaim {
+	var claims []quotaClaim
 	lacking := map[*arbiter.Group]bool{}
 	for g, r := range o.KeptReplicas() {
-		if c := (claim{g, r}); o.GetsPods(g, r) {
+		if c := (quotaClaim{g, r}); o.GetsPods(g, r) {
 			claims = append(claims, c)
 			if c.isEssential() {
 				lacking[g] = true
@@ -59,14 +59,14 @@ func outrankedClaims(o *outcome) []claim {
 		}
 	}
 	if len(claims) > 0 && o.QuotaExceeded {
-		best := slices.MinFunc(claims, func(a, b claim) int { return a.rank() - b.rank() })
-		return slices.DeleteFunc(claims, func(c claim) bool { return c == best || c.g == best.g && c.isEssential() })
+		best := slices.MinFunc(claims, func(a, b quotaClaim) int { return a.rank() - b.rank() })
+		return slices.DeleteFunc(claims, func(c quotaClaim) bool { return c == best || c.g == best.g && c.isEssential() })
 	}
 	if hasRejectedPods(o) {
 		return nil
 	}
 	// Groups are written in parallel, so optional replicas wait if another group lacks essential Pods.
-	return slices.DeleteFunc(claims, func(c claim) bool {
+	return slices.DeleteFunc(claims, func(c quotaClaim) bool {
 		noOtherGroupLacks := len(lacking) == 0 || len(lacking) == 1 && lacking[c.g]
 		return c.isEssential() || noOtherGroupLacks
 	})
@@ -80,7 +80,7 @@ func hasRejectedPods(o *outcome) bool {
 
 // holdsQuotaInVain reports whether an optional replica, or else its whole gang, has only Pods that were never Ready. It is
 // false if the deletion of these Pods would change their revision against the will of the user.
-func (c claim) holdsQuotaInVain(o *outcome) bool {
+func (c quotaClaim) holdsQuotaInVain(o *outcome) bool {
 	switch {
 	case !c.g.Due && !o.IsRecreatedUnchanged(c.g.Group):
 		return false

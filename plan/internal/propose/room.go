@@ -33,7 +33,7 @@ func findReservation(o *outcome) reservation {
 			res.since = at
 		}
 		res.freeing = res.freeing || g.LosesReplicas() || g.TerminatingPods > 0
-		res.forProven = res.forProven || o.Trial.CoversGroups() && g.Outdated && g.Replacement == nil
+		res.forProven = res.forProven || o.Unproven.CoversGroups() && g.Outdated && g.Replacement == nil
 	}
 	return res
 }
@@ -41,11 +41,11 @@ func findReservation(o *outcome) reservation {
 // appliesTo reports whether a role replica yields: it is optional, or unproven while a proven one waits. A replica that has
 // failed since the claim frees the nodes that it needs.
 func (res *reservation) appliesTo(o *outcome, g *arbiter.Group, r *target.Replica) bool {
-	if g.StandsInFor.IsLost || r.StandsInFor.IsLost {
+	if g.ReplacementFor.IsLost || r.ReplacementFor.IsLost {
 		return false // The stand-in for a lost unit is a recovery too, and so need not yield.
 	}
 	yieldsAsOptional := r.Priority == target.Optional && !lastRecovery(g, r).After(res.since)
-	yieldsAsUnproven := res.forProven && o.Trial.IsAtRisk(g.Group)
+	yieldsAsUnproven := res.forProven && o.Unproven.IsAtRisk(g.Group)
 	return yieldsAsOptional || yieldsAsUnproven
 }
 

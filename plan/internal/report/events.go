@@ -27,7 +27,7 @@ func RecoveryEvents(o *arbiter.Outcome) (events []action.Event) {
 
 // reportedDeletions are the reasons of the deletions that no other Event reports.
 var reportedDeletions = []string{
-	arbiter.ReasonScaleDown, arbiter.ReasonStandIn, arbiter.ReasonRollout, arbiter.ReasonMakeRoom, arbiter.ReasonRegroup, arbiter.ReasonWithheld,
+	arbiter.ReasonScaleDown, arbiter.ReasonReplacement, arbiter.ReasonRollout, arbiter.ReasonFreeCapacity, arbiter.ReasonRegroup, arbiter.ReasonWithheld,
 	arbiter.ReasonReschedule,
 }
 

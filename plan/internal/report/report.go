@@ -24,7 +24,7 @@ func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.
 	in := status.Input{
 		ModelServing: o.ModelServing, Now: o.Clock.Now,
 		Update: o.Update, CurrentRevision: current.Name, CollisionCount: o.History.CollisionCount,
-		Replicas: o.Pool.Wanted, Asleep: o.Sleep, Paused: o.Paused,
+		Replicas: o.Pool.Wanted, Asleep: o.ScaleToZeroCondition, Paused: o.Paused,
 		ProgressDeadline: progressDeadline(o), CountByLabel: w.Selection.CountsByLabel(),
 		GangInstalled: o.View.Gang.PodGroups, Scheduler: &o.Schedulers,
 		Route: w.Route.Condition, Address: w.Route.Address, Coordination: coordinationCondition(o),
@@ -59,7 +59,7 @@ func describeGroup(o *arbiter.Outcome, g *arbiter.Group) status.Group {
 	}
 	if g.Wanted && o.HasNoReplicas(o.Update) {
 		// No Pods show its revision, so it counts as updated only while there is no other one.
-		out.Outdated = out.Outdated || g.Target() != o.Update || o.Trial.Fallback != nil
+		out.Outdated = out.Outdated || g.Target() != o.Update || o.Unproven.Fallback != nil
 	}
 	if g.Target() == nil {
 		out.PendingRecovery = fmt.Sprintf("its ControllerRevision %s does not exist or is invalid, so no Pods can be created in the group; allow the rollout to replace the group (partition, paused)", out.RevisionName)

@@ -28,5 +28,5 @@ func AddRouteStatus(o *arbiter.Outcome, out *status.Output) {
 		}
 	}
 	repeat(conditions.ModelFallbackResolved, routestatus.FallbackResolved(o.View.Route), metav1.ConditionFalse)
-	repeat(conditions.ModelGuardsDiffer, routestatus.GuardsDiffer(o.View.Route), metav1.ConditionTrue)
+	repeat(conditions.ModelGuardsDiffer, routestatus.AccessPoliciesDiffer(o.View.Route), metav1.ConditionTrue)
 }

@@ -19,10 +19,10 @@ const (
 	eventStandbyReleased = "StandbyReleased"
 )
 
-// AddStandIns reports new replacement replicas and released standby replicas. It leaves out the replacement for a drain, because
+// AddReplacements reports new replacement replicas and released standby replicas. It leaves out the replacement for a drain, because
 // the refused eviction has already told the user.
-func AddStandIns(o *arbiter.Outcome, out *status.Output) {
-	if len(o.DepartingGroups) == 0 {
+func AddReplacements(o *arbiter.Outcome, out *status.Output) {
+	if len(o.GroupsLosingNodes) == 0 {
 		return
 	}
 	for _, r := range o.Releases {
@@ -31,7 +31,7 @@ func AddStandIns(o *arbiter.Outcome, out *status.Output) {
 			Message: fmt.Sprintf("deleting %s, which was on standby: %s", facts.DescribeUnit(r.Unit.Group, r.Unit.RoleID), r.Cause),
 		})
 	}
-	add := func(group, roleID string, d facts.Departure) {
+	add := func(group, roleID string, d facts.NodeDisruption) {
 		isRecorded := func(s workloadv1alpha1.StandInStatus) bool { return s.Group == group && s.RoleID == roleID }
 		if d.Cause != "" && !slices.ContainsFunc(o.Status.StandIns, isRecorded) {
 			reason := eventNodeGoingAway
@@ -45,9 +45,9 @@ func AddStandIns(o *arbiter.Outcome, out *status.Output) {
 		}
 	}
 	for _, g := range o.Groups {
-		add(g.Name, "", g.StandsInFor)
+		add(g.Name, "", g.ReplacementFor)
 		for r := range g.WantedReplicas() {
-			add(g.Name, r.ID, r.StandsInFor)
+			add(g.Name, r.ID, r.ReplacementFor)
 		}
 	}
 }

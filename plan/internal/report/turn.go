@@ -33,19 +33,19 @@ func isRefusal(p status.Problem) bool {
 // on behalf of the first group with a problem.
 const schedulerCheck = 3 * time.Second
 
-// AddTurn adds status.turn for an awake model with yieldSeconds, and lets its condition Asleep say why it does not start.
-func AddTurn(o *arbiter.Outcome, in *status.Input) {
-	if !modelinfo.TakesTurns(o.View.Route.ScaleToZero) || o.Pool.Wanted == 0 {
+// AddSwapStatus adds status.turn for an awake model with yieldSeconds, and lets its condition Asleep say why it does not start.
+func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
+	if !modelinfo.UsesSwapping(o.View.Route.ScaleToZero) || o.Pool.Wanted == 0 {
 		return
 	}
-	var verdict start.Verdict
+	var verdict start.Analysis
 	if !slices.ContainsFunc(o.Groups, o.Serves) {
 		last := ptr.Deref(o.Status.Turn, workloadv1alpha1.TurnStatus{})
-		verdict = start.Judge(last.Start, observeStart(o, in), o.Clock)
+		verdict = start.Analyze(last.Start, observeStart(o, in), o.Clock)
 	}
 	in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: verdict.Record, Withheld: o.Withheld, Wanted: wantedReplicas(o)}
 	in.Asleep = new(verdict.Describe(*in.Asleep))
-	if start.IsHopeless(*in.Asleep) != start.IsHopeless(o.Status.Conditions...) {
+	if start.CannotStart(*in.Asleep) != start.CannotStart(o.Status.Conditions...) {
 		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may sleep depends on the stored reason.
 	}
 }
@@ -56,7 +56,7 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 	groups, anyRefused := startingGroups(o, problems)
 	var anyComplete, anyUndecided bool
 	for _, g := range groups {
-		seen.Pods, seen.FreesRoom = append(seen.Pods, startingPods(g)...), seen.FreesRoom || freesRoom(g)
+		seen.Pods, seen.FreesCapacity = append(seen.Pods, startingPods(g)...), seen.FreesCapacity || freesRoom(g)
 		isComplete, isPlaced := requiredPods(g)
 		anyComplete = anyComplete || isComplete
 		switch {
@@ -68,8 +68,8 @@ func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
 			anyUndecided = true
 		}
 	}
-	seen.LacksRoom, seen.HasAllPods = anyRefused && !anyUndecided, hasAllPods(o, groups)
-	if anyUndecided && (anyRefused || len(o.DepartingGroups) > 0) {
+	seen.LacksCapacity, seen.HasAllPods = anyRefused && !anyUndecided, hasAllPods(o, groups)
+	if anyUndecided && (anyRefused || len(o.GroupsLosingNodes) > 0) {
 		o.Clock.RequeueAt(o.Clock.Now.Add(schedulerCheck))
 	}
 	if !anyComplete {
@@ -98,11 +98,11 @@ func startingGroups(o *arbiter.Outcome, problems map[string]status.Problem) (gro
 // isStandInRefused reports whether the scheduler finds no room for the stand-in of a group or of a role replica.
 func isStandInRefused(o *arbiter.Outcome, problems map[string]status.Problem) bool {
 	for _, g := range o.Groups {
-		if g.IsStandIn() && isRefusal(problems[g.Name]) {
+		if g.IsPendingReplacement() && isRefusal(problems[g.Name]) {
 			return true
 		}
 		for r := range g.WantedReplicas() {
-			if r.IsStandIn() && o.WaitsForNodes(r.Replica) {
+			if r.IsPendingReplacement() && o.WaitsForNodes(r.Replica) {
 				return true
 			}
 		}

@@ -53,11 +53,11 @@ func ChangesWanted(before, after *workloadv1alpha1.TurnStatus) bool {
 // hasReplacement reports whether a replacement replica waits to take over from a role replica or its group. Only the replacement is
 // listed, because the model would otherwise claim capacity for both once the original Pods are evicted.
 func hasReplacement(o *arbiter.Outcome, g *arbiter.Group, r *target.Replica) bool {
-	if len(o.StandIns) == 0 {
+	if len(o.Replacements) == 0 {
 		return false
 	}
 	replaces := func(other, u *target.Unit) bool {
-		return other != u && other.IsStandIn() && other.Pool == u.Pool && other.Position == u.Position
+		return other != u && other.IsPendingReplacement() && other.Pool == u.Pool && other.Position == u.Position
 	}
 	return slices.ContainsFunc(o.Groups, func(other *arbiter.Group) bool { return other.Wanted && replaces(&other.Unit, &g.Unit) }) ||
 		slices.ContainsFunc(slices.Collect(g.WantedReplicas()), func(other *target.Replica) bool { return replaces(&other.Unit, &r.Unit) })

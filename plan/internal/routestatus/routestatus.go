@@ -24,8 +24,8 @@ func FallbackResolved(in route.Input) *metav1.Condition {
 	return c
 }
 
-// GuardsDiffer is nil unless the model shares an alias with a model that has other guards.
-func GuardsDiffer(in route.Input) *metav1.Condition {
+// AccessPoliciesDiffer is nil unless the model shares an alias with a model that has other guards.
+func AccessPoliciesDiffer(in route.Input) *metav1.Condition {
 	return repeat(in, conditions.GuardsDiffer, conditions.ModelGuardsDiffer)
 }
 

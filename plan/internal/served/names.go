@@ -9,7 +9,7 @@ import (
 )
 
 // Why does the old name still answer? Because the route keeps it for the Pods of an earlier revision, whose flags list that
-// name and not the new name. Lineup.Names has the rules. The name goes with the last replica of that revision, or sooner if another
+// name and not the new name. ServedRevisions.Names has the rules. The name goes with the last replica of that revision, or sooner if another
 // model asks for it or the HTTPRoute has no room for it. Package internal/wire/naming sends each request to a Pod that knows its name.
 
 // Replica is a server that gets requests, or is still to come. T identifies its revision.
@@ -21,31 +21,31 @@ type Replica[T comparable] struct {
 	HasServed bool
 }
 
-// Lineup says which names the revisions of a model know, and how many replicas each has.
-type Lineup struct {
+// ServedRevisions says which names the revisions of a model know, and how many replicas each has.
+type ServedRevisions struct {
 	// newest is the revision of the spec, and earlier are the other revisions with replicas.
-	newest  member
-	earlier []member
+	newest  servedRevision
+	earlier []servedRevision
 	// all has the names of all revisions.
 	all []engine.Names
 	// NewestServes is true if a Pod with the template of the spec is known to get requests.
 	NewestServes bool
 }
 
-type member struct {
+type servedRevision struct {
 	engine.Names
 	wanted, available int
 	hasServed         bool
 }
 
-// NewLineup is for both kinds of model. It calls namesOf once for each revision.
-func NewLineup[T comparable](newest T, replicas []Replica[T], namesOf func(T) engine.Names) (l Lineup) {
+// NewServedRevisions is for both kinds of model. It calls namesOf once for each revision.
+func NewServedRevisions[T comparable](newest T, replicas []Replica[T], namesOf func(T) engine.Names) (l ServedRevisions) {
 	var revisions []T
-	var members []member
+	var members []servedRevision
 	for _, r := range append([]Replica[T]{{Revision: newest}}, replicas...) {
 		if !slices.Contains(revisions, r.Revision) {
 			names := namesOf(r.Revision)
-			revisions, members, l.all = append(revisions, r.Revision), append(members, member{Names: names}), append(l.all, names)
+			revisions, members, l.all = append(revisions, r.Revision), append(members, servedRevision{Names: names}), append(l.all, names)
 		}
 		m := &members[slices.Index(revisions, r.Revision)]
 		if r.IsWanted {
@@ -61,7 +61,7 @@ func NewLineup[T comparable](newest T, replicas []Replica[T], namesOf func(T) en
 }
 
 // AddWithoutReplicas adds a revision whose flags only show which names the other revisions lack.
-func (l *Lineup) AddWithoutReplicas(names engine.Names) { l.all = append(l.all, names) }
+func (l *ServedRevisions) AddWithoutReplicas(names engine.Names) { l.all = append(l.all, names) }
 
 // Route has the names that a model asks for, and the names that it has so far.
 type Route struct {
@@ -77,7 +77,7 @@ type Route struct {
 }
 
 // Names returns the dropped names that stay in a route, and what each alias stands for. The first case that applies decides.
-func (l Lineup) Names(r Route) (old []string, aliases reach.Aliases) {
+func (l ServedRevisions) Names(r Route) (old []string, aliases reach.Aliases) {
 	aliases = reach.Aliases{}
 	for _, name := range slices.Concat(r.Models, r.Aliases, r.Dropped, r.Routed) {
 		stoodFor := r.RoutedAliases[name]
@@ -109,8 +109,8 @@ func (l Lineup) Names(r Route) (old []string, aliases reach.Aliases) {
 }
 
 // earlierThatHaveServed returns the earlier revisions with a replica that has served. If there are none, as in a sleep, it returns all.
-func (l Lineup) earlierThatHaveServed() []member {
-	proven := slices.DeleteFunc(slices.Clone(l.earlier), func(m member) bool { return !m.hasServed })
+func (l ServedRevisions) earlierThatHaveServed() []servedRevision {
+	proven := slices.DeleteFunc(slices.Clone(l.earlier), func(m servedRevision) bool { return !m.hasServed })
 	if len(proven) == 0 {
 		return l.earlier
 	}
@@ -119,23 +119,23 @@ func (l Lineup) earlierThatHaveServed() []member {
 
 // isRenamed reports whether an earlier revision has a dropped name in place of one of the models. Without the old name, its
 // Pods would answer nobody. A name that is only withdrawn goes at once.
-func (l Lineup) isRenamed(dropped string, models []string) bool {
-	return slices.ContainsFunc(l.earlier, func(m member) bool {
+func (l ServedRevisions) isRenamed(dropped string, models []string) bool {
+	return slices.ContainsFunc(l.earlier, func(m servedRevision) bool {
 		isNew := func(model string) bool { return m.MayLack(model, l.newest.Names) && !l.newest.Refuses(model) }
 		return m.Lists(dropped) && slices.ContainsFunc(models, isNew)
 	})
 }
 
 // awaitsFirstPod reports whether a name is new in the spec's revision, of which no Pod serves yet.
-func (l Lineup) awaitsFirstPod(name string) bool {
+func (l ServedRevisions) awaitsFirstPod(name string) bool {
 	return !l.NewestServes && l.newest.Lists(name) && l.anyMayLack(name, l.earlier...)
 }
 
-func (l Lineup) anyMayLack(name string, members ...member) bool {
-	return slices.ContainsFunc(members, func(m member) bool { return m.MayLack(name, l.all...) })
+func (l ServedRevisions) anyMayLack(name string, members ...servedRevision) bool {
+	return slices.ContainsFunc(members, func(m servedRevision) bool { return m.MayLack(name, l.all...) })
 }
 
 // allLack reports whether there are members, and none of them knows a name.
-func (l Lineup) allLack(name string, members ...member) bool {
-	return len(members) > 0 && !slices.ContainsFunc(members, func(m member) bool { return !m.Lacks(name, l.all...) })
+func (l ServedRevisions) allLack(name string, members ...servedRevision) bool {
+	return len(members) > 0 && !slices.ContainsFunc(members, func(m servedRevision) bool { return !m.Lacks(name, l.all...) })
 }

@@ -25,7 +25,7 @@ func TestWhichNamesARouteKeeps(t *testing.T) {
 		"a download after a held rename": {"zeroth", "second", "first chat", "", true, `[] {"chat":"second","first":"second"}`},
 	} {
 		for _, others := range []engine.OtherNames{engine.OthersRefused, engine.OthersUnlikely, engine.OthersLoaded} {
-			l := NewLineup(tc.model, []Replica[string]{{Revision: tc.pod}}, func(base string) engine.Names {
+			l := NewServedRevisions(tc.model, []Replica[string]{{Revision: tc.pod}}, func(base string) engine.Names {
 				return engine.Names{Base: []string{base}, Others: others}
 			})
 			l.AddWithoutReplicas(engine.Names{Base: []string{"first"}})
@@ -43,7 +43,7 @@ func TestWhichNamesARouteKeeps(t *testing.T) {
 // An alias that has become the model's name reaches the old Pods only until a new Pod serves.
 func TestPromotedAliasEndsWithTheFirstNewPod(t *testing.T) {
 	for newestServes, want := range map[bool]string{false: `{"chat":"chat"}`, true: `{}`} {
-		l := NewLineup("chat", []Replica[string]{{Revision: "first", IsAvailable: true}, {Revision: "chat", IsAvailable: newestServes}},
+		l := NewServedRevisions("chat", []Replica[string]{{Revision: "first", IsAvailable: true}, {Revision: "chat", IsAvailable: newestServes}},
 			func(base string) engine.Names {
 				return engine.Names{Base: []string{base}, Others: engine.OthersRefused}
 			})

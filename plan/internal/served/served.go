@@ -24,10 +24,12 @@ func ForPairing(ms *workloadv1alpha1.ModelServing, t revision.Template) *pairing
 	return &pairing.Revision{Model: modelOf(ms, t), RoleHashes: t.RoleHashes}
 }
 
-// Carrier takes a Lineup to package route inside of a released type, which embeds it and so gains no exported name.
-type Carrier struct{ lineup Lineup }
+// Carrier takes a ServedRevisions to package route inside of a released type, which embeds it and so gains no exported name.
+type Carrier struct{ lineup ServedRevisions }
 
-func (c *Carrier) carried() *Lineup { return &c.lineup }
+func (c *Carrier) carried() *ServedRevisions { return &c.lineup }
 
-// LineupIn returns the place of the Lineup in a value that embeds a Carrier.
-func LineupIn(value interface{ carried() *Lineup }) *Lineup { return value.carried() }
+// ServedRevisionsIn returns the place of the ServedRevisions in a value that embeds a Carrier.
+func ServedRevisionsIn(value interface{ carried() *ServedRevisions }) *ServedRevisions {
+	return value.carried()
+}

@@ -8,10 +8,10 @@ import (
 )
 
 // Split returns the names of status.nameSplit, or nil if it does not matter for any name which revision a replica has.
-func (l Lineup) Split(routed []string) *workloadv1alpha1.NameSplitStatus {
+func (l ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatus {
 	var split workloadv1alpha1.NameSplitStatus
 	for _, name := range routed {
-		knowsIt := func(m member) bool { return !l.anyMayLack(name, m) }
+		knowsIt := func(m servedRevision) bool { return !l.anyMayLack(name, m) }
 		switch {
 		case !knowsIt(l.newest) && slices.ContainsFunc(l.earlier, knowsIt):
 			split.Earlier = append(split.Earlier, name)
@@ -27,22 +27,22 @@ func (l Lineup) Split(routed []string) *workloadv1alpha1.NameSplitStatus {
 }
 
 // FindUnserved describes the first name that none of the wanted or none of the available replicas knows, or returns "".
-func (l Lineup) FindUnserved(routed []string, isPaused bool) string {
-	firstUnknown := func(replicas func(member) int) int {
-		members := slices.DeleteFunc(append([]member{l.newest}, l.earlier...), func(m member) bool { return replicas(m) == 0 })
+func (l ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
+	firstUnknown := func(replicas func(servedRevision) int) int {
+		members := slices.DeleteFunc(append([]servedRevision{l.newest}, l.earlier...), func(m servedRevision) bool { return replicas(m) == 0 })
 		return slices.IndexFunc(routed, func(name string) bool { return l.allLack(name, members...) })
 	}
-	if i := firstUnknown(func(m member) int { return m.wanted }); i >= 0 {
+	if i := firstUnknown(func(m servedRevision) int { return m.wanted }); i >= 0 {
 		return l.whyUnwanted(routed[i], isPaused)
 	}
 	// A model can be Ready without some of its replicas, such as the surge of a paused rollout.
-	if i := firstUnknown(func(m member) int { return m.available }); i >= 0 {
+	if i := firstUnknown(func(m servedRevision) int { return m.available }); i >= 0 {
 		return fmt.Sprintf("no available Pod serves the model name %q, so requests for it fail: check the Pods that are not ready", routed[i])
 	}
 	return ""
 }
 
-func (l Lineup) whyUnwanted(name string, isPaused bool) string {
+func (l ServedRevisions) whyUnwanted(name string, isPaused bool) string {
 	wayOut := "add replicas, or lower the partition"
 	if isPaused {
 		wayOut = "resume the rollout"
@@ -58,7 +58,7 @@ func (l Lineup) whyUnwanted(name string, isPaused bool) string {
 }
 
 // FindRefused describes the first of some models that the engine of the spec refuses, with the way out, or returns "".
-func (l Lineup) FindRefused(models ...string) string {
+func (l ServedRevisions) FindRefused(models ...string) string {
 	i := slices.IndexFunc(models, l.newest.Refuses)
 	if i < 0 {
 		return ""

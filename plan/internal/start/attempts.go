@@ -39,7 +39,7 @@ func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.
 	})
 	// A worker or a router can be Ready beside an entry that crashes.
 	canStart := func(p *state.Pod) bool { return !state.IsReady(p.Pod) && !p.IsFinished() && !facts.IsUnschedulable(p) }
-	if !o.HasAllPods || o.FreesRoom || slices.ContainsFunc(others, canStart) || hasJustFreedRoom(record, clock) {
+	if !o.HasAllPods || o.FreesCapacity || slices.ContainsFunc(others, canStart) || hasJustFreedRoom(record, clock) {
 		return others
 	}
 	return o.Pods

@@ -42,36 +42,36 @@ type Observed struct {
 	WasDown bool
 	// IsPlaced says that a replica has its required Pods on nodes.
 	IsPlaced bool
-	// LacksRoom says that the scheduler, a queue or a quota refuses each replica.
-	LacksRoom bool
-	// FreesRoom says that Pods of the model terminate on their nodes.
-	FreesRoom bool
+	// LacksCapacity says that the scheduler, a queue or a quota refuses each replica.
+	LacksCapacity bool
+	// FreesCapacity says that Pods of the model terminate on their nodes.
+	FreesCapacity bool
 	// Rejection is the API server's message if no replica gets its Pods, for another cause than a quota.
 	Rejection string
 	Deadline  time.Duration
 }
 
-// Verdict is the result of Judge. The zero value is for a model that serves or sleeps.
-type Verdict struct {
+// Analysis is the result of Analyze. The zero value is for a model that serves or sleeps.
+type Analysis struct {
 	Record *workloadv1alpha1.StartStatus
 	// obstacle is a failure only while it lasts. A model whose missing Secret has been created loads, and keeps its GPUs.
 	obstacle  string
 	hasNoRoom bool
 }
 
-// Judge continues the record of the last plan, which may be nil.
-func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) Verdict {
+// Analyze continues the record of the last plan, which may be nil.
+func Analyze(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) Analysis {
 	now := metav1.NewTime(clock.Now.Truncate(time.Second))
 	if o.MixesTemplates && (last == nil || last.TemplateHash != o.TemplateHash) {
 		o.Pods = nil // This plan is the first to see the template, so all existing Pods predate it.
 	}
 	record := continueRecord(last, o, now)
-	isRefused := o.LacksRoom && !o.IsPlaced
+	isRefused := o.LacksCapacity && !o.IsPlaced
 	mayBeOutdated := isRefused && hasJustFreedRoom(record, clock)
-	hasNoRoom := isRefused && !o.FreesRoom && !mayBeOutdated
+	hasNoRoom := isRefused && !o.FreesCapacity && !mayBeOutdated
 	// A failure ends when the model has lost its room, or the model would never ask for another turn.
 	if record.Failure != "" && !hasNoRoom {
-		return Verdict{Record: record}
+		return Analysis{Record: record}
 	}
 
 	starting := countedPods(record, o, clock)
@@ -85,7 +85,7 @@ func Judge(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) V
 		record.LoadingSince = cmp.Or(record.LoadingSince, &now)
 	}
 	record.Failure = cmp.Or(crash, missedDeadline(record, o, clock))
-	return Verdict{Record: record, obstacle: obstacle, hasNoRoom: hasNoRoom}
+	return Analysis{Record: record, obstacle: obstacle, hasNoRoom: hasNoRoom}
 }
 
 // continueRecord returns a copy of the last record, or a new record if there is none for these Pods.
@@ -102,10 +102,10 @@ func continueRecord(last *workloadv1alpha1.StartStatus, o Observed, now metav1.T
 			}
 		}
 	}
-	if record.FreesRoom && !o.FreesRoom {
+	if record.FreesRoom && !o.FreesCapacity {
 		record.RoomFreedTime = &now
 	}
-	record.FreesRoom = o.FreesRoom
+	record.FreesRoom = o.FreesCapacity
 	return record
 }
 
@@ -152,21 +152,21 @@ func missedDeadline(record *workloadv1alpha1.StartStatus, o Observed, clock *fac
 }
 
 // Describe returns the condition Asleep with the verdict as its reason, unless the model only loads.
-func (v Verdict) Describe(asleep metav1.Condition) metav1.Condition {
+func (v Analysis) Describe(asleep metav1.Condition) metav1.Condition {
 	switch {
 	case v.Record == nil, asleep.Reason == workloadv1alpha1.ReasonNoDemandReports:
 	case v.Record.Failure != "", v.obstacle != "":
 		asleep.Reason, asleep.Message = turn.ReasonFailedToStart, cmp.Or(v.Record.Failure, v.obstacle)
 	case v.hasNoRoom && asleep.Reason == workloadv1alpha1.ReasonAwake:
-		asleep.Reason = turn.ReasonNoRoom // The message is from the Gateway, and says who answers meanwhile.
+		asleep.Reason = turn.ReasonLacksCapacity // The message is from the Gateway, and says who answers meanwhile.
 	case v.hasNoRoom:
-		asleep.Reason, asleep.Message = turn.ReasonNoRoom, "the model is scaling up from zero, but there is no capacity for its first replica"
+		asleep.Reason, asleep.Message = turn.ReasonLacksCapacity, "the model is scaling up from zero, but there is no capacity for its first replica"
 	}
 	return asleep
 }
 
-// IsHopeless reports whether the conditions of a model say that it has no room or has failed to start. Such a model has no Pods
+// CannotStart reports whether the conditions of a model say that it has no room or has failed to start. Such a model has no Pods
 // that work, and so loses nothing by its sleep.
-func IsHopeless(conditions ...metav1.Condition) bool {
-	return turn.Trouble(conditions).Reason != ""
+func CannotStart(conditions ...metav1.Condition) bool {
+	return turn.StartupProblem(conditions).Reason != ""
 }

@@ -56,14 +56,14 @@ func TestJudge(t *testing.T) {
 	alone := func(c corev1.ContainerStatus) Observed {
 		return Observed{IsPlaced: true, HasAllPods: true, Pods: []*state.Pod{podWith(-900, c)}}
 	}
-	refused, rejected := Observed{LacksRoom: true}, Observed{Rejection: "no"}
+	refused, rejected := Observed{LacksCapacity: true}, Observed{Rejection: "no"}
 	for name, steps := range map[string][]struct {
 		second int
 		seen   Observed
 		want   string
 	}{
 		"the second crash lasts":      {{5, once, ""}, {6, once, ""}, {9, twice, crashes}, {10, Observed{}, crashes}, {11, placed(), crashes}},
-		"others take its room":        {{9, twice, crashes}, {10, Observed{FreesRoom: true}, crashes}, {11, refused, crashes}, {21, refused, noRoom}},
+		"others take its room":        {{9, twice, crashes}, {10, Observed{FreesCapacity: true}, crashes}, {11, refused, crashes}, {21, refused, noRoom}},
 		"accepted without room":       {{1, rejected, ""}, {21, rejected, notCreated}, {22, refused, noRoom}},
 		"accepted with room":          {{1, rejected, ""}, {21, rejected, notCreated}, {22, placed(), ""}},
 		"no plan saw the first":       {{9, twice, crashes}},
@@ -77,7 +77,7 @@ func TestJudge(t *testing.T) {
 		"a missing image":             {{1, waiting("ErrImagePull"), ""}, {21, waiting("ImagePullBackOff"), `the image of container "vllm" cannot be pulled`}},
 		"a missing Secret":            {{1, waiting("CreateContainerConfigError"), ""}, {21, waiting("CreateContainerConfigError"), `container "vllm" cannot be started`}, {900, placed(), ""}},
 		"a long download":             {{1, initializing(download), ""}, {900, initializing(download), ""}},
-		"its own Pod frees room":      {{1, Observed{LacksRoom: true, FreesRoom: true}, ""}, {60, refused, ""}, {70, refused, noRoom}},
+		"its own Pod frees room":      {{1, Observed{LacksCapacity: true, FreesCapacity: true}, ""}, {60, refused, ""}, {70, refused, noRoom}},
 		"a canary that never ran":     {{5, placed(podWith(-900, restarted(8, 1, 5))), ""}, {9, placed(podWith(-900, restarted(9, 6, 9))), ""}},
 		"an edit that reaches no Pod": {{5, alone(restarted(8, 1, 5)), ""}, {9, alone(restarted(9, 6, 9)), crashes}},
 		"time without room": {
@@ -89,10 +89,10 @@ func TestJudge(t *testing.T) {
 			{9, served(restarted(9, 6, 9)), crashes},
 		},
 	} {
-		verdict := Judge(nil, Observed{}, &facts.Clock{Now: at(0).Time})
+		verdict := Analyze(nil, Observed{}, &facts.Clock{Now: at(0).Time})
 		for _, step := range steps {
 			step.seen.Deadline = 100 * time.Second
-			verdict = Judge(verdict.Record, step.seen, &facts.Clock{Now: at(step.second).Time})
+			verdict = Analyze(verdict.Record, step.seen, &facts.Clock{Now: at(step.second).Time})
 			if got := verdict.Describe(metav1.Condition{}).Message; got != step.want {
 				t.Errorf("%s, after %d s: got %q, want %q", name, step.second, got, step.want)
 			}
@@ -104,7 +104,7 @@ func TestAStartThatBeganBeforeItsRecord(t *testing.T) {
 	for _, wasDown := range []bool{true, false} {
 		seen := placed(podWith(-900, restarted(8, -50, -40)))
 		seen.WasDown, seen.Deadline = wasDown, time.Hour
-		if got := Judge(nil, seen, &facts.Clock{Now: at(0).Time}).Record.Failure; (got != "") != wasDown {
+		if got := Analyze(nil, seen, &facts.Clock{Now: at(0).Time}).Record.Failure; (got != "") != wasDown {
 			t.Errorf("the model was down before: %t, and its failure is %q", wasDown, got)
 		}
 	}

@@ -18,8 +18,8 @@ import (
 // Timeout is how long a scale-down waits for the answer, which usually takes about three seconds. Gangway 0.3.0 never answers.
 const Timeout = 10 * time.Second
 
-// Survey is the state of the question for one model.
-type Survey struct {
+// Query is the state of the question for one model.
+type Query struct {
 	// Wait is how much longer a scale-down has to wait for the answer. It is 0 if the answer is there, or will not come.
 	Wait time.Duration
 
@@ -27,16 +27,16 @@ type Survey struct {
 	servers map[string]demand.ServerState
 }
 
-// Read returns the Survey of a model with these conditions. report is nil behind another Gateway.
-func Read(conditions []metav1.Condition, report *servers.Report, now time.Time) Survey {
-	s := Survey{asked: servers.SurveyAsked(conditions)}
+// Read returns the Query of a model with these conditions. report is nil behind another Gateway.
+func Read(conditions []metav1.Condition, report *servers.Report, now time.Time) Query {
+	s := Query{asked: servers.LoadQueryTime(conditions)}
 	if s.asked.IsZero() {
 		s.asked = now.Truncate(time.Second) // A condition stores whole seconds.
 	}
 	switch {
 	case report == nil:
-	case report.Survey.Answers(s.asked):
-		s.servers = report.Survey.Servers
+	case report.LoadQueryResult.Answers(s.asked):
+		s.servers = report.LoadQueryResult.Servers
 	default:
 		s.Wait = max(0, s.asked.Add(Timeout).Sub(now))
 	}
@@ -44,7 +44,7 @@ func Read(conditions []metav1.Condition, report *servers.Report, now time.Time) 
 }
 
 // Of returns the state of a Pod's server. Without an answer, all servers count as healthy and idle.
-func (s *Survey) Of(pod *corev1.Pod) demand.ServerState {
+func (s *Query) Of(pod *corev1.Pod) demand.ServerState {
 	if s.IsEmpty() {
 		return demand.ServerState{}
 	}
@@ -52,10 +52,10 @@ func (s *Survey) Of(pod *corev1.Pod) demand.ServerState {
 }
 
 // IsEmpty reports whether no server is known to be unresponsive or busy.
-func (s *Survey) IsEmpty() bool { return len(s.servers) == 0 }
+func (s *Query) IsEmpty() bool { return len(s.servers) == 0 }
 
-// Question returns the condition that asks for the answer.
-func (s *Survey) Question(generation int64) metav1.Condition {
+// RequestCondition returns the condition that asks for the answer.
+func (s *Query) RequestCondition(generation int64) metav1.Condition {
 	return metav1.Condition{
 		Type: servers.ConditionScaleDownPending, Status: metav1.ConditionTrue, Reason: "WaitingForGateway",
 		Message:            "waiting for the Gateway to report which replicas are unresponsive and which are the least busy",

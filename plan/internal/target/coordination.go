@@ -66,7 +66,7 @@ func (p *Progress) limitsOthers() bool {
 
 // coordinate sets the Progress of a group's coordinated roles.
 func coordinate(m *Model, g *Group) {
-	if isRolling := g.Outdated || g.Record.Replacement != nil || m.Trial.Fallback != nil; !isRolling {
+	if isRolling := g.Outdated || g.Record.Replacement != nil || m.Unproven.Fallback != nil; !isRolling {
 		return
 	}
 	g.Split = findSplit(m, g)
@@ -137,7 +137,7 @@ func findDependencies(m *Model, role *Role, all []*Role) {
 			p.Callers = append(p.Callers, caller.Role)
 		}
 	}
-	hasOldTemplate := p.runsOld || m.Trial.byRole[role.Role] != nil
+	hasOldTemplate := p.runsOld || m.Unproven.byRole[role.Role] != nil
 	if hasChangedCaller || !hasOldTemplate {
 		return
 	}
@@ -151,7 +151,7 @@ func findDependencies(m *Model, role *Role, all []*Role) {
 // lacksNewReplica reports whether a role is still waiting for its first stable updated replica.
 func lacksNewReplica(m *Model, role *Role) bool {
 	p := role.Progress
-	expectsReplicas := p.runsOld || p.Starting > 0 || m.Trial.frozen[role.Role] != nil
+	expectsReplicas := p.runsOld || p.Starting > 0 || m.Unproven.frozen[role.Role] != nil
 	return p.Changed && p.ready == 0 && expectsReplicas
 }
 

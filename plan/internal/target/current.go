@@ -68,7 +68,7 @@ func (m *Model) NextCurrent(role string) *state.Revision {
 // isRolledOut reports whether a rollout has finished. Units must exist, all of them must be updated, and an added unit must get the
 // update revision too. It is not enough that the old Pods are gone, because a scale-down might have removed them.
 func (m *Model) isRolledOut(role string) bool {
-	if m.Paused || m.Held || m.Trial.byRole[role] != nil {
+	if m.Paused || m.Held || m.Unproven.byRole[role] != nil {
 		return false
 	}
 	found := false

@@ -40,7 +40,7 @@ func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.Name
 	d := workloadv1alpha1.DivisionStatus{Role: role, Growth: workloadv1alpha1.GrowthUpdate}
 	if m.Paused {
 		d.Growth = workloadv1alpha1.GrowthPaused
-	} else if m.Trial.byRole[role] != nil {
+	} else if m.Unproven.byRole[role] != nil {
 		d.Growth = workloadv1alpha1.GrowthUnproven
 	}
 	kinds, pools, passed := sets.New[string](), sets.New[*Pool](), 0

@@ -163,16 +163,16 @@ func (all *fallbacks) groupEvidence(m *Model) (e evidence) {
 
 // A group prefers its previous revision if other groups are stable with it, because a recovery should not change the revision.
 func (g *Group) fallback(m *Model) *state.Revision {
-	if own := m.Revisions.Get(g.Hash); isAlternative(m.Model, "", own) && m.Trial.older[g.Hash] == facts.Stable {
+	if own := m.Revisions.Get(g.Hash); isAlternative(m.Model, "", own) && m.Unproven.older[g.Hash] == facts.Stable {
 		return own
 	}
-	return m.Trial.byRole[""]
+	return m.Unproven.byRole[""]
 }
 
 // A role replica prefers the revision of the other replicas in its group, because those are known to work with the group's other roles.
 func (r *Replica) fallback(m *Model) *state.Revision {
 	e := roleEvidence(m.Model, r.Role, r.group)
-	return cmp.Or(e.stable, m.Trial.byRole[r.Role], e.loaded)
+	return cmp.Or(e.stable, m.Unproven.byRole[r.Role], e.loaded)
 }
 
 // RecordedLastServed returns the lastServedRevision that the status records for a role or, for "", the groups. After a change of the

@@ -65,11 +65,11 @@ func (m *Model) RevisionsFromZero(role string) []*state.Revision {
 // model with yieldSeconds scales to zero during a trial. In a held rollout, all replicas get the fallback.
 func (m *Model) FallbackFromZero(role string) *state.Revision {
 	c := newColdStart(m, role, m.NextCurrent)
-	startsWithFallback := modelinfo.TakesTurns(m.View.Route.ScaleToZero) && c.others > c.trial
+	startsWithFallback := modelinfo.UsesSwapping(m.View.Route.ScaleToZero) && c.others > c.trial
 	if !startsWithFallback && !m.Held {
 		return nil
 	}
-	return cmp.Or(m.Trial.byRole[""], m.Trial.byRole[role])
+	return cmp.Or(m.Unproven.byRole[""], m.Unproven.byRole[role])
 }
 
 // restartsWithSameRevisions is false if the groups got their revisions from settings that the spec no longer has. For example, a

@@ -15,7 +15,7 @@ import (
 // Each gate has a counterpart with the same name in package arbiter, which keeps the rollout from deleting a running unit for the
 // same reason. Without it, the rollout would delete a unit again and again, because the unit would keep coming back with an old
 // revision. TestGateListsAgree and TestPairedGatesAgree check this. The arbiter's list also explains why a rollout waits.
-var gates = []func(*Model, iter.Seq[member]){
+var gates = []func(*Model, iter.Seq[poolUnit]){
 	// The revision fails requests. This gate is first because it also rejects older revisions, and because it chooses the update
 	// revision if there is no fallback. The other gates must check that choice.
 	holdGate,
@@ -33,14 +33,14 @@ var gates = []func(*Model, iter.Seq[member]){
 }
 
 // applyGates applies the gates either to the groups or to the role replicas.
-func applyGates(m *Model, members iter.Seq[member]) {
+func applyGates(m *Model, members iter.Seq[poolUnit]) {
 	for _, gate := range gates {
 		gate(m, members)
 	}
 }
 
 // holdGate avoids every revision that fails requests, even after the spec has changed again. hold.go lists the other effects of a hold.
-func holdGate(m *Model, members iter.Seq[member]) {
+func holdGate(m *Model, members iter.Seq[poolUnit]) {
 	for x := range members {
 		if u := x.unit(); u.Pool.rolls && !u.origin.Pinned && m.WouldFailRequests(u.Pool.Role, u.target) {
 			retarget(m, u, cmp.Or(x.fallback(m), protectedRevision(m, u), m.Update))
@@ -59,13 +59,13 @@ func protectedRevision(m *Model, u *Unit) *state.Revision {
 
 // weightsGate chooses a revision whose weights are downloaded, and prefers one that is known to work. If there is no such revision,
 // the units keep their targets, and get neither a gang nor Pods.
-func weightsGate(m *Model, members iter.Seq[member]) {
+func weightsGate(m *Model, members iter.Seq[poolUnit]) {
 	if m.Interim == nil {
 		return
 	}
 	for x := range members {
 		u := x.unit()
-		keepsOlderRevision := (u.Protected || m.Paused || u.IsStandIn()) && u.target != m.Update
+		keepsOlderRevision := (u.Protected || m.Paused || u.IsPendingReplacement()) && u.target != m.Update
 		switch {
 		case u.origin.Pinned, keepsOlderRevision:
 		case u.isGroup():
@@ -78,7 +78,7 @@ func weightsGate(m *Model, members iter.Seq[member]) {
 
 // coordinationGate applies the dependencies in roleCoordination. A surge replica exists only to run the new template, so it waits
 // without Pods instead of falling back to an old template.
-func coordinationGate(m *Model, members iter.Seq[member]) {
+func coordinationGate(m *Model, members iter.Seq[poolUnit]) {
 	if m.Coordination == nil {
 		return
 	}
@@ -101,17 +101,17 @@ func coordinationGate(m *Model, members iter.Seq[member]) {
 }
 
 // unprovenGate lets an unproven revision reach only maxUnavailable + maxSurge units. trial.go defines the limits and which units go first.
-func unprovenGate(m *Model, members iter.Seq[member]) {
-	if m.Trial.Fallback == nil {
+func unprovenGate(m *Model, members iter.Seq[poolUnit]) {
+	if m.Unproven.Fallback == nil {
 		return
 	}
 	openTrial(m)
 	for _, c := range sortedClaims(m, members) {
 		u := c.unit()
 		// The arbiter exceeds the limit to repair a model that is down; see blocksRepair.
-		isRepair := u.isGroup() && m.Trial.NothingServes() && m.IsReplaced(u.group)
-		if c.kind == claimGranted || isRepair || c.kind != claimDenied && m.Trial.Allows(u) {
-			m.Trial.Add(u)
+		isRepair := u.isGroup() && m.Unproven.NothingServes() && m.IsReplaced(u.group)
+		if c.kind == claimGranted || isRepair || c.kind != claimDenied && m.Unproven.Allows(u) {
+			m.Unproven.Add(u)
 		} else {
 			retarget(m, u, c.fallback(m))
 		}
@@ -120,7 +120,7 @@ func unprovenGate(m *Model, members iter.Seq[member]) {
 
 // pairGate gives a prefill or decode replica a revision with which it has a partner, and which does not leave another replica without
 // a partner. pairs.go defines both conditions.
-func pairGate(m *Model, _ iter.Seq[member]) {
+func pairGate(m *Model, _ iter.Seq[poolUnit]) {
 	for _, g := range m.Groups {
 		g.Split = findSplit(m, g)
 		if g.Split == nil {
@@ -137,10 +137,10 @@ func pairGate(m *Model, _ iter.Seq[member]) {
 
 // pairedRevision returns the revision that keeps a replica and its partners in service, or the replica's target if there is none.
 func pairedRevision(m *Model, r *Replica) *state.Revision {
-	outlook := Outlook{Model: m.Model, Split: r.group.Split, Trial: &m.Trial, IsReplaced: func(*Replica) bool { return false }}
-	hindrance, partner := outlook.Hindrance(r, r.target)
+	outlook := PairingForecast{Model: m.Model, Split: r.group.Split, Unproven: &m.Unproven, IsReplaced: func(*Replica) bool { return false }}
+	hindrance, partner := outlook.Obstacle(r, r.target)
 	switch {
-	case hindrance == Unhindered:
+	case hindrance == NoObstacle:
 		return cmp.Or(originalRevision(r), r.target)
 	case hindrance == NoPartner && m.Held && partner.target == m.Update:
 		return m.Update // The old partners were gone before the hold began, and a pair that fails some requests is better than none.

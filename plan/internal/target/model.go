@@ -23,16 +23,16 @@ type Model struct {
 	*facts.Model
 	Strategy Strategy
 	// Groups are the ServingGroups that exist or are wanted, sorted by ordinal. They belong to Pool.
-	Groups []*Group
-	Pool   *Pool
-	Trial  Trial
-	// Sleep is the Asleep condition, or nil if the model does not scale to zero.
-	Sleep *metav1.Condition
+	Groups   []*Group
+	Pool     *Pool
+	Unproven UnprovenLimiter
+	// ScaleToZeroCondition is the Asleep condition, or nil if the model does not scale to zero.
+	ScaleToZeroCondition *metav1.Condition
 	// Coordination is nil unless a valid roleCoordination applies.
 	Coordination       *coordination.Policy
 	CoordinationErrors field.ErrorList
-	// StandIns is the new status.standIns, which records the positions of replacement replicas.
-	StandIns []workloadv1alpha1.StandInStatus
+	// Replacements is the new status.standIns, which records the positions of replacement replicas.
+	Replacements []workloadv1alpha1.StandInStatus
 	// OrdinalPartitions is the new status.ordinalPartitions.
 	OrdinalPartitions []workloadv1alpha1.OrdinalPartitionStatus
 	// Releases are the standby units that this plan begins to delete.
@@ -88,9 +88,9 @@ type Replica struct {
 	Priority Priority
 }
 
-// AwaitsSurvey reports whether the result is provisional, because a scale-down is waiting for the Gateway's report on the servers.
-func (m *Model) AwaitsSurvey() bool {
-	if m.Survey.Wait == 0 {
+// AwaitsLoadQuery reports whether the result is provisional, because a scale-down is waiting for the Gateway's report on the servers.
+func (m *Model) AwaitsLoadQuery() bool {
+	if m.LoadQuery.Wait == 0 {
 		return false
 	}
 	// The Gateway knows only the roles to which it sends requests.

@@ -34,7 +34,7 @@ func (m *Model) MissingNames(u *Unit) int {
 // spareEarlierCanary makes a scale-down keep one of the outdated units that lack the fewest names, as long as no updated unit works.
 // After a second edit, the units from the first edit might be the only ones that serve the model's new name.
 // units[i] describes existing[i].
-func spareEarlierCanary[T member](m *Model, existing []T, units []size.Unit) {
+func spareEarlierCanary[T poolUnit](m *Model, existing []T, units []size.Unit) {
 	fewest, most := math.MaxInt, 0
 	for i, x := range existing {
 		switch works := units[i].Health > facts.Down; {

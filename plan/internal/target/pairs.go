@@ -15,7 +15,7 @@ import (
 //   - A partner with the new weights exists, or is certain to be created.
 //   - The replica is not the last partner of an old replica that has to stay.
 //
-// Outlook.Hindrance checks both conditions for pairGate, here and in the arbiter.
+// PairingForecast.Obstacle checks both conditions for pairGate, here and in the arbiter.
 
 // Split contains the prefill role and the decode role of a group that is split, or that the rollout will split.
 type Split [2]*Role
@@ -73,29 +73,29 @@ func arePairs(f *facts.Model, prefill, decode *Role) bool {
 	return true
 }
 
-// Hindrance is the reason why a replica in a split group must not get a revision.
-type Hindrance uint8
+// PairingObstacle is the reason why a replica in a split group must not get a revision.
+type PairingObstacle uint8
 
 const (
-	// Unhindered means that the replica can get the revision.
-	Unhindered Hindrance = iota
+	// NoObstacle means that the replica can get the revision.
+	NoObstacle PairingObstacle = iota
 	// LastPartner means that a replica of the other role has to stay, and would have no partner left.
 	LastPartner
 	// NoPartner means that the replica itself would have no partner.
 	NoPartner
 )
 
-// Outlook predicts which partners the replicas in a split group will have.
-type Outlook struct {
-	Model *facts.Model
-	Split *Split
-	Trial *Trial
+// PairingForecast predicts which partners the replicas in a split group will have.
+type PairingForecast struct {
+	Model    *facts.Model
+	Split    *Split
+	Unproven *UnprovenLimiter
 	// IsReplaced reports whether this plan gives a replica the update revision.
 	IsReplaced func(*Replica) bool
 }
 
-// Hindrance returns why a replica must not get a revision, and the replica of the other role that is affected.
-func (o Outlook) Hindrance(r *Replica, rev *state.Revision) (Hindrance, *Replica) {
+// Obstacle returns why a replica must not get a revision, and the replica of the other role that is affected.
+func (o PairingForecast) Obstacle(r *Replica, rev *state.Revision) (PairingObstacle, *Replica) {
 	otherRole := o.Split.Other(r.Pool)
 	others := otherRole.Replicas
 	isPartner := func(other *Replica) bool {
@@ -108,7 +108,7 @@ func (o Outlook) Hindrance(r *Replica, rev *state.Revision) (Hindrance, *Replica
 	if left := o.abandoned(r, rev); o.cannotFollow(left) {
 		return LastPartner, left[0]
 	}
-	return Unhindered, nil
+	return NoObstacle, nil
 }
 
 // canPartner is false for a replica that might never run: an optional replica without nodes, or a replacement replica that has not
@@ -116,7 +116,7 @@ func (o Outlook) Hindrance(r *Replica, rev *state.Revision) (Hindrance, *Replica
 func canPartner(r *Replica) bool { return !r.Extra && (!r.IsSpare() || r.AwaitsDependency) }
 
 // next returns the revision that a replica has after this plan.
-func (o Outlook) next(r *Replica) *state.Revision {
+func (o PairingForecast) next(r *Replica) *state.Revision {
 	if o.IsReplaced(r) {
 		return o.Model.Update
 	}
@@ -124,7 +124,7 @@ func (o Outlook) next(r *Replica) *state.Revision {
 }
 
 // abandoned returns the replicas of the other role that rely on r as a partner, and have none left if r gets a revision.
-func (o Outlook) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
+func (o PairingForecast) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
 	for _, other := range o.Split.Other(r.Pool).Replicas {
 		pairs := func(peer *Replica, rev *state.Revision) bool {
 			return o.Model.WouldPair(peer.Replica, rev, other.Replica, other.target)
@@ -141,29 +141,31 @@ func (o Outlook) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
 }
 
 // mustStay reports whether the rollout will not replace a replica in the foreseeable future.
-func (o Outlook) mustStay(r *Replica) bool { return !r.Due || o.Model.AwaitsWeights() || o.Model.Held }
+func (o PairingForecast) mustStay(r *Replica) bool {
+	return !r.Due || o.Model.AwaitsWeights() || o.Model.Held
+}
 
 // cannotFollow reports whether some replicas of a role cannot be replaced together with their last partner. While the role's new
 // template is unproven, only one replica can follow, which limits the damage from a bad template. That limit does not apply to a role
 // that waits for a dependency, because it cannot prove its template first.
-func (o Outlook) cannotFollow(replicas []*Replica) bool {
+func (o PairingForecast) cannotFollow(replicas []*Replica) bool {
 	if len(replicas) == 0 {
 		return false
 	}
 	switch first := replicas[0]; {
 	case slices.ContainsFunc(replicas, o.mustStay):
 		return true
-	case o.Trial.FallbackOf(first.Role) == nil, first.Pool.awaitsDependency():
+	case o.Unproven.FallbackOf(first.Role) == nil, first.Pool.awaitsDependency():
 		return false
 	default:
-		return len(replicas) > 1 || !o.Trial.Allows(&first.Unit)
+		return len(replicas) > 1 || !o.Unproven.Allows(&first.Unit)
 	}
 }
 
 // isSoonReplaced reports whether a role's settings allow the rollout to replace one of its replicas.
-func (o Outlook) isSoonReplaced(role *Role, r *Replica) bool {
+func (o PairingForecast) isSoonReplaced(role *Role, r *Replica) bool {
 	canSpareOne := role.Limits.MaxUnavailable > 0 || facts.Count(role.Replicas, canPartner) > role.Wanted
-	isAllowed := canSpareOne && !o.mustStay(r) && o.Trial.Allows(&r.Unit)
+	isAllowed := canSpareOne && !o.mustStay(r) && o.Unproven.Allows(&r.Unit)
 	return isAllowed && !slices.ContainsFunc(o.abandoned(r, o.Model.Update), o.mustStay)
 }
 

@@ -54,9 +54,9 @@ func readPositions(f *facts.Model) map[poolName]map[int]position.Record {
 }
 
 // findPositions puts the observed units into their pool and finds their positions.
-func findPositions[T member](m *Model, p *Pool, members []T) {
+func findPositions[T poolUnit](m *Model, p *Pool, members []T) {
 	name := p.name()
-	isDisrupted := p.group == nil && len(m.DepartingGroups) > 0 || slices.Contains(m.DepartingGroups, name.group)
+	isDisrupted := p.group == nil && len(m.GroupsLosingNodes) > 0 || slices.Contains(m.GroupsLosingNodes, name.group)
 	// A group without Pods forgets its roles' replacement replicas, so that it starts again with the usual ordinals.
 	startsAgain := p.group != nil && !p.group.HasPods()
 	// Nearly all pools have no replacement replicas, and therefore need no table.
@@ -78,13 +78,13 @@ func findPositions[T member](m *Model, p *Pool, members []T) {
 	}
 }
 
-func (p *Pool) place(x member) { x.unit().Pool, x.unit().Place = p, p.positions.Of(x.ordinal()) }
+func (p *Pool) place(x poolUnit) { x.unit().Pool, x.unit().Slot = p, p.positions.Of(x.ordinal()) }
 
 // A group is stuck only if it has no active Pods. Otherwise it is enough to replace its stuck role replica.
 func (g *Group) forPosition(m *Model) position.Unit {
 	u := position.Unit{
 		Stuck:         !g.isActive && m.Stuck.Units[facts.UnitName{Group: g.Name}],
-		FailsRequests: m.GroupFailsRequests(g.Observed) && m.Trial.Fallback != nil,
+		FailsRequests: m.GroupFailsRequests(g.Observed) && m.Unproven.Fallback != nil,
 		Scheduled:     facts.Count(g.Replicas, facts.IsScheduled),
 	}
 	if awaitsRecovery := m.RecreatesGroups() && g.HasPod((*state.Pod).IsDeletedExternally); !awaitsRecovery {
@@ -96,7 +96,7 @@ func (g *Group) forPosition(m *Model) position.Unit {
 func (r *Replica) forPosition(m *Model) position.Unit {
 	return position.Unit{
 		Stuck:         !r.Complete && m.Stuck.Units[facts.UnitName{Group: r.group.Name, RoleID: r.ID}],
-		FailsRequests: m.FailsRequests(r.Replica) && m.Trial.byRole[r.Role] != nil, Health: m.ReplicaHealth(r.Replica),
+		FailsRequests: m.FailsRequests(r.Replica) && m.Unproven.byRole[r.Role] != nil, Health: m.ReplicaHealth(r.Replica),
 	}
 }
 
@@ -109,7 +109,7 @@ func assignOrdinals(m *Model, p *Pool, positions size.Change) (ordinals size.Cha
 	records := p.positions.Records()
 	for _, ordinal := range slices.Sorted(maps.Keys(records)) {
 		name, record := p.name().unit(m.Model, ordinal), records[ordinal]
-		m.StandIns = append(m.StandIns, workloadv1alpha1.StandInStatus{
+		m.Replacements = append(m.Replacements, workloadv1alpha1.StandInStatus{
 			Group: name.Group, RoleID: name.RoleID, Position: int32(record.Position), Node: record.Node,
 		})
 	}
@@ -138,12 +138,12 @@ func (c poolCluster) replicas(ordinal int) []*state.Replica {
 	return replicas
 }
 
-func (c poolCluster) Departure(ordinal int, recorded string) facts.Departure {
+func (c poolCluster) NodeDisruption(ordinal int, recorded string) facts.NodeDisruption {
 	replicas := c.replicas(ordinal)
-	d := c.DepartureOf(replicas, recorded)
+	d := c.NodeDisruptionOf(replicas, recorded)
 	if d.Node == "" && facts.HasPod(replicas, c.AwaitsEviction) {
 		// The eviction was admitted because the replacement serves. An uncordon does not cancel it, so the replacement must stay.
-		return facts.Departure{Node: recorded, IsDrain: true}
+		return facts.NodeDisruption{Node: recorded, IsDrain: true}
 	}
 	return d
 }
@@ -190,7 +190,7 @@ func (c poolCluster) LacksQuota(ordinal int) bool {
 }
 
 // holders returns the units that hold a position, sorted by position. Scaling ignores all other units.
-func holders[T member](units []T) []T {
+func holders[T poolUnit](units []T) []T {
 	units = slices.DeleteFunc(slices.Clone(units), func(u T) bool { return u.unit().Extra })
 	slices.SortStableFunc(units, func(a, b T) int { return a.unit().Position - b.unit().Position })
 	return units

@@ -55,7 +55,7 @@ func prioritize(m *Model, g *Group) {
 		}
 	}
 	// Priorities matter only if Pods can be missing. An available group can still lack those of a surge or a replacement replica.
-	if !g.Available || len(g.Record.SurgeReplicas) > 0 || len(m.StandIns) > 0 {
+	if !g.Available || len(g.Record.SurgeReplicas) > 0 || len(m.Replacements) > 0 {
 		rankReplicas(m, g)
 	}
 }
@@ -78,12 +78,12 @@ func (g *Group) limitMinimum(role *Role, was int) {
 
 // rankReplicas gives the highest priorities to the replicas that are closest to running.
 func rankReplicas(m *Model, g *Group) {
-	held := g.HeldBackGangs()
+	held := g.BlockedGangs()
 	progress := func(r *Replica) int {
 		switch {
 		case len(held) > 0 && !facts.IsScheduled(r.Replica) && slices.Contains(held, naming.ReplicaWorkload(g.Name, r.ID)):
 			return -1 // The group must not wait for a replica that is held back in its own gang.
-		case r.StandsInFor.IsLost && !facts.IsScheduled(r.Replica):
+		case r.ReplacementFor.IsLost && !facts.IsScheduled(r.Replica):
 			return 2 // It precedes the evicted replica, which cannot get new Pods yet.
 		case r.ActivePods == 0:
 			return 0

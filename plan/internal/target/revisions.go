@@ -19,12 +19,12 @@ import (
 // of these remains, the unit counts as new.
 
 // chooseRevisions applies version.Decide to a pool. counts selects the units that a percentage partition can protect.
-func chooseRevisions[T member](m *Model, p *Pool, members []T, counts func(*Unit) bool) {
+func chooseRevisions[T poolUnit](m *Model, p *Pool, members []T, counts func(*Unit) bool) {
 	const usualSize = 8 // Pools up to this size need no allocation.
 	units := slices.Grow(make([]version.Unit, 0, usualSize), len(members))
 	for _, x := range members {
 		u := x.unit()
-		units = append(units, version.Unit{Origin: u.origin, Place: u.Place, Counts: counts(u)})
+		units = append(units, version.Unit{Origin: u.origin, Slot: u.Slot, Counts: counts(u)})
 	}
 	pool := versionPool(m, p)
 	decision := version.Decide(&pool, units)
@@ -42,7 +42,7 @@ func versionPool(m *Model, p *Pool) version.Pool {
 	return version.Pool{
 		Role: p.Role, Update: m.Update, Current: p.current, Paused: m.Paused,
 		Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Surge: p.Surge,
-		UpdateIsSafe: m.Trial.Fallback == nil && m.Coordination == nil && !m.AwaitsWeights(),
+		UpdateIsSafe: m.Unproven.Fallback == nil && m.Coordination == nil && !m.AwaitsWeights(),
 	}
 }
 

@@ -23,7 +23,7 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 		return nil
 	}
 	observed := m.Status.Conditions
-	if start.IsHopeless(observed...) && !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Serving }) {
+	if start.CannotStart(observed...) && !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Serving }) {
 		return route.Asleep(m.View.Route, observed, false)
 	}
 	rollingOut := meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionUpdateInProgress) || m.Strategy.hasCanary(m.Model)
@@ -31,14 +31,14 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 	c := route.Asleep(m.View.Route, observed, m.Held || rollingOut && !m.AwaitsWeights())
 	scalesToZeroNow := isScaledToZero(c) && !meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionAsleep)
 	// The control plane must learn of an obstacle in advance. Otherwise it would needlessly swap out other models along with this one.
-	mayBeSwappedOut := c.Reason == workloadv1alpha1.ReasonAwake && modelinfo.TakesTurns(m.View.Route.ScaleToZero)
+	mayBeSwappedOut := c.Reason == workloadv1alpha1.ReasonAwake && modelinfo.UsesSwapping(m.View.Route.ScaleToZero)
 	if !scalesToZeroNow && !mayBeSwappedOut {
 		return c
 	}
 	switch why := coldStartObstacle(m); {
 	case why == "":
-	case modelinfo.TakesTurns(m.View.Route.ScaleToZero):
-		c.Status, c.Reason = metav1.ConditionFalse, turn.ReasonCannotGiveWay
+	case modelinfo.UsesSwapping(m.View.Route.ScaleToZero):
+		c.Status, c.Reason = metav1.ConditionFalse, turn.ReasonCannotYield
 		c.Message = "the model does not scale to zero or yield its GPUs, because it would be unable to scale up again: " + why
 	default:
 		c.Status, c.Reason = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake

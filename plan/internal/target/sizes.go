@@ -43,7 +43,7 @@ func resizeRole(m *Model, g *Group, role *Role) size.Change {
 }
 
 // resize applies size.Decide to a pool. units[i] describes existing[i].
-func resize[T member](m *Model, pool *Pool, p size.Pool, existing []T, units []size.Unit) (positions size.Change) {
+func resize[T poolUnit](m *Model, pool *Pool, p size.Pool, existing []T, units []size.Unit) (positions size.Change) {
 	if m.KnowsServers() {
 		for i, x := range existing {
 			x.addServerState(m, &units[i])
@@ -55,7 +55,7 @@ func resize[T member](m *Model, pool *Pool, p size.Pool, existing []T, units []s
 }
 
 // markSurge marks the eligible units in the highest positions as the pool's surge.
-func markSurge[T member](p *Pool, members []T, isEligible func(T) bool) {
+func markSurge[T poolUnit](p *Pool, members []T, isEligible func(T) bool) {
 	if p.Surge == 0 {
 		return
 	}
@@ -68,13 +68,13 @@ func markSurge[T member](p *Pool, members []T, isEligible func(T) bool) {
 	}
 }
 
-func existingHolders[T member](members []T) []T {
+func existingHolders[T poolUnit](members []T) []T {
 	return slices.DeleteFunc(holders(members), func(x T) bool { return !x.HasPods() })
 }
 
 func sizePool(m *Model, p *Pool, surge int) size.Pool {
 	// A suspect Pod halts the rollout, but the other updated units work and are worth keeping.
-	isProven, versionFails := m.Trial.byRole[p.Role] == nil, m.Held && !m.HasSuspect
+	isProven, versionFails := m.Unproven.byRole[p.Role] == nil, m.Held && !m.HasSuspect
 	return size.Pool{
 		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: versionFails,
 		Halted: isRolloutHalted(m), PrefersUpdated: isProven && !m.Paused && !versionFails,
@@ -86,7 +86,7 @@ func isRolloutHalted(m *Model) bool {
 	return m.Paused || m.Held || m.Refusal != nil || m.AwaitsWeights()
 }
 
-func sizeUnits[T member](m *Model, p *Pool, existing []T) []size.Unit {
+func sizeUnits[T poolUnit](m *Model, p *Pool, existing []T) []size.Unit {
 	units, revisions := make([]size.Unit, len(existing)), versionPool(m, p)
 	for i, x := range existing {
 		u, s := x.unit(), x.forSize(m)
@@ -114,7 +114,7 @@ func (g *Group) forSize(m *Model) size.Unit {
 	for _, r := range g.Replicas {
 		u.Cost += r.Cost
 	}
-	if slices.Contains(m.DepartingGroups, g.Name) {
+	if slices.Contains(m.GroupsLosingNodes, g.Name) {
 		u.Cost = costOfDisrupted
 	}
 	return u
@@ -126,7 +126,7 @@ func (r *Replica) forSize(m *Model) size.Unit {
 	if facts.IsScheduled(r.Replica) {
 		u.Progress = 1
 	}
-	if m.DepartureOf([]*state.Replica{r.Replica}, "").Node != "" {
+	if m.NodeDisruptionOf([]*state.Replica{r.Replica}, "").Node != "" {
 		u.Cost = costOfDisrupted
 	}
 	return u
@@ -186,7 +186,7 @@ func groupsAreSettled(m *Model, existing []*Group, p size.Pool) bool {
 			return true
 		case slices.ContainsFunc(g.Replicas, m.IsFresh):
 			return false
-		case g.Available, g.Serving && m.LacksOnlyRoom(g.Observed):
+		case g.Available, g.Serving && m.LacksOnlyCapacity(g.Observed):
 			settled++
 		case !m.LacksCapacity(g.Observed, g.target):
 			return false
@@ -212,12 +212,12 @@ func replicasAreSettled(m *Model, role *Role, existing []*Replica, p size.Pool) 
 			anyStarting = true
 		}
 	}
-	isProven := m.Trial.byRole[role.Role] == nil
+	isProven := m.Unproven.byRole[role.Role] == nil
 	allExist := active >= p.Wanted+p.Surge || m.QuotaExceeded && (isProven || active >= p.Wanted)
 	return allExist && !anyStarting
 }
 
 // isWanted reports whether a unit is in its pool after a change of the ordinals.
-func isWanted(ordinals size.Change, x member) bool {
+func isWanted(ordinals size.Change, x poolUnit) bool {
 	return ordinals.Adds(x.ordinal()) || x.HasPods() && !ordinals.Removes(x.ordinal())
 }

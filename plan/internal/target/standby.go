@@ -29,7 +29,7 @@ type standby struct {
 // findReleases returns the standby units to delete. It releases only as many units as the waiting replacements, rollouts and Pods need,
 // but all of them if another model needs their capacity.
 func findReleases(m *Model) (releases []Release) {
-	if len(m.StandIns) == 0 || len(m.DepartingGroups) == 0 {
+	if len(m.Replacements) == 0 || len(m.GroupsLosingNodes) == 0 {
 		return nil
 	}
 	var all, kept []standby
@@ -50,7 +50,7 @@ func findReleases(m *Model) (releases []Release) {
 			switch {
 			case facts.SwapState(&m.View.Route).ReleasesStandby():
 				release(s, "another model is waiting for its capacity")
-			case m.DepartureOf(s.replacement, "").IsDrain:
+			case m.NodeDisruptionOf(s.replacement, "").IsDrain:
 				// Only a unit that holds a position can get a replacement, so the drain would never end.
 				release(s, "the node of its replacement is being drained")
 			case forReplacements > 0:
@@ -79,8 +79,8 @@ func findReleases(m *Model) (releases []Release) {
 }
 
 // wantedByPool returns the wanted units of each pool that can have replacement replicas.
-func wantedByPool(m *Model) [][]member {
-	pools := [][]member{asMembers(slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.Wanted }))}
+func wantedByPool(m *Model) [][]poolUnit {
+	pools := [][]poolUnit{asMembers(slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.Wanted }))}
 	for _, g := range m.Groups {
 		for _, role := range g.Roles {
 			if role.positions != nil {
@@ -91,8 +91,8 @@ func wantedByPool(m *Model) [][]member {
 	return pools
 }
 
-func asMembers[T member](units []T) []member {
-	members := make([]member, len(units))
+func asMembers[T poolUnit](units []T) []poolUnit {
+	members := make([]poolUnit, len(units))
 	for i, x := range units {
 		members[i] = x
 	}
@@ -100,15 +100,15 @@ func asMembers[T member](units []T) []member {
 }
 
 // findStandby returns the standby units among the wanted members of one pool. Units that the rollout would delete anyway come first.
-func findStandby(m *Model, members []member) []standby {
+func findStandby(m *Model, members []poolUnit) []standby {
 	var due, others []standby
 	for _, replacement := range members {
 		u := replacement.unit()
-		if !u.IsStandIn() {
+		if !u.IsPendingReplacement() {
 			continue
 		}
 		cluster := poolCluster{m.Model, u.Pool.name()}
-		i := slices.IndexFunc(members, func(x member) bool { return !x.unit().Extra && x.unit().Position == u.Position })
+		i := slices.IndexFunc(members, func(x poolUnit) bool { return !x.unit().Extra && x.unit().Position == u.Position })
 		if i < 0 {
 			continue
 		}
@@ -127,11 +127,11 @@ func findStandby(m *Model, members []member) []standby {
 }
 
 // missingSurge returns how many more surge units the rollout would add to a pool if no replacement replica used maxSurge.
-func missingSurge(m *Model, p *Pool, members []member) int {
+func missingSurge(m *Model, p *Pool, members []poolUnit) int {
 	if isRolloutHalted(m) {
 		return 0
 	}
-	due := facts.Count(members, func(x member) bool { return x.unit().Due && x.unit().isActive })
+	due := facts.Count(members, func(x poolUnit) bool { return x.unit().Due && x.unit().isActive })
 	return min(due, p.Wanted, p.Limits.MaxSurge) - p.Surge
 }
 

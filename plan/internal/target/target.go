@@ -61,14 +61,14 @@ func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.Ordi
 	for i, observed := range f.View.Groups {
 		m.Groups[i] = newGroup(m, observed)
 	}
-	m.Sleep = scaleToZeroCondition(m)
+	m.ScaleToZeroCondition = scaleToZeroCondition(m)
 	wanted := int(ptr.Deref(f.Spec.Replicas, 1))
-	if isScaledToZero(m.Sleep) {
+	if isScaledToZero(m.ScaleToZeroCondition) {
 		wanted = 0
 	}
 	m.Coordination, m.CoordinationErrors = strategy.coordination(f)
 	m.policies = readPolicies(m, wanted)
-	m.Trial.fallbacks = findFallbacks(m)
+	m.Unproven.fallbacks = findFallbacks(m)
 
 	decideGroups(m, wanted)
 	for _, g := range m.Groups {

@@ -12,19 +12,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Trial counts and limits the units that have the update revision while it is unproven.
-type Trial struct {
+// UnprovenLimiter counts and limits the units that have the update revision while it is unproven.
+type UnprovenLimiter struct {
 	fallbacks
 	// atRisk contains the groups that cannot serve unless the update revision works. maxAtRisk limits their number.
 	atRisk    map[*Group]bool
 	maxAtRisk int
 	// pools has an entry for each pool that has a fallback.
-	pools map[*Pool]poolTrial
+	pools map[*Pool]unprovenPoolLimits
 	// lacksNodes contains the roles that are down and have an updated replica that cannot be scheduled.
 	lacksNodes map[string]bool
 }
 
-type poolTrial struct {
+type unprovenPoolLimits struct {
 	// places is how many more units can get the update revision. Surge units count too, because scaling changes which units they are.
 	places int
 	// safe is how many more units can get it before their group is at risk.
@@ -39,15 +39,15 @@ type poolTrial struct {
 
 // openTrial sets the limits for each pool that has a fallback. It does not count any units yet.
 func openTrial(m *Model) {
-	t, limits := &m.Trial, m.Pool.Limits
-	t.atRisk, t.pools, t.lacksNodes = map[*Group]bool{}, map[*Pool]poolTrial{}, map[string]bool{}
+	t, limits := &m.Unproven, m.Pool.Limits
+	t.atRisk, t.pools, t.lacksNodes = map[*Group]bool{}, map[*Pool]unprovenPoolLimits{}, map[string]bool{}
 	t.maxAtRisk = limits.MaxUnavailable + limits.MaxSurge
 	if t.CoversGroups() {
 		if t.NothingServes() {
 			t.maxAtRisk = maxAtRiskFromZero(limits, m.Pool.Surge)
 		}
 		// Every updated group is at risk, so maxAtRisk is the only limit.
-		t.pools[m.Pool] = poolTrial{places: math.MaxInt, safe: 0}
+		t.pools[m.Pool] = unprovenPoolLimits{places: math.MaxInt, safe: 0}
 		return
 	}
 	for name, fallback := range t.byRole {
@@ -72,18 +72,18 @@ func maxAtRiskFromZero(limits rollout.Limits, surge int) int {
 
 func openRoleTrial(m *Model, role *Role, isDown bool) {
 	// A replacement replica can occupy the surge for days. The rollout gets the surge back by replacing the original replica.
-	replacements := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsStandIn() && r.Available })
-	p := poolTrial{
+	replacements := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsPendingReplacement() && r.Available })
+	p := unprovenPoolLimits{
 		places: role.Limits.MaxUnavailable + role.Surge + replacements, safe: math.MaxInt,
-		roleIsDown: isDown, excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare) && len(role.group.HeldBackGangs()) == 0,
+		roleIsDown: isDown, excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare) && len(role.group.BlockedGangs()) == 0,
 	}
 	if m.View.NeedsRole(role.group.Observed, role.group.target, role.Role) {
 		p.safe = facts.Count(role.Replicas, func(r *Replica) bool { return !r.Surge && !r.IsSpare() }) - 1
 	}
 	if isDown && slices.ContainsFunc(role.Replicas, func(r *Replica) bool { return r.target == m.Update && m.WaitsForNodes(r.Replica) }) {
-		m.Trial.lacksNodes[role.Role] = true
+		m.Unproven.lacksNodes[role.Role] = true
 	}
-	m.Trial.pools[&role.Pool] = p
+	m.Unproven.pools[&role.Pool] = p
 }
 
 func isRoleDown(f *facts.Model, role string) bool {
@@ -94,24 +94,24 @@ func isRoleDown(f *facts.Model, role string) bool {
 	return !slices.ContainsFunc(f.View.Groups, func(g *state.Group) bool { return slices.ContainsFunc(g.OfRole(role), isAlive) })
 }
 
-// claim is a unit's request for a place in the trial.
-type claim struct {
-	member
-	kind claimKind
+// revisionClaim is a unit's request for a place in the trial.
+type revisionClaim struct {
+	poolUnit
+	kind revisionClaimKind
 }
 
-// claimKind orders the claims, strongest first.
-type claimKind int
+// revisionClaimKind orders the claims, strongest first.
+type revisionClaimKind int
 
 const (
-	claimNone    claimKind = iota // The unit keeps the update revision, and does not take a place.
-	claimGranted                  // The unit keeps the update revision, even if that exceeds the limit.
+	claimNone    revisionClaimKind = iota // The unit keeps the update revision, and does not take a place.
+	claimGranted                          // The unit keeps the update revision, even if that exceeds the limit.
 	claimUrgent
 	claimOrdinary
 	claimDenied // The unit gets a fallback, even if a place is free.
 )
 
-func (g *Group) claim(*Model) claimKind {
+func (g *Group) claim(*Model) revisionClaimKind {
 	switch {
 	case !g.Wanted:
 		return claimNone
@@ -123,8 +123,8 @@ func (g *Group) claim(*Model) claimKind {
 }
 
 // A role replica has more cases than a group, because it can be optional and competes with the other replicas for its group's nodes.
-func (r *Replica) claim(m *Model) claimKind {
-	isDown, stepHasBegun := m.Trial.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
+func (r *Replica) claim(m *Model) revisionClaimKind {
+	isDown, stepHasBegun := m.Unproven.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
 	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes() && m.ReservesNodes(r.group.Record.Replacement)
 	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || yieldsNodes)
 	switch {
@@ -132,9 +132,9 @@ func (r *Replica) claim(m *Model) claimKind {
 		return claimNone // The broken replicas might occupy the nodes or quota that it needs, so it must not delay their replacement.
 	case r.isActive:
 		return claimGranted
-	case r.Protected, m.Paused && !stepHasBegun, r.IsSpare() && m.Trial.WouldBeSpare(r):
+	case r.Protected, m.Paused && !stepHasBegun, r.IsSpare() && m.Unproven.WouldBeSpare(r):
 		return claimDenied
-	case r.Surge, r.StandsInFor.IsLost:
+	case r.Surge, r.ReplacementFor.IsLost:
 		return claimUrgent
 	default:
 		return claimOrdinary
@@ -152,14 +152,14 @@ func (g *Group) needsNodes() bool {
 }
 
 // sortedClaims returns the claims of the units that have or would get an unproven revision, in the order in which they get places.
-func sortedClaims(m *Model, members iter.Seq[member]) (claims []claim) {
+func sortedClaims(m *Model, members iter.Seq[poolUnit]) (claims []revisionClaim) {
 	for x := range members {
-		if _, isOnTrial := m.Trial.pools[x.unit().Pool]; isOnTrial && x.unit().target == m.Update {
-			claims = append(claims, claim{x, x.claim(m)})
+		if _, isOnTrial := m.Unproven.pools[x.unit().Pool]; isOnTrial && x.unit().target == m.Update {
+			claims = append(claims, revisionClaim{x, x.claim(m)})
 		}
 	}
-	claims = slices.DeleteFunc(claims, func(c claim) bool { return c.kind == claimNone })
-	slices.SortStableFunc(claims, func(a, b claim) int {
+	claims = slices.DeleteFunc(claims, func(c revisionClaim) bool { return c.kind == claimNone })
+	slices.SortStableFunc(claims, func(a, b revisionClaim) int {
 		g, h := a.unit().group, b.unit().group
 		return cmp.Or(int(a.kind-b.kind), trialRank(m, g)-trialRank(m, h), h.Ordinal-g.Ordinal)
 	})
@@ -175,9 +175,9 @@ func trialRank(m *Model, g *Group) int {
 		lostItsPods
 	)
 	switch {
-	case g.StandsInFor.IsLost:
+	case g.ReplacementFor.IsLost:
 		return replacesLostGroup
-	case m.IsReplaced(g), m.Trial.CoversGroups() && g.Hash == m.Update.Hash:
+	case m.IsReplaced(g), m.Unproven.CoversGroups() && g.Hash == m.Update.Hash:
 		return deletedForUpdate
 	case g.Hash == "":
 		return added
@@ -191,7 +191,7 @@ func isSurgeReplica(u *Unit) bool { return u.Surge && !u.isGroup() }
 
 // Allows reports whether one more unit can get the update revision. The unit needs a place in its pool. If its group cannot serve
 // without it, the group must also fit within maxAtRisk.
-func (t *Trial) Allows(u *Unit) bool {
+func (t *UnprovenLimiter) Allows(u *Unit) bool {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
 		return true
@@ -201,7 +201,7 @@ func (t *Trial) Allows(u *Unit) bool {
 }
 
 // Add counts a unit that has or will get the update revision.
-func (t *Trial) Add(u *Unit) {
+func (t *UnprovenLimiter) Add(u *Unit) {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
 		return
@@ -217,21 +217,21 @@ func (t *Trial) Add(u *Unit) {
 }
 
 // Clone returns a copy to which units can be added.
-func (t *Trial) Clone() Trial {
+func (t *UnprovenLimiter) Clone() UnprovenLimiter {
 	c := *t
 	c.atRisk, c.pools = maps.Clone(t.atRisk), maps.Clone(t.pools)
 	return c
 }
 
 // IsAtRisk reports whether a group cannot serve unless the update revision works.
-func (t *Trial) IsAtRisk(g *Group) bool { return t.atRisk[g] }
+func (t *UnprovenLimiter) IsAtRisk(g *Group) bool { return t.atRisk[g] }
 
 // WouldBeSpare reports whether a replica without nodes would come back as a spare replica, and therefore with the old template.
-func (t *Trial) WouldBeSpare(r *Replica) bool {
+func (t *UnprovenLimiter) WouldBeSpare(r *Replica) bool {
 	return t.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
 }
 
 // FreesNoNodes reports whether the repair of a role is waiting for nodes, and replacing this replica would not free any.
-func (t *Trial) FreesNoNodes(r *Replica) bool {
+func (t *UnprovenLimiter) FreesNoNodes(r *Replica) bool {
 	return t.lacksNodes[r.Role] && !facts.IsScheduled(r.Replica)
 }

@@ -37,7 +37,7 @@ type Unit struct {
 	// Key is the unit's name within Pool. Pool is nil for a replica of a role that the group should not have.
 	Key  string
 	Pool *Pool
-	position.Place
+	position.Slot
 	// Protected is true if the partition excludes the unit from the rollout.
 	Protected bool
 	// Due is true if the rollout has to replace the unit. The arbiter decides when.
@@ -61,8 +61,8 @@ func (u *Unit) Target() *state.Revision { return u.target }
 func (u *Unit) unit() *Unit   { return u }
 func (u *Unit) isGroup() bool { return u.Pool.group == nil }
 
-// member is a Group or a Replica. The rules for pools are written once, and use these methods where the two kinds differ.
-type member interface {
+// poolUnit is a Group or a Replica. The rules for pools are written once, and use these methods where the two kinds differ.
+type poolUnit interface {
 	unit() *Unit
 	ordinal() int
 	HasPods() bool
@@ -73,14 +73,14 @@ type member interface {
 	// fallback returns a working revision to use instead of the update revision, or nil.
 	fallback(*Model) *state.Revision
 	// claim returns the unit's priority for getting an unproven revision.
-	claim(*Model) claimKind
+	claim(*Model) revisionClaimKind
 }
 
 func (g *Group) ordinal() int   { return g.Ordinal }
 func (r *Replica) ordinal() int { return r.Ordinal }
 
 // allGroups yields the groups that exist or are wanted.
-func (m *Model) allGroups(yield func(member) bool) {
+func (m *Model) allGroups(yield func(poolUnit) bool) {
 	for _, g := range m.Groups {
 		if !yield(g) {
 			return
@@ -89,7 +89,7 @@ func (m *Model) allGroups(yield func(member) bool) {
 }
 
 // rolledReplicas yields the wanted role replicas that the rollout replaces one by one.
-func (m *Model) rolledReplicas(yield func(member) bool) {
+func (m *Model) rolledReplicas(yield func(poolUnit) bool) {
 	for _, g := range m.Groups {
 		for r := range g.WantedReplicas() {
 			if r.Pool.rolls && !yield(r) {

@@ -37,8 +37,8 @@ func eachDownload(t *testing.T, secretName, podYAML string, check func(*testing.
 	t.Run("init container", func(t *testing.T) {
 		m := input(t)
 		m.Spec.ClaimName = ""
-		weightsfetch.Give(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
-		weightsfetch.GiveAccess(weightsfetch.Of(&m.Pod.Spec), &m.Pod.Spec, secretName)
+		weightsfetch.AddWeights(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
+		weightsfetch.AddHubAccess(weightsfetch.Of(&m.Pod.Spec), &m.Pod.Spec, secretName)
 		check(t, &m.Pod.Spec, weightsfetch.Of(&m.Pod.Spec))
 	})
 }
@@ -112,8 +112,8 @@ func TestADownloadFollowsTheInitContainerThatWritesItsAuthorities(t *testing.T) 
 		if err := yaml.UnmarshalStrict([]byte(text), pod); err != nil {
 			t.Fatal(err)
 		}
-		weightsfetch.Give(pod, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
-		weightsfetch.GiveAccess(weightsfetch.Of(pod), pod, "")
+		weightsfetch.AddWeights(pod, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
+		weightsfetch.AddHubAccess(weightsfetch.Of(pod), pod, "")
 		want(t, wantOrder, []string{pod.InitContainers[0].Name, pod.InitContainers[1].Name, pod.InitContainers[2].Name})
 		want(t, wantOrder[0] == "trust", len(weightsfetch.Of(pod).VolumeMounts) == 2)
 	}

@@ -39,7 +39,7 @@ func wantRevisions(t *testing.T, o weightsjob.Observed, revisions ...string) {
 func TestWhatPodsGetWithAdditionalWeights(t *testing.T) {
 	m := withDraft(t)
 	pod := corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm/vllm-openai"}}}
-	weightsfetch.Give(&pod, weightsmount.Files{Spec: m.Spec, Commit: first, Additional: draftAtSecond}, "")
+	weightsfetch.AddWeights(&pod, weightsmount.Files{Spec: m.Spec, Commit: first, Additional: draftAtSecond}, "")
 	wantGolden(t, "testdata/additional.yaml", pod)
 }
 

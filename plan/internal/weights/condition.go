@@ -40,7 +40,7 @@ func isProblem(reason string) bool {
 // describe returns the reason and the message of WeightsReady.
 func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
 	last := lastCondition(in)
-	isRetrying := record.Failures > 0 && (a.phase == starting || a.phase == running) && refusalOfJob(in.Faults) == ""
+	isRetrying := record.Failures > 0 && (a.phase == starting || a.phase == running) && refusalOfJob(in.FailedWrites) == ""
 	switch {
 	case isClaimMissing(in) && in.Forbidden == "":
 		return reasonClaimNotFound, fmt.Sprintf("PersistentVolumeClaim %q does not exist in namespace %q; create it, or correct weights.claimName",
@@ -77,7 +77,7 @@ func hasFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, last metav1.Co
 // describeJob is for missing weights about which the script has reported nothing.
 func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
 	job, last := in.jobName(), lastCondition(in)
-	downloads, refusal := describeDownload(in, record), refusalOfJob(in.Faults)
+	downloads, refusal := describeDownload(in, record), refusalOfJob(in.FailedWrites)
 	switch {
 	case in.ByUser && in.Job == nil && (in.Forbidden != "" || last.Reason == ReasonJobCannotStart):
 		// Only the manager can see the Job, or knows that it was refused.

@@ -62,9 +62,9 @@ type Input struct {
 	// Records and Conditions are those of the observed status.
 	Records    []workloadv1alpha1.WeightsStatus
 	Conditions []metav1.Condition
-	// Faults are the writes of this pass that have failed, once they are known.
-	Faults []action.Fault
-	Now    time.Time
+	// FailedWrites are the writes of this pass that have failed, once they are known.
+	FailedWrites []action.Fault
+	Now          time.Time
 
 	node jobNode
 }

@@ -130,7 +130,7 @@ func jobPod(in *Input) corev1.PodSpec {
 	if image := jobImage(in); image != c.Image {
 		c.Image, c.ImagePullPolicy = image, ""
 	}
-	weightsfetch.GiveAccess(&c, from, in.Spec.SecretName)
+	weightsfetch.AddHubAccess(&c, from, in.Spec.SecretName)
 	pod := corev1.PodSpec{
 		Containers:                   []corev1.Container{c},
 		RestartPolicy:                corev1.RestartPolicyNever,

@@ -60,7 +60,7 @@ func smallHosts(in *Input) (hosts []string) {
 	}
 	needed := float64(images.Find(jobImage(in)).DiskBytes)
 	for _, node := range in.Nodes() {
-		host, room := node.Labels[corev1.LabelHostname], images.RoomOn(node.Node)
+		host, room := node.Labels[corev1.LabelHostname], images.DiskCapacity(node.Node)
 		if host != "" && room > 0 && room < needed {
 			hosts = append(hosts, host)
 		}

@@ -34,7 +34,7 @@ func withoutClaim(t *testing.T, hostPath string) *model {
 func TestWhatPodsGetWithoutAClaim(t *testing.T) {
 	for name, hostPath := range map[string]string{"in-pod": "", "on-node": "/mnt/models/"} {
 		m := withoutClaim(t, hostPath)
-		weightsfetch.Give(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Namespace: "team", Commit: first}, "")
+		weightsfetch.AddWeights(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Namespace: "team", Commit: first}, "")
 		m.Pod.Spec = weightsfetch.WithoutScript(m.Pod.Spec)
 		wantGolden(t, "testdata/"+name+".yaml", m.Pod)
 	}
@@ -201,8 +201,8 @@ func TestRoomForTheFilesIsAddedToThatOfTheContainers(t *testing.T) {
 		{"", "", "2Gi", "0"}, {"1Gi", "", "3Gi", "0"}, {"", "4Gi", "6Gi", "6Gi"}, {"1Gi", "4Gi", "3Gi", "6Gi"},
 	} {
 		pod := &corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Requests: storage(c.request), Limits: storage(c.limit)}}}}
-		weightsfetch.Give(pod, weightsmount.Files{Spec: &workloadv1alpha1.WeightsSpec{Model: "org/model"}, Commit: first}, "")
-		weightsfetch.RequestRoom(pod, 2<<30-1)
+		weightsfetch.AddWeights(pod, weightsmount.Files{Spec: &workloadv1alpha1.WeightsSpec{Model: "org/model"}, Commit: first}, "")
+		weightsfetch.RequestDiskSpace(pod, 2<<30-1)
 		got := weightsfetch.Of(pod).Resources
 		want(t, []string{c.wantRequest, c.wantLimit}, []string{got.Requests.StorageEphemeral().String(), got.Limits.StorageEphemeral().String()})
 	}
@@ -212,7 +212,7 @@ func TestKnownNodesAreBoundedAndIdleOnesPreferred(t *testing.T) {
 	record := workloadv1alpha1.WeightsStatus{Model: "org/model", Revision: "main", HostPath: "/mnt/models", Commit: first}
 	for i := range 3 * maxKnownNodes {
 		pod := &podOn(fmt.Sprint("node-", i)).Pod
-		weightsfetch.Give(&pod.Spec, filesOf(&record, "team", first), "")
+		weightsfetch.AddWeights(&pod.Spec, filesOf(&record, "team", first), "")
 		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: weightsfetch.Container, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}}}}
 		noteNodes(&record, "team", []*corev1.Pod{pod})
 	}

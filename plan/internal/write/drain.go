@@ -105,7 +105,7 @@ func (d *drainer) isIdleAtItsTurn(r *state.Replica, p *state.Pod) bool {
 // deletionWaitsFor returns the Pod for which the deletion of a Pod waits; "" for none.
 func (d *drainer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, failed bool) string {
 	switch {
-	case d.o.MakesRoom && d.reason(r, p) == arbiter.ReasonRollout && facts.HasNode(p):
+	case d.o.FreesCapacity && d.reason(r, p) == arbiter.ReasonRollout && facts.HasNode(p):
 		// Its node would go to one of the pending Pods that this plan deletes.
 		return p.Name
 	case !failed && front != "" && !d.o.View.IsFront(r):

@@ -46,10 +46,10 @@ func Revisions(o *arbiter.Outcome) History {
 const ReasonProgress = "Progress"
 
 func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
-	progress := map[string]facts.Progress{"": {CurrentRevision: nameOf(current), LastServedRevision: nameOf(o.Trial.LastServed(""))}}
+	progress := map[string]facts.Progress{"": {CurrentRevision: nameOf(current), LastServedRevision: nameOf(o.Unproven.LastServed(""))}}
 	for i := range o.Spec.Template.Roles {
 		role := o.Spec.Template.Roles[i].Name
-		if p := (facts.Progress{CurrentRevision: nameOf(o.NextCurrent(role)), LastServedRevision: nameOf(o.Trial.LastServed(role))}); p != (facts.Progress{}) {
+		if p := (facts.Progress{CurrentRevision: nameOf(o.NextCurrent(role)), LastServedRevision: nameOf(o.Unproven.LastServed(role))}); p != (facts.Progress{}) {
 			progress[role] = p
 		}
 	}
@@ -134,12 +134,12 @@ func usedRevisions(o *arbiter.Outcome, current *state.Revision) map[string]bool 
 		}
 	}
 	use(o.Interim)
-	use(o.Trial.Fallback)
-	use(o.Trial.LastServed(""))
+	use(o.Unproven.Fallback)
+	use(o.Unproven.LastServed(""))
 	for i := range o.Spec.Template.Roles {
 		use(o.NextCurrent(o.Spec.Template.Roles[i].Name))
-		use(o.Trial.FallbackOf(o.Spec.Template.Roles[i].Name))
-		use(o.Trial.LastServed(o.Spec.Template.Roles[i].Name))
+		use(o.Unproven.FallbackOf(o.Spec.Template.Roles[i].Name))
+		use(o.Unproven.LastServed(o.Spec.Template.Roles[i].Name))
 	}
 	for _, g := range o.Groups {
 		use(g.Target())

@@ -19,7 +19,7 @@ func (w *Writes) addRoute(o *arbiter.Outcome) {
 		return
 	}
 	lineup := readLineup(o, &w.Selection)
-	*served.LineupIn(&in), in.AwaitsWeights = lineup, o.Interim != nil
+	*served.ServedRevisionsIn(&in), in.AwaitsWeights = lineup, o.Interim != nil
 	w.Route = route.Decide(in)
 
 	// Aliases are left out, because each Pod gets them under its own name.
@@ -37,12 +37,12 @@ type server struct {
 	role     string
 }
 
-func readLineup(o *arbiter.Outcome, selection *Selection) served.Lineup {
+func readLineup(o *arbiter.Outcome, selection *Selection) served.ServedRevisions {
 	namesOf := func(s server) engine.Names {
 		return served.Entry(o.ModelServing, s.revision.Template, s.role).NamesAt(portOf(o, s.revision, s.role))
 	}
 	replicas, newestServes := frontReplicas(o, selection)
-	lineup := served.NewLineup(server{o.Update, o.View.RequestRole}, replicas, namesOf)
+	lineup := served.NewServedRevisions(server{o.Update, o.View.RequestRole}, replicas, namesOf)
 	lineup.NewestServes = newestServes
 	if o.Interim != nil { // The route has the names of that revision, even if a partition has kept it from all replicas.
 		lineup.AddWithoutReplicas(namesOf(server{o.Interim, o.View.RequestRole}))

@@ -48,22 +48,22 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
 	st.FailedStarts, st.AvoidedNodes = o.Moves.Records(), o.Moves.Avoided
 	st.Weights = o.Download.Records
-	st.JudgedRevisions = o.Judged
-	st.StandIns, st.OrdinalPartitions = o.StandIns, o.OrdinalPartitions
+	st.JudgedRevisions = o.AnalyzedRevisions
+	st.StandIns, st.OrdinalPartitions = o.Replacements, o.OrdinalPartitions
 	// Until this is set, Pods can still be recognized by their content.
 	st.PluginsRecorded = o.History.IsStored() && (o.Status.PluginsRecorded || !o.Recognized)
-	st.FallbackRevision, st.LastServedRevision = nameOf(o.Trial.Fallback), nameOf(o.Trial.LastServed(""))
+	st.FallbackRevision, st.LastServedRevision = nameOf(o.Unproven.Fallback), nameOf(o.Unproven.LastServed(""))
 	for i := range o.Spec.Template.Roles {
 		role := o.Spec.Template.Roles[i].Name
 		st.Roles = append(st.Roles, workloadv1alpha1.RoleStatus{
 			Name: role, CurrentRevision: nameOf(o.NextCurrent(role)),
-			FallbackRevision: nameOf(o.Trial.FallbackOf(role)), LastServedRevision: nameOf(o.Trial.LastServed(role)),
+			FallbackRevision: nameOf(o.Unproven.FallbackOf(role)), LastServedRevision: nameOf(o.Unproven.LastServed(role)),
 		})
 	}
 	r.keepEvictions(o)
 	r.recordUpdates(o)
 	// Once the update revision is written, only the status shows that a role on trial was scaled to zero.
-	r.Changed = recordsDiffer(old, st) || len(o.History.Rescaled) > 0 && o.Trial.Fallback != nil
+	r.Changed = recordsDiffer(old, st) || len(o.History.Rescaled) > 0 && o.Unproven.Fallback != nil
 	return r
 }
 
@@ -103,7 +103,7 @@ func (r *Records) keepEvictions(o *arbiter.Outcome) {
 	for _, d := range o.Status.Drains {
 		if o.Clock.IsBefore(d.Time.Add(facts.EvictionTimeout)) {
 			kept := d.DeepCopy()
-			kept.Admitted = slices.DeleteFunc(kept.Admitted, func(e workloadv1alpha1.AdmittedEviction) bool { return !o.IsOnItsWay(e) })
+			kept.Admitted = slices.DeleteFunc(kept.Admitted, func(e workloadv1alpha1.AdmittedEviction) bool { return !o.IsEvictionInFlight(e) })
 			r.Status.Drains = append(r.Status.Drains, *kept)
 		}
 	}

@@ -28,12 +28,12 @@ const (
 	firstReport = 5 * time.Second
 )
 
-// verdict is what the reports mean for the drain of a Pod.
-type verdict int
+// drainState is what the reports mean for the drain of a Pod.
+type drainState int
 
 const (
 	// byTimer: no request is open, or the reports do not apply, or are missing or old. Only gatewayRef.drainSeconds counts.
-	byTimer verdict = iota
+	byTimer drainState = iota
 	// awaited: requests are open, or the data planes have not confirmed yet that none is.
 	awaited
 	// timedOut: requests are open, and gatewayRef.maxDrainSeconds is over.
@@ -41,7 +41,7 @@ const (
 )
 
 // judge returns the verdict for a Pod of a role replica.
-func (d *drainer) judge(r *state.Replica, p *state.Pod) verdict {
+func (d *drainer) judge(r *state.Replica, p *state.Pod) drainState {
 	if !d.followsReports(r, p) {
 		return byTimer
 	}
@@ -78,7 +78,7 @@ func (d *drainer) cannotLoseLabel(p *state.Pod) bool {
 
 // UndrainablePods returns status.undrainablePods after some writes have failed. The result is sorted.
 func UndrainablePods(faults []action.Fault) (pods []string) {
-	lasting := []action.FaultKind{action.Refused, action.QuotaExceeded, admitted.Defeated}
+	lasting := []action.FaultKind{action.Refused, action.QuotaExceeded, admitted.KindHarmfulChange}
 	for _, f := range faults {
 		removesLabel := f.Action.Reason == action.ReasonSelect && f.Action.Object.GetLabels()[names.LabelServing] == ""
 		if removesLabel && slices.Contains(lasting, f.Kind) {

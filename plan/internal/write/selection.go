@@ -176,7 +176,7 @@ func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 // isWaking reports whether a Ready entry Pod has to wait for the rest of its group. Usually it would get requests while no
 // group serves, but here the Gateway holds them. After the progress deadline, a wrong probe is the likelier cause.
 func isWaking(o *arbiter.Outcome, r *state.Replica) bool {
-	held, p := o.Sleep != nil && o.Sleep.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
+	held, p := o.ScaleToZeroCondition != nil && o.ScaleToZeroCondition.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
 	return held && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(o.DeadlineFor(p, p.CreationTimestamp.Time))
 }
 

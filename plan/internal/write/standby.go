@@ -29,13 +29,13 @@ func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
 		return !u.Extra && u.Pool == standIn.Pool && u.Position == standIn.Position
 	}
 	for _, g := range o.Groups {
-		if g.IsStandIn() && g.HasPods() {
+		if g.IsPendingReplacement() && g.HasPods() {
 			if i := slices.IndexFunc(o.Groups, func(other *arbiter.Group) bool { return other.Wanted && replaces(&g.Unit, &other.Unit) }); i >= 0 {
 				all = append(all, replacement{o.Groups[i].Replicas, g.Replicas})
 			}
 		}
 		for standIn := range g.WantedReplicas() {
-			if !standIn.IsStandIn() || !standIn.HasPods() {
+			if !standIn.IsPendingReplacement() || !standIn.HasPods() {
 				continue
 			}
 			for r := range g.WantedReplicas() {
@@ -52,7 +52,7 @@ func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
 // ServingGroup, since a recovery can delete the entire group when the node is lost. If the replacement has fewer working role
 // replicas, only those that depend on the node go on standby.
 func (s *Selection) findReplaced(o *arbiter.Outcome) (replaced []*state.Replica) {
-	if len(o.DepartingGroups) == 0 {
+	if len(o.GroupsLosingNodes) == 0 {
 		return nil
 	}
 	for _, pair := range waitingReplacements(o) {

@@ -209,7 +209,7 @@ func (w *writer) completeGroup() {
 		}
 	}
 	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonReplacePod && !w.isDeleting(p.Pod) })
-	if w.g.Target() == nil || w.g.WaitsForTurn() {
+	if w.g.Target() == nil || w.g.WaitsForSwap() {
 		w.releaseQuota(arbiter.ReasonWithheld)
 		return
 	}

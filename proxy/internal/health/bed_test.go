@@ -23,7 +23,7 @@ type model struct {
 	*Group
 	t *testing.T
 	// members are all servers, also those that a test has removed.
-	members []Member
+	members []ConfiguredServer
 	records *quarantine.Records
 	// next is the index of the server whose turn it is.
 	next int
@@ -38,7 +38,7 @@ type line struct {
 	answer func(*http.Request) (int, string)
 }
 
-func (m *model) lineOf(s *Server) *line { return s.port.Line.(*line) }
+func (m *model) lineOf(s *Server) *line { return s.port.Client.(*line) }
 
 func (l *line) set(change func(*line)) {
 	l.mu.Lock()
@@ -72,15 +72,15 @@ func withModel(t *testing.T, servers int, test func(*model)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		work := load.NewBackend()
-		m, config := &model{Group: NewGroup(new(sync.Mutex), work, true), t: t, records: quarantine.NewRecords(nil, quarantine.TrialTime)}, Config{
+		m, config := &model{Group: NewGroup(new(sync.Mutex), work, true), t: t, records: quarantine.NewRecords(nil, quarantine.IsolationTime)}, Config{
 			Outliers: balancing.DefaultOutliers, Watch: WatchSettings{Period: MinWatchPeriod},
 		}
 		for i := range servers {
 			address := fmt.Sprint(i)
-			port := Port{Address: address, Loads: []*load.Server{work.Server(demand.Main, address)}, Log: new(CallLog), Line: &line{}}
-			config.Members = append(config.Members, Member{Server: m.NewServers(port)[0]})
+			port := Port{Address: address, Loads: []*load.Server{work.Server(demand.Main, address)}, Log: new(CallLog), Client: &line{}}
+			config.Servers = append(config.Servers, ConfiguredServer{Server: m.NewServers(port)[0]})
 		}
-		m.members = config.Members
+		m.members = config.Servers
 		m.Configure(config)
 		test(m)
 	})
@@ -90,8 +90,8 @@ func withModel(t *testing.T, servers int, test func(*model)) {
 func ask(m *model, address string) *Call {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	members, now := m.config.Members, time.Now()
-	i := slices.IndexFunc(members, func(s Member) bool { return s.port.Address == address })
+	members, now := m.config.Servers, time.Now()
+	i := slices.IndexFunc(members, func(s ConfiguredServer) bool { return s.port.Address == address })
 	for i < 0 || members[i].AvoidedFor(now) != Healthy {
 		i, m.next = m.next, (m.next+1)%len(members)
 	}

@@ -23,7 +23,7 @@ type Call struct {
 	// number is its place among the calls to the server. lastBeforeEnd is the number of the latest call when this call ended.
 	number, lastBeforeEnd uint64
 	// answer and client are set only for a request to a model.
-	answer *engine.Answer
+	answer *engine.Response
 	client string
 	// heard is the time from the creation of the Server until the call began, or last had output.
 	heard time.Duration
@@ -53,19 +53,19 @@ type Request struct {
 	HasOwnID bool
 	// Sequences is the number of the answers that the request asks for.
 	Sequences int
-	// Standing is zero unless the request is a suspect of the quarantine, or a part of a list.
-	Standing quarantine.Standing
+	// IsolationState is zero unless the request is a suspect of the quarantine, or a part of a list.
+	IsolationState quarantine.IsolationState
 }
 
 // Begin begins a call to a server that has just been chosen. The caller holds the mutex.
-func (c *Call) Begin(to Member, r Request, now time.Time) {
+func (c *Call) Begin(to ConfiguredServer, r Request, now time.Time) {
 	s := to.Server
 	*c = Call{
 		server: s, draining: to.Draining, heard: now.Sub(s.created), beganWhileEjected: s.ejectedFor != Healthy,
 		hasOwnID: r.HasOwnID, abortCallsBefore: s.group.abortCalls.Load(), isProbe: s.AwaitsProbe(now),
 	}
 	c.waits.sequences = classOf(int64(r.Sequences / fewSequences))
-	s.port.Log.begin(c, r.Standing, now)
+	s.port.Log.begin(c, r.IsolationState, now)
 	if s.owed != nil {
 		s.owed[c] = now
 	}
@@ -89,12 +89,12 @@ func (c *Call) ranks() []*Server {
 // Expect says what a request to a model asks for.
 func (c *Call) Expect(asked *engine.Call, r *http.Request, ofPrefill bool) {
 	c.awaitsEngine, c.client = c.server.group.isModel && asked.AwaitsEngine(), asked.Client
-	c.hasStandIn = asked.HasStandIn
+	c.hasStandIn = asked.HasFallback
 	c.waits.first = waitKindOf(asked, r, ofPrefill)
 }
 
 // Follow names the answer that shows whether the engine has had output.
-func (c *Call) Follow(answer *engine.Answer) { c.answer = answer }
+func (c *Call) Follow(answer *engine.Response) { c.answer = answer }
 
 // End ends the call. The caller holds the mutex.
 func (c *Call) End() {
@@ -113,8 +113,8 @@ func (c *Call) End() {
 // HasEnded reports whether End was called. The caller holds the mutex.
 func (c *Call) HasEnded() bool { return c.ended }
 
-// IsJudged reports whether the call has its verdict.
-func (c *Call) IsJudged() bool { return c.judged }
+// HasVerdict reports whether the call has its verdict.
+func (c *Call) HasVerdict() bool { return c.judged }
 
 // IsComplete reports whether the whole answer has arrived.
 func (c *Call) IsComplete() bool { return c.complete }
@@ -155,7 +155,7 @@ func (c *Call) Succeeded() {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
 	if s.ejectedFor == Healthy && c.showsRecovery() {
-		s.streak, s.doubts, s.ejections, s.inEngine = 0, serverDoubts{}, 0, false
+		s.streak, s.doubts, s.ejections, s.inEngine = 0, serverUnattributedFailures{}, 0, false
 	}
 	if c.awaitsEngine {
 		s.lastSuccess, s.lastClient = time.Now(), c.client
@@ -244,12 +244,12 @@ func (c *Call) mayBeAbortedByClient() bool {
 	return c.hasOwnID || c.server.group.abortCalls.Load() != c.abortCallsBefore
 }
 
-// AbortShowsDeath is for an answer that a vLLM with data-parallel ranks has aborted. Unless somebody has asked for the abort,
+// AbortShowsCrash is for an answer that a vLLM with data-parallel ranks has aborted. Unless somebody has asked for the abort,
 // another rank has died, and the Pod is about to exit. The Pod's /health does not show that yet.
-func (c *Call) AbortShowsDeath() bool { return !c.mayBeAbortedByClient() && !c.server.isPaused() }
+func (c *Call) AbortShowsCrash() bool { return !c.mayBeAbortedByClient() && !c.server.isPaused() }
 
-// Died is for a call whose abort has shown the death of its Pod.
-func (c *Call) Died() { c.fail(Lost) }
+// Crashed is for a call whose abort has shown the death of its Pod.
+func (c *Call) Crashed() { c.fail(Lost) }
 
 // isPaused asks a vLLM whether a trainer has paused it for new weights. Its clients then continue their aborted answers.
 func (s *Server) isPaused() bool {
@@ -259,7 +259,7 @@ func (s *Server) isPaused() bool {
 	if err != nil {
 		return false
 	}
-	response, err := s.port.Line.Send(r)
+	response, err := s.port.Client.Send(r)
 	if err != nil {
 		return false
 	}

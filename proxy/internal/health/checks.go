@@ -46,7 +46,7 @@ func (g *Group) StopChecks(last, next Checks) {
 				s.noteCheck(failsTokenCheck, s.tokenCheck.Result.IsFailure(), false)
 			}
 			s.stopChecks, s.failsPathCheck = nil, false
-			s.tokenCheck, s.owed = tokencheck.Verdict{}, nil
+			s.tokenCheck, s.owed = tokencheck.ResultWithStatus{}, nil
 			g.load.SetHung(s.port.Loads[s.rank], false)
 		}
 	}
@@ -69,7 +69,7 @@ func (g *Group) StartChecks(checks Checks) {
 			go s.checkPath(ctx, checks.Settings)
 		}
 		if checks.Settings.Generate {
-			s.tokenCheck, s.owed = tokencheck.Verdict{Result: tokencheck.Working}, map[*Call]time.Time{}
+			s.tokenCheck, s.owed = tokencheck.ResultWithStatus{Result: tokencheck.Working}, map[*Call]time.Time{}
 			go s.checkToken(ctx, checks.Settings)
 		}
 	}
@@ -122,7 +122,7 @@ func (p *port) passes(ctx context.Context, settings balancing.HealthCheck) bool 
 	if err != nil {
 		return false
 	}
-	response, err := p.Line.SendWithoutKey(r)
+	response, err := p.Client.SendWithoutKey(r)
 	if err != nil {
 		return false
 	}
@@ -158,10 +158,10 @@ func (s *Server) newTokenCheck(settings balancing.HealthCheck) *tokencheck.Check
 }
 
 // TokenChecks returns the verdicts of the check for one token, by address. An address with several ranks has their worst verdict.
-func (g *Group) TokenChecks(servers []*Server) map[string]tokencheck.Verdict {
+func (g *Group) TokenChecks(servers []*Server) map[string]tokencheck.ResultWithStatus {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	all := map[string]tokencheck.Verdict{}
+	all := map[string]tokencheck.ResultWithStatus{}
 	for _, s := range servers {
 		if s.tokenCheck.Result.IsWorseThan(all[s.port.Address].Result) {
 			all[s.port.Address] = s.tokenCheck
@@ -178,16 +178,16 @@ func (s *Server) IgnoresRanks(ctx context.Context, model string) bool {
 // checkedServer implements tokencheck.Server.
 type checkedServer struct{ *Server }
 
-func (s checkedServer) Send(r *http.Request) (*http.Response, error) { return s.port.Line.Send(r) }
+func (s checkedServer) Send(r *http.Request) (*http.Response, error) { return s.port.Client.Send(r) }
 
-func (s checkedServer) Accepts(ctx context.Context) bool { return s.port.Line.Connect(ctx) == nil }
+func (s checkedServer) Accepts(ctx context.Context) bool { return s.port.Client.Connect(ctx) == nil }
 
 func (s checkedServer) HeardSince(t time.Time) bool {
 	heard := time.Duration(s.heard.Load())
 	return heard > 0 && s.created.Add(heard).After(t)
 }
 
-func (s checkedServer) Owes(before time.Time) bool {
+func (s checkedServer) HasRequestWithoutOutput(before time.Time) bool {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
 	for _, began := range s.owed {

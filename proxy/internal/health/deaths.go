@@ -31,25 +31,25 @@ type CallLog struct {
 }
 
 type markedCall struct {
-	quarantine.Standing
+	quarantine.IsolationState
 	// trialEnds is in the past unless the call is a suspect's, and has had no output.
 	trialEnds time.Time
 }
 
 // begin numbers a call.
-func (log *CallLog) begin(c *Call, standing quarantine.Standing, now time.Time) {
+func (log *CallLog) begin(c *Call, standing quarantine.IsolationState, now time.Time) {
 	log.calls.Last++
 	log.open++
 	c.number = log.calls.Last
-	if standing == (quarantine.Standing{}) {
+	if standing == (quarantine.IsolationState{}) {
 		return
 	}
 	if log.marked == nil {
 		log.marked = map[*Call]*markedCall{}
 	}
-	log.marked[c] = &markedCall{Standing: standing}
+	log.marked[c] = &markedCall{IsolationState: standing}
 	if standing.IsSuspect {
-		log.marked[c].trialEnds = now.Add(quarantine.TrialTime)
+		log.marked[c].trialEnds = now.Add(quarantine.IsolationTime)
 	}
 }
 
@@ -73,7 +73,7 @@ func (log *CallLog) end(c *Call) {
 }
 
 // hasOtherRequests reports whether a call shares its server with anything but the parts of its own list.
-func (log *CallLog) hasOtherRequests(c *Call, standing quarantine.Standing) bool {
+func (log *CallLog) hasOtherRequests(c *Call, standing quarantine.IsolationState) bool {
 	others := log.open
 	if !c.ended {
 		others--
@@ -96,7 +96,7 @@ func (s *Server) InQuarantine() *quarantine.Server { return &s.port.Log.deaths }
 
 // AsFailure adds to f what is known of the call. It returns nothing for a server that has left its backend, as in a rollout,
 // since no request has ended that server.
-func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.Standing) []quarantine.Failure {
+func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.IsolationState) []quarantine.Failure {
 	p, mu := c.server.port, c.server.group.mu
 	mu.Lock()
 	defer mu.Unlock()
@@ -151,7 +151,7 @@ func (p *port) readHealth(ctx context.Context) (quarantine.Health, error) {
 	if err != nil {
 		return quarantine.Unknown, nil
 	}
-	response, err := p.Line.SendWithoutKey(r)
+	response, err := p.Client.SendWithoutKey(r)
 	if err != nil {
 		return quarantine.Unknown, err
 	}

@@ -9,8 +9,8 @@ import (
 // fails everybody's requests, and a bad request fails on every server. So a failure before any output is first only a doubt,
 // which makes its server less attractive. It counts towards an ejection when another server has answered the same request.
 
-// serverDoubts are the doubts about a server since its last success.
-type serverDoubts struct {
+// serverUnattributedFailures are the doubts about a server since its last success.
+type serverUnattributedFailures struct {
 	count int
 	// untested is the number of doubts whose requests no other server could get. since is the time of the first such doubt, and
 	// client has sent the request of the last.
@@ -46,16 +46,16 @@ func (c *Call) blame(n int) {
 	c.fail(Failing)
 }
 
-// Doubts are the failures of one request for which nobody has been blamed yet.
-type Doubts []*Call
+// UnattributedFailures are the failures of one request for which nobody has been blamed yet.
+type UnattributedFailures []*Call
 
 // Add keeps a failed call until another server has had the request.
-func (all *Doubts) Add(c *Call) {
+func (all *UnattributedFailures) Add(c *Call) {
 	*all = append(*all, &Call{server: c.server, client: c.client, draining: c.draining, awaitsEngine: c.awaitsEngine, isProbe: c.isProbe})
 }
 
 // BlameExcept is for a request that a server has answered. The other servers are to blame for their failures.
-func (all *Doubts) BlameExcept(answering *Server) {
+func (all *UnattributedFailures) BlameExcept(answering *Server) {
 	for _, c := range *all {
 		if c.server != answering {
 			c.blame(1)
@@ -64,9 +64,9 @@ func (all *Doubts) BlameExcept(answering *Server) {
 	*all = nil
 }
 
-// JudgeWithoutAnswer is for a request that goes no further. If it has failed at several servers, the request is to blame. The
+// AttributeWithoutResponse is for a request that goes no further. If it has failed at several servers, the request is to blame. The
 // client is empty if it is not known.
-func (all *Doubts) JudgeWithoutAnswer(client string) {
+func (all *UnattributedFailures) AttributeWithoutResponse(client string) {
 	if len(*all) != 1 {
 		return
 	}
@@ -89,7 +89,7 @@ func (s *Server) addUntested(client string) int {
 	}
 	d.untested++
 	d.client = client
-	succeedsElsewhere := slices.ContainsFunc(s.group.config.Members, func(other Member) bool {
+	succeedsElsewhere := slices.ContainsFunc(s.group.config.Servers, func(other ConfiguredServer) bool {
 		return other.lastClient == client && other.lastSuccess.After(d.since)
 	})
 	if client != "" && !failsSeveralClients && !succeedsElsewhere {

@@ -5,12 +5,12 @@ import (
 	"time"
 )
 
-// Fault is what is wrong with a server. A greater Fault is worse.
-type Fault int
+// FailureMode is what is wrong with a server. A greater FailureMode is worse.
+type FailureMode int
 
 const (
 	// Healthy is no fault.
-	Healthy Fault = iota
+	Healthy FailureMode = iota
 	// Failing servers accept requests and fail them.
 	Failing
 	// Silent servers accept requests, and their engines do not work on them.
@@ -32,20 +32,20 @@ const (
 )
 
 // mayBeDueToRequests reports whether bad requests can cause the fault. Such a fault must not eject all servers.
-func (f Fault) mayBeDueToRequests() bool { return f == Failing || f == Silent }
+func (f FailureMode) mayBeDueToRequests() bool { return f == Failing || f == Silent }
 
 // Configure replaces the members, and readmits the servers that cannot be spared any more.
 func (g *Group) Configure(config Config) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	for _, m := range g.config.Members {
+	for _, m := range g.config.Servers {
 		m.retired = true
 	}
-	for _, m := range config.Members {
+	for _, m := range config.Servers {
 		m.retired = m.Draining
 	}
 	g.config = config
-	for _, m := range config.Members {
+	for _, m := range config.Servers {
 		if m.ejectedFor.mayBeDueToRequests() && !g.canSpare(m) {
 			g.keep(m.Server, m.ejectedFor, time.Now())
 		}
@@ -57,7 +57,7 @@ func (g *Group) Ejected() (n int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	counted := map[string]bool{}
-	for _, m := range g.config.Members {
+	for _, m := range g.config.Servers {
 		if (m.ejectedFor != Healthy || m.failsCheck()) && !counted[m.port.pod] {
 			n, counted[m.port.pod] = n+1, m.HasPod()
 		}
@@ -66,12 +66,12 @@ func (g *Group) Ejected() (n int) {
 }
 
 // fail counts a failure, and ejects the server if it is one too many. Only the first verdict of a call counts.
-func (c *Call) fail(f Fault) {
+func (c *Call) fail(f FailureMode) {
 	if c.judged {
 		return
 	}
 	if f == Lost {
-		c.server.port.Line.CloseIdle()
+		c.server.port.Client.CloseIdle()
 	}
 	c.server.group.mu.Lock()
 	defer c.server.group.mu.Unlock()
@@ -79,7 +79,7 @@ func (c *Call) fail(f Fault) {
 }
 
 // countFailure is fail for a caller that holds the mutex.
-func (c *Call) countFailure(f Fault) {
+func (c *Call) countFailure(f FailureMode) {
 	s, g, now := c.server, c.server.group, time.Now()
 	s.inEngine = f != Unavailable && (s.inEngine || c.awaitsEngine)
 	if f.mayBeDueToRequests() {
@@ -92,7 +92,7 @@ func (c *Call) countFailure(f Fault) {
 	case f <= s.ejectedFor && !c.isProbe:
 	case f == Failing && s.streak < g.config.Outliers.Failures:
 		s.endEjection("its probe has reached it, and too few requests have failed")
-	case f.mayBeDueToRequests() && !g.canSpare(Member{s, c.draining}):
+	case f.mayBeDueToRequests() && !g.canSpare(ConfiguredServer{s, c.draining}):
 		g.keep(s, f, now)
 	default:
 		g.eject(s, f, now)
@@ -101,7 +101,7 @@ func (c *Call) countFailure(f Fault) {
 }
 
 // eject ejects a server, and the others that share its fault. The caller holds the mutex.
-func (g *Group) eject(s *Server, f Fault, now time.Time) {
+func (g *Group) eject(s *Server, f FailureMode, now time.Time) {
 	// The streams of a Pod that dies break on each of its ranks.
 	isCounted := slices.ContainsFunc(g.podOf(s)[1:], func(other *Server) bool { return f.mayBeDueToRequests() && other.ejectedFor >= f })
 	if !isCounted && g.config.Journal != nil {
@@ -127,7 +127,7 @@ func (s *Server) endEjection(because string) {
 }
 
 // ejectionTimes returns the length of the first ejection, which doubles with each further ejection, and of the longest.
-func (g *Group) ejectionTimes(f Fault) (first, longest time.Duration) {
+func (g *Group) ejectionTimes(f FailureMode) (first, longest time.Duration) {
 	switch outliers := g.config.Outliers; f {
 	case Failing:
 		return outliers.BaseEjection, outliers.MaxEjection()
@@ -153,7 +153,7 @@ func (g *Group) beginProbe(s *Server, now time.Time) {
 
 // readmit ends an ejection for one of the faults that the call's response has disproved. A call from before the ejection does not
 // show that the server has recovered.
-func (c *Call) readmit(disproved ...Fault) {
+func (c *Call) readmit(disproved ...FailureMode) {
 	if !c.beganWhileEjected || c.judged {
 		return
 	}
@@ -174,12 +174,12 @@ func (c *Call) readmit(disproved ...Fault) {
 func (c *Call) showsRecovery() bool { return c.awaitsEngine || !c.server.inEngine }
 
 // canSpare reports whether enough servers remain without the candidate. Bad requests fail everywhere, and must not eject all.
-func (g *Group) canSpare(candidate Member) bool {
+func (g *Group) canSpare(candidate ConfiguredServer) bool {
 	if g.config.Dispensable && candidate.streak >= g.config.Outliers.Failures {
 		return true
 	}
 	all, remaining := 0, 0
-	for _, other := range g.config.Members {
+	for _, other := range g.config.Servers {
 		if other.Draining == candidate.Draining {
 			all++
 			if other.Server != candidate.Server && other.IsAvailable() {
@@ -196,7 +196,7 @@ func (g *Group) podOf(s *Server) []*Server {
 	if !s.HasPod() {
 		return all
 	}
-	for _, other := range g.config.Members {
+	for _, other := range g.config.Servers {
 		if other.Server != s && s.SharesPod(other.Server) {
 			all = append(all, other.Server)
 		}
@@ -205,7 +205,7 @@ func (g *Group) podOf(s *Server) []*Server {
 }
 
 // sharing returns the servers that have a fault if s has it. The caller holds the mutex.
-func (g *Group) sharing(f Fault, s *Server) []*Server {
+func (g *Group) sharing(f FailureMode, s *Server) []*Server {
 	if f.mayBeDueToRequests() {
 		return []*Server{s}
 	}

@@ -12,7 +12,7 @@ func TestAnErrorResponseEndsOnlyTheEjectionOfAnUnreachableServer(t *testing.T) {
 	serverError := &http.Response{StatusCode: http.StatusInternalServerError}
 	respond := func(c *Call) { c.Responded(serverError) }
 	for name, tc := range map[string]struct {
-		before, after Fault
+		before, after FailureMode
 		probe         func(*Call)
 	}{
 		"unavailable":                 {Unavailable, Healthy, respond},

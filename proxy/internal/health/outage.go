@@ -14,7 +14,7 @@ import (
 // would be ejected if it could be spared. From time to time, one request is let through as the probe of the whole model (visit.go).
 
 // keep is for a server that has earned an ejection, but cannot be spared. The caller holds the mutex.
-func (g *Group) keep(s *Server, f Fault, now time.Time) {
+func (g *Group) keep(s *Server, f FailureMode, now time.Time) {
 	s.endEjection("too few other servers are left")
 	if ejectsNothing := g.config.Outliers.MaxPercent == 0; ejectsNothing {
 		return
@@ -41,7 +41,7 @@ func (s *Server) examine(settings WatchSettings) {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
 	s.isExamined = false
-	if found == tokencheck.Answers || found == tokencheck.Progresses {
+	if found == tokencheck.Responds || found == tokencheck.Progresses {
 		s.noteSignOfWork()
 	}
 }
@@ -100,7 +100,7 @@ func (s *Server) outage() Outage {
 // the endpoints then say whether the model sleeps or is gone. The caller holds the mutex.
 func (g *Group) holdsForAll(condition func(*Server) bool) bool {
 	hasServers := false
-	for _, m := range g.config.Members {
+	for _, m := range g.config.Servers {
 		if m.Draining {
 			continue
 		}

@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// leave ends a Visit without a response, after some time.
-func leave(v Visit, after time.Duration) {
+// leave ends a ModelAttempt without a response, after some time.
+func leave(v ModelAttempt, after time.Duration) {
 	time.Sleep(after)
-	v.Unanswered()
+	v.NoteNoResponse()
 	v.EndProbe()
 }
 
@@ -139,9 +139,9 @@ func TestADrainingServerDoesNotDecideAboutAnOutage(t *testing.T) {
 	} {
 		withModel(t, 2, func(m *model) {
 			config := m.config
-			config.Members = slices.Clone(config.Members)
+			config.Servers = slices.Clone(config.Servers)
 			for _, i := range tc.draining {
-				config.Members[i].Draining = true
+				config.Servers[i].Draining = true
 			}
 			m.Configure(config)
 			m.members[0].keptWith = Lost

@@ -50,8 +50,8 @@ func NewGroup(mu *sync.Mutex, work *load.Backend, isModel bool) *Group {
 type Config struct {
 	// Name is the name of the backend.
 	Name string
-	// Members are the servers that requests can select.
-	Members  []Member
+	// Servers are the servers that requests can select.
+	Servers  []ConfiguredServer
 	Outliers balancing.Outliers
 	// Dispensable says that the members are prefill servers without which decode can work, so even the last can be ejected.
 	Dispensable bool
@@ -63,14 +63,14 @@ type Config struct {
 	Journal *Journal
 }
 
-// Member is a server in a Config.
-type Member struct {
+// ConfiguredServer is a server in a Config.
+type ConfiguredServer struct {
 	*Server
 	Draining bool
 }
 
-// Line reaches the engine at one address. Its requests are no load, and keep no model awake.
-type Line interface {
+// EngineClient reaches the engine at one address. Its requests are no load, and keep no model awake.
+type EngineClient interface {
 	// Send sends a request with the key for checks, if the backend has such a key.
 	Send(*http.Request) (*http.Response, error)
 	// SendWithoutKey sends a request as it is.
@@ -84,7 +84,7 @@ type Line interface {
 // Port describes one address of a Group.
 type Port struct {
 	Address string
-	Line    Line
+	Client  EngineClient
 	// Stated is zero for a model without data-parallel ranks, and for other backends.
 	Stated balancing.PortRanks
 	// Loads has an element for each server behind the address.
@@ -135,7 +135,7 @@ type Server struct {
 
 	// streak is the number of failures in a row.
 	streak      int
-	doubts      serverDoubts
+	doubts      serverUnattributedFailures
 	lastFailure time.Time
 	// stalledAnswers counts the answers that a timeout has ended after their first token, since the last whole answer.
 	stalledAnswers int
@@ -146,10 +146,10 @@ type Server struct {
 	unanswered int
 
 	// ejectedFor is Healthy unless the server is ejected. An ejected server gets one request at nextProbe.
-	ejectedFor Fault
+	ejectedFor FailureMode
 	nextProbe  time.Time
 	// keptWith is Healthy, or the fault for which the server would have been ejected at keptSince if it could be spared.
-	keptWith  Fault
+	keptWith  FailureMode
 	keptSince time.Time
 	// failedClients have had a failure since the last whole answer.
 	failedClients []string
@@ -163,7 +163,7 @@ type Server struct {
 	// stopChecks is nil unless the server is checked.
 	stopChecks     func()
 	failsPathCheck bool
-	tokenCheck     tokencheck.Verdict
+	tokenCheck     tokencheck.ResultWithStatus
 	// owed has the start of each call without output. It is nil without the check for one token.
 	owed map[*Call]time.Time
 	// watch is nil unless the client of an open call gets keep-alives.
@@ -171,7 +171,7 @@ type Server struct {
 }
 
 // AvoidedFor returns why the server should get no request now, or Healthy. The caller holds the mutex.
-func (s *Server) AvoidedFor(now time.Time) Fault {
+func (s *Server) AvoidedFor(now time.Time) FailureMode {
 	f := Healthy
 	if s.failsPathCheck {
 		f = Unavailable

@@ -50,8 +50,8 @@ func (c *Call) waitKind() waitKind {
 // RestartWait is for a call to decode, whose server is not to blame for the time of prefill.
 func (c *Call) RestartWait() { c.heard = time.Since(c.server.created) }
 
-// Witness returns a Call with which another goroutine can judge the server by its silence from now on. It counts as ended.
-func (c *Call) Witness(asked *engine.Call, r *http.Request, ofPrefill bool) Call {
+// SilenceObserver returns a Call with which another goroutine can judge the server by its silence from now on. It counts as ended.
+func (c *Call) SilenceObserver(asked *engine.Call, r *http.Request, ofPrefill bool) Call {
 	return Call{
 		server: c.server, draining: c.draining, number: c.number, ended: true,
 		awaitsEngine: true, heard: time.Since(c.server.created), waits: waits{first: waitKindOf(asked, r, ofPrefill)},

@@ -48,7 +48,7 @@ func TestALongPromptEndsTheEjectionWithItsFirstToken(t *testing.T) {
 			t.Error("headers have ended the ejection")
 		}
 		patient.Worked()
-		if m.Ejected() != 0 || m.config.Members[0].streak != 0 {
+		if m.Ejected() != 0 || m.config.Servers[0].streak != 0 {
 			t.Error("the server is still avoided")
 		}
 	})

@@ -17,11 +17,11 @@ const (
 	trialInterval = 100 * time.Millisecond
 )
 
-// AwaitTrial lets a suspect or a part of a list wait until it may begin on a server. place reports whether the wait is over.
-// AwaitTrial reports false if the request has to take any server after all.
-func AwaitTrial(ctx context.Context, r *quarantine.Request, place func() bool) (isPlaced bool, _ error) {
+// AwaitIsolation lets a suspect or a part of a list wait until it may begin on a server. place reports whether the wait is over.
+// AwaitIsolation reports false if the request has to take any server after all.
+func AwaitIsolation(ctx context.Context, r *quarantine.Request, place func() bool) (isPlaced bool, _ error) {
 	for deadline := time.Now().Add(maxTrialWait); time.Now().Before(deadline); {
-		listAnswered := r.ListAnswered()
+		listAnswered := r.ListResponded()
 		isPlaced = place()
 		if isPlaced {
 			return true, nil
@@ -42,7 +42,7 @@ func AwaitTrial(ctx context.Context, r *quarantine.Request, place func() bool) (
 
 // BarredFor returns the indexes of the servers on which a request may not begin now.
 func (g *Group) BarredFor(r *quarantine.Request, servers []*Server, ofPrefill bool) (barred []int) {
-	standing := r.Standing()
+	standing := r.IsolationState()
 	if standing.IsPart {
 		for _, s := range servers {
 			r.NoteWaiting(s.InQuarantine(), g.load.WaitedUntil(s.port.Loads[s.rank]))
@@ -69,7 +69,7 @@ func (g *Group) BarredFor(r *quarantine.Request, servers []*Server, ofPrefill bo
 }
 
 // findSuspects returns the servers on which another suspect is on trial, and nil or the server with a copy of this suspect.
-func (g *Group) findSuspects(suspect quarantine.Standing, servers []*Server) (taken map[*CallLog]bool, ofCopy *CallLog) {
+func (g *Group) findSuspects(suspect quarantine.IsolationState, servers []*Server) (taken map[*CallLog]bool, ofCopy *CallLog) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	taken, now := map[*CallLog]bool{}, time.Now()

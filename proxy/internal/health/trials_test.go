@@ -52,7 +52,7 @@ func (m *model) begin(r *quarantine.Request, indexes ...int) (tracked, error) {
 		servers = append(servers, member.Server)
 	}
 	chosen := indexes[0]
-	_, err := AwaitTrial(m.t.Context(), r, func() bool {
+	_, err := AwaitIsolation(m.t.Context(), r, func() bool {
 		barred := m.BarredFor(r, servers, false)
 		i := slices.IndexFunc(indexes, func(i int) bool { return !slices.Contains(barred, i) })
 		if i >= 0 {
@@ -66,7 +66,7 @@ func (m *model) begin(r *quarantine.Request, indexes ...int) (tracked, error) {
 	c := new(Call)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	c.Begin(m.members[chosen], Request{Standing: r.Standing()}, time.Now())
+	c.Begin(m.members[chosen], Request{IsolationState: r.IsolationState()}, time.Now())
 	c.awaitsEngine = true
 	r.Reaches(c.server.InQuarantine(), false)
 	return tracked{c, r}, nil
@@ -87,7 +87,7 @@ func (c tracked) asFailure(f quarantine.Failure) []quarantine.Failure {
 	c.server.group.mu.Lock()
 	c.End()
 	c.server.group.mu.Unlock()
-	return c.AsFailure(f, c.request.Standing())
+	return c.AsFailure(f, c.request.IsolationState())
 }
 
 // cut breaks the connections of calls, whose servers then give an error to each question, or answer if it is nil.
@@ -121,7 +121,7 @@ func TestAServerGetsOneSuspectAtATime(t *testing.T) {
 		a.Worked()
 		m.expectBegin(0, m.track("c"), 2)
 		// An answer without a stream does not show its first token.
-		m.expectBegin(quarantine.TrialTime, m.track("d"), 2)
+		m.expectBegin(quarantine.IsolationTime, m.track("d"), 2)
 
 		time.Sleep(quarantine.Duration)
 		m.expectBegin(0, m.track("d"), 2)
@@ -133,13 +133,13 @@ func TestASuspectDoesNotWaitForEver(t *testing.T) {
 	withModel(t, 3, func(m *model) {
 		m.makeSuspects("a", "b")
 		r, start := m.track("a"), time.Now()
-		isPlaced, err := AwaitTrial(m.t.Context(), r, func() bool { return false })
+		isPlaced, err := AwaitIsolation(m.t.Context(), r, func() bool { return false })
 		if waited := time.Since(start); isPlaced || err != nil || waited != maxTrialWait {
 			t.Errorf("the suspect has waited for %s with the error %v", waited, err)
 		}
 		ctx, leave := context.WithCancel(context.Background())
 		leave()
-		if _, err := AwaitTrial(ctx, r, func() bool { return false }); !errors.Is(err, context.Canceled) {
+		if _, err := AwaitIsolation(ctx, r, func() bool { return false }); !errors.Is(err, context.Canceled) {
 			t.Errorf("after its client has left, the suspect has the error %v", err)
 		}
 	})
@@ -171,7 +171,7 @@ func TestTroublesThatNoRequestCausesGiveNoStrike(t *testing.T) {
 		"one node after the other is lost": func(m *model, c tracked) { m.cut(os.ErrDeadlineExceeded, c) },
 		"a rollout cuts long answers": func(m *model, c tracked) {
 			config := m.config
-			config.Members = slices.DeleteFunc(slices.Clone(config.Members), func(other Member) bool { return other.Server == c.server })
+			config.Servers = slices.DeleteFunc(slices.Clone(config.Servers), func(other ConfiguredServer) bool { return other.Server == c.server })
 			m.Configure(config)
 			m.cut(errRefusedConnection, c)
 		},
@@ -179,7 +179,7 @@ func TestTroublesThatNoRequestCausesGiveNoStrike(t *testing.T) {
 		withModel(t, 4, func(m *model) {
 			for server := range 4 {
 				c, err := m.begin(m.track("a"), server)
-				if err != nil || c.request.Standing().IsSuspect {
+				if err != nil || c.request.IsolationState().IsSuspect {
 					m.t.Fatalf("%s: the request is a suspect, or has the error %v", name, err)
 				}
 				trouble(m, c)
@@ -194,7 +194,7 @@ func TestAListBeginsOnTwoServers(t *testing.T) {
 		for _, server := range []int{0, 1, 0, 1} {
 			m.expectBegin(0, part(), server)
 		}
-		m.expectBegin(quarantine.TrialTime, part(), 2)
+		m.expectBegin(quarantine.IsolationTime, part(), 2)
 		m.expectBegin(0, part(), 3)
 	})
 }
@@ -213,9 +213,9 @@ func TestAJobOfListsHasOneTrial(t *testing.T) {
 			return m.expectBegin(wait, part(), 2)
 		}
 		second := expectList("parameters", 0)
-		expectList("other parameters", quarantine.TrialTime)
+		expectList("other parameters", quarantine.IsolationTime)
 		m.cut(nil, second)
-		expectList("parameters", quarantine.TrialTime)
+		expectList("parameters", quarantine.IsolationTime)
 	})
 }
 
@@ -229,11 +229,11 @@ func TestAfterAFailureAListBeginsOnOneServer(t *testing.T) {
 		if moved := m.expectBegin(0, failing.request, 2, 1); moved.address() != "1" {
 			t.Errorf("the part has moved to server %s", moved.address())
 		}
-		m.expectBegin(quarantine.TrialTime, part(), 2)
+		m.expectBegin(quarantine.IsolationTime, part(), 2)
 
 		retry := m.split("list", "")
 		m.expectBegin(0, retry(), 3)
-		m.expectBegin(quarantine.TrialTime, retry(), 4)
+		m.expectBegin(quarantine.IsolationTime, retry(), 4)
 	})
 }
 
@@ -244,7 +244,7 @@ func TestAServerThatTakesNoPartIsNoPlaceOfATrial(t *testing.T) {
 		refused.request.NotTaken(refused.server.InQuarantine())
 		m.expectBegin(0, part(), 1)
 		m.expectBegin(0, part(), 2)
-		m.expectBegin(quarantine.TrialTime, part(), 3)
+		m.expectBegin(quarantine.IsolationTime, part(), 3)
 	})
 }
 

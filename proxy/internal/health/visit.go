@@ -5,21 +5,21 @@ import (
 	"time"
 )
 
-// minSilentVisit is how long a Visit must last to count as unanswered. A full queue refuses at once, and so
+// minSilentVisit is how long a ModelAttempt must last to count as unanswered. A full queue refuses at once, and so
 // short a silence says nothing about the engines.
 const minSilentVisit = 5 * time.Second
 
-// Visit is the stay at a model of a request that another model can take. It includes the time in the model's queue and at its
+// ModelAttempt is the stay at a model of a request that another model can take. It includes the time in the model's queue and at its
 // prefill servers. Clients can spend all their patience there, so that no call ever shows that the engines are frozen.
-type Visit struct {
+type ModelAttempt struct {
 	group *Group
 	// began is zero if the model had no server then. The wait for a cold start says nothing about its engines.
 	began   time.Time
 	IsProbe bool
 }
 
-// Admit begins a Visit, unless the model is down for the client. While a probe is open, the model stays down for all other requests.
-func (g *Group) Admit(client string) (v Visit, isAdmitted bool) {
+// Admit begins a ModelAttempt, unless the model is down for the client. While a probe is open, the model stays down for all other requests.
+func (g *Group) Admit(client string) (v ModelAttempt, isAdmitted bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.hasVisits = true
@@ -27,28 +27,28 @@ func (g *Group) Admit(client string) (v Visit, isAdmitted bool) {
 		degree := s.outage()
 		return degree >= ForAllClients || degree == ForSomeClients && slices.Contains(s.failedClients, client)
 	}
-	v = Visit{group: g, IsProbe: g.holdsForAll(failsClient)}
-	if len(g.config.Members) > 0 {
+	v = ModelAttempt{group: g, IsProbe: g.holdsForAll(failsClient)}
+	if len(g.config.Servers) > 0 {
 		v.began = time.Now()
 	}
 	if v.IsProbe {
 		if !g.isProbeDue(v.began) {
-			return Visit{}, false
+			return ModelAttempt{}, false
 		}
 		g.probeBegan = v.began
 	}
 	return v, true
 }
 
-// HasVisits reports whether any request for the model has had another model to go to.
-func (g *Group) HasVisits() bool {
+// HasRequestsWithFallback reports whether any request for the model has had another model to go to.
+func (g *Group) HasRequestsWithFallback() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return g.hasVisits
 }
 
 // EndProbe lets the next request be a probe, if one is due.
-func (v Visit) EndProbe() {
+func (v ModelAttempt) EndProbe() {
 	g := v.group
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -57,10 +57,10 @@ func (v Visit) EndProbe() {
 	}
 }
 
-// Unanswered is for a request that has left the model without a response. The model is taken to be frozen if several requests
+// NoteNoResponse is for a request that has left the model without a response. The model is taken to be frozen if several requests
 // have left while all its servers had work and sent nothing to anybody. That silence must outlast the slowest kind of request,
 // since answers without a stream can hold all slots.
-func (v Visit) Unanswered() {
+func (v ModelAttempt) NoteNoResponse() {
 	g, now := v.group, time.Now()
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -78,7 +78,7 @@ func (v Visit) Unanswered() {
 	if !seemsFrozen && !v.IsProbe {
 		return
 	}
-	for _, m := range g.config.Members {
+	for _, m := range g.config.Servers {
 		if m.ejectedFor == Healthy {
 			g.keep(m.Server, Silent, now)
 		}

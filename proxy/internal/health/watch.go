@@ -191,7 +191,7 @@ func (s *Server) noteNoWork() {
 // hasSubstitute reports whether another server could take a request from this server. The caller holds the mutex.
 func (s *Server) hasSubstitute() bool {
 	now, config := time.Now(), &s.group.config
-	return config.Dispensable || slices.ContainsFunc(config.Members, func(other Member) bool {
+	return config.Dispensable || slices.ContainsFunc(config.Servers, func(other ConfiguredServer) bool {
 		isStalled := other.watch != nil && other.watch.stalls > 0
 		return other.Server != s && other.AvoidedFor(now) == Healthy && !isStalled
 	})

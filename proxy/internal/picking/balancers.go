@@ -29,7 +29,7 @@ func (p *Picker) newBalancer() Balancer {
 	case balancing.RoundRobin:
 		return roundRobin{}
 	case balancing.Random:
-		return random{p.random}
+		return randomChoice{p.random}
 	case balancing.ConsistentHash:
 		return consistentHash{}
 	default:
@@ -63,9 +63,9 @@ func (roundRobin) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Ca
 	return best
 }
 
-type random struct{ *rand.Rand }
+type randomChoice struct{ *rand.Rand }
 
-func (b random) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
+func (b randomChoice) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
 	for {
 		if c := &candidates[b.IntN(len(candidates))]; b.Float64() < c.weight {
 			return c

@@ -39,7 +39,7 @@ func (p *Picker) watchCache(at *port) {
 	}
 }
 
-func (m *Memory) askForCache(at *port) {
+func (m *SharedState) askForCache(at *port) {
 	w := &at.watch
 	signal, reading, answer := w.asker.Ask(context.Background(), at.engine)
 	var engine prefix.Engine
@@ -72,7 +72,7 @@ func (m *Memory) askForCache(at *port) {
 }
 
 // DescribeCache notes what an engine states of the cache of one server. The caller holds the mutex.
-func (m *Memory) DescribeCache(r *Record, stated prefix.Engine) {
+func (m *SharedState) DescribeCache(r *Record, stated prefix.Engine) {
 	r.history.Describe(stated, &m.caches)
 }
 

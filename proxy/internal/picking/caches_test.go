@@ -39,7 +39,7 @@ func oneServer(engine sizing.Sender) Target {
 	healths := health.NewGroup(mu, work, true).NewServers(health.Port{Address: "0", Loads: loads, Log: new(health.CallLog)})
 	record := NewRecords(Port{Address: "0", Engine: engine, Loads: loads, Health: healths})[0]
 	config := Config{IsModel: true, Settings: &balancing.Settings{}, Servers: []Server{{Address: "0", Record: record}}}
-	return Target{Picker: NewMemory(mu, work).NewPicker(config), Server: record, Work: new(work.NewWork(load.Weight{}))}
+	return Target{Picker: NewSharedState(mu, work).NewPicker(config), Server: record, Work: new(work.NewWork(load.Weight{}))}
 }
 
 func longPrompt(t *testing.T, topic string) *prefix.Prompt {
@@ -61,7 +61,7 @@ func TestARestartedEngineHasAnEmptyCache(t *testing.T) {
 			time.Sleep(after)
 			var sent SentPrompt
 			at.Work.BeginCall(at.Server.Load)
-			sent.Begin(at, p, WithAnswer, time.Now())
+			sent.Begin(at, p, WithResponse, time.Now())
 			sent.Responded(at, http.StatusOK)
 			synctest.Wait() // The engine has answered the question about its cache.
 			sent.End(at)

@@ -24,7 +24,7 @@ func (p *Picker) IndexedServers() (servers []peers.Server) {
 }
 
 // findInRoles returns a nil Record if neither role has the server.
-func (p *Picker) findInRoles(id uint64) (*Record, *Memory) {
+func (p *Picker) findInRoles(id uint64) (*Record, *SharedState) {
 	r := p.recordsByID()[id]
 	if r == nil && p.config.Prefill != nil {
 		return p.config.Prefill.findInRoles(id)

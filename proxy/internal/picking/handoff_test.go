@@ -32,7 +32,7 @@ func TestANewPodNoticesARestartThatItsPeerHasMissed(t *testing.T) {
 			send := func(at Target, p *prefix.Prompt) {
 				var sent SentPrompt
 				at.Work.BeginCall(at.Server.Load)
-				sent.Begin(at, p, WithAnswer, time.Now())
+				sent.Begin(at, p, WithResponse, time.Now())
 				sent.Responded(at, http.StatusOK)
 				synctest.Wait() // The engine has reported the state of its cache.
 				sent.End(at)

@@ -112,8 +112,8 @@ func (r *Record) GlobalRank() (int, bool) {
 	return r.port.stated.First + r.Rank, r.port.stated.Count == len(r.port.records)
 }
 
-// Memory is what the Pickers of one backend have in common, from one version to the next.
-type Memory struct {
+// SharedState is what the Pickers of one backend have in common, from one version to the next.
+type SharedState struct {
 	load *load.Backend
 
 	// mu guards the rest, the Records and the balancers.
@@ -135,13 +135,15 @@ type Memory struct {
 	caches prefix.Model
 }
 
-// NewMemory returns the Memory of a new backend.
-func NewMemory(mu *sync.Mutex, work *load.Backend) *Memory { return &Memory{mu: mu, load: work} }
+// NewSharedState returns the SharedState of a new backend.
+func NewSharedState(mu *sync.Mutex, work *load.Backend) *SharedState {
+	return &SharedState{mu: mu, load: work}
+}
 
 // Picker chooses among the servers of one Config.
 type Picker struct {
 	config   Config
-	memory   *Memory
+	memory   *SharedState
 	balancer Balancer
 	random   *rand.Rand
 	// recordsByID is for the notices of peers.
@@ -149,7 +151,7 @@ type Picker struct {
 }
 
 // NewPicker returns the Picker of the latest version. Requests can go on to use earlier Pickers.
-func (m *Memory) NewPicker(config Config) *Picker {
+func (m *SharedState) NewPicker(config Config) *Picker {
 	p := &Picker{config: config, memory: m, random: config.Seed.For(config.Name)}
 	p.recordsByID = sync.OnceValue(p.findRecords)
 	m.mu.Lock()

@@ -53,7 +53,7 @@ func isolatedPlanes(t *testing.T, count, servers int, settings balancing.Setting
 			healths := group.NewServers(health.Port{Address: address, Loads: loads, Log: new(health.CallLog)})
 			config.Servers = append(config.Servers, Server{Address: address, Record: NewRecords(Port{Address: address, Loads: loads, Health: healths})[0]})
 		}
-		p.Picker = NewMemory(mu, work).NewPicker(config)
+		p.Picker = NewSharedState(mu, work).NewPicker(config)
 		for _, other := range all {
 			p.others, other.others = append(p.others, other), append(other.others, p)
 		}
@@ -106,7 +106,7 @@ func (c *call) answer(firstToken, whole time.Duration) {
 	c.Picker.memory.mu.Lock()
 	defer c.Picker.memory.mu.Unlock()
 	c.End(c.Target)
-	c.Work.MeasureAnswer()
+	c.Work.MeasureResponseTime()
 	c.Work.EndCall(true)
 }
 

@@ -45,7 +45,7 @@ func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
 		c := &candidates[i]
 		b.servers = append(b.servers, prefix.Server{
 			ID: c.ID, Ahead: b.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy + float64(c.history.OfPeers()), Weight: c.weight,
-			SlotWait: b.engineWait(c, now), Failing: c.failing, Turn: c.turn, History: &c.history,
+			SlotWait: b.engineWait(c, now), Failing: c.failing, TieBreaker: c.turn, History: &c.history,
 		})
 	}
 	return b.servers

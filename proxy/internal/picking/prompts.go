@@ -41,8 +41,8 @@ type Target struct {
 type Timing int
 
 const (
-	// WithAnswer: the output is the whole answer.
-	WithAnswer Timing = iota
+	// WithResponse: the output is the whole answer.
+	WithResponse Timing = iota
 	// AfterPrompt: it comes as soon as the prompt is computed, as in a stream.
 	AfterPrompt
 	// BeforePrompt: it is the receipt of a job in the background.

@@ -18,7 +18,7 @@ const (
 )
 
 // resize sets the slots of a server. A prefill server has none, since its sequences end with their prompts. The caller holds the mutex.
-func (m *Memory) resize(s *Record) {
+func (m *SharedState) resize(s *Record) {
 	if !m.isPrefill {
 		s.slots = slotsOf(s, m.settings)
 	}
@@ -117,7 +117,7 @@ func (b *prefixAware) engineWait(c *Candidate, now time.Time) float64 {
 		return 0
 	}
 	answers := float64(mustEnd) / float64(slots)
-	took, bytes := b.work.UsualAnswer()
+	took, bytes := b.work.UsualResponseTime()
 	if bytes == 0 {
 		return answers * assumedAnswer
 	}

@@ -70,7 +70,7 @@ func (s situation) send(t *testing.T, requests []prompted) (o outcome) {
 			now, p := milliseconds(r.Millisecond/cmp.Or(s.rate, 1)), planes[random.IntN(len(planes))]
 			time.Sleep(now - time.Since(start))
 			if s.unstreamed {
-				p.output = WithAnswer
+				p.output = WithResponse
 			}
 			c := p.send(r.prompt)
 			uncached := o.useCache(cached, c.server, r.Blocks)

@@ -25,7 +25,7 @@ func TestOnlyAPartOfAListUsesTheSlotOfAnUnsentRequest(t *testing.T) {
 			p := newPlanes(t, 2, len(tc.ofPeer), balancing.Settings{Queue: balancing.Queue{RequestsPerServer: 4}})[0]
 			admit := func(at Server) *load.Work {
 				work := new(p.memory.load.NewWork(load.Weight{}))
-				work.Hold(load.Slots{Count: 1}, at.Load)
+				work.HoldSlots(load.Slots{Count: 1}, at.Load)
 				return work
 			}
 			for i, s := range p.config.Servers {

@@ -66,7 +66,7 @@ func firstUserMessage(r *payload.Request) (message payload.Span, preamble int) {
 	if input := r.Raw(payload.Input); len(input) > 0 && input[0] == '"' {
 		return r.Span(payload.Input), preamble
 	}
-	for _, m := range [...]payload.Member{payload.Messages, payload.Input} {
+	for _, m := range [...]payload.Field{payload.Messages, payload.Input} {
 		list, offset := r.Span(m).Start, 0
 		for _, end := range r.Elements(m) {
 			message = payload.Span{Start: list + offset, End: list + end}

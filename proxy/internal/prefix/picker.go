@@ -54,8 +54,8 @@ type Server struct {
 	Weight float64
 	// Failing says that its last request has just failed. The client's retry has the same prompt.
 	Failing bool
-	// Turn decides between equal servers for a request without a prompt. The lowest is next.
-	Turn int64
+	// TieBreaker decides between equal servers for a request without a prompt. The lowest is next.
+	TieBreaker int64
 	*History
 }
 
@@ -134,7 +134,7 @@ func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best i
 	p.estimates = slices.Grow(p.estimates[:0], len(servers))[:len(servers)]
 	for i := range servers {
 		s := &servers[i]
-		p.estimates[i] = estimate{cost: (s.Ahead + s.SlotWait + sequenceCost*s.Load) / s.Weight, passedOver: loads.passesOver(s), preference: -float64(s.Turn)}
+		p.estimates[i] = estimate{cost: (s.Ahead + s.SlotWait + sequenceCost*s.Load) / s.Weight, passedOver: loads.passesOver(s), preference: -float64(s.TieBreaker)}
 	}
 	if prompt != nil {
 		p.addCostsOf(prompt, servers, loads)

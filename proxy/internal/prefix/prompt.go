@@ -82,20 +82,20 @@ type mark struct {
 }
 
 // separators are the members by which engines keep caches apart, or which can change the start of what they make of a prompt.
-var separators = [...]payload.Member{
+var separators = [...]payload.Field{
 	payload.CacheSalt, payload.ExtraKey, payload.LoRAPath, payload.LoRA,
 	payload.ChatTemplate, payload.ChatTemplateKwargs, payload.ReasoningEffort, payload.Reasoning, payload.MMProcessorKwargs,
 }
 
 // openers are the members that come before the messages or the text. The media of SGLang's and Ollama's own APIs have their places
 // anywhere in the text, so nothing of that is expected in a cache unless they are the same.
-var openers = [...]payload.Member{
+var openers = [...]payload.Field{
 	payload.Tools, payload.System, payload.Instructions, payload.Documents,
 	payload.ImageData, payload.AudioData, payload.VideoData, payload.Images,
 }
 
 // TextSize returns that of a body, in which media weigh what they do in a Prompt.
-func TextSize(r *payload.Request) int { return r.Weight(mediaSize) }
+func TextSize(r *payload.Request) int { return r.WeightedSize(mediaSize) }
 
 // Of returns the Prompt of a request, or nil if it has none that is worth a cache.
 func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt {

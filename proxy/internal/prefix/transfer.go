@@ -36,12 +36,12 @@ type Segment struct {
 
 // segmentHeader is a wire format. Changing it requires a new peers.handoffVersion.
 type segmentHeader struct {
-	Tokens, LastTokens, Held      uint32
-	KeepsNothing                  bool
-	Bytes, Input, Output, Answers float64
-	Surplus                       [depthClasses]float32
-	Classes                       int16
-	Generations                   uint16
+	Tokens, LastTokens, Held        uint32
+	KeepsNothing                    bool
+	Bytes, Input, Output, Responses float64
+	Surplus                         [depthClasses]float32
+	Classes                         int16
+	Generations                     uint16
 }
 
 // Segments returns the number of segments in the Cache, which is 0 before its first prompt.
@@ -51,7 +51,7 @@ func (c *Cache) Segments() int { return len(c.table) / segmentBuckets }
 func (c *Cache) Segment(number int, m *Model) *Segment {
 	s := &Segment{newest: c.newest, entries: make([]entry, 0, segmentBuckets*len(bucket{})), header: segmentHeader{
 		Tokens: saturate(c.engine.Tokens), LastTokens: saturate(m.lastTokens), Held: saturate(c.held), KeepsNothing: c.engine.KeepsNothing,
-		Bytes: m.bytes, Input: m.input, Output: m.output, Answers: m.answers,
+		Bytes: m.bytes, Input: m.input, Output: m.output, Responses: m.answers,
 		Classes: int16(m.correction.classes), Generations: uint16(min(c.newest, generations)),
 	}}
 	for class, surplus := range &m.correction.surplus {
@@ -118,7 +118,7 @@ func (h *segmentHeader) isValid() bool {
 	isBadSurplus := func(surplus float32) bool { return !within(float64(surplus), -maxSum, maxSum) }
 	// The factor of 2 allows for rounding in the sums.
 	hasValidRatio := h.Input == 0 || within(h.Bytes/h.Input, minBytesPerToken/2, maxBytesPerToken*2)
-	return hasValidRatio && !slices.ContainsFunc([]float64{h.Bytes, h.Input, h.Output, h.Answers}, isBadSum) &&
+	return hasValidRatio && !slices.ContainsFunc([]float64{h.Bytes, h.Input, h.Output, h.Responses}, isBadSum) &&
 		!slices.ContainsFunc(h.Surplus[:], isBadSurplus) &&
 		within(float64(h.Classes), -statedClass, depthClasses-statedClass) && within(float64(h.Generations), 1, generations)
 }
@@ -153,10 +153,10 @@ func (m *Model) merge(h *segmentHeader) {
 	if m.lastTokens == 0 {
 		m.lastTokens = int(h.LastTokens)
 	}
-	if h.Answers <= m.answers {
+	if h.Responses <= m.answers {
 		return
 	}
-	m.bytes, m.input, m.output, m.answers, m.correction.classes = h.Bytes, h.Input, h.Output, h.Answers, int(h.Classes)
+	m.bytes, m.input, m.output, m.answers, m.correction.classes = h.Bytes, h.Input, h.Output, h.Responses, int(h.Classes)
 	for class, surplus := range &h.Surplus {
 		m.correction.surplus[class] = float64(surplus)
 	}

@@ -27,8 +27,8 @@ type Attempt struct {
 	// GRPC says that both the client and the backend speak gRPC. The client's word is not enough: llama.cpp reads JSON
 	// whatever its type is said to be.
 	GRPC bool
-	// Answer makes the response to a request that the data plane answers for a whole host.
-	Answer func() (*http.Response, error)
+	// RespondForHost makes the response to a request that the data plane answers for a whole host.
+	RespondForHost func() (*http.Response, error)
 
 	// Call is nil unless the request can run a model, and Pair unless that model has prefill and decode.
 	Call *engine.Call
@@ -50,8 +50,8 @@ type Attempt struct {
 	HasOwnID bool
 	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
 	HiddenUsage usage.Hidden
-	// Answers is the number of the choices in a stream with HiddenUsage.
-	Answers int64
+	// Choices is the number of the choices in a stream with HiddenUsage.
+	Choices int64
 	// Parts is what the bill must know of a list that runs in parts.
 	Parts usage.Parts
 	// Chosen is called with the address of each server before that server gets the request. Optional.
@@ -105,7 +105,7 @@ func (a *Attempt) beginLike(req *Request, earlier *Attempt, to *routing.Destinat
 	if c := earlier.Call; c != nil {
 		a.Call = &engine.Call{
 			Operation: c.Operation, Streams: c.Streams, Background: c.Background, MaxTokens: c.MaxTokens, HasAddedOption: c.HasAddedOption,
-			HoldsUntilOutput: c.HoldsUntilOutput, HasStandIn: c.HasStandIn, Client: c.Client, Quarantine: c.Quarantine,
+			BuffersUntilOutput: c.BuffersUntilOutput, HasFallback: c.HasFallback, Client: c.Client, Quarantine: c.Quarantine,
 		}
 	}
 }
@@ -151,8 +151,8 @@ func (a *Attempt) NoteUsage(t usage.Tokens) {
 	}
 }
 
-// CachedShare returns how much of the prompt the picture of its server's cache has had, from 0 to 1.
-func (a *Attempt) CachedShare() float64 { return a.delivery.CachedShare() }
+// CachedFraction returns how much of the prompt the picture of its server's cache has had, from 0 to 1.
+func (a *Attempt) CachedFraction() float64 { return a.delivery.CachedShare() }
 
 // NoteStoredResponse passes on the id under which the server stores its answer.
 func (a *Attempt) NoteStoredResponse(id string) { a.delivery.NoteStoredResponse(id) }

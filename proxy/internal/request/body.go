@@ -187,8 +187,10 @@ func (b *Body) SetEdited(r *http.Request, p payload.Request, edit payload.Edit) 
 	return b.SetPayload(r, p.With(edit))
 }
 
-// Hold closes a body when the others are released.
-func (b *Body) Hold(content *body.Body) { b.versions = append(b.versions, version{content: content}) }
+// CloseOnRelease closes a body when the others are released.
+func (b *Body) CloseOnRelease(content *body.Body) {
+	b.versions = append(b.versions, version{content: content})
+}
 
 // concat puts an edited payload into the memory for bodies, where store finds it without another copy.
 func (b *Body) concat(parts ...[]byte) []byte {
@@ -196,7 +198,7 @@ func (b *Body) concat(parts ...[]byte) []byte {
 	if err != nil {
 		return slices.Concat(parts...) // store will report the error.
 	}
-	b.Hold(content)
+	b.CloseOnRelease(content)
 	data, _ := content.Borrow()
 	return data
 }

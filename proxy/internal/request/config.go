@@ -92,7 +92,7 @@ func (c *Config) Readiness(name string) bymodel.Readiness {
 	case isReady && cluster.Picker().HasHealthyServer() && !cluster.IsDown():
 		return bymodel.Serving
 	case !isReady && sleep.Model != "":
-		return bymodel.Asleep
+		return bymodel.ScaledToZero
 	}
 	return bymodel.Down
 }

@@ -73,7 +73,7 @@ const (
 	LimitSlowClient     = "slow_client"
 	LimitProxyProtocol  = "proxy_protocol"
 	LimitCircuitBreaker = "circuit_breaker"
-	LimitHold           = "sleeping_model"
+	LimitColdStart      = "sleeping_model"
 	LimitQueueFull      = "queue_full"
 	LimitQueueTimeout   = "queue_timeout"
 	LimitQuarantine     = "quarantine"
@@ -82,7 +82,7 @@ const (
 // Limits are all these values.
 var Limits = []string{
 	LimitHeaderSize, LimitBodySize, LimitBodyBudget, LimitConnections, LimitRequests, LimitSlowClient, LimitProxyProtocol,
-	LimitCircuitBreaker, LimitHold, LimitQueueFull, LimitQueueTimeout, LimitQuarantine,
+	LimitCircuitBreaker, LimitColdStart, LimitQueueFull, LimitQueueTimeout, LimitQuarantine,
 }
 
 // The errors that more than one package returns or looks for.

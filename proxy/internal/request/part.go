@@ -16,7 +16,7 @@ func (req *Request) NewPart(whole *Attempt, admitted func()) *Request {
 	part := &Request{
 		Context: req.Context, Listener: req.Listener, Entrance: req.Entrance, Config: req.Config, Client: req.Client,
 		Route: req.Route, Model: req.Model, Span: req.Span, Audit: req.Audit, EarlyHeader: req.EarlyHeader,
-		HasFallback: req.HasFallback, HasStandIn: req.HasStandIn, IsProbe: req.IsProbe,
+		HasFallback: req.HasFallback, HasAlternativeBackend: req.HasAlternativeBackend, IsProbe: req.IsProbe,
 		Body:  Body{Budget: req.Body.Budget},
 		Usage: &Usage{Series: req.Usage.Series},
 		Log:   accesslog.Record{Time: req.Log.Time, RequestID: req.Log.RequestID, Host: req.Log.Host},

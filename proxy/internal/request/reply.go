@@ -115,8 +115,8 @@ func (req *Request) ResponseHeaders() http.Header {
 func (req *Request) Respond(r *http.Response) {
 	req.Log.Status = cmp.Or(req.Log.Status, r.StatusCode)
 	maps.Copy(r.Header, req.responseHeaders)
-	if req.Log.AnsweredBy != "" {
-		r.Header[bymodel.AnswerHeader] = []string{req.Log.AnsweredBy}
+	if req.Log.RespondingModel != "" {
+		r.Header[bymodel.RespondingModelHeader] = []string{req.Log.RespondingModel}
 	}
 	req.responseHeaders = nil // A stream would keep them for long.
 }

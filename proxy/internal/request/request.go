@@ -38,7 +38,7 @@ type Request struct {
 	Model Model
 	Body  Body
 	// Unassigned is set if the headers did not show for whom the request counts in the pools.
-	Unassigned Claims
+	Unassigned PooledResources
 	// Attempt is the one whose result the client gets.
 	Attempt *Attempt
 	// Usage is nil unless the tokens of the request are counted.
@@ -59,9 +59,9 @@ type Request struct {
 	Replied bool
 	// HasFallback says that an AIService or another model gets the request if its backend refuses it.
 	HasFallback bool
-	// HasStandIn says that another backend can take the request if its own is down: a fallback, another model of its alias, or
+	// HasAlternativeBackend says that another backend can take the request if its own is down: a fallback, another model of its alias, or
 	// the model from which it has come.
-	HasStandIn bool
+	HasAlternativeBackend bool
 	// MissedFallback is set on a part of a list if the list can no longer move to another backend because the response has begun.
 	MissedFallback bool
 	// IsProbe says that the request goes to a backend that is down, to see whether the backend works again.
@@ -94,8 +94,8 @@ type Listener interface {
 	Go(f func())
 }
 
-// Claims is what a request has of the pools of the data plane.
-type Claims interface {
+// PooledResources is what a request has of the pools of the data plane.
+type PooledResources interface {
 	// Assign makes them count for an owner. It returns an Error if a pool is full and that owner holds the most.
 	Assign(pool.Owner) error
 }
@@ -159,17 +159,17 @@ type Model struct {
 	AsksForUsage bool
 	// IsFallback says that the request has gone to a gatewayRef.fallback, and has got that name.
 	IsFallback bool
-	// Waking is the backend that the request has woken, and has left for a stand-in after holdSeconds.
-	Waking string
-	// SleepingPeers are the backends of the other models of the alias that sleep. It is set only if the chosen model sleeps too.
-	SleepingPeers []string
+	// ActivatingBackend is the backend that the request has woken, and has left for a stand-in after holdSeconds.
+	ActivatingBackend string
+	// ScaledToZeroPeers are the backends of the other models of the alias that sleep. It is set only if the chosen model sleeps too.
+	ScaledToZeroPeers []string
 	// HasPeer says that another model of the alias serves, sleeps or has a fallback.
 	HasPeer bool
 	// Name is the model that the client has asked for, and Offered are the models of the host.
 	Name    string
 	Offered []*routing.Model
-	// Sleeper is the cluster of the model to which the request was due by the weights, if another answers because it sleeps.
-	Sleeper string
+	// BackendToActivate is the cluster of the model to which the request was due by the weights, if another answers because it sleeps.
+	BackendToActivate string
 }
 
 // NameOfRoute returns the name that the route of a request matches, or "" if it takes several or any.
@@ -276,7 +276,7 @@ func (req *Request) CompleteLog() {
 	log := &req.Log
 	who := req.Client.Accounts.Verified()
 	log.Client, log.APIClient, log.User, log.Key = req.Client.Address, who.Client, who.User, who.KeyEnds
-	log.Issuer, log.Subject = req.Client.Accounts.SignedIn()
+	log.Issuer, log.Subject = req.Client.Accounts.OIDCIdentity()
 	log.Model = req.ModelName()
 	log.Cluster = req.Attempt.Backend()
 	_, log.Endpoint = req.Attempt.Sent()

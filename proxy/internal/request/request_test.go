@@ -34,7 +34,7 @@ func TestANewAttemptTakesNothingOfWhatHasHappened(t *testing.T) {
 	bed, reserve := linktest.New(t), &routing.Destination{Cluster: "AIService/team/reserve"}
 	bed.Table.Clusters[reserve.Cluster] = &routing.Cluster{Name: reserve.Cluster}
 	req := bed.Begin(linktest.Chat())
-	facts := engine.Call{Operation: *req.Operation(), Streams: true, Background: true, MaxTokens: 7, HoldsUntilOutput: true, Client: "search"}
+	facts := engine.Call{Operation: *req.Operation(), Streams: true, Background: true, MaxTokens: 7, BuffersUntilOutput: true, Client: "search"}
 	earlier := req.Attempt
 	earlier.Call, earlier.Decompress, earlier.Sequences = new(facts), true, 3
 	want := req.NewAttempt(earlier, reserve)

@@ -36,7 +36,7 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 	}
 	req.atReroute = nil
 
-	req.Route, req.Usage, req.HasFallback, req.HasStandIn = to, nil, false, false
+	req.Route, req.Usage, req.HasFallback, req.HasAlternativeBackend = to, nil, false, false
 	req.Log.Route, req.Log.Record = to.Name, pair.Record{}
 	req.operation.isCurrent = false
 	req.Attempt = &Attempt{Decompress: attempt.Decompress}

@@ -63,7 +63,7 @@ func (req *Request) PauseTimeout() (resume func()) {
 
 // RetryAfter returns the seconds in which each slot of a queue gets a new request. OpenAI's clients ignore more than a minute.
 func RetryAfter(refusal *queue.Refusal) string {
-	if refusal.Asleep {
+	if refusal.ScaledToZero {
 		// A model waits for GPUs only while it has requests, so clients should normally retry at once.
 		return strconv.Itoa(max(1, int(refusal.RetryAfter/time.Second)))
 	}

@@ -50,7 +50,7 @@ func (j *judge) answersNameTheirModel() {
 			named = name
 		}
 		for _, line := range j.world.log.lines[r.number] {
-			expect(line.Cluster == backend && line.AnsweredBy == named, "the access log does not name the model")
+			expect(line.Cluster == backend && line.RespondingModel == named, "the access log does not name the model")
 			// Keep-alives send the headers before it is known who answers, and HTTP/1.0 has no trailers.
 			isLate := namedAfterKeepAlives.Applies(named != "" && r.told.header == "" && line.KeepAlives > 0)
 			mayBeSilent := namedWithoutTrailers.Applies(isLate && r.UsesHTTP10)

@@ -26,7 +26,7 @@ type replica struct {
 // replicas adds and removes the engines of a model, by the decisions of the real autoscaler.
 type replicas struct {
 	wanted, created int
-	memory          autoscale.Memory
+	memory          autoscale.History
 	// scaling has an entry for each second.
 	scaling []scaling
 }

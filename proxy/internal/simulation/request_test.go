@@ -178,7 +178,7 @@ func (r *request) exchange() *result {
 		return failure(err)
 	}
 	result := r.readResponse(response, in)
-	r.told.header, r.told.trailer = response.Header.Get(bymodel.AnswerHeader), response.Trailer.Get(bymodel.AnswerHeader)
+	r.told.header, r.told.trailer = response.Header.Get(bymodel.RespondingModelHeader), response.Trailer.Get(bymodel.RespondingModelHeader)
 	return result
 }
 

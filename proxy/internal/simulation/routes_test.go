@@ -91,7 +91,7 @@ func (m *model) addRoutes(s *ir.Snapshot) {
 		addRoute(s, m.host(), newRoute(rule+"1", m.backendName(), filters, m.name(), reach.Rules{Fallback: m.FallsBackTo}))
 	}
 	if m.Alias != "" || !m.SharesHost {
-		rules.Shares, rules.Weight, rules.Fallback = m.SharesAlias, m.Weight, m.FallsBackTo
+		rules.SharesAlias, rules.Weight, rules.Fallback = m.SharesAlias, m.Weight, m.FallsBackTo
 		addRoute(s, m.host(), newRoute(rule+"0", m.backendName(), filters, m.Alias, rules))
 	}
 }

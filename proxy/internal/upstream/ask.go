@@ -10,8 +10,8 @@ import (
 // maxQuestions is how many calls of Ask can be open at the servers of one Cluster. Further calls wait.
 const maxQuestions = 16
 
-// Answer is what a server has replied to Ask.
-type Answer struct {
+// AskResponse is what a server has replied to Ask.
+type AskResponse struct {
 	Status int
 	Header http.Header
 	Body   []byte
@@ -19,7 +19,7 @@ type Answer struct {
 
 // Ask sends a request of the data plane itself, which has no body, to one server. It reads at most maxBody bytes of the
 // answer. The request is no load, keeps no model awake, and its result does not count for the health of the server.
-func (c *Cluster) Ask(r *http.Request, maxBody int64) (*Answer, error) {
+func (c *Cluster) Ask(r *http.Request, maxBody int64) (*AskResponse, error) {
 	select {
 	case c.questions <- struct{}{}:
 		defer func() { <-c.questions }()
@@ -39,5 +39,5 @@ func (c *Cluster) Ask(r *http.Request, maxBody int64) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Answer{Status: response.StatusCode, Header: response.Header, Body: content}, nil
+	return &AskResponse{Status: response.StatusCode, Header: response.Header, Body: content}, nil
 }

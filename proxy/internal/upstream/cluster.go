@@ -67,13 +67,13 @@ type shared struct {
 	// mu is the mutex of health and picks, so that a server is chosen and its call begins in one step.
 	mu     sync.Mutex
 	health *health.Group
-	picks  *picking.Memory
+	picks  *picking.SharedState
 	sizes  *waiting.Sizes
 }
 
 func newShared(settings *routing.Cluster, work *load.Backend) *shared {
 	s := &shared{connections: settings, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
-	s.health, s.picks, s.sizes = health.NewGroup(&s.mu, work, settings.Model), picking.NewMemory(&s.mu, work), waiting.NewSizes(work)
+	s.health, s.picks, s.sizes = health.NewGroup(&s.mu, work, settings.Model), picking.NewSharedState(&s.mu, work), waiting.NewSizes(work)
 	return s
 }
 
@@ -85,7 +85,9 @@ type server struct {
 	bootstrapPort int
 }
 
-func (s *server) member() health.Member { return health.Member{Server: s.Health, Draining: s.Draining} }
+func (s *server) member() health.ConfiguredServer {
+	return health.ConfiguredServer{Server: s.Health, Draining: s.Draining}
+}
 
 // Clusters returns the clusters of a Table by name. The clusters in last keep their connections and what is known of their servers.
 func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string]*Cluster {
@@ -138,7 +140,7 @@ func (c *Cluster) start() {
 	if c.role != balancing.Prefill {
 		c.load.SetServers(c.routed())
 		c.load.Tally.Follow(cmp.Or(c.settings.Balancing.Versions, &balancing.Versions{}).Comparison)
-		c.load.SetSurveyor(c.addToSurvey)
+		c.load.SetLoadQueryHandler(c.addToSurvey)
 	}
 }
 
@@ -307,13 +309,13 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 	config := health.Config{
 		Name:         settings.Name,
 		Watch:        health.WatchSettings{Period: max(m.minWatchPeriod(), settings.Balancing.KeepAlive), Model: settings.Balancing.HealthCheck.Model},
-		Members:      make([]health.Member, len(c.servers)),
+		Servers:      make([]health.ConfiguredServer, len(c.servers)),
 		Outliers:     cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers),
 		Dispensable:  role == balancing.Prefill && settings.Balancing.PrefillDecode.DecodesAlone(),
 		NeedsPrefill: role == balancing.Decode && !settings.Balancing.PrefillDecode.DecodesAlone(),
 	}
 	for i := range c.servers {
-		config.Members[i] = c.servers[i].member()
+		config.Servers[i] = c.servers[i].member()
 	}
 	if m != nil {
 		config.Journal = m.Journal

@@ -13,7 +13,7 @@ import (
 // Connection is a connection to a server. Until it is closed, it counts as an open request.
 type Connection struct {
 	net.Conn
-	lease *lease
+	lease *assignment
 }
 
 // Close implements net.Conn.

@@ -31,9 +31,9 @@ type Delivery struct {
 	// refusedRank is nil, or a port that has refused the request with a rank. The rest of this Send then names no rank.
 	refusedRank *port
 	// doubts are the failures that another server has yet to explain.
-	doubts health.Doubts
+	doubts health.UnattributedFailures
 	// prompted is the last lease whose server has got the prompt, or nil.
-	prompted *lease
+	prompted *assignment
 }
 
 // Sent returns how often the request was sent, and the address of the server that got it last.
@@ -112,7 +112,7 @@ func (d *Delivery) skip(servers, prefill []*picking.Record) (restore func()) {
 }
 
 // leaseNext leases a server, if possible the server with the ID first, and moves the request's slot there.
-func (d *Delivery) leaseNext(s sender, first uint64) (*lease, error) {
+func (d *Delivery) leaseNext(s sender, first uint64) (*assignment, error) {
 	l, err := s.pick(first)
 	if err != nil {
 		return nil, err

@@ -13,9 +13,9 @@ import (
 // result is what has come back from one server, or from one pair. It has a response or an error.
 type result struct {
 	// lease belongs to the server that has responded or failed.
-	lease *lease
+	lease *assignment
 	// partner is nil, or the lease of a second server that got the request at the same time, as in SGLang's pairs.
-	partner  *lease
+	partner  *assignment
 	response *http.Response
 	err      error
 }
@@ -26,13 +26,13 @@ func (r result) ending() resend.Ending {
 	}
 	switch {
 	case r.response.StatusCode/100 == 2: // It has begun, whatever its later events say.
-		return resend.Answered
-	case r.lease.reported != resend.Answered:
+		return resend.Responded
+	case r.lease.reported != resend.Responded:
 		return r.lease.reported
 	case health.IsServerError(r.response):
 		return endingOfStatus(r.response.StatusCode)
 	}
-	return resend.Answered
+	return resend.Responded
 }
 
 func endingOfStatus(status int) resend.Ending {

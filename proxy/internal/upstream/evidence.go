@@ -63,7 +63,7 @@ func (d *round) compareFailure(r result, e resend.Ending) {
 	d.failures = append(slices.Clip(d.failures), versionFailure{d.version, f.Status, servers, d.pickedAt})
 }
 
-func (d *round) noteServerError(l *lease) {
+func (d *round) noteServerError(l *assignment) {
 	if l.Version == balancing.NewVersion {
 		l.cluster.picker.NoteErrorOfNewServer(l.Record, time.Now())
 	}
@@ -84,7 +84,7 @@ func isServerError(status int) bool {
 }
 
 // serversOf returns the server of a lease, followed by the prefill server that it depends on.
-func (d *round) serversOf(l *lease) []*server {
+func (d *round) serversOf(l *assignment) []*server {
 	if d.prefill == nil || d.prefill.Record == l.Record {
 		return []*server{l.server}
 	}
@@ -127,7 +127,7 @@ func (d *round) countRequest(version balancing.Version) (sample contradiction.Sa
 }
 
 // countSuccess credits the servers that have served the request, and turns its earlier failures into contradictions.
-func (d *round) countSuccess(l *lease) {
+func (d *round) countSuccess(l *assignment) {
 	d.cluster.observe(&contradiction.Observation{
 		Request: d.description().Request, Sample: d.countRequest(d.version),
 		Servers: d.newServers(d.serversOf(l)), OnServers: contradiction.Counts{Requests: 1},

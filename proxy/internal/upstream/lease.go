@@ -16,9 +16,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
-// lease is one request or connection at a server. It passes what happens there on to the three records of the call: for load,
+// assignment is one request or connection at a server. It passes what happens there on to the three records of the call: for load,
 // for health and for picking. It implements engine.Observer.
-type lease struct {
+type assignment struct {
 	*server
 	cluster *Cluster
 	// work is the record of the request's ticket, or else ownWork.
@@ -35,18 +35,18 @@ type lease struct {
 	// failure is the error that the server has reported, in an event or with its status, or nil.
 	failure *inference.Failure
 	// answer is set only for a request to a model.
-	answer *engine.Answer
+	answer *engine.Response
 	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
-	prefill *lease
+	prefill *assignment
 	output  func()
 }
 
-func (l *lease) target() picking.Target {
+func (l *assignment) target() picking.Target {
 	return picking.Target{Picker: l.cluster.picker, Server: l.Record, Work: l.work}
 }
 
 // release ends the lease. It can be called again.
-func (l *lease) release() {
+func (l *assignment) release() {
 	l.cluster.mu.Lock()
 	defer l.cluster.mu.Unlock()
 	if l.call.HasEnded() {
@@ -55,13 +55,13 @@ func (l *lease) release() {
 	l.call.End()
 	l.prompt.End(l.target())
 	if l.call.IsComplete() && l.call.RunsEngine() {
-		l.work.MeasureAnswer()
+		l.work.MeasureResponseTime()
 	}
 	l.work.EndCall(l.call.IsComplete())
 }
 
 // Worked is called for each event of a stream, and takes the mutex only for a few.
-func (l *lease) Worked() {
+func (l *assignment) Worked() {
 	l.prompt.Computed(l.target())
 	l.work.NoteOutput()
 	if l.output != nil {
@@ -74,11 +74,11 @@ func (l *lease) Worked() {
 	}
 }
 
-func (l *lease) Stalled() { l.call.Stalled() }
+func (l *assignment) Stalled() { l.call.Stalled() }
 
-func (l *lease) Aborted() (byClient bool) { return l.call.Aborted() }
+func (l *assignment) Aborted() (byClient bool) { return l.call.Aborted() }
 
-func (l *lease) Failed(f *inference.Failure) {
+func (l *assignment) Failed(f *inference.Failure) {
 	l.failure = f
 	l.prompt.Failed(l.answer.HasOutput())
 	switch {
@@ -94,19 +94,19 @@ func (l *lease) Failed(f *inference.Failure) {
 }
 
 // noteDeathOfRank is for an answer that a vLLM with data-parallel ranks has aborted.
-func (l *lease) noteDeathOfRank() (hasDied bool) {
-	if !l.call.AbortShowsDeath() {
+func (l *assignment) noteDeathOfRank() (hasDied bool) {
+	if !l.call.AbortShowsCrash() {
 		return false
 	}
 	l.reported = resend.Dead
 	l.cluster.picker.ForgetCaches(l.Record)
-	l.call.Died()
+	l.call.Crashed()
 	return true
 }
 
 // noteError is for a call that has ended with an error. A broken body of the client, or an interruption by the data plane itself,
 // says nothing about the server.
-func (l *lease) noteError(ctx context.Context, request *body.Body, err error) {
+func (l *assignment) noteError(ctx context.Context, request *body.Body, err error) {
 	if request.Err() != nil || engine.Interrupted(ctx) != nil {
 		return
 	}
@@ -122,10 +122,10 @@ func (l *lease) noteError(ctx context.Context, request *body.Body, err error) {
 
 // noteRefusal tells a full, dead or stopping engine from an engine that fails a request. It returns the response that takes the
 // place of r.
-func (l *lease) noteRefusal(r *http.Response) *http.Response {
+func (l *assignment) noteRefusal(r *http.Response) *http.Response {
 	var text string
 	switch {
-	case l.call.IsJudged():
+	case l.call.HasVerdict():
 		return r
 	case r.StatusCode == http.StatusServiceUnavailable, r.StatusCode == http.StatusInternalServerError, r.StatusCode == http.StatusBadRequest:
 		text, r = engine.Refusal(r)
@@ -150,7 +150,7 @@ func (l *lease) noteRefusal(r *http.Response) *http.Response {
 }
 
 // followResponse follows a response to its end, and releases the lease when the response is closed.
-func followResponse(r *http.Response, l *lease, request *body.Body) {
+func followResponse(r *http.Response, l *assignment, request *body.Body) {
 	b := &responseBody{ReadCloser: r.Body, lease: l, ctx: r.Request.Context(), request: request}
 	l.prompt.Responded(l.target(), r.StatusCode)
 	l.call.Responded(r)
@@ -167,7 +167,7 @@ func followResponse(r *http.Response, l *lease, request *body.Body) {
 // responseBody counts a request as open until it is closed.
 type responseBody struct {
 	io.ReadCloser
-	lease   *lease
+	lease   *assignment
 	ctx     context.Context
 	request *body.Body
 }
@@ -179,7 +179,7 @@ func (b *responseBody) Read(p []byte) (int, error) {
 		l.prompt.Computed(l.target())
 	}
 	switch {
-	case err == nil, l.call.IsJudged(), engine.Interrupted(b.ctx) != nil:
+	case err == nil, l.call.HasVerdict(), engine.Interrupted(b.ctx) != nil:
 	case errors.Is(err, io.EOF):
 		l.call.Succeeded()
 	case b.ctx.Err() != nil: // A response that is too long for a time-out is no failure of the server.

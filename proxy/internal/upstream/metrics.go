@@ -24,8 +24,8 @@ type Metrics struct {
 	Journal *health.Journal
 	// MinWatchPeriod replaces health.MinWatchPeriod in tests with a real clock.
 	MinWatchPeriod time.Duration
-	// Twin is zero outside of the simulation.
-	Twin twin.Settings
+	// TestHooks is zero outside of the simulation.
+	TestHooks twin.Settings
 	// Handoff copies the index of cached prefixes between proxy Pods.
 	Handoff *peers.Handoff
 
@@ -87,7 +87,7 @@ func (m *Metrics) twin() twin.Settings {
 	if m == nil {
 		return twin.Settings{}
 	}
-	return m.Twin
+	return m.TestHooks
 }
 
 // Load returns the count of the work of all Clusters. The Metrics can be nil.

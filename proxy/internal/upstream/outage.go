@@ -14,7 +14,7 @@ func (c *Cluster) IsDown() bool { return c.health.IsDown() }
 func (c *Cluster) IsSurelyDown() bool { return c.health.HasOutage(health.Confirmed) }
 
 // Admit is health.Group.Admit.
-func (c *Cluster) Admit(client string) (_ health.Visit, isAdmitted bool) {
+func (c *Cluster) Admit(client string) (_ health.ModelAttempt, isAdmitted bool) {
 	return c.health.Admit(client)
 }
 
@@ -39,7 +39,7 @@ func (m outageCollector) Collect(out chan<- prometheus.Metric) {
 		}
 		value := 0.0
 		// Without visits, no other model gets the requests, and no examination clears a silent server.
-		if c.health.HasVisits() && c.health.HasOutage(health.ForSomeClients) {
+		if c.health.HasRequestsWithFallback() && c.health.HasOutage(health.ForSomeClients) {
 			value = 1
 		}
 		out <- prometheus.MustNewConstMetric(outages, prometheus.GaugeValue, value, c.Name())

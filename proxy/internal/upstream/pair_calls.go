@@ -28,16 +28,16 @@ type pairCalls struct {
 	// refusedRank is what Delivery.refusedRank was when the calls began.
 	refusedRank *port
 
-	prefill, decode *lease
+	prefill, decode *assignment
 	// calledDecode says that the call to decode has taken over its lease.
 	calledDecode bool
 	// A lease belongs to the goroutine of its call. Other goroutines report on a server through its witness.
-	prefillWitness *lease
-	decodeWitness  atomic.Pointer[lease]
+	prefillWitness *assignment
+	decodeWitness  atomic.Pointer[assignment]
 }
 
 // newPairCalls takes the lease of a decode server that has a prefill server.
-func newPairCalls(d *Delivery, r *http.Request, l *lease) *pairCalls {
+func newPairCalls(d *Delivery, r *http.Request, l *assignment) *pairCalls {
 	p := &pairCalls{
 		delivery: d, cluster: d.cluster, request: d.request.Pair, span: d.request.Span, name: d.request.Name, refusedRank: d.refusedRank,
 		keepAlives: d.request.KeepAlives,
@@ -54,8 +54,8 @@ func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Delivery {
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
-func (l *lease) witness(call *engine.Call, r *http.Request) *lease {
-	return &lease{server: l.server, cluster: l.cluster, call: l.call.Witness(call, r, l.cluster.role == balancing.Prefill)}
+func (l *assignment) witness(call *engine.Call, r *http.Request) *assignment {
+	return &assignment{server: l.server, cluster: l.cluster, call: l.call.SilenceObserver(call, r, l.cluster.role == balancing.Prefill)}
 }
 
 func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response, error) {
@@ -66,14 +66,14 @@ func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response,
 
 func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, error) {
 	p.calledDecode = true
-	return p.callDecode(p.delivery, r, p.decode, func(l *lease) {
+	return p.callDecode(p.delivery, r, p.decode, func(l *assignment) {
 		p.decode, l.output = l, output
 		l.call.RestartWait()
 		p.decodeWitness.Store(l.witness(p.delivery.request.Call, r))
 	})
 }
 
-func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, error) {
+func (p *pairCalls) DecodeOnAnyServer(call *engine.Call, r *http.Request) (*http.Response, error) {
 	d := p.detached(p.cluster, call)
 	d.request.Rank = ranks.Unknown // Any rank can free the blocks, also of an engine that has just refused to be told a rank.
 	// The request's own decode server comes last, since it may have refused the request for lack of room.
@@ -84,18 +84,18 @@ func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, e
 	if l == nil {
 		return nil, ErrNoServer
 	}
-	return p.callDecode(d, r, l, func(*lease) {})
+	return p.callDecode(d, r, l, func(*assignment) {})
 }
 
 // callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
 // A call that was sent is never resent: a server that has died since can have read the blocks, which then belong to other requests.
 // A request on trial begins again instead, because only the quarantine may choose its next server.
-func (p *pairCalls) callDecode(d *Delivery, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
+func (p *pairCalls) callDecode(d *Delivery, r *http.Request, l *assignment, begin func(*assignment)) (*http.Response, error) {
 	for {
 		begin(l)
 		d.request.Ticket.NoteCall(l.ID)
 		response, err := d.tryInRole(r, body.Of(r), l, false)
-		if !isUnsent(err) || r.Context().Err() != nil || d.request.Call.Quarantine.IsOnTrial() {
+		if !isUnsent(err) || r.Context().Err() != nil || d.request.Call.Quarantine.IsIsolated() {
 			return response, err
 		}
 		d.tried = p.cluster.picker.WithPod(d.tried, l.Record)
@@ -117,6 +117,6 @@ func (p *pairCalls) GiveUp(ctx context.Context, role string) {
 func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.Load) }
 
 // tryInRole is try with the metrics of the server's role.
-func (d *Delivery) tryInRole(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
+func (d *Delivery) tryInRole(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
 	return d.request.Pair.Series.Measure(r.Context(), d.request.Call, l.cluster.role, func() (*http.Response, error) { return d.try(r, content, l, harmless) })
 }

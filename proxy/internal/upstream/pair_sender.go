@@ -18,7 +18,7 @@ type pairSender struct{ *Delivery }
 
 func (s pairSender) alone() plainSender { return plainSender(s) }
 
-func (s pairSender) pick(first uint64) (*lease, error) {
+func (s pairSender) pick(first uint64) (*assignment, error) {
 	if !s.request.Pair.WantsPair() {
 		return s.alone().pick(first)
 	}
@@ -35,7 +35,7 @@ func (s pairSender) pick(first uint64) (*lease, error) {
 	return nil, err
 }
 
-func (s pairSender) send(r *http.Request, content *body.Body, l *lease, harmless bool) result {
+func (s pairSender) send(r *http.Request, content *body.Body, l *assignment, harmless bool) result {
 	if l.prefill == nil {
 		s.request.Pair.NoPair()
 		response, err := s.tryInRole(r, content, l, harmless)
@@ -52,7 +52,7 @@ func (s pairSender) send(r *http.Request, content *body.Body, l *lease, harmless
 }
 
 // tryPair lets the engine's protocol make its calls. Only the server whose result the client gets counts as tried.
-func (s pairSender) tryPair(r *http.Request, l *lease) result {
+func (s pairSender) tryPair(r *http.Request, l *assignment) result {
 	s.request.Decompress = true // The usage of prefill is written into the answer.
 	countBefore, triedBefore := s.count, len(s.tried)
 	calls := newPairCalls(s.Delivery, r, l)

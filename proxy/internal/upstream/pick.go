@@ -19,7 +19,7 @@ func (d *Delivery) pickRequest(first uint64) picking.Request {
 }
 
 // pick leases the best server that the request has not tried yet.
-func (c *Cluster) pick(d *Delivery, first uint64) (*lease, error) {
+func (c *Cluster) pick(d *Delivery, first uint64) (*assignment, error) {
 	now, request := time.Now(), d.pickRequest(first)
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -40,7 +40,7 @@ func (c *Cluster) pick(d *Delivery, first uint64) (*lease, error) {
 }
 
 // pickPair returns the lease of a decode server, which has the lease of its prefill server.
-func (c *Cluster) pickPair(d *Delivery, first uint64) (*lease, error) {
+func (c *Cluster) pickPair(d *Delivery, first uint64) (*assignment, error) {
 	now, request := time.Now(), d.pickRequest(first)
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -63,7 +63,7 @@ func (c *Cluster) pickPair(d *Delivery, first uint64) (*lease, error) {
 }
 
 // pickPartner leases a decode server of a pool, or returns nil. No limit applies, because nothing may wait between the two calls.
-func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*picking.Record) *lease {
+func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*picking.Record) *assignment {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -91,20 +91,20 @@ func (c *Cluster) noServerFor(d *Delivery) error {
 }
 
 // lease begins a call to the server with an index. The caller holds the mutex.
-func (c *Cluster) lease(index int, d *Delivery, now time.Time) *lease {
-	l := &lease{server: &c.servers[index], cluster: c, work: d.request.Ticket.Work()}
+func (c *Cluster) lease(index int, d *Delivery, now time.Time) *assignment {
+	l := &assignment{server: &c.servers[index], cluster: c, work: d.request.Ticket.Work()}
 	// A call to prefill is work of its own, even if the queue has made a record for the request.
 	if !l.work.BelongsTo(c.load) || c.countedAs() != demand.Main {
 		l.ownWork = c.load.NewWork(d.request.Weight)
 		l.work = &l.ownWork
 	}
 	l.work.BeginCall(l.Load)
-	l.call.Begin(l.member(), health.Request{HasOwnID: d.request.HasOwnID, Sequences: d.request.Weight.Sequences, Standing: d.standing()}, now)
+	l.call.Begin(l.member(), health.Request{HasOwnID: d.request.HasOwnID, Sequences: d.request.Weight.Sequences, IsolationState: d.standing()}, now)
 	return l
 }
 
 // beginPrompt notes that the server has to compute the request's prompt. The caller holds the mutex.
-func (l *lease) beginPrompt(d *Delivery, now time.Time) {
+func (l *assignment) beginPrompt(d *Delivery, now time.Time) {
 	if d.request.Prompt == nil {
 		// One short prompt is not worth a notice. But the parts of a list come together, and can fill an engine.
 		if call := d.request.Call; d.request.Weight.Sequences > 1 || call != nil && call.Whole != nil {
@@ -112,7 +112,7 @@ func (l *lease) beginPrompt(d *Delivery, now time.Time) {
 		}
 		return
 	}
-	output := picking.WithAnswer
+	output := picking.WithResponse
 	switch call := d.request.Call; {
 	case l.cluster.role == balancing.Prefill, call != nil && call.Streams:
 		output = picking.AfterPrompt

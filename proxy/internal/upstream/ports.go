@@ -20,7 +20,7 @@ import (
 // of metrics name the port, as they do in data planes that know no ranks.
 
 // port is an address of a Cluster. It lasts through the versions of the Cluster for as long as its servers do, and refers to no
-// version, so that a check in the background keeps no old list of servers in memory. It implements health.Line.
+// version, so that a check in the background keeps no old list of servers in memory. It implements health.EngineClient.
 type port struct {
 	// PortRanks is zero for a model without ranks, and for other backends.
 	balancing.PortRanks
@@ -145,7 +145,7 @@ func (all *ports) at(address string) *port {
 		p.loads = append(p.loads, c.load.Rank(c.countedAs(), address, rank, count))
 	}
 	seed := c.metrics.twin().Seed
-	healths := c.health.NewServers(health.Port{Address: address, Line: p, Stated: stated, Loads: p.loads, Log: p.log, ReadySince: all.readySince, Seed: seed})
+	healths := c.health.NewServers(health.Port{Address: address, Client: p, Stated: stated, Loads: p.loads, Log: p.log, ReadySince: all.readySince, Seed: seed})
 	p.records = picking.NewRecords(picking.Port{Address: address, Stated: stated, Engine: p, Loads: p.loads, Health: healths, Seed: seed})
 	all.byAddress[address] = p
 	return p

@@ -15,7 +15,7 @@ import (
 
 // admit leases the next server of a request, unless the quarantine refuses the request. first is the ID of a server that goes
 // before its equals, or 0.
-func (d *round) admit(first uint64) (*lease, error) {
+func (d *round) admit(first uint64) (*assignment, error) {
 	if !d.runsEngine() {
 		d.beforePick()
 		return d.leaseByVersion(first)
@@ -24,7 +24,7 @@ func (d *round) admit(first uint64) (*lease, error) {
 	if err := tracked.Check(ctx); err != nil {
 		return nil, err
 	}
-	if tracked.Standing() == (quarantine.Standing{}) {
+	if tracked.IsolationState() == (quarantine.IsolationState{}) {
 		d.beforePick()
 		return d.leaseByVersion(first)
 	}
@@ -32,8 +32,8 @@ func (d *round) admit(first uint64) (*lease, error) {
 }
 
 // admitForTrial is for a suspect, and for a part of a list.
-func (d *round) admitForTrial(first uint64) (l *lease, leaseErr error) {
-	isPlaced, err := health.AwaitTrial(d.message.Context(), &d.request.Call.Quarantine, func() bool {
+func (d *round) admitForTrial(first uint64) (l *assignment, leaseErr error) {
+	isPlaced, err := health.AwaitIsolation(d.message.Context(), &d.request.Call.Quarantine, func() bool {
 		d.beforePick()
 		l, leaseErr = d.leaseApart(first)
 		return !errors.Is(leaseErr, errBarred)
@@ -50,7 +50,7 @@ func (d *round) admitForTrial(first uint64) (l *lease, leaseErr error) {
 var errBarred = errors.New("a quarantine trial excludes the request from its servers")
 
 // leaseApart is leaseByVersion without the servers from which a trial keeps the request.
-func (d *round) leaseApart(first uint64) (*lease, error) {
+func (d *round) leaseApart(first uint64) (*assignment, error) {
 	d.cluster.placingTrial.Lock()
 	defer d.cluster.placingTrial.Unlock()
 	barred, barredPrefill := d.barredIn(d.cluster), d.barredIn(d.cluster.prefill)
@@ -85,11 +85,11 @@ func (d *round) barredIn(c *Cluster) (barred []*picking.Record) {
 	return barred
 }
 
-func (d *Delivery) standing() quarantine.Standing {
+func (d *Delivery) standing() quarantine.IsolationState {
 	if d.request.Call == nil {
-		return quarantine.Standing{}
+		return quarantine.IsolationState{}
 	}
-	return d.request.Call.Quarantine.Standing()
+	return d.request.Call.Quarantine.IsolationState()
 }
 
 // reportToQuarantine names the server that the request may have ended before any output, and the other server of its pair.
@@ -102,7 +102,7 @@ func (d *round) reportToQuarantine(r result, e resend.Ending) {
 		tracked.NotTaken(r.lease.Health.InQuarantine())
 		return
 	}
-	tracked.Failed(r.asFailures(quarantine.Failure{SaysDead: e == resend.Dead, WasCut: e == resend.Broken}, tracked)...)
+	tracked.Failed(r.asFailures(quarantine.Failure{ReportedCrash: e == resend.Dead, WasCut: e == resend.Broken}, tracked)...)
 }
 
 // reportAbandoned is for a call that nobody waits for any more. The Call can be nil.
@@ -114,9 +114,9 @@ func reportAbandoned(call *engine.Call, r result) {
 
 // asFailures completes f for the server of the result, and adds a Failure for its partner.
 func (r result) asFailures(f quarantine.Failure, tracked *quarantine.Request) []quarantine.Failure {
-	failures := r.lease.call.AsFailure(f, tracked.Standing())
+	failures := r.lease.call.AsFailure(f, tracked.IsolationState())
 	if r.partner != nil {
-		failures = append(failures, r.partner.call.AsFailure(quarantine.Failure{WasCut: f.WasCut}, tracked.Standing())...)
+		failures = append(failures, r.partner.call.AsFailure(quarantine.Failure{WasCut: f.WasCut}, tracked.IsolationState())...)
 	}
 	return failures
 }

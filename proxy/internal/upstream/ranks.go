@@ -44,7 +44,7 @@ func (d *Delivery) namesRank(s *server, r *http.Request) bool {
 }
 
 // sendToRank is sendUnderOwnName with the rank of the lease's server.
-func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
+func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
 	s := l.server
 	l.namedRank = !l.spreads && d.namesRank(s, r)
 	if !l.namedRank {
@@ -53,7 +53,7 @@ func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *lease, har
 	r = copyWithHeader(r, balancing.RankHeader, strconv.Itoa(s.Rank))
 	if s.port.Engine == balancing.SGLang && d.request.Call.Name == "generate" {
 		if p := scanLoaded(r, content); p != nil && !p.Form && !p.Has(payload.RoutedDPRank) {
-			data := slices.Concat(ranks.WithMember(p, s.Rank)...)
+			data := slices.Concat(ranks.WithField(p, s.Rank)...)
 			content = body.ConcatAnyway(content.Budget(), data)
 			defer content.Close()
 			r.Body, r.ContentLength = content, int64(len(data))
@@ -105,7 +105,7 @@ func (d *round) judgeRefusedRank(r result) {
 
 // noteRankTaken is for the first output of a request that has named its rank. The engine may have ignored the rank, so it is
 // asked once.
-func (l *lease) noteRankTaken() {
+func (l *assignment) noteRankTaken() {
 	c, s, p := l.cluster, l.server, l.port
 	c.mu.Lock()
 	defer c.mu.Unlock()

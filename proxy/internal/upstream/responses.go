@@ -22,7 +22,7 @@ func (d *round) readEffects() {
 
 // noteEffects prevents a fallback from repeating side effects that the failed server may have caused.
 func (d *round) noteEffects(e resend.Ending) {
-	if e == resend.Answered || e == resend.Unsent {
+	if e == resend.Responded || e == resend.Unsent {
 		return
 	}
 	d.readEffects()
@@ -36,7 +36,7 @@ func (d *round) noteEffects(e resend.Ending) {
 // client gets the stream unchanged.
 func (d *round) endingOf(r result) resend.Ending {
 	e := r.ending()
-	if e != resend.Answered || r.response.StatusCode/100 != 2 || r.lease.failure == nil || !d.rules.ToModel {
+	if e != resend.Responded || r.response.StatusCode/100 != 2 || r.lease.failure == nil || !d.rules.ToModel {
 		return e
 	}
 	d.readEffects()

@@ -38,12 +38,12 @@ func (d *round) run(first uint64) (*http.Response, error) {
 		case d.message.Context().Err() != nil, d.content.Err() != nil:
 			reportAbandoned(d.request.Call, r)
 			return r.response, r.err
-		case e == resend.Answered && d.mayRefuseRank(r) && resend.WithoutRank(d.refusedRank != nil, d.content):
+		case e == resend.Responded && d.mayRefuseRank(r) && resend.WithoutRank(d.refusedRank != nil, d.content):
 			first = d.sendAgainWithoutRank(r)
 			continue
-		case e == resend.Answered && d.mayBeRefusedByVersion(r):
+		case e == resend.Responded && d.mayBeRefusedByVersion(r):
 			e = resend.Refused
-		case e == resend.Answered:
+		case e == resend.Responded:
 			return d.deliver(r), nil
 		}
 		goesOn := d.handleFailure(r, e)
@@ -64,7 +64,7 @@ func (d *round) beforePick() {
 	}
 }
 
-func (d *round) sendUnderUniqueID(l *lease) result {
+func (d *round) sendUnderUniqueID(l *assignment) result {
 	sent := d.withUniqueID(d.message)
 	r := d.sender.send(sent, d.content, l, d.rules.Harmless)
 	if r.err == nil && sent != d.message {
@@ -101,7 +101,7 @@ func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 		d.doubts.Add(&r.lease.call)
 	}
 	if !goesOn {
-		d.doubts.JudgeWithoutAnswer(d.client())
+		d.doubts.AttributeWithoutResponse(d.client())
 	}
 	return goesOn
 }

@@ -9,10 +9,10 @@ import (
 // sender is a way to send a request: each time to one server, or each time to a prefill and a decode server.
 type sender interface {
 	// pick leases the best server that the request has not tried. first is the ID of a server that goes before its equals, or 0.
-	pick(first uint64) (*lease, error)
+	pick(first uint64) (*assignment, error)
 	// send sends the request with a lease from pick, and marks the server as tried. content is the body, or nil. A harmless
 	// request may be sent twice. The lease ends with the response or the error.
-	send(r *http.Request, content *body.Body, l *lease, harmless bool) result
+	send(r *http.Request, content *body.Body, l *assignment, harmless bool) result
 	// hasAlternative reports whether a further pick would find a healthy server, and hasTriedAll whether it would find none
 	// at all.
 	hasAlternative() bool
@@ -23,9 +23,11 @@ type sender interface {
 // plainSender sends to one server at a time.
 type plainSender struct{ *Delivery }
 
-func (s plainSender) pick(first uint64) (*lease, error) { return s.cluster.pick(s.Delivery, first) }
+func (s plainSender) pick(first uint64) (*assignment, error) {
+	return s.cluster.pick(s.Delivery, first)
+}
 
-func (s plainSender) send(r *http.Request, content *body.Body, l *lease, harmless bool) result {
+func (s plainSender) send(r *http.Request, content *body.Body, l *assignment, harmless bool) result {
 	response, err := s.try(r, content, l, harmless)
 	return result{lease: l, response: response, err: err}
 }

@@ -20,7 +20,7 @@ func withModel(t *testing.T, servers int, test func(*Cluster)) {
 }
 
 // awaitFirstToken lets a stream wait for its first token for a second.
-func awaitFirstToken(l *lease) {
+func awaitFirstToken(l *assignment) {
 	l.call.Expect(&engine.Call{Operation: inference.Of(http.MethodPost, "/v1/completions"), Streams: true}, &http.Request{}, false)
 	time.Sleep(time.Second)
 }

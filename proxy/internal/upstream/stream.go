@@ -22,14 +22,14 @@ type stream struct {
 	io.ReadCloser
 	ctx   context.Context
 	call  *engine.Call
-	lease *lease
+	lease *assignment
 	// pending is nil unless the request can still move. It has its own reader of the body then.
 	pending *round
 	// ended says that the quarantine has been told how the answer has ended.
 	ended bool
 }
 
-func (d *round) follow(l *lease, answer io.ReadCloser) io.ReadCloser {
+func (d *round) follow(l *assignment, answer io.ReadCloser) io.ReadCloser {
 	s := &stream{ReadCloser: answer, ctx: d.message.Context(), call: d.request.Call, lease: l}
 	d.request.Call.Quarantine.Identify()
 	// A failure can come together with the first token. A list then ends its other parts before it reads this part.
@@ -70,9 +70,9 @@ func (s *stream) awaitStart() {
 	switch {
 	case s.ctx.Err() != nil:
 		return
-	case e == resend.Answered && d.mayBeRefusedByVersion(result{lease: l}):
+	case e == resend.Responded && d.mayBeRefusedByVersion(result{lease: l}):
 		e = resend.Refused
-	case e == resend.Answered:
+	case e == resend.Responded:
 		d.doubts.BlameExcept(l.Health)
 		return
 	case err != nil:
@@ -88,12 +88,12 @@ func (s *stream) awaitStart() {
 	s.ReadCloser = s.continueWith(d.run(0))
 }
 
-func endingOfStart(l *lease, failure *inference.Failure, err error) resend.Ending {
+func endingOfStart(l *assignment, failure *inference.Failure, err error) resend.Ending {
 	switch {
 	case err != nil:
 		return endingOfError(err)
 	case failure == nil, failure.ByClient(), l.answer.HasOutput():
-		return resend.Answered
+		return resend.Responded
 	}
 	return cmp.Or(l.reported, endingOfStatus(failure.Status))
 }
@@ -143,7 +143,7 @@ func (s *stream) end(err error) {
 
 func (s *stream) reportToQuarantine(saysDead bool) {
 	tracked := &s.call.Quarantine
-	tracked.Failed(s.lease.call.AsFailure(quarantine.Failure{SaysDead: saysDead, WasCut: true}, tracked.Standing())...)
+	tracked.Failed(s.lease.call.AsFailure(quarantine.Failure{ReportedCrash: saysDead, WasCut: true}, tracked.IsolationState())...)
 }
 
 func (s *stream) stopPending() {

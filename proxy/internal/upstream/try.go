@@ -14,7 +14,7 @@ import (
 
 // try sends a request to the server of a lease, and marks that server as tried. The lease ends with the response or
 // the error.
-func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
+func (d *Delivery) try(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
 	c, call := d.cluster, d.request.Call
 	d.tried = append(d.tried, l.Record)
 	span := d.request.Span.StartSend(r.Context(), call, l.Address)
@@ -54,7 +54,7 @@ func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless b
 }
 
 // watchRequest lets package health watch a call whose client waits for a stream with keep-alives. It returns the request to send.
-func (d *Delivery) watchRequest(l *lease, r *http.Request) *http.Request {
+func (d *Delivery) watchRequest(l *assignment, r *http.Request) *http.Request {
 	gate := d.request.KeepAlives
 	if gate == nil || !gate.AsksForStream || !l.call.RunsEngine() {
 		return r
@@ -69,7 +69,7 @@ func (d *Delivery) watchRequest(l *lease, r *http.Request) *http.Request {
 }
 
 // watchResponse is for a request that has turned out to be a stream only with its response.
-func (d *Delivery) watchResponse(l *lease) {
+func (d *Delivery) watchResponse(l *assignment) {
 	if gate := d.request.KeepAlives; gate != nil && !gate.AsksForStream && l.call.RunsEngine() && l.answer.IsStream() {
 		l.call.Watch(gate, nil)
 	}

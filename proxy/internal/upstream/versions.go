@@ -35,7 +35,7 @@ func (d *round) versions() *balancing.Versions { return d.cluster.settings.Balan
 func (d *round) isComparable() bool { return d.versions() != nil && d.rules.Harmless && d.runsEngine() }
 
 // leaseByVersion is leaseNext without the unwanted versions, and notes the version that the request gets.
-func (d *round) leaseByVersion(first uint64) (*lease, error) {
+func (d *round) leaseByVersion(first uint64) (*assignment, error) {
 	restore := d.skipUnwantedVersions()
 	defer restore()
 	l, err := d.leaseSampleOrNext(first)
@@ -53,8 +53,8 @@ func (d *round) leaseByVersion(first uint64) (*lease, error) {
 // leaseSampleOrNext sends some first attempts to a new server: retests, and samples for a server that the balancer avoids because
 // of its errors. The comparison would otherwise get too few results before the rollout moves on. This costs the client little,
 // because an old server gets the retry.
-func (d *round) leaseSampleOrNext(first uint64) (*lease, error) {
-	if d.count > 0 || !d.isCounted() || d.standing() != (quarantine.Standing{}) || len(d.request.Preferred) > 0 {
+func (d *round) leaseSampleOrNext(first uint64) (*assignment, error) {
+	if d.count > 0 || !d.isCounted() || d.standing() != (quarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
 		return d.leaseNext(d.sender, first)
 	}
 	for role := d.cluster; role != nil; role = role.prefill {

@@ -243,7 +243,7 @@ func (w *world) policyState(policy client.Object) validating.PolicyState {
 		refs = []policies.Target{{Kind: a.Spec.ScaleTargetRef.Kind, Name: a.Spec.ScaleTargetRef.Name}}
 		all, err := autoscalers.Read(w.t.Context(), apiServer.Client, namespace, w.autoscalers()...)
 		if err == nil {
-			s.Rival, err = all.Rival(w.t.Context(), apiServer.Client, a)
+			s.Rival, err = all.Competitor(w.t.Context(), apiServer.Client, a)
 		}
 		if err != nil {
 			w.t.Fatal(err)

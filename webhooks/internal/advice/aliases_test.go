@@ -34,7 +34,7 @@ var aliasEntries = []entry{
 }
 
 func (w *world) aliasWarnings() []validating.Warning {
-	aliases := guards.Aliases{Models: appendSet(nil, guards.SharerOf(w.object("other")))}
+	aliases := guards.Aliases{Models: appendSet(nil, guards.AliasMemberOf(w.object("other")))}
 	for _, key := range []string{"policy", "otherPolicy"} {
 		if p := get[*gangwayv1alpha1.TokenPolicy](w, key); p != nil {
 			aliases.Policies = append(aliases.Policies, *p)

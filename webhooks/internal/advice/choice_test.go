@@ -84,7 +84,7 @@ func chatIsNotShared(w *world) error {
 		}
 	}
 	got, err := w.send(request{"model", chatPath, "chat"})
-	if err == nil && !got.rules.Shares {
+	if err == nil && !got.rules.SharesAlias {
 		return fmt.Errorf("all requests go to %s", got.route)
 	}
 	return err

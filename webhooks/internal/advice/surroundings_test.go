@@ -62,8 +62,8 @@ var surroundingsEntries = []entry{
 	},
 }
 
-func (w *world) surroundings(p *gangwayv1alpha1.TokenPolicy) guards.Surroundings {
-	s := guards.Surroundings{Policy: p, Gateways: appendSet(nil, get[*gatewayv1.Gateway](w, "gateway")), Policies: []gangwayv1alpha1.TokenPolicy{*p}}
+func (w *world) surroundings(p *gangwayv1alpha1.TokenPolicy) guards.PolicyContext {
+	s := guards.PolicyContext{Policy: p, Gateways: appendSet(nil, get[*gatewayv1.Gateway](w, "gateway")), Policies: []gangwayv1alpha1.TokenPolicy{*p}}
 	if other := get[*gangwayv1alpha1.TokenPolicy](w, "otherPolicy"); other != nil {
 		s.Policies = append(s.Policies, *other)
 	}

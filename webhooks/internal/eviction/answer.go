@@ -36,7 +36,7 @@ func init() {
 	}
 }
 
-type answer struct {
+type evictionResponse struct {
 	result   result
 	message  string
 	warnings []string
@@ -44,13 +44,13 @@ type answer struct {
 
 // unchecked allows an eviction whose check has failed, because a fault of Gangway must not block a drain. An overload
 // is no such fault.
-func unchecked(ctx context.Context, err error) answer {
+func unchecked(ctx context.Context, err error) evictionResponse {
 	if isOverload(err) {
 		ctrl.LoggerFrom(ctx).Error(err, "Eviction refused without a check")
-		return answer{result: resultRefused, message: "Gangway could not check this eviction in time; retry"}
+		return evictionResponse{result: resultRefused, message: "Gangway could not check this eviction in time; retry"}
 	}
 	ctrl.LoggerFrom(ctx).Error(err, "Eviction allowed without a check")
-	return answer{result: resultUnchecked, warnings: []string{"Gangway could not check this eviction; see the manager's log for the cause"}}
+	return evictionResponse{result: resultUnchecked, warnings: []string{"Gangway could not check this eviction; see the manager's log for the cause"}}
 }
 
 // isOverload reports whether an error passes by itself, so that a refusal delays a drain and does not block it.
@@ -60,7 +60,7 @@ func isOverload(err error) bool {
 }
 
 // response uses the two refusals that do not fail a drain: it retries after 429, and is done with the Pod after 404.
-func (a answer) response() admission.Response {
+func (a evictionResponse) response() admission.Response {
 	resp := admission.Denied(a.message)
 	switch a.result {
 	case resultRefused:

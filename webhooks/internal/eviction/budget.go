@@ -30,28 +30,28 @@ const (
 )
 
 // spend checks the evictionStrategy, and adds the eviction to ms.Status if it takes from the budget.
-func (h *handler) spend(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) (answer, error) {
+func (h *handler) spend(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) (evictionResponse, error) {
 	if why := awaitedRequests(ms, pod, now); why != "" {
-		return answer{result: resultRefused, message: why}, nil
+		return evictionResponse{result: resultRefused, message: why}, nil
 	}
 	strategy, _ := evictionstrategy.Parse(ms)
 	if !strategy.Protects() || pod.DeletionTimestamp != nil {
-		return answer{result: resultAllowed}, nil
+		return evictionResponse{result: resultAllowed}, nil
 	}
 	verdict, err := h.check(ctx, ms, pod, minimumOf(strategy, ms), now)
 	if err != nil {
-		return answer{}, err
+		return evictionResponse{}, err
 	}
 	if !verdict.Allowed {
 		recordRefusal(ms, pod)
-		return answer{result: resultRefused, message: fmt.Sprintf("evictionStrategy of ModelServing %q: %s", ms.Name, verdict.Reason)}, nil
+		return evictionResponse{result: resultRefused, message: fmt.Sprintf("evictionStrategy of ModelServing %q: %s", ms.Name, verdict.Reason)}, nil
 	}
 	isRecent := func(e v1alpha1.EvictionStatus) bool { return e.UID == pod.UID && now.Sub(e.Time.Time) < renewAfter }
 	if verdict.Spends && !slices.ContainsFunc(ms.Status.Evictions, isRecent) {
 		ms.Status.Evictions = slices.DeleteFunc(ms.Status.Evictions, func(e v1alpha1.EvictionStatus) bool { return e.Pod == pod.Name })
 		ms.Status.Evictions = append(ms.Status.Evictions, v1alpha1.EvictionStatus{Pod: pod.Name, UID: pod.UID, Time: metav1.NewTime(now)})
 	}
-	return answer{result: resultAllowed}, nil
+	return evictionResponse{result: resultAllowed}, nil
 }
 
 // check may refuse from the cache, since a drain that waits repeats its requests every few seconds. It allows only

@@ -87,22 +87,22 @@ func recordAdmission(ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) 
 
 // answerWithoutPod refuses the eviction of a Pod that has left a drained node and has no replacement yet. The API server
 // would answer the same, unless the replacement came just before it looks.
-func (h *handler) answerWithoutPod(ctx context.Context, r request) (answer, error) {
+func (h *handler) answerWithoutPod(ctx context.Context, r request) (evictionResponse, error) {
 	if r.uid != "" {
-		return answer{result: resultIgnored}, nil
+		return evictionResponse{result: resultIgnored}, nil
 	}
 	var models v1alpha1.ModelServingList
 	if err := h.live.List(ctx, &models, client.InNamespace(r.pod.Namespace)); err != nil {
-		return answer{}, fmt.Errorf("list the ModelServings: %w", err)
+		return evictionResponse{}, fmt.Errorf("list the ModelServings: %w", err)
 	}
 	missing, now := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: r.pod.Name}}, time.Now()
 	for i := range models.Items {
 		node, err := h.drainedFrom(ctx, &models.Items[i], missing, now)
 		if node != "" || err != nil {
-			return answer{result: resultReplaced, message: fmt.Sprintf("Pod %q has already left the drained node %q", r.pod.Name, node)}, err
+			return evictionResponse{result: resultReplaced, message: fmt.Sprintf("Pod %q has already left the drained node %q", r.pod.Name, node)}, err
 		}
 	}
-	return answer{result: resultIgnored}, nil
+	return evictionResponse{result: resultIgnored}, nil
 }
 
 // drainedFrom returns the node whose drain may still evict an earlier Pod with the name of pod; "" for none.
@@ -118,8 +118,8 @@ func (h *handler) drainedFrom(ctx context.Context, ms *v1alpha1.ModelServing, po
 	return "", nil
 }
 
-func replaced(pod *corev1.Pod, node string) answer {
-	return answer{result: resultReplaced, message: fmt.Sprintf(
+func replaced(pod *corev1.Pod, node string) evictionResponse {
+	return evictionResponse{result: resultReplaced, message: fmt.Sprintf(
 		"Pod %q has already left the drained node %q; to evict its replacement, cordon the new node or set deleteOptions.preconditions.uid to %s",
 		pod.Name, node, pod.UID)}
 }

@@ -42,7 +42,7 @@ const decisionTimeout = 3 * time.Second
 type handler struct {
 	live   client.Client
 	cached client.Reader
-	turns  *turns
+	turns  *modelLocks
 }
 
 // NewHandler returns the handler of the webhook.
@@ -54,7 +54,7 @@ func NewHandler(mgr ctrl.Manager) (admission.Handler, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create a client for evictions: %w", err)
 	}
-	return &handler{live: live, cached: mgr.GetCache(), turns: newTurns()}, nil
+	return &handler{live: live, cached: mgr.GetCache(), turns: newModelLocks()}, nil
 }
 
 // request is an eviction.
@@ -97,22 +97,22 @@ func (h *handler) Handle(ctx context.Context, req admission.Request) admission.R
 	return a.response()
 }
 
-func (h *handler) answer(ctx context.Context, r request) (answer, error) {
+func (h *handler) answer(ctx context.Context, r request) (evictionResponse, error) {
 	pod := &corev1.Pod{}
 	err := h.live.Get(ctx, r.pod, pod)
 	if apierrors.IsNotFound(err) {
 		return h.answerWithoutPod(ctx, r)
 	}
 	if err != nil {
-		return answer{}, fmt.Errorf("get the Pod: %w", err)
+		return evictionResponse{}, fmt.Errorf("get the Pod: %w", err)
 	}
 	owner := metav1.GetControllerOfNoCopy(pod)
 	if owner == nil || owner.Kind != "ModelServing" {
-		return answer{result: resultIgnored}, nil
+		return evictionResponse{result: resultIgnored}, nil
 	}
 	release, err := h.turns.take(ctx, owner.UID)
 	if err != nil {
-		return answer{}, err
+		return evictionResponse{}, err
 	}
 	defer release()
 	a, err := h.attempt(ctx, r, owner.Name)
@@ -124,10 +124,10 @@ func (h *handler) answer(ctx context.Context, r request) (answer, error) {
 
 // attempt returns a conflict if the ModelServing changes meanwhile. It reads the Pod after the ModelServing. So if a record
 // can be written, the controller has not replaced that Pod, and sees the record before it does.
-func (h *handler) attempt(ctx context.Context, r request, model string) (answer, error) {
+func (h *handler) attempt(ctx context.Context, r request, model string) (evictionResponse, error) {
 	ms := &v1alpha1.ModelServing{}
 	if err := h.live.Get(ctx, client.ObjectKey{Namespace: r.pod.Namespace, Name: model}, ms); err != nil {
-		return answer{result: resultIgnored}, client.IgnoreNotFound(fmt.Errorf("get ModelServing %q: %w", model, err))
+		return evictionResponse{result: resultIgnored}, client.IgnoreNotFound(fmt.Errorf("get ModelServing %q: %w", model, err))
 	}
 	pod := &corev1.Pod{}
 	err := h.live.Get(ctx, r.pod, pod)
@@ -135,11 +135,11 @@ func (h *handler) attempt(ctx context.Context, r request, model string) (answer,
 		return h.answerWithoutPod(ctx, r)
 	}
 	if err != nil {
-		return answer{}, fmt.Errorf("get the Pod: %w", err)
+		return evictionResponse{}, fmt.Errorf("get the Pod: %w", err)
 	}
 	namesAnotherPod := r.uid != "" && r.uid != pod.UID // The API server itself refuses that.
 	if namesAnotherPod || !metav1.IsControlledBy(pod, ms) || ms.DeletionTimestamp != nil {
-		return answer{result: resultIgnored}, nil
+		return evictionResponse{result: resultIgnored}, nil
 	}
 	a, err := h.decide(ctx, r, ms, pod)
 	if _, problems := evictionstrategy.Parse(ms); len(problems) > 0 {
@@ -149,15 +149,15 @@ func (h *handler) attempt(ctx context.Context, r request, model string) (answer,
 }
 
 // decide answers the eviction of a Pod of ms, and writes its records.
-func (h *handler) decide(ctx context.Context, r request, ms *v1alpha1.ModelServing, pod *corev1.Pod) (answer, error) {
+func (h *handler) decide(ctx context.Context, r request, ms *v1alpha1.ModelServing, pod *corev1.Pod) (evictionResponse, error) {
 	now, before := time.Now(), ms.Status.DeepCopy()
 	draining, err := h.isDraining(ctx, pod.Spec.NodeName)
 	switch {
 	case err != nil:
-		return answer{}, err
+		return evictionResponse{}, err
 	case draining:
 		if err := h.recordDrain(ctx, ms, pod, now); err != nil {
-			return answer{}, err
+			return evictionResponse{}, err
 		}
 	case r.uid == "":
 		if node, err := h.drainedFrom(ctx, ms, pod, now); node != "" || err != nil {
@@ -172,7 +172,7 @@ func (h *handler) decide(ctx context.Context, r request, ms *v1alpha1.ModelServi
 		return a, err
 	}
 	if err := h.live.Status().Update(ctx, ms); err != nil && (a.result == resultAllowed || apierrors.IsConflict(err)) {
-		return answer{}, fmt.Errorf("record the eviction in ModelServing %q: %w", ms.Name, err)
+		return evictionResponse{}, fmt.Errorf("record the eviction in ModelServing %q: %w", ms.Name, err)
 	} else if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Drain not recorded") // The refusal holds without it.
 	}

@@ -8,11 +8,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// turns lets the evictions of one model take turns. This only avoids conflicts, so models may share a lock.
-type turns [256]chan struct{}
+// modelLocks lets the evictions of one model take turns. This only avoids conflicts, so models may share a lock.
+type modelLocks [256]chan struct{}
 
-func newTurns() *turns {
-	t := &turns{}
+func newModelLocks() *modelLocks {
+	t := &modelLocks{}
 	for i := range t {
 		t[i] = make(chan struct{}, 1)
 	}
@@ -20,7 +20,7 @@ func newTurns() *turns {
 }
 
 // take gives up when ctx ends, unlike a mutex: an answer that comes too late lets the eviction pass.
-func (t *turns) take(ctx context.Context, model types.UID) (release func(), err error) {
+func (t *modelLocks) take(ctx context.Context, model types.UID) (release func(), err error) {
 	lock := t[crc32.ChecksumIEEE([]byte(model))%uint32(len(t))]
 	select {
 	case lock <- struct{}{}:

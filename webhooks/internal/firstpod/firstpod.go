@@ -43,6 +43,6 @@ func OfVLLMService(written *aiinfrav1alpha1.VLLMService) *corev1.PodSpec {
 	weights.Model = cmp.Or(weights.Model, s.ModelPath)
 	v.Spec.ModelPath = weightsmount.ModelPath(&weights, someCommit)
 	pod := &vllm.Deployment(v).Spec.Template.Spec
-	weightsfetch.Give(pod, weightsmount.Files{Spec: &weights, Namespace: v.Namespace, Commit: someCommit}, s.Image)
+	weightsfetch.AddWeights(pod, weightsmount.Files{Spec: &weights, Namespace: v.Namespace, Commit: someCommit}, s.Image)
 	return pod
 }

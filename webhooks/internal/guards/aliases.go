@@ -26,8 +26,8 @@ type Aliases struct {
 	Policies []gangwayv1alpha1.TokenPolicy
 }
 
-// SharerOf returns nil unless an object is a model with a weight. It goes by the HTTPRoute that the model will get.
-func SharerOf(o metav1.Object) *sharers.Model {
+// AliasMemberOf returns nil unless an object is a model with a weight. It goes by the HTTPRoute that the model will get.
+func AliasMemberOf(o metav1.Object) *sharers.Model {
 	in, isModel := route.For(o)
 	if !isModel || in.Ref == nil || o.GetDeletionTimestamp() != nil {
 		return nil
@@ -42,7 +42,7 @@ func (a Aliases) Warnings(applied metav1.Object) (warnings []validating.Warning)
 	if policy, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); isPolicy {
 		return a.policyWarnings(policy)
 	}
-	model := SharerOf(applied)
+	model := AliasMemberOf(applied)
 	if model == nil {
 		return nil
 	}

@@ -22,7 +22,7 @@ import (
 
 // Aliases reads nothing unless the applied object is a TokenPolicy, or a model with a weight.
 func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, _ error) {
-	if _, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); !isPolicy && SharerOf(applied) == nil {
+	if _, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); !isPolicy && AliasMemberOf(applied) == nil {
 		return a, nil
 	}
 	byGateway, err := r.sharersByGateway(ctx, applied.GetNamespace())
@@ -66,7 +66,7 @@ func (r Reader) sharersByGateway(ctx context.Context, namespace string) (_ map[c
 	byGateway := map[client.ObjectKey][]*sharers.Model{}
 	for _, all := range []client.ObjectList{&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}} {
 		err = errors.Join(err, list(ctx, r.Live, all, client.InNamespace(namespace)), meta.EachListItem(all, func(o runtime.Object) error {
-			if m := SharerOf(o.(client.Object)); m != nil {
+			if m := AliasMemberOf(o.(client.Object)); m != nil {
 				gateway := m.Gateway().NamespacedName
 				byGateway[gateway] = append(byGateway[gateway], m)
 			}

@@ -1,7 +1,7 @@
 // Package guards warns if API keys guard too much or too little of a Gateway: the challenges with which cert-manager gets its
 // certificates, or not all of its models. Several objects decide that together, so whichever is applied last gets the warning.
 // It also warns of a budget on a Gateway without a store, of the prices and clients of a TokenPolicy that do not fit its
-// Surroundings, of models that share Aliases but not their guards, and of routes that allow credentials for all origins.
+// PolicyContext, of models that share Aliases but not their guards, and of routes that allow credentials for all origins.
 package guards
 
 import (

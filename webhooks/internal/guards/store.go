@@ -13,7 +13,7 @@ var warnNoStore = validating.Rule{
 	ID: "budget-store", Effect: validating.Warns, Field: "spec.budget, spec.userBudget, spec.clients[].budget, spec.clients[].userBudget (TokenPolicy)",
 	Requirement: "without Valkey, each proxy Pod grants the full budget and resets it on restart",
 	Example:     "a budget when neither the Gateway nor its class has parameters",
-	Fix:         conditions.StoreAdvice,
+	Fix:         conditions.ValkeyAdvice,
 }
 
 // storeWarnings is silent about a Gateway with parameters, because the manager may not read ConfigMaps. The status of the policy

@@ -17,9 +17,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Surroundings are what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
+// PolicyContext are what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
 // neither Secrets nor AIServices, and does not follow GRPCRoutes. The status of the policy covers all cases.
-type Surroundings struct {
+type PolicyContext struct {
 	Policy *gangwayv1alpha1.TokenPolicy
 	// Gateways and ListenerSets are those above the policy's targets that the requester may know of.
 	Gateways     []*gatewayv1.Gateway
@@ -31,7 +31,7 @@ type Surroundings struct {
 }
 
 // objectOf returns the model or HTTPRoute that a target names, or nil.
-func (s Surroundings) objectOf(t policies.Target) client.Object {
+func (s PolicyContext) objectOf(t policies.Target) client.Object {
 	for _, o := range s.Objects {
 		if t.Kind == "HTTPRoute" && o.GetNamespace() == s.Policy.Namespace && o.GetName() == t.Name && len(routeOf(o).parents) > 0 {
 			return o
@@ -41,7 +41,7 @@ func (s Surroundings) objectOf(t policies.Target) client.Object {
 }
 
 // parents leaves out a ListenerSet whose Gateway is not known, since the policies above it are not known either.
-func (s Surroundings) parents() (all []parent) {
+func (s PolicyContext) parents() (all []parent) {
 	for _, g := range s.Gateways {
 		all = append(all, gatewayAsParent(g))
 		for _, set := range s.ListenerSets {
@@ -54,7 +54,7 @@ func (s Surroundings) parents() (all []parent) {
 }
 
 // ways returns those on which requests reach the policy. areAll is false if there may be others.
-func (s Surroundings) ways() (ways []tokenrules.Way, areAll bool) {
+func (s PolicyContext) ways() (ways []tokenrules.AuthenticatorChain, areAll bool) {
 	paths, areAll := s.paths()
 	for _, levels := range paths {
 		ways = append(ways, s.wayThrough(levels))
@@ -63,7 +63,7 @@ func (s Surroundings) ways() (ways []tokenrules.Way, areAll bool) {
 }
 
 // paths returns the levels that requests pass up to each target of the policy. areAll is false if there may be other paths.
-func (s Surroundings) paths() (paths [][]policies.Level, areAll bool) {
+func (s PolicyContext) paths() (paths [][]policies.Level, areAll bool) {
 	areAll = true
 	parents := s.parents()
 	for _, t := range policies.TargetsOf(s.Policy) {
@@ -88,7 +88,7 @@ func (s Surroundings) paths() (paths [][]policies.Level, areAll bool) {
 }
 
 // pathsFrom returns a path for each listener that a parentRef of a route selects.
-func (s Surroundings) pathsFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (paths [][]policies.Level) {
+func (s PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (paths [][]policies.Level) {
 	for _, p := range s.parents() {
 		for _, l := range p.listeners {
 			if isHTTP(l) && p.serves(l, r, ref) {
@@ -100,12 +100,12 @@ func (s Surroundings) pathsFrom(ref gatewayv1.ParentReference, r Route, target p
 }
 
 // wayThrough returns the Finders that come before the policy.
-func (s Surroundings) wayThrough(levels []policies.Level) (way tokenrules.Way) {
+func (s PolicyContext) wayThrough(levels []policies.Level) (way tokenrules.AuthenticatorChain) {
 	for _, p := range policies.TokenPoliciesOn(s.Policies, levels...) {
 		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(s.Policy) {
 			break
 		}
-		if f := tokenrules.NewFinder(p, nil); f != nil {
+		if f := tokenrules.NewAuthenticator(p, nil); f != nil {
 			way = append(way, f)
 		}
 	}
@@ -113,7 +113,7 @@ func (s Surroundings) wayThrough(levels []policies.Level) (way tokenrules.Way) {
 }
 
 // losesConflict reports whether another policy takes the place of this one on a target.
-func (s Surroundings) losesConflict() bool {
+func (s PolicyContext) losesConflict() bool {
 	return slices.ContainsFunc(policies.TargetsOf(s.Policy), func(t policies.Target) bool {
 		inForce := policies.TokenPoliciesOn(s.Policies, t.In(s.Policy.Namespace))
 		return len(inForce) > 0 && inForce[0].Name != s.Policy.Name
@@ -128,7 +128,7 @@ type backend struct {
 }
 
 // backends returns those behind the policy. areAll is false if there may be others.
-func (s Surroundings) backends() (all []backend, areAll bool) {
+func (s PolicyContext) backends() (all []backend, areAll bool) {
 	for _, t := range policies.TargetsOf(s.Policy) {
 		isTarget := func(g *gatewayv1.Gateway) bool {
 			return t.Kind == "Gateway" && g.Namespace == s.Policy.Namespace && g.Name == t.Name
@@ -146,7 +146,7 @@ func (s Surroundings) backends() (all []backend, areAll bool) {
 }
 
 // backendsOn returns those of a listener, or for "" those of a whole Gateway.
-func (s Surroundings) backendsOn(g *gatewayv1.Gateway, listener string) (all []backend) {
+func (s PolicyContext) backendsOn(g *gatewayv1.Gateway, listener string) (all []backend) {
 	isListenerSet := func(ref gatewayv1.ParentReference) bool { return ptr.Deref(ref.Kind, "") == "ListenerSet" }
 	for _, o := range s.Objects {
 		r := routeOf(o)

@@ -21,8 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Surroundings reads those of a policy. It leaves out the Gateways and ListenerSets that the requester may not get.
-func (r Reader) Surroundings(ctx context.Context, p *gangwayv1alpha1.TokenPolicy) (s Surroundings, err error) {
+// PolicyContext reads those of a policy. It leaves out the Gateways and ListenerSets that the requester may not get.
+func (r Reader) PolicyContext(ctx context.Context, p *gangwayv1alpha1.TokenPolicy) (s PolicyContext, err error) {
 	s.Policy = p
 	s.Objects, err = r.objectsBehind(ctx, p)
 	if err != nil {

@@ -32,7 +32,7 @@ var (
 		ID: "allowed-clients-keys", Effect: validating.Warns, Field: "spec.allowedClients (TokenPolicy)",
 		Requirement: "allowedClients blocks all requests unless a policy requires an API key or token",
 		Example:     "allowedClients on a Gateway without another TokenPolicy",
-		Fix:         tokenrules.AddFinder,
+		Fix:         tokenrules.AddAuthenticator,
 	}
 	warnNoCommonCredential = validating.Rule{
 		ID: "common-credential", Effect: validating.Warns, Field: "spec.apiKeys, spec.jwt (TokenPolicy)",
@@ -49,7 +49,7 @@ var (
 )
 
 // Warnings returns those for the policy.
-func (s Surroundings) Warnings() []validating.Warning {
+func (s PolicyContext) Warnings() []validating.Warning {
 	if s.losesConflict() {
 		return nil // The rule policy-conflict says that the policy has no effect.
 	}
@@ -64,7 +64,7 @@ func warnOf(rule validating.Rule, mistakes []tokenrules.Mistake) (warnings []val
 }
 
 // priceWarnings is silent while there is no backend at all, since a new Gateway should get its keys before its models.
-func (s Surroundings) priceWarnings() []validating.Warning {
+func (s PolicyContext) priceWarnings() []validating.Warning {
 	backends, areAll := s.backends()
 	if !areAll || len(backends) == 0 {
 		return nil
@@ -78,7 +78,7 @@ func (s Surroundings) priceWarnings() []validating.Warning {
 
 // modelsAmong adds the names that only the servers know. It includes the models that other namespaces have attached to the
 // policy's Gateway, as the status of the policy will.
-func (s Surroundings) modelsAmong(backends []backend) (models []tokenrules.Model) {
+func (s PolicyContext) modelsAmong(backends []backend) (models []tokenrules.Model) {
 	ids := sets.New[string]()
 	for _, b := range backends {
 		if b.isModel {
@@ -95,9 +95,9 @@ func (s Surroundings) modelsAmong(backends []backend) (models []tokenrules.Model
 	return models
 }
 
-func (s Surroundings) clientWarnings() []validating.Warning {
+func (s PolicyContext) clientWarnings() []validating.Warning {
 	ways, areAll := s.ways()
-	own, nearest := tokenrules.NewFinder(s.Policy, nil), tokenrules.NearestFinders(ways)
+	own, nearest := tokenrules.NewAuthenticator(s.Policy, nil), tokenrules.NearestAuthenticators(ways)
 	switch {
 	case own != nil:
 		return append(warnOf(warnUnknownClient, tokenrules.UnknownClients(s.Policy, own)), warnOf(warnNoCommonCredential, tokenrules.NoCommonCredential(own, ways))...)
@@ -111,7 +111,7 @@ func (s Surroundings) clientWarnings() []validating.Warning {
 
 // notPrivateWarnings finds lists of models that can only be meant to grant access, because each has all names of the targets.
 // Other entries of clients have an effect, so for them the status has only a note.
-func (s Surroundings) notPrivateWarnings() []validating.Warning {
+func (s PolicyContext) notPrivateWarnings() []validating.Warning {
 	spec := &s.Policy.Spec
 	if len(spec.AllowedClients) > 0 || policies.Authenticates(spec) {
 		return nil

@@ -17,7 +17,7 @@ var warnUnlimitedClient = validating.Rule{
 
 // userScopeWarnings looks at the policies above and on each listener. Policies on routes do not count for a policy above them,
 // because the next model would be unlimited.
-func (s Surroundings) userScopeWarnings() []validating.Warning {
+func (s PolicyContext) userScopeWarnings() []validating.Warning {
 	if s.Policy.Spec.Scope != tokenpolicy.ScopeUser {
 		return nil
 	}
@@ -32,7 +32,7 @@ func (s Surroundings) userScopeWarnings() []validating.Warning {
 }
 
 // toListeners extends a path that ends at a whole Gateway or ListenerSet to each of its HTTP listeners.
-func (s Surroundings) toListeners(path []policies.Level) (extended [][]policies.Level) {
+func (s PolicyContext) toListeners(path []policies.Level) (extended [][]policies.Level) {
 	for _, p := range s.parents() {
 		for _, l := range p.listeners {
 			if p.Level == path[len(path)-1] && isHTTP(l) {

@@ -40,7 +40,7 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 	if err != nil {
 		return nil, err
 	}
-	objects, pulse, traffic := watched.New(ctx, c.client), &watched.Pulse{}, &meter.Meter{}
+	objects, pulse, traffic := watched.New(ctx, c.client), &watched.Heartbeat{}, &meter.Meter{}
 	lister := fleet.Lister{Reader: objects, Namespace: *o.Config.Namespace, Fallback: c.namespace}
 	if _, err := lister.List(ctx); err != nil {
 		return nil, err
@@ -70,9 +70,9 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 }
 
 // protect lets anyone on this machine have the script and the style sheet, and only the holder of the token the views.
-func protect(g *guard.Guard, views http.Handler) http.Handler {
+func protect(g *guard.Authenticator, views http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /static/", page.Static)
-	mux.Handle("/", g.Private(views, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { page.Write(w, page.Frame{}, page.Locked()) })))
-	return g.Local(mux)
+	mux.Handle("/", g.RequireToken(views, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { page.Write(w, page.Frame{}, page.Locked()) })))
+	return g.RequireLocalOrigin(mux)
 }

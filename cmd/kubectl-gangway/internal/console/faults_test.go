@@ -15,13 +15,13 @@ import (
 
 func TestFaultsOfRealNodes(t *testing.T) {
 	ns := server.Namespace(t, nil)
-	for name, fault := range realnodes.Faults {
+	for name, fault := range realnodes.Failures {
 		role := gangwaytesting.MakeRole("server").Obj()
 		f := fixture.New(t, gangwaytesting.MakeModelServing(name).Namespace(ns).SchedulerName("default-scheduler").Role(role)).Converge()
 		named := metav1.ObjectMeta{Namespace: ns, Name: name, Labels: map[string]string{names.LabelVLLMService: name}}
 		ofService := &corev1.Pod{ObjectMeta: named, Spec: f.Pods[0].Spec}
 		for _, pod := range []*corev1.Pod{f.Pods[0], ofService} {
-			event := fault.Strike(pod)
+			event := fault.Inject(pod)
 			if event != nil {
 				server.Store(t, event)
 			}
@@ -31,10 +31,10 @@ func TestFaultsOfRealNodes(t *testing.T) {
 		server.Store(t, &aiinfrav1alpha1.VLLMService{ObjectMeta: named, Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm", ModelPath: "org/model", ModelName: name}})
 	}
 	c := run(t, "--kubeconfig="+server.KubeConfig(t, "admin", "system:masters"), "--cache-dir="+t.TempDir(), "--namespace="+ns)
-	for name, fault := range realnodes.Faults {
+	for name, fault := range realnodes.Failures {
 		for _, kind := range []string{"/ms/", "/vllm/"} {
 			c.await(t, "/models/"+ns+kind+name, fault.Cause)
-			c.await(t, "/models/"+ns+kind+name, fault.WayOut)
+			c.await(t, "/models/"+ns+kind+name, fault.Remedy)
 		}
 	}
 }

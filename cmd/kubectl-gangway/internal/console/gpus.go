@@ -17,12 +17,12 @@ const censusAge = time.Second
 
 // gpusView shows what kubectl gangway gpus shows in a namespace.
 func gpusView(ctx context.Context, objects client.Reader, namespace string) view {
-	censuses := recent.New(ctx, func(ctx context.Context, namespace string) (census.Census, error) {
+	censuses := recent.New(ctx, func(ctx context.Context, namespace string) (census.Report, error) {
 		return gpus.Read(ctx, objects, namespace)
 	})
 	return func(r *http.Request, frame page.Frame) page.View {
 		v := page.GPUs{Namespace: namespace, ShowsAll: r.FormValue("all") != "", Holder: r.FormValue("holder")}
-		v.Census, v.Err = censuses.Get(r.Context(), namespace, censusAge)
+		v.Allocation, v.Err = censuses.Get(r.Context(), namespace, censusAge)
 		return v.View(frame)
 	}
 }

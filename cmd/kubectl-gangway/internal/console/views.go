@@ -46,7 +46,7 @@ type view func(*http.Request, page.Frame) page.View
 // framer adds what all views show.
 type framer struct {
 	lister   fleet.Lister
-	pulse    *watched.Pulse
+	pulse    *watched.Heartbeat
 	context  string
 	commands shell.Cluster
 }
@@ -56,7 +56,7 @@ func (f framer) serve(v view) http.Handler {
 		listing, err := f.lister.List(r.Context()) // Without the models there is nothing to show, so this has all the time.
 		frame := page.Frame{
 			Listing: listing, Context: f.context, Kubectl: f.commands.Kubectl,
-			Now: f.pulse.Now(), Outage: f.pulse.Outage(), Token: guard.HandOver(r),
+			Now: f.pulse.Now(), Outage: f.pulse.Outage(), Token: guard.TokenForPage(r),
 		}
 		if err != nil {
 			page.Write(w, frame, page.Unreadable(err))
@@ -109,7 +109,7 @@ func modelView(inspections *recent.Cache[modelinfo.ID, fleet.Inspection], traffi
 		var both sync.WaitGroup
 		both.Go(func() {
 			v.Inspection, v.InspectionErr = inspections.Get(r.Context(), m.ID, shownModelAge)
-			v.Log.Choice = podlog.Choose(v.Inspection.PodsWithLogs, page.WishOf(r.URL.Query()))
+			v.Log.Choice = podlog.Choose(v.Inspection.PodsWithLogs, page.LogRequestOf(r.URL.Query()))
 			v.Log.Tail = logs.Read(r.Context(), v.Log.Choice)
 		})
 		if v.Traffic.Latest().Models[m.Meter] != nil {
@@ -159,7 +159,7 @@ func chatView(relay chat.Relay) view {
 	return func(r *http.Request, frame page.Frame) page.View {
 		m, exists := frame.Find(idOf(r))
 		if r.PathValue("name") == "" {
-			m, exists = page.ChatPartner(frame.Models)
+			m, exists = page.DefaultChatModel(frame.Models)
 		} else if !exists {
 			return page.NoSuchModel(idOf(r))
 		}

@@ -25,7 +25,7 @@ const overdueAfter = time.Minute
 
 // addAutoscalers explains why a model and its roles have their numbers of replicas. Only the control plane has the load, so
 // this repeats the status of the ModelAutoscalers.
-func (a *Answer) addAutoscalers(ctx context.Context, c client.Reader, m evidence.Model) error {
+func (a *Result) addAutoscalers(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := m.View().ID
 	all, err := autoscalers.Read(ctx, c, model.Namespace)
 	if apierrors.IsForbidden(err) {

@@ -40,7 +40,7 @@ func TestAutoscalerWithoutTargetIsShownWhereItMayBelong(t *testing.T) {
 		if tt.hasOwn {
 			cache.Put(autoscaler("own", "ModelServing", "chat", "Scaled"))
 		}
-		var a Answer
+		var a Result
 		err := a.addAutoscalers(t.Context(), cache, evidence.Model{ModelServing: &state.Snapshot{ModelServing: ms}})
 		if err != nil || strings.Contains(fmt.Sprint(a.Findings), "stray") != tt.isShown {
 			t.Errorf("%+v: got %v and %v", tt, a.Findings, err)

@@ -39,7 +39,7 @@ func readDevices(ctx context.Context, c client.Reader, m *evidence.Model) error 
 
 // addDeletedTemplates reports the ResourceClaimTemplates that were deleted while Pods still use them. The Pods keep their
 // devices, so nothing else shows the problem until one of them has to be replaced.
-func (a *Answer) addDeletedTemplates(ctx context.Context, c client.Reader, m evidence.Model) error {
+func (a *Result) addDeletedTemplates(ctx context.Context, c client.Reader, m evidence.Model) error {
 	missing := templatesOfScheduledPods(m)
 	if missing.Len() == 0 {
 		return nil

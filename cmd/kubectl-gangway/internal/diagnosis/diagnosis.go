@@ -18,19 +18,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// Answer is the diagnosis of a model.
-type Answer struct {
+// Result is the diagnosis of a model.
+type Result struct {
 	explain.Answer
 	// Missing is what the user may not read, in the words of the API server. The answer may be incomplete without it.
 	Missing []string `json:"missing,omitempty"`
 }
 
 // Of returns the diagnosis of a model. CompleteExits comes first.
-func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) {
+func Of(ctx context.Context, c client.Reader, m evidence.Model) (Result, error) {
 	if err := readRoom(ctx, c, &m); err != nil {
-		return Answer{}, err
+		return Result{}, err
 	}
-	a := Answer{Missing: slices.Clip(m.Missing)}
+	a := Result{Missing: slices.Clip(m.Missing)}
 	if m.ModelServing != nil {
 		a.Answer = explain.ModelServing(*m.ModelServing, m.Observed)
 	} else {
@@ -48,7 +48,7 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) 
 }
 
 // OfPod returns the diagnosis of a Pod of a model. known is false if nothing is known of such a Pod.
-func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (a Answer, known bool, err error) {
+func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (a Result, known bool, err error) {
 	if err := readRoom(ctx, c, &m); err != nil {
 		return a, false, err
 	}

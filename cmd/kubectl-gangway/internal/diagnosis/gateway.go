@@ -11,7 +11,7 @@ import (
 )
 
 // addGatewayProblems adds the conditions of the model's Gateway that can make requests fail although the model is Ready.
-func (a *Answer) addGatewayProblems(m evidence.Model) {
+func (a *Result) addGatewayProblems(m evidence.Model) {
 	var gateway *gatewayv1.Gateway
 	if m.ModelServing != nil {
 		gateway = m.ModelServing.Route.Gateway

@@ -22,7 +22,7 @@ import (
 )
 
 // addPolicies names the policies that a user may take to be in force for the model, but that are not.
-func (a *Answer) addPolicies(ctx context.Context, c client.Reader, m evidence.Model) error {
+func (a *Result) addPolicies(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := routeInputOf(m)
 	namespaces := []string{model.Owner.Namespace}
 	if model.Ref != nil && model.Ref.Namespace != model.Owner.Namespace {
@@ -60,7 +60,7 @@ func nameFrom(namespace string, o metav1.Object) string {
 }
 
 // addPoliciesOfKind gets the policies of one namespace.
-func (a *Answer) addPoliciesOfKind(kind string, all []metav1.Object, model route.Input) {
+func (a *Result) addPoliciesOfKind(kind string, all []metav1.Object, model route.Input) {
 	backend := policies.BackendTargets(modelinfo.NewID(model.Owner.Kind, model.Owner.Namespace, model.Owner.Name))
 	inForce := policies.InForce(all, backend...)
 	for _, p := range all {

@@ -28,7 +28,7 @@ import (
 type reference struct{ kind, namespace, name string }
 
 // addUncoveredRoutes names the HTTPRoutes that lead to a private model past its allowedClients.
-func (a *Answer) addUncoveredRoutes(ctx context.Context, c client.Reader, m evidence.Model) error {
+func (a *Result) addUncoveredRoutes(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := routeInputOf(m)
 	if model.Ref == nil {
 		return nil
@@ -84,7 +84,7 @@ func describeUncovered(r *gatewayv1.HTTPRoute, p *gangwayv1alpha1.TokenPolicy, n
 }
 
 // listRoutes returns the HTTPRoutes of all namespaces, or of one if the user may read no more.
-func (a *Answer) listRoutes(ctx context.Context, c client.Reader, namespace string) ([]gatewayv1.HTTPRoute, error) {
+func (a *Result) listRoutes(ctx context.Context, c client.Reader, namespace string) ([]gatewayv1.HTTPRoute, error) {
 	var list gatewayv1.HTTPRouteList
 	err := c.List(ctx, &list)
 	if apierrors.IsForbidden(err) {

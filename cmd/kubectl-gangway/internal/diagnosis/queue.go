@@ -19,7 +19,7 @@ import (
 )
 
 // addQueues explains why the requests for a healthy model can wait.
-func (a *Answer) addQueues(ctx context.Context, c client.Reader, m evidence.Model) error {
+func (a *Result) addQueues(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := m.View().ID
 	var policies gangwayv1alpha1.BackendLBPolicyList
 	switch err := c.List(ctx, &policies, client.InNamespace(model.Namespace)); {

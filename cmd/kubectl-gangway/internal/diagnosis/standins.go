@@ -23,7 +23,7 @@ func isOnHost(m modelinfo.View) bool {
 }
 
 // addStandIns says who gets the requests of a model that has no available replica.
-func (a *Answer) addStandIns(ctx context.Context, c client.Reader, m evidence.Model) error {
+func (a *Result) addStandIns(ctx context.Context, c client.Reader, m evidence.Model) error {
 	own := m.View()
 	if own.Available > 0 || !isOnHost(own) {
 		return nil

@@ -27,9 +27,9 @@ func readModel[M client.Object](t *testing.T, into M, name, ref, status string) 
 	return into
 }
 
-func diagnoseBothKinds(t *testing.T, ref, status string, others ...client.Object) map[string]Answer {
+func diagnoseBothKinds(t *testing.T, ref, status string, others ...client.Object) map[string]Result {
 	t.Helper()
-	answers := map[string]Answer{}
+	answers := map[string]Result{}
 	ms, v := readModel(t, &workloadv1alpha1.ModelServing{}, "own", ref, status), readModel(t, &aiinfrav1alpha1.VLLMService{}, "own", ref, status)
 	for own, m := range map[client.Object]evidence.Model{ms: {ModelServing: &state.Snapshot{ModelServing: ms}}, v: {VLLMService: &vllm.Snapshot{VLLMService: v}}} {
 		a, err := Of(t.Context(), new(kubetest.Cache).Put(own).Put(others...), m)

@@ -39,7 +39,7 @@ func Compare(alias adminapi.SharedAlias, traffic []adminapi.Model) []Compared {
 	for i, model := range alias.Models {
 		m := measured[i]
 		row := Compared{
-			Model: model.Name, Weight: describeWeight(model.Weight, weights), Servers: describeServers(model), IsDown: model.Servers == 0 && !model.WakesOnRequest,
+			Model: model.Name, Weight: describeWeight(model.Weight, weights), Servers: describeServers(model), IsDown: model.Servers == 0 && !model.ScalesToZero,
 			Requests: fmt.Sprintf("%.2f", m.RequestsPerSecond), Share: Percent(m.RequestsPerSecond, requests),
 			Errors: Percent(m.ErrorsPerSecond, m.RequestsPerSecond), HasErrors: m.ErrorsPerSecond > 0,
 			Refused: Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond),
@@ -61,7 +61,7 @@ func describeWeight(weight int32, sum float64) string {
 
 // describeServers does not say "asleep", because a model that is waking looks the same to the Gateway.
 func describeServers(model adminapi.AliasModel) string {
-	if model.Servers == 0 && model.WakesOnRequest {
+	if model.Servers == 0 && model.ScalesToZero {
 		return "0 (on demand)"
 	}
 	return strconv.Itoa(model.Servers)

@@ -10,7 +10,7 @@ import (
 )
 
 // printBacklogs prints what each data plane knows of the servers among which it chooses.
-func printBacklogs(o *cli.Options, backend *adminapi.Share) {
+func printBacklogs(o *cli.Options, backend *adminapi.WeightedBackend) {
 	table := cli.Table{cli.Cells("DATA PLANE", "SERVER", "SEQUENCES", "PROMPTS AHEAD", "STATE")}
 	for _, plane := range backend.DataPlanes {
 		for _, b := range plane.Servers {

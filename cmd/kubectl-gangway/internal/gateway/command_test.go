@@ -44,7 +44,7 @@ var responses = map[string]any{
 		Gateway: "ai/llm", Listener: &adminapi.Listener{Name: "http", Protocol: "HTTP", Port: 80}, Host: "a",
 		Route:    &adminapi.Match{Kind: "HTTPRoute", Name: "ai/a", Conditions: []string{"path prefix /v1"}},
 		Policies: []adminapi.Policy{{Kind: "TokenPolicy", Name: "ai/keys", Targets: []string{"Gateway/ai/llm"}}},
-		Backends: []adminapi.Share{{Backend: adminapi.Backend{Name: "Service/ai/a/80", Problems: []string{"no server is ready"}}}, {Backend: adminapi.Backend{
+		Backends: []adminapi.WeightedBackend{{Backend: adminapi.Backend{Name: "Service/ai/a/80", Problems: []string{"no server is ready"}}}, {Backend: adminapi.Backend{
 			Name: "Service/ai/b/80", Servers: []string{"10.0.0.2:80"}, PrefillDecode: &adminapi.PrefillDecode{Prefill: []string{"10.0.0.1:80"}},
 		}}, {Backend: adminapi.Backend{
 			Name: "Service/ai/d/80", Servers: []string{"10.0.0.6:80", "10.0.0.7:80"}, Ranks: map[string][]int{"10.0.0.6:80": {0}, "10.0.0.7:80": {4, 5, 6, 7}},
@@ -61,7 +61,7 @@ var responses = map[string]any{
 				{Server: "10.0.0.5:80\x1b[2J", Sequences: 40, PassedOver: true},
 			}}},
 		}},
-		Sharers: []adminapi.Candidate{
+		AliasMembers: []adminapi.Candidate{
 			{Route: "ai/a", Model: "qwen3", Weight: new(int32(90)), Percent: 100}, {Route: "ai/b", Model: "qwen4", Weight: new(int32(0)), Note: "asleep"},
 		},
 		Fallback: &adminapi.Fallback{Name: "small", Routes: []adminapi.Candidate{{Route: "ai/small", Percent: 100}}},
@@ -74,9 +74,9 @@ var responses = map[string]any{
 			TimeToFirstToken: &adminapi.Latency{Mean: 0.35, P95: 1.4}, TimePerOutputToken: &adminapi.Latency{Mean: 0.011},
 		},
 	}, Aliases: []adminapi.SharedAlias{
-		{Name: "chat", Host: "llm.example.com", Models: []adminapi.AliasModel{{Name: "ai/qwen3", Weight: 90, Servers: 3, WakesOnRequest: true}, {Name: "ai/qwen4", Weight: 10, Servers: 1}}},
+		{Name: "chat", Host: "llm.example.com", Models: []adminapi.AliasModel{{Name: "ai/qwen3", Weight: 90, Servers: 3, ScalesToZero: true}, {Name: "ai/qwen4", Weight: 10, Servers: 1}}},
 		{Name: "code\x1b[2J", Host: "llm.example.com", Models: []adminapi.AliasModel{
-			{Name: "ai/asleep", Weight: 30, WakesOnRequest: true}, {Name: "ai/down"}, {Name: "ai/qwen4", Weight: 10, Servers: 1},
+			{Name: "ai/asleep", Weight: 30, ScalesToZero: true}, {Name: "ai/down"}, {Name: "ai/qwen4", Weight: 10, Servers: 1},
 		}},
 		{Name: "unused", Host: "llm.example.com", Models: []adminapi.AliasModel{{Name: "ai/down"}, {Name: "ai/spare", Servers: 1}}},
 	}}),

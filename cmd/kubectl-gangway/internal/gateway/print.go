@@ -98,7 +98,7 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 		}
 		line("Listener:", fmt.Sprintf("%s (%s, port %d, %s)", name, l.Protocol, l.Port, cmp.Or(l.Hostname, "all hosts")), l.Problems...)
 	}
-	for _, c := range e.Sharers {
+	for _, c := range e.AliasMembers {
 		line("Split:", describeCandidate(c))
 	}
 	if r := e.Route; r != nil {

@@ -64,19 +64,19 @@ func (s usageSheet) showsBudgets() bool {
 }
 
 func (s usageSheet) lines() (lines []usageLine) {
-	type holder struct{ foundBy, client, user string }
+	type budgetOwner struct{ foundBy, client, user string }
 	for _, g := range s.gateways {
-		budgets := map[holder][]spending.Budget{}
+		budgets := map[budgetOwner][]spending.Budget{}
 		for _, b := range g.Budgets {
 			if s.query.ByUser && b.User == "" {
 				continue // The line without a user has only a part of what the client's budget counts.
 			}
-			h := holder{b.FoundBy, b.Client, b.User}
+			h := budgetOwner{b.FoundBy, b.Client, b.User}
 			budgets[h] = append(budgets[h], b)
 		}
 		for i := range g.Rows {
 			r := &g.Rows[i]
-			lines = append(lines, usageLine{g.Gateway, r, budgets[holder{r.Policy, r.Client, r.User}]})
+			lines = append(lines, usageLine{g.Gateway, r, budgets[budgetOwner{r.Policy, r.Client, r.User}]})
 		}
 	}
 	return lines

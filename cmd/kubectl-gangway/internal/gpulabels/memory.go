@@ -23,13 +23,13 @@ type source struct {
 	cloud string
 }
 
-// LeastShare is the smallest fraction of its nominal memory that a GPU reports. For example, an L4 with 24 GB reports 22.5 GiB. The
+// MinReportedMemoryFraction is the smallest fraction of its nominal memory that a GPU reports. For example, an L4 with 24 GB reports 22.5 GiB. The
 // driver, the firmware and the ECC mode change the reported memory within this range.
-const LeastShare = 0.93
+const MinReportedMemoryFraction = 0.93
 
 // IsSimilar reports whether one GPU could report both amounts of memory.
 func IsSimilar(mib, other int) bool {
-	return float64(min(mib, other)) >= LeastShare*float64(max(mib, other))
+	return float64(min(mib, other)) >= MinReportedMemoryFraction*float64(max(mib, other))
 }
 
 // isAmount reports whether the label's value is an amount of memory, and not the name of a product.

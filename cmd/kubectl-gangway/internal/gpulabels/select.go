@@ -83,7 +83,7 @@ func LikeLabels(resource corev1.ResourceName) []string {
 func (t Term) withSimilar(sources []source, labels map[string]string, leastMiB int) Term {
 	for _, s := range sources {
 		stated := float64(s.mib(labels[s.key]))
-		least, most := max(leastMiB, int(math.Ceil(stated*LeastShare))), int(stated/LeastShare)
+		least, most := max(leastMiB, int(math.Ceil(stated*MinReportedMemoryFraction))), int(stated/MinReportedMemoryFraction)
 		switch {
 		case stated == 0:
 		case !s.isAmount():

@@ -51,7 +51,7 @@ show how many GPUs are free.`,
 	return cmd
 }
 
-func write(o *cli.Options, output string, c census.Census) error {
+func write(o *cli.Options, output string, c census.Report) error {
 	for _, gap := range c.Gaps {
 		fmt.Fprintln(o.ErrOut, "note:", gap)
 	}

@@ -23,7 +23,7 @@ type printer struct {
 	isWide bool
 }
 
-func (p *printer) census(c census.Census) {
+func (p *printer) census(c census.Report) {
 	if c.WithoutGPUs != "" {
 		fmt.Fprintln(p, c.WithoutGPUs)
 	}
@@ -50,7 +50,7 @@ func (p *printer) table(t cli.Table) {
 	t.Write(p, 0)
 }
 
-func (p *printer) types(c census.Census) {
+func (p *printer) types(c census.Report) {
 	t := cli.Table{cli.Cells("TYPE", "TOTAL", "HELD", "UNAVAILABLE", "FREE", "LARGEST POD")}
 	for _, pool := range c.Pools {
 		held := figure(&pool.Held)

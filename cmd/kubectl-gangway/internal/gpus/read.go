@@ -17,10 +17,10 @@ import (
 )
 
 // Read counts the GPUs of the cluster. For a user who may not list all Pods, it reads nothing of another namespace than one.
-func Read(ctx context.Context, from client.Reader, namespace string) (census.Census, error) {
+func Read(ctx context.Context, from client.Reader, namespace string) (census.Report, error) {
 	found, err := inventory.Read(ctx, from, namespace)
 	if err != nil {
-		return census.Census{}, err
+		return census.Report{}, err
 	}
 	in := census.Input{Inventory: found}
 	scopes := []string{"", namespace}
@@ -36,7 +36,7 @@ func Read(ctx context.Context, from client.Reader, namespace string) (census.Cen
 	}{{&modelServings, nil}, {&vllmServices, nil}, {&routes, client.MatchingLabels{names.LabelManagedBy: names.ManagedByGangway}}} {
 		refusals, err := listWidest(ctx, from, kind.list, kind.labels, scopes)
 		if err != nil {
-			return census.Census{}, fmt.Errorf("list the models and their routes: %w", err)
+			return census.Report{}, fmt.Errorf("list the models and their routes: %w", err)
 		}
 		in.MissingOfModels = append(in.MissingOfModels, refusals...)
 	}

@@ -86,8 +86,8 @@ const (
 	Exists State = "Exists"
 )
 
-// IsPassing reports whether a part that does not work is in a state that usually ends without a user.
-func IsPassing(s State) bool {
+// IsTransient reports whether a part that does not work is in a state that usually ends without a user.
+func IsTransient(s State) bool {
 	return slices.Contains([]State{
 		Available, Outdated, Deleting, Terminating, Pending, Updating, NotReady,
 		"GroupsCreating", "PodsNotReady", "PodTerminating", "Recovering", "WeightsPending",

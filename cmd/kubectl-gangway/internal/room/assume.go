@@ -9,9 +9,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// AssumeClaim adds the claim of the weights to the input of a forecast, since it is often applied together with the model.
+// AssumePVC adds the claim of the weights to the input of a forecast, since it is often applied together with the model.
 // Admission warns if it is missing.
-func AssumeClaim(o *weightsjob.Observed) {
+func AssumePVC(o *weightsjob.Observed) {
 	o.Claim = cmp.Or(o.Claim, &corev1.PersistentVolumeClaim{})
 }
 

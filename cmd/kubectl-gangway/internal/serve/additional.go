@@ -56,8 +56,8 @@ func (r *runner) readAdapterBases(ctx context.Context, m *model.Model) {
 	}
 }
 
-// use is a repository in the engine's flags.
-type use struct {
+// repositoryUse is a repository in the engine's flags.
+type repositoryUse struct {
 	hub.Name
 	// role names the use in messages, such as "the draft".
 	role string
@@ -65,20 +65,20 @@ type use struct {
 	add func(*hub.Repository) error
 }
 
-func usesOf(flags *engine.Server, draft engine.Draft, m *model.Model) (uses []use) {
+func usesOf(flags *engine.Server, draft engine.Draft, m *model.Model) (uses []repositoryUse) {
 	if engine.IsRepository(draft.Model) {
 		add := func(r *hub.Repository) error { return m.AddDraft(r, draft.IsUndivided) }
-		uses = append(uses, use{hub.Name{Model: draft.Model, Revision: draft.Revision}, "the draft model", add})
+		uses = append(uses, repositoryUse{hub.Name{Model: draft.Model, Revision: draft.Revision}, "the draft model", add})
 	}
 	for _, name := range flags.AdapterRepositories() {
 		add := func(r *hub.Repository) error { return addAdapter(m, r, flags.Engine) }
-		uses = append(uses, use{hub.Name{Model: name}, "an adapter", add})
+		uses = append(uses, repositoryUse{hub.Name{Model: name}, "an adapter", add})
 	}
 	if name, revision := flags.Tokenizer(); engine.IsRepository(name) {
-		uses = append(uses, use{hub.Name{Model: name, Revision: revision}, "the tokenizer", m.AddTokenizer})
+		uses = append(uses, repositoryUse{hub.Name{Model: name, Revision: revision}, "the tokenizer", m.AddTokenizer})
 	}
 	if name := flags.Configuration(); engine.IsRepository(name) {
-		uses = append(uses, use{hub.Name{Model: name}, "the configuration", m.AddTokenizer})
+		uses = append(uses, repositoryUse{hub.Name{Model: name}, "the configuration", m.AddTokenizer})
 	}
 	return uses
 }
@@ -96,7 +96,7 @@ func addAdapter(m *model.Model, r *hub.Repository, e *engine.Engine) error {
 	return m.AddAdapter(adapter)
 }
 
-func (r *runner) readUse(ctx context.Context, m *model.Model, u use) error {
+func (r *runner) readUse(ctx context.Context, m *model.Model, u repositoryUse) error {
 	if !r.wish.Source.IsOwn() && strings.EqualFold(u.Model, m.Model) {
 		return nil // weights.additional cannot have the model itself, so the engine downloads it, and the manifest gets a note.
 	}

@@ -139,7 +139,7 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 	route, parent := &gatewayv1.HTTPRoute{}, gatewayv1.RouteParentStatus{ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController}
 	w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(w.model()), route))
 	failure := turn.Failure{Cause: "the engine exits", Template: turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(w.model())).RoleHashes)}
-	meta.SetStatusCondition(&parent.Conditions, *turn.Turn{Phase: turn.GaveWay, Failure: failure}.Condition())
+	meta.SetStatusCondition(&parent.Conditions, *turn.State{Phase: turn.Yielded, Failure: failure}.Condition())
 	route.Status.Parents = append(route.Status.Parents, parent)
 	w.must(server.Client.Status().Update(t.Context(), route))
 	w.serve(qwen, "--share-gpus").fails("its last startup failed: the engine exits", "kubectl gangway why")

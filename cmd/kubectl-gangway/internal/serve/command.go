@@ -68,7 +68,7 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
 // runner runs the command once.
 type runner struct {
 	*cli.Options
-	wish                                manifest.Wish
+	wish                                manifest.Options
 	task, revision, like, baseModel     string
 	dryRun, overwrite, storeToken, wait bool
 	timeout                             time.Duration

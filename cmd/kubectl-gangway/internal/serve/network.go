@@ -45,7 +45,7 @@ func parseNetwork(proxy, bundle string) (n manifest.Network, _ error) {
 
 // podNetwork is what the cluster has for --proxy and --ca-bundle.
 type podNetwork struct {
-	hub.Detour
+	hub.FallbackEgress
 	// missing is a sentence if the Pods would lack their authorities.
 	missing string
 }

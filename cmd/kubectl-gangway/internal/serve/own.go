@@ -51,7 +51,7 @@ func (r *runner) checkOwnSource() error {
 			"for a revision of the base model, use --like=OWNER/NAME@REVISION")
 	case r.storeToken:
 		return fmt.Errorf("--store-token applies only to weights from the Hugging Face Hub, but the Pods read only %s: remove the flag", w.Source)
-	case w.Source.Scheme == source.Claim && w.Secret != "":
+	case w.Source.Scheme == source.PVC && w.Secret != "":
 		return errors.New("--secret provides credentials for a bucket or a registry, and a claim does not need them: remove the flag")
 	}
 	return nil

@@ -42,7 +42,7 @@ var secretForms = map[source.Scheme]struct {
 
 // readClaim reads how many nodes can mount the claim of the user's own weights.
 func (r *runner) readClaim(ctx context.Context, c *manifest.Cluster) error {
-	if r.wish.Source.Scheme != source.Claim {
+	if r.wish.Source.Scheme != source.PVC {
 		return nil
 	}
 	var claim corev1.PersistentVolumeClaim
@@ -75,7 +75,7 @@ func (r *runner) missingAccess(ctx context.Context, c *manifest.Choices) (missin
 		object          client.Object
 	}{
 		{c.ServiceAccount != "", "ServiceAccount", c.ServiceAccount, "create it, or correct --service-account", &corev1.ServiceAccount{}},
-		{c.Source.Scheme == source.Claim, "PersistentVolumeClaim", c.Source.Holder, "correct the URL or --namespace", &corev1.PersistentVolumeClaim{}},
+		{c.Source.Scheme == source.PVC, "PersistentVolumeClaim", c.Source.Holder, "correct the URL or --namespace", &corev1.PersistentVolumeClaim{}},
 		{c.Source.IsOwn() && c.Secret != "", "Secret", c.Secret, "correct --secret, or run " + create, secret},
 	} {
 		if !needed.isNeeded {

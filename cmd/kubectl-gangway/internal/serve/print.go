@@ -55,7 +55,7 @@ func (r *runner) printChoices(c *manifest.Choices) {
 		row("Parsers", "%s for tools, %s for reasoning", c.Tools, c.Reasoning)
 	}
 	keys := "without API keys"
-	if c.Listener.Guard != nil {
+	if c.Listener.AccessPolicy != nil {
 		keys = "with API keys"
 	}
 	row("Gateway", "%s, listener %s, %s", c.Listener.Gateway.Name, c.Listener.Listener.Name, keys)
@@ -68,7 +68,7 @@ const forwardedPort = "8080"
 func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address string) {
 	address = strings.Replace(address, "*", "llm", 1)
 	fmt.Fprintf(r.Out, "\nThe model %s is served at %s/v1.", c.ServedName, address)
-	switch guard := c.Listener.Guard; {
+	switch guard := c.Listener.AccessPolicy; {
 	case guard == nil:
 	case guard.Spec.APIKeys == nil:
 		fmt.Fprintf(r.Out, " Set API_KEY to a token issued by %s.", guard.Spec.JWT[0].Issuer)
@@ -87,7 +87,7 @@ func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address 
 	if target != "" {
 		options += " --connect-to " + shell.Word("::"+target)
 	}
-	if c.Listener.Guard != nil {
+	if c.Listener.AccessPolicy != nil {
 		options += ` -H "Authorization: Bearer $API_KEY"`
 	}
 	path, body := exampleRequest(c.Model.Task, c.ServedName)

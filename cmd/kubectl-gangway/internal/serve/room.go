@@ -35,7 +35,7 @@ func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workl
 	if err != nil {
 		return nil, err
 	}
-	return waiting.Judge(change, d.inventory.View)
+	return waiting.Analyze(change, d.inventory.View)
 }
 
 // forecastDemands runs the planner, which alone knows which Pods a change replaces, and in which order.
@@ -52,7 +52,7 @@ func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.Model
 	if err != nil {
 		return room.Demands{}, err
 	}
-	room.AssumeClaim(&snapshot.Weights)
+	room.AssumePVC(&snapshot.Weights)
 	room.AssumeController(&snapshot.Route)
 	in := forecast.Input{Snapshot: snapshot, Now: r.Clock.Now()}
 	f, err := forecast.Run(in)

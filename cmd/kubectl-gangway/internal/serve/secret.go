@@ -25,7 +25,7 @@ const (
 )
 
 // withAccess returns the wish with what the download needs to reach the model.
-func (r *runner) withAccess(m *model.Model) (manifest.Wish, error) {
+func (r *runner) withAccess(m *model.Model) (manifest.Options, error) {
 	wish := r.wish
 	if wish.Source.IsOwn() {
 		return wish, nil // The Pods never ask the hub.

@@ -20,7 +20,7 @@ import (
 
 // alias is a name that models can share.
 type alias struct {
-	place sharers.Place
+	place sharers.AliasScope
 	name  string
 }
 
@@ -33,7 +33,7 @@ type step struct {
 // New adds the step. It returns the problem of the condition GuardsDiffer for each route that has the condition.
 func New(c *cluster.Cluster, attachments *attachment.Attachments) *memo.Table[cluster.Ref, *report.Problem] {
 	models := memo.Each(attachments.Routes, func(name cluster.Ref, a *attachment.Attachment) *sharers.Model {
-		if !a.Route.IsOfModel || !a.Route.Choice.HasWeight || len(a.Places) == 0 {
+		if !a.Route.IsOfModel || !a.Route.Choice.HasWeight || len(a.Bindings) == 0 {
 			return nil
 		}
 		return sharers.Read(c.Routes.Get(name).(*gatewayv1.HTTPRoute))
@@ -41,7 +41,7 @@ func New(c *cluster.Cluster, attachments *attachment.Attachments) *memo.Table[cl
 	var s step
 	s.models = memo.Group(models, sharers.CompareAge, func(_ cluster.Ref, m *sharers.Model, put func(alias, *sharers.Model)) {
 		for _, name := range m.Aliases {
-			put(alias{m.Place, name}, m)
+			put(alias{m.Scope, name}, m)
 		}
 	})
 	s.policies = memo.Group(c.Policies, policies.CompareAge, func(name cluster.Ref, p metav1.Object, put func(policies.Level, metav1.Object)) {
@@ -71,7 +71,7 @@ func (s step) problemOf(_ cluster.Ref, m *sharers.Model) *report.Problem {
 func (s step) peersOf(m *sharers.Model) (peers []*sharers.Model) {
 	isSeen := map[policies.Level]bool{m.Route: true}
 	for _, name := range m.Aliases {
-		for _, other := range s.models.Get(alias{m.Place, name}) {
+		for _, other := range s.models.Get(alias{m.Scope, name}) {
 			if !isSeen[other.Route] {
 				isSeen[other.Route] = true
 				peers = append(peers, other)

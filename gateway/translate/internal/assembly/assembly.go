@@ -38,8 +38,8 @@ type Input struct {
 	Policies    *targets.Policies
 	Hosts       *hosts.Hosts
 	Controller  gatewayv1.GatewayController
-	// DifferingGuards is the result of package aliasguards.
-	DifferingGuards *memo.Table[cluster.Ref, *report.Problem]
+	// DifferingAccessPolicies is the result of package aliasguards.
+	DifferingAccessPolicies *memo.Table[cluster.Ref, *report.Problem]
 }
 
 // Assembly has the results of the step.
@@ -59,7 +59,7 @@ type Assembly struct {
 
 // New adds the step.
 func New(in Input) *Assembly {
-	used := memo.Each(in.Attachments.Uses, func(use attachment.Use, _ []struct{}) *policy.Backend { return in.backend(use) })
+	used := memo.Each(in.Attachments.Uses, func(use attachment.BackendUse, _ []struct{}) *policy.Backend { return in.backend(use) })
 	return &Assembly{
 		in:          in,
 		RouteStatus: memo.Each(in.Attachments.Routes, in.routeStatus),
@@ -67,15 +67,15 @@ func New(in Input) *Assembly {
 		listeners:   memo.Each(in.Gateways.All, in.listeners),
 		filters:     memo.Each(in.Gateways.All, in.filters),
 		backends: memo.Group(used, func(a, b ir.Backend) int { return strings.Compare(a.Name, b.Name) },
-			func(use attachment.Use, b *policy.Backend, put func(types.NamespacedName, ir.Backend)) {
+			func(use attachment.BackendUse, b *policy.Backend, put func(types.NamespacedName, ir.Backend)) {
 				put(use.Gateway, b.Backend)
 			}),
 		endpoints: memo.Group(used, func(a, b ir.Endpoints) int { return strings.Compare(a.Backend, b.Backend) },
-			func(use attachment.Use, b *policy.Backend, put func(types.NamespacedName, ir.Endpoints)) {
+			func(use attachment.BackendUse, b *policy.Backend, put func(types.NamespacedName, ir.Endpoints)) {
 				put(use.Gateway, ir.Endpoints{Backend: b.Name, Addresses: b.Addresses})
 			}),
 		secrets: memo.Group(used, func(a, b ir.Secret) int { return strings.Compare(a.Name, b.Name) },
-			func(use attachment.Use, b *policy.Backend, put func(types.NamespacedName, ir.Secret)) {
+			func(use attachment.BackendUse, b *policy.Backend, put func(types.NamespacedName, ir.Secret)) {
 				for _, s := range b.Secrets {
 					put(use.Gateway, s)
 				}

@@ -15,10 +15,10 @@ import (
 )
 
 // backend returns a backend with its servers and its policies.
-func (in Input) backend(use attachment.Use) *policy.Backend {
+func (in Input) backend(use attachment.BackendUse) *policy.Backend {
 	b, found := in.Backends.Get(use.Backend), in.Servers.Of(use.Backend)
 	plain := policy.Backend{Backend: b.Backend, Addresses: found.Addresses, FollowsTLSListener: use.Encrypted}
-	plain.ScaleToZero.Unschedulable = plain.ScaleToZero.Unschedulable || found.CannotWake
+	plain.ScaleToZero.Unschedulable = plain.ScaleToZero.Unschedulable || found.CannotActivate
 	// For a model that waits to be swapped in, the leader has already decided whether the cause is Kueue or another model.
 	if !plain.ScaleToZero.WaitsForTurn {
 		plain.ScaleToZero.WaitsForQuota = found.WaitsForQuota

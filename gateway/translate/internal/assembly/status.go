@@ -32,7 +32,7 @@ func (in Input) routeStatus(_ cluster.Ref, a *attachment.Attachment) *[]gatewayv
 	var ofPolicies []metav1.Condition
 	if a.Route.IsOfModel {
 		ofPolicies = in.Policies.ModelConditions(a)
-		if problem := in.DifferingGuards.Get(a.Route.Ref); problem != nil {
+		if problem := in.DifferingAccessPolicies.Get(a.Route.Ref); problem != nil {
 			ofPolicies = append(ofPolicies, report.True(conditions.GuardsDiffer, *problem, a.Route.Generation))
 		}
 	}

@@ -25,45 +25,45 @@ import (
 // Attachment is where a route is served.
 type Attachment struct {
 	Route *routes.Route
-	// Gateways and Places have each Gateway and each listener once.
+	// Gateways and Bindings have each Gateway and each listener once.
 	Gateways []types.NamespacedName
-	Places   []Place
+	Bindings []ListenerBinding
 	// Status has an entry for each parentRef to one of our Gateways.
 	Status []gatewayv1.RouteParentStatus
 	// claims have what each entry of the Status has asked for.
-	claims []claim
+	claims []parentRequest
 }
 
 // AcceptedOn reports whether an entry of the Status is accepted and selects the listener with an ID, and returns its Gateway.
 func (a *Attachment) AcceptedOn(parent int, listener string) (gateway types.NamespacedName, ok bool) {
 	c := a.claims[parent]
 	isAccepted := meta.IsStatusConditionTrue(a.Status[parent].Conditions, string(gatewayv1.RouteConditionAccepted))
-	return c.gateway, isAccepted && slices.ContainsFunc(c.places, func(p Place) bool { return p.ID == listener })
+	return c.gateway, isAccepted && slices.ContainsFunc(c.places, func(p ListenerBinding) bool { return p.ID == listener })
 }
 
-// Place is a listener, with the domains on which it serves a route. It can have none.
-type Place struct {
-	*listeners.Point
+// ListenerBinding is a listener, with the domains on which it serves a route. It can have none.
+type ListenerBinding struct {
+	*listeners.AttachPoint
 	Domains []string
 }
 
 // Encrypts reports whether the connections to a backend get TLS again after the listener has terminated it.
-func (p Place) Encrypts(b *backends.Backend) bool {
+func (p ListenerBinding) Encrypts(b *backends.Backend) bool {
 	return p.Protocol == gatewayv1.TLSProtocolType && !p.Passthrough && b.HasTLSPolicy
 }
 
-// Use is a backend to which a Gateway sends requests or connections.
-type Use struct {
+// BackendUse is a backend to which a Gateway sends requests or connections.
+type BackendUse struct {
 	Gateway types.NamespacedName
 	Backend backends.ID
-	// Encrypted is the result of Place.Encrypts.
+	// Encrypted is the result of ListenerBinding.Encrypts.
 	Encrypted bool
 }
 
 // Attachments are the results of the step.
 type Attachments struct {
 	Routes *memo.Table[cluster.Ref, *Attachment]
-	Uses   *memo.Table[Use, []struct{}]
+	Uses   *memo.Table[BackendUse, []struct{}]
 
 	// accepted counts the routes with valid rules, by the ID of their listener.
 	accepted *memo.Table[string, []struct{}]
@@ -88,11 +88,15 @@ type Input struct {
 
 // New adds the step.
 func New(in Input) *Attachments {
-	claimants := memo.Each(in.Routes, func(_ cluster.Ref, r *routes.Route) *claimant { return claimsOf(in.Cluster, in.Gateways, r) })
-	setbacks := findSetbacks(claimants, in.Servers, in.Limits)
+	claimants := memo.Each(in.Routes, func(_ cluster.Ref, r *routes.Route) *routeCandidate {
+		return routeCandidateOf(in.Cluster, in.Gateways, r)
+	})
+	setbacks := findReducedRequests(claimants, in.Servers, in.Limits)
 
 	a := &Attachments{}
-	a.Routes = memo.Each(claimants, func(name cluster.Ref, c *claimant) *Attachment { return attach(c, setbacks.Get(name), in.Controller) })
+	a.Routes = memo.Each(claimants, func(name cluster.Ref, c *routeCandidate) *Attachment {
+		return attach(c, setbacks.Get(name), in.Controller)
+	})
 	a.Uses = memo.Count(a.Routes, (*Attachment).uses)
 	a.accepted = memo.Count(a.Routes, (*Attachment).acceptingListeners)
 	a.referrers = memo.Group(a.Routes, cluster.CompareNames, referredObjects)
@@ -100,17 +104,17 @@ func New(in Input) *Attachments {
 }
 
 // AttachedRoutes returns that field of the status of a listener.
-func (a *Attachments) AttachedRoutes(l *listeners.Point) int { return len(a.accepted.Get(l.ID)) }
+func (a *Attachments) AttachedRoutes(l *listeners.AttachPoint) int { return len(a.accepted.Get(l.ID)) }
 
 // GatewaysReferringTo returns the Gateways whose routes have a backend that is an object, or belongs to it.
 func (a *Attachments) GatewaysReferringTo(object cluster.Ref) []types.NamespacedName {
 	return slices.Compact(slices.Clone(a.referrers.Get(object)))
 }
 
-func attach(c *claimant, setbacks []setback, controller gatewayv1.GatewayController) *Attachment {
+func attach(c *routeCandidate, setbacks []reducedRequest, controller gatewayv1.GatewayController) *Attachment {
 	a := &Attachment{Route: c.route, claims: c.claims}
 	for i, claim := range c.claims {
-		if at := slices.IndexFunc(setbacks, func(s setback) bool { return s.position == i }); at >= 0 {
+		if at := slices.IndexFunc(setbacks, func(s reducedRequest) bool { return s.position == i }); at >= 0 {
 			claim = setbacks[at].left
 		}
 		a.Status = append(a.Status, gatewayv1.RouteParentStatus{ParentRef: *claim.ref, ControllerName: controller, Conditions: claim.conditions(c.route)})
@@ -121,21 +125,21 @@ func attach(c *claimant, setbacks []setback, controller gatewayv1.GatewayControl
 			a.Gateways = append(a.Gateways, claim.gateway)
 		}
 		for _, p := range claim.places {
-			if !slices.ContainsFunc(a.Places, func(other Place) bool { return other.ID == p.ID }) {
-				a.Places = append(a.Places, p)
+			if !slices.ContainsFunc(a.Bindings, func(other ListenerBinding) bool { return other.ID == p.ID }) {
+				a.Bindings = append(a.Bindings, p)
 			}
 		}
 	}
 	return a
 }
 
-func (a *Attachment) uses(put func(Use)) {
-	for _, p := range a.Places {
+func (a *Attachment) uses(put func(BackendUse)) {
+	for _, p := range a.Bindings {
 		if len(p.Domains) == 0 {
 			continue
 		}
 		for _, b := range a.Route.Backends {
-			put(Use{p.Gateway, b.ID, p.Encrypts(b)})
+			put(BackendUse{p.Gateway, b.ID, p.Encrypts(b)})
 		}
 	}
 }
@@ -144,7 +148,7 @@ func (a *Attachment) acceptingListeners(put func(string)) {
 	if a.Route.Invalid.Found() {
 		return
 	}
-	for _, p := range a.Places {
+	for _, p := range a.Bindings {
 		put(p.ID)
 	}
 }

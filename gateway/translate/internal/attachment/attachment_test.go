@@ -62,7 +62,7 @@ func TestOlderRoutesComeFirst(t *testing.T) {
 			for _, parent := range a.Routes.Get(name).Status {
 				words = append(words, parent.Conditions[0].Reason)
 			}
-			for _, p := range a.Routes.Get(name).Places {
+			for _, p := range a.Routes.Get(name).Bindings {
 				words = append(words, fmt.Sprint(p.Domains))
 			}
 			got = append(got, strings.Join(words, " "))

@@ -15,32 +15,32 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// claimant is a route with a claim for each entry of its status.
-type claimant struct {
+// routeCandidate is a route with a claim for each entry of its status.
+type routeCandidate struct {
 	route  *routes.Route
-	claims []claim
+	claims []parentRequest
 }
 
 // gateways yields each Gateway once on which the route has a claim.
-func (c *claimant) gateways(yield func(types.NamespacedName) bool) {
+func (c *routeCandidate) gateways(yield func(types.NamespacedName) bool) {
 	for i := range c.claims {
 		gateway := c.claims[i].gateway
-		isFirst := !slices.ContainsFunc(c.claims[:i], func(other claim) bool { return other.gateway == gateway })
+		isFirst := !slices.ContainsFunc(c.claims[:i], func(other parentRequest) bool { return other.gateway == gateway })
 		if isFirst && gateway.Name != "" && !yield(gateway) {
 			return
 		}
 	}
 }
 
-// claim is what one parentRef asks for.
-type claim struct {
+// parentRequest is what one parentRef asks for.
+type parentRequest struct {
 	ref *gatewayv1.ParentReference
 	// gateway is empty for a claim that does not even count as an attempt.
 	gateway types.NamespacedName
 	// envoy: the Gateway runs Envoy, and that makes a difference for the route.
 	envoy bool
 	// There are either places or a refusal. isUnread: the refusal comes before anything is said about the rules.
-	places   []Place
+	places   []ListenerBinding
 	refusal  report.Problem
 	isUnread bool
 	// shared are the quoted names of the listeners on which older routes get some of the connections.
@@ -48,21 +48,21 @@ type claim struct {
 }
 
 // unread returns the claim of a route that is refused as a whole.
-func (c claim) unread(why report.Problem) claim {
-	return claim{ref: c.ref, refusal: why, isUnread: true}
+func (c parentRequest) unread(why report.Problem) parentRequest {
+	return parentRequest{ref: c.ref, refusal: why, isUnread: true}
 }
 
-func (c claim) refused(why report.Problem) claim {
+func (c parentRequest) refused(why report.Problem) parentRequest {
 	c.places, c.refusal = nil, why
 	return c
 }
 
-func claimsOf(c *cluster.Cluster, gateways *listeners.Gateways, r *routes.Route) *claimant {
-	result := &claimant{route: r}
+func routeCandidateOf(c *cluster.Cluster, gateways *listeners.Gateways, r *routes.Route) *routeCandidate {
+	result := &routeCandidate{route: r}
 	for i := range r.ParentRefs {
 		ref := &r.ParentRefs[i]
 		if parent := gateways.Parent(listeners.ParentOf(ref, r.Namespace)); parent != nil {
-			result.claims = append(result.claims, claimOn(c, parent, r, ref))
+			result.claims = append(result.claims, parentRequestFor(c, parent, r, ref))
 		}
 	}
 	if r.UsesDefaultGateways {
@@ -71,8 +71,8 @@ func claimsOf(c *cluster.Cluster, gateways *listeners.Gateways, r *routes.Route)
 	return result
 }
 
-func claimOn(c *cluster.Cluster, parent *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference) claim {
-	result := claim{ref: ref, gateway: parent.Gateway}
+func parentRequestFor(c *cluster.Cluster, parent *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference) parentRequest {
+	result := parentRequest{ref: ref, gateway: parent.Gateway}
 	if r.TooLarge != "" {
 		return result.unread(report.New(ReasonLimitExceeded, r.TooLarge))
 	}
@@ -86,8 +86,8 @@ func claimOn(c *cluster.Cluster, parent *listeners.Parent, r *routes.Route, ref 
 
 // selectListeners returns the listeners that ref selects and that allow the route, or why there are none. Whether a
 // listener is accepted has no influence, as the specification demands.
-func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference, namespaceLabels map[string]string) ([]Place, report.Problem) {
-	var places []Place
+func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference, namespaceLabels map[string]string) ([]ListenerBinding, report.Problem) {
+	var places []ListenerBinding
 	// These tell how near the listeners come to a match.
 	var isAllowed bool
 	var notAllowed string
@@ -101,7 +101,7 @@ func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.Parent
 		}
 		isAllowed = true
 		if domains, matches := l.Domains(r.Hostnames); matches {
-			places = append(places, Place{l.Point, domains})
+			places = append(places, ListenerBinding{l.AttachPoint, domains})
 		}
 	}
 	switch {
@@ -128,13 +128,13 @@ func describeListeners(p *listeners.Parent) string {
 
 // refusedDefaults refuses a route for each of our default Gateways that it does not name. Otherwise, a route without parentRefs
 // would have no status.
-func refusedDefaults(defaults []types.NamespacedName, r *routes.Route) (claims []claim) {
+func refusedDefaults(defaults []types.NamespacedName, r *routes.Route) (claims []parentRequest) {
 	for _, name := range defaults {
 		isNamed := slices.ContainsFunc(r.ParentRefs, func(ref gatewayv1.ParentReference) bool {
 			return listeners.ParentOf(&ref, r.Namespace) == cluster.Ref{Kind: cluster.Gateway, NamespacedName: name}
 		})
 		if !isNamed {
-			claims = append(claims, claim{ref: new(report.Gateway(name))}.unread(report.New(gatewayv1.RouteReasonUnsupportedValue, routes.NoDefaultGateways)))
+			claims = append(claims, parentRequest{ref: new(report.Gateway(name))}.unread(report.New(gatewayv1.RouteReasonUnsupportedValue, routes.NoDefaultGateways)))
 		}
 	}
 	return claims

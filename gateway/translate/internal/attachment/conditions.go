@@ -24,7 +24,7 @@ const (
 const reasonOtherListener = "OtherListener"
 
 // conditions returns those of a parentRef.
-func (c claim) conditions(r *routes.Route) []metav1.Condition {
+func (c parentRequest) conditions(r *routes.Route) []metav1.Condition {
 	const accepted = gatewayv1.RouteConditionAccepted
 	if c.isUnread {
 		return []metav1.Condition{report.False(accepted, c.refusal, r.Generation)}
@@ -52,7 +52,7 @@ func (c claim) conditions(r *routes.Route) []metav1.Condition {
 	if c.envoy && r.Choice.Fallback != "" {
 		all = append(all, report.False(conditions.FallbackResolved, report.New(conditions.ReasonUnsupportedField, conditions.NoModelChoiceOnEnvoyNote), r.Generation))
 	}
-	isOutranked := func(p Place) bool { return p.Table != "" && len(p.Domains) == 0 }
+	isOutranked := func(p ListenerBinding) bool { return p.Table != "" && len(p.Domains) == 0 }
 	if r.IsOfModel && len(r.Rules) > 0 && slices.ContainsFunc(c.places, isOutranked) {
 		all = append(all, report.True(conditions.Shadowed, report.New(reasonOtherListener,
 			"a listener with a more specific hostname receives all requests for this host; specify that listener in gatewayRef.sectionName, or use another host"), r.Generation))

@@ -19,32 +19,32 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// setback is what is left of a claim after the older routes of its Gateway have had their turn.
-type setback struct {
+// reducedRequest is what is left of a claim after the older routes of its Gateway have had their turn.
+type reducedRequest struct {
 	route cluster.Ref
 	// position is that of the claim in its claimant.
 	position int
-	left     claim
+	left     parentRequest
 }
 
-// findSetbacks returns those of each route. Most routes have none, so a new route concerns only those that it displaces.
-func findSetbacks(claimants *memo.Table[cluster.Ref, *claimant], finder *servers.Finder, limits Limits) *memo.Table[cluster.Ref, []setback] {
-	byGateway := memo.Group(claimants, func(a, b *claimant) int { return routes.CompareAge(a.route, b.route) },
-		func(_ cluster.Ref, c *claimant, put func(types.NamespacedName, *claimant)) {
+// findReducedRequests returns those of each route. Most routes have none, so a new route concerns only those that it displaces.
+func findReducedRequests(claimants *memo.Table[cluster.Ref, *routeCandidate], finder *servers.Finder, limits Limits) *memo.Table[cluster.Ref, []reducedRequest] {
+	byGateway := memo.Group(claimants, func(a, b *routeCandidate) int { return routes.CompareAge(a.route, b.route) },
+		func(_ cluster.Ref, c *routeCandidate, put func(types.NamespacedName, *routeCandidate)) {
 			for gateway := range c.gateways {
 				put(gateway, c)
 			}
 		})
 	crowded := findCrowding(claimants, finder, limits.Endpoints)
-	contests := memo.Each(byGateway, func(gateway types.NamespacedName, oldestFirst []*claimant) *[]setback {
+	contests := memo.Each(byGateway, func(gateway types.NamespacedName, oldestFirst []*routeCandidate) *[]reducedRequest {
 		relevant := limits
 		if crowded.Get(gateway) == nil {
 			relevant.Endpoints = 0
 		}
-		return new(holdContest(gateway, oldestFirst, relevant, func(b *backends.Backend) int { return finder.Of(b.ID).Count }))
+		return new(allocateGateway(gateway, oldestFirst, relevant, func(b *backends.Backend) int { return finder.Of(b.ID).Count }))
 	})
-	return memo.Group(contests, func(a, b setback) int { return cmp.Compare(a.position, b.position) },
-		func(_ types.NamespacedName, all *[]setback, put func(cluster.Ref, setback)) {
+	return memo.Group(contests, func(a, b reducedRequest) int { return cmp.Compare(a.position, b.position) },
+		func(_ types.NamespacedName, all *[]reducedRequest, put func(cluster.Ref, reducedRequest)) {
 			for _, s := range *all {
 				put(s.route, s)
 			}
@@ -53,19 +53,19 @@ func findSetbacks(claimants *memo.Table[cluster.Ref, *claimant], finder *servers
 
 // findCrowding has an entry for each Gateway whose claimants have more endpoints together than the limit. Only there does the
 // contest depend on endpoints, which change all the time.
-func findCrowding(claimants *memo.Table[cluster.Ref, *claimant], finder *servers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
-	wanted := memo.Count(claimants, func(c *claimant, put func(Use)) {
+func findCrowding(claimants *memo.Table[cluster.Ref, *routeCandidate], finder *servers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
+	wanted := memo.Count(claimants, func(c *routeCandidate, put func(BackendUse)) {
 		if limit == 0 {
 			return
 		}
 		for gateway := range c.gateways {
 			for _, b := range c.route.Backends {
-				put(Use{Gateway: gateway, Backend: b.ID})
+				put(BackendUse{Gateway: gateway, Backend: b.ID})
 			}
 		}
 	})
-	counts := memo.Each(wanted, func(use Use, _ []struct{}) *int { return new(finder.Of(use.Backend).Count) })
-	byGateway := memo.Group(counts, cmp.Compare[int], func(use Use, count *int, put func(types.NamespacedName, int)) { put(use.Gateway, *count) })
+	counts := memo.Each(wanted, func(use BackendUse, _ []struct{}) *int { return new(finder.Of(use.Backend).Count) })
+	byGateway := memo.Group(counts, cmp.Compare[int], func(use BackendUse, count *int, put func(types.NamespacedName, int)) { put(use.Gateway, *count) })
 	return memo.Each(byGateway, func(_ types.NamespacedName, counts []int) *struct{} {
 		sum := 0
 		for _, count := range counts {
@@ -78,11 +78,11 @@ func findCrowding(claimants *memo.Table[cluster.Ref, *claimant], finder *servers
 	})
 }
 
-// contest has what the routes of one Gateway have got so far.
-type contest struct {
+// gatewayAllocation has what the routes of one Gateway have got so far.
+type gatewayAllocation struct {
 	limits    Limits
 	routes    int
-	listeners map[string]*holdings
+	listeners map[string]*listenerAllocation
 	// last is the youngest route that the Gateway has accepted.
 	last *routes.Route
 	// hasGRPC: without a GRPCRoute, no HTTPRoute has a rival.
@@ -95,24 +95,24 @@ type contest struct {
 	isFull bool
 }
 
-// holdings are those of one listener.
-type holdings struct {
+// listenerAllocation are those of one listener.
+type listenerAllocation struct {
 	routes int
 	last   *routes.Route
 	// domains have the kind of their routes as the key.
 	domains map[string]sets.Set[string]
 }
 
-func holdContest(gateway types.NamespacedName, oldestFirst []*claimant, limits Limits, countServers func(*backends.Backend) int) (setbacks []setback) {
-	c := &contest{limits: limits, listeners: map[string]*holdings{}, countServers: countServers, backends: sets.New[string]()}
-	c.hasGRPC = slices.ContainsFunc(oldestFirst, func(c *claimant) bool { return c.route.Kind == cluster.GRPCRoute })
+func allocateGateway(gateway types.NamespacedName, oldestFirst []*routeCandidate, limits Limits, countServers func(*backends.Backend) int) (setbacks []reducedRequest) {
+	c := &gatewayAllocation{limits: limits, listeners: map[string]*listenerAllocation{}, countServers: countServers, backends: sets.New[string]()}
+	c.hasGRPC = slices.ContainsFunc(oldestFirst, func(c *routeCandidate) bool { return c.route.Kind == cluster.GRPCRoute })
 	for _, claimant := range oldestFirst {
 		for i := range claimant.claims {
 			if claimant.claims[i].gateway != gateway {
 				continue
 			}
 			if left := c.admit(claimant.route, &claimant.claims[i]); left != nil {
-				setbacks = append(setbacks, setback{claimant.route.Ref, i, *left})
+				setbacks = append(setbacks, reducedRequest{claimant.route.Ref, i, *left})
 			}
 		}
 	}
@@ -120,7 +120,7 @@ func holdContest(gateway types.NamespacedName, oldestFirst []*claimant, limits L
 }
 
 // admit gives a route what older ones have left of a claim. It returns that, or nil if it is all.
-func (c *contest) admit(r *routes.Route, wanted *claim) *claim {
+func (c *gatewayAllocation) admit(r *routes.Route, wanted *parentRequest) *parentRequest {
 	isNew := c.last != r
 	if isNew && c.limits.Routes.IsExceededBy(c.routes+1) {
 		return new(wanted.unread(report.Newf(ReasonLimitExceeded, "The Gateway has %d older routes, which is the limit; use another Gateway", c.limits.Routes)))
@@ -147,10 +147,10 @@ func (c *contest) admit(r *routes.Route, wanted *claim) *claim {
 	return &left
 }
 
-func (c *contest) holdingsOf(p Place) *holdings {
+func (c *gatewayAllocation) allocationOf(p ListenerBinding) *listenerAllocation {
 	h := c.listeners[p.ID]
 	if h == nil {
-		h = &holdings{domains: map[string]sets.Set[string]{}}
+		h = &listenerAllocation{domains: map[string]sets.Set[string]{}}
 		c.listeners[p.ID] = h
 	}
 	return h
@@ -160,12 +160,12 @@ func (c *contest) holdingsOf(p Place) *holdings {
 var rivals = map[string]string{cluster.HTTPRoute: cluster.GRPCRoute, cluster.GRPCRoute: cluster.HTTPRoute}
 
 // withoutRivals leaves out the listeners on which an older route of the other kind has one of the host names.
-func (c *contest) withoutRivals(r *routes.Route, places []Place) []Place {
+func (c *gatewayAllocation) withoutRivals(r *routes.Route, places []ListenerBinding) []ListenerBinding {
 	if !c.hasGRPC {
 		return places
 	}
-	hasRival := func(p Place) bool {
-		held := c.holdingsOf(p).domains[rivals[r.Kind]]
+	hasRival := func(p ListenerBinding) bool {
+		held := c.allocationOf(p).domains[rivals[r.Kind]]
 		return len(held) > 0 && slices.ContainsFunc(p.Domains, func(domain string) bool { return intersectsAny(domain, held) })
 	}
 	if !slices.ContainsFunc(places, hasRival) {
@@ -187,12 +187,12 @@ func intersectsAny(domain string, others sets.Set[string]) bool {
 }
 
 // refusal returns why a route cannot have the places that its rivals have left.
-func (c *contest) refusal(r *routes.Route, places []Place) report.Problem {
+func (c *gatewayAllocation) refusal(r *routes.Route, places []ListenerBinding) report.Problem {
 	if len(places) == 0 {
 		return report.New(ReasonHostnameConflict, "An older route of another kind has the same hostname on the listener; use another hostname")
 	}
 	for _, p := range places {
-		if h := c.holdingsOf(p); h.last != r && c.limits.RoutesPerListener.IsExceededBy(h.routes+1) {
+		if h := c.allocationOf(p); h.last != r && c.limits.RoutesPerListener.IsExceededBy(h.routes+1) {
 			return report.Newf(ReasonLimitExceeded, "Listener %q has %d older routes, which is the limit; use another listener", p.Name, c.limits.RoutesPerListener)
 		}
 	}
@@ -200,7 +200,7 @@ func (c *contest) refusal(r *routes.Route, places []Place) report.Problem {
 }
 
 // reserveEndpoints counts the addresses of the backends that no older route has, unless they are too many.
-func (c *contest) reserveEndpoints(r *routes.Route) report.Problem {
+func (c *gatewayAllocation) reserveEndpoints(r *routes.Route) report.Problem {
 	if c.limits.Endpoints == 0 {
 		return report.Problem{}
 	}
@@ -223,10 +223,10 @@ func (c *contest) reserveEndpoints(r *routes.Route) report.Problem {
 
 // occupy notes that a route has some places. All connections for a domain go to one route, so it returns the places without the
 // domains that older ones have, and the names of those listeners.
-func (c *contest) occupy(r *routes.Route, places []Place) (left []Place, shared []string) {
+func (c *gatewayAllocation) occupy(r *routes.Route, places []ListenerBinding) (left []ListenerBinding, shared []string) {
 	left = places
 	for i, p := range places {
-		h := c.holdingsOf(p)
+		h := c.allocationOf(p)
 		if h.last == r {
 			continue // An earlier parentRef has selected the listener too.
 		}

@@ -59,8 +59,8 @@ type Backend struct {
 	OfModel ModelPort
 	// HasTLSPolicy: the protocol is TCP, and a BackendTLSPolicy applies to the port.
 	HasTLSPolicy bool
-	// IsReserve: it is an AIService with spec.fallback.
-	IsReserve bool
+	// IsFallback: it is an AIService with spec.fallback.
+	IsFallback bool
 	// Picker selects the servers of an InferencePool. FailsOpen: they also get requests without its answer.
 	Picker    *Backend
 	FailsOpen bool
@@ -78,11 +78,11 @@ type Backends struct {
 	cluster *cluster.Cluster
 	// tlsPolicies counts the BackendTLSPolicies of a port, and without its name those of the whole Service.
 	tlsPolicies *memo.Table[servicePort, []struct{}]
-	find        func(ID) found
+	find        func(ID) lookupResult
 }
 
-// found has either a backend, or the reason why there is none.
-type found struct {
+// lookupResult has either a backend, or the reason why there is none.
+type lookupResult struct {
 	backend *Backend
 	problem report.Problem
 }
@@ -90,9 +90,9 @@ type found struct {
 // New adds the step.
 func New(c *cluster.Cluster) *Backends {
 	b := &Backends{cluster: c, tlsPolicies: memo.Count(c.Policies, portsWithTLS)}
-	b.find = memo.Func(c.Graph, func(wanted ID) found {
+	b.find = memo.Func(c.Graph, func(wanted ID) lookupResult {
 		backend, problem := b.read(wanted)
-		return found{backend, problem}
+		return lookupResult{backend, problem}
 	})
 	return b
 }
@@ -175,6 +175,6 @@ func (b *Backends) provider(wanted ID) (*Backend, report.Problem) {
 		return nil, onlyForHTTPRoutes(wanted.Ref)
 	}
 	result := newBackend(ID{Ref: wanted.Ref, Protocol: ir.HTTP1}, true)
-	result.IsReserve = s.Spec.Fallback
+	result.IsFallback = s.Spec.Fallback
 	return result, report.Problem{}
 }

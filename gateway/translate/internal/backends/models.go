@@ -91,15 +91,15 @@ func (b *Backends) withTurn(s demand.Settings, status *workloadv1alpha1.TurnStat
 	if s.Yield == 0 {
 		return s
 	}
-	var t turn.Turn
+	var t turn.State
 	if own, exists := b.cluster.Routes.Get(cluster.Ref{Kind: cluster.HTTPRoute, NamespacedName: models.RouteOf(s.Model)}).(*gatewayv1.HTTPRoute); exists {
 		t = turn.Of(own)
 	}
-	trouble := turn.Trouble(conditions).Reason
-	s.HoldsRequests, s.WaitsForTurn = t.Phase.HoldsRequests(), t.Phase == turn.Waiting
-	s.WaitsForQuota = s.WaitsForTurn && t.Cause.IsQuota || t.SitsOut() && t.Failure.IsQuota
-	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonNoRoom, trouble == turn.ReasonFailedToStart || t.SitsOut() && !t.Failure.IsQuota
-	s.FreesRoom = turn.FreesRoom(status)
+	trouble := turn.StartupProblem(conditions).Reason
+	s.HoldsRequests, s.WaitsForTurn = t.Phase.BuffersRequests(), t.Phase == turn.Waiting
+	s.WaitsForQuota = s.WaitsForTurn && t.Cause.IsQuota || t.IsBackingOff() && t.Failure.IsQuota
+	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonLacksCapacity, trouble == turn.ReasonFailedToStart || t.IsBackingOff() && !t.Failure.IsQuota
+	s.FreesRoom = turn.FreesCapacity(status)
 	if s.WaitsForTurn && t.Cause.IsLasting {
 		s.RetryAfter = turn.LastingWait
 	}

@@ -26,25 +26,25 @@ const (
 // KeyPair is what data planes get of a Secret, in PEM.
 type KeyPair struct {
 	Chain, Key []byte
-	// Fault continues "Secret NAME". It is empty if the pair is valid.
-	Fault string
+	// Problem continues "Secret NAME". It is empty if the pair is valid.
+	Problem string
 }
 
 // ReadKeyPair returns the certificate of a Secret, which can be nil.
 func ReadKeyPair(secret *corev1.Secret, use Use, envoy bool) KeyPair {
 	if secret == nil {
-		return KeyPair{Fault: "does not exist"}
+		return KeyPair{Problem: "does not exist"}
 	}
 	chain, key := secret.Data[corev1.TLSCertKey], secret.Data[corev1.TLSPrivateKeyKey]
 	pair, err := tls.X509KeyPair(chain, key)
 	if err == nil && envoy {
 		if err := checkForEnvoy(&pair, use); err != nil {
-			return KeyPair{Fault: err.Error()}
+			return KeyPair{Problem: err.Error()}
 		}
 		chain, key, err = plainPEM(&pair)
 	}
 	if err != nil {
-		return KeyPair{Fault: fmt.Sprintf("must have a certificate in %s and its private key in %s: %v", corev1.TLSCertKey, corev1.TLSPrivateKeyKey, err)}
+		return KeyPair{Problem: fmt.Sprintf("must have a certificate in %s and its private key in %s: %v", corev1.TLSCertKey, corev1.TLSPrivateKeyKey, err)}
 	}
 	return KeyPair{Chain: chain, Key: key}
 }

@@ -47,8 +47,8 @@ type Cluster struct {
 	KeySets *memo.Table[string, policies.KeySet]
 	// FrontendValidations have the listeners of each Gateway that have tls.frontendValidation.
 	FrontendValidations *memo.Table[types.NamespacedName, []gatewayv1.SectionName]
-	// NodeTroubles are by the name of the node.
-	NodeTroubles *memo.Table[string, models.NodeTrouble]
+	// NodeHealth are by the name of the node.
+	NodeHealth *memo.Table[string, models.NodeHealth]
 
 	namespaces *memo.Table[types.NamespacedName, *corev1.Namespace]
 	// grants have the namespace of the objects that may be referred to.
@@ -100,7 +100,7 @@ func New() *Cluster {
 	c.Plugins = fromMap(c, func(o *Objects) map[types.NamespacedName]*policies.Plugin { return o.Plugins })
 	c.KeySets = fromMap(c, func(o *Objects) map[string]policies.KeySet { return o.KeySets })
 	c.FrontendValidations = fromMap(c, frontendValidationsOf)
-	c.NodeTroubles = fromMap(c, nodeTroublesOf)
+	c.NodeHealth = fromMap(c, nodeTroublesOf)
 	c.parameters = fromMap(c, parametersOf)
 	c.autoscaled = fromMap(c, autoscaledOf)
 	c.httpProxy = fromMap(c, func(o *Objects) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })

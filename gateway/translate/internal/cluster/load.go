@@ -103,10 +103,10 @@ func parametersOf(o *Objects) map[parameter]string {
 	return all
 }
 
-func nodeTroublesOf(o *Objects) map[string]models.NodeTrouble {
-	all := map[string]models.NodeTrouble{}
+func nodeTroublesOf(o *Objects) map[string]models.NodeHealth {
+	all := map[string]models.NodeHealth{}
 	for _, node := range o.Nodes {
-		if trouble := models.TroubleOf(node); trouble != models.NodeIsWell {
+		if trouble := models.NodeHealthOf(node); trouble != models.NodeIsHealthy {
 			all[node.Name] = trouble
 		}
 	}

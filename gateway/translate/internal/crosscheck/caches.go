@@ -40,21 +40,21 @@ var causeMessages = [...]string{
 	partlySalted:      "SGLang uses cache_salt only to generate text, so embeddings, reranking and scoring on %s are not isolated; use vLLM for those",
 }
 
-// gap is a route or a backend on which clients share a cache.
-type gap struct {
+// isolationGap is a route or a backend on which clients share a cache.
+type isolationGap struct {
 	cause  cause
 	object cluster.Ref
 }
 
-func (g gap) String() string { return g.object.Kind + " " + g.object.NamespacedName.String() }
+func (g isolationGap) String() string { return g.object.Kind + " " + g.object.NamespacedName.String() }
 
-func compareGaps(a, b gap) int {
+func compareGaps(a, b isolationGap) int {
 	return cmp.Or(cmp.Compare(a.cause, b.cause), strings.Compare(a.object.Kind, b.object.Kind), cluster.CompareNames(a.object.NamespacedName, b.object.NamespacedName))
 }
 
-type gapOfPolicy struct {
+type isolationGapOfPolicy struct {
 	policyOnGateway
-	gap
+	isolationGap
 }
 
 // servedName is a model name that a route matches. A fallback is looked up only in the namespace of its route.
@@ -73,7 +73,7 @@ type isolation struct {
 type caches struct {
 	cluster     *cluster.Cluster
 	attachments *attachment.Attachments
-	gaps        *memo.Table[policyOnGateway, []gap]
+	gaps        *memo.Table[policyOnGateway, []isolationGap]
 	// routesByName resolves fallbacks, whose own routes need not have any policy.
 	routesByName *memo.Table[servedName, []cluster.Ref]
 	causesOf     func(backend cluster.Ref) []cause
@@ -81,14 +81,14 @@ type caches struct {
 	isolationOf func(chain) isolation
 }
 
-func newCaches(c *cluster.Cluster, attachments *attachment.Attachments, passages *memo.Table[cluster.Ref, *[]passage]) *caches {
+func newCaches(c *cluster.Cluster, attachments *attachment.Attachments, passages *memo.Table[cluster.Ref, *[]requestFlow]) *caches {
 	all := &caches{cluster: c, attachments: attachments}
 	all.causesOf, all.isolationOf = memo.Func(c.Graph, all.findCauses), memo.Func(c.Graph, all.findIsolation)
 	byName := func(a, b cluster.Ref) int {
 		return cmp.Or(strings.Compare(a.Kind, b.Kind), strings.Compare(a.Name, b.Name))
 	}
 	all.routesByName = memo.Group(attachments.Routes, byName, func(name cluster.Ref, a *attachment.Attachment, put func(servedName, cluster.Ref)) {
-		for _, place := range a.Places {
+		for _, place := range a.Bindings {
 			for _, rule := range a.Route.Rules {
 				if model := routes.ModelOf(rule.Route); model != "" {
 					put(servedName{place.Gateway, name.Namespace, model}, name)
@@ -96,9 +96,9 @@ func newCaches(c *cluster.Cluster, attachments *attachment.Attachments, passages
 			}
 		}
 	})
-	all.gaps = memo.Group(memo.Each(passages, all.gapsOf), compareGaps, func(_ cluster.Ref, found *[]gapOfPolicy, put func(policyOnGateway, gap)) {
+	all.gaps = memo.Group(memo.Each(passages, all.gapsOf), compareGaps, func(_ cluster.Ref, found *[]isolationGapOfPolicy, put func(policyOnGateway, isolationGap)) {
 		for _, one := range *found {
-			put(one.policyOnGateway, one.gap)
+			put(one.policyOnGateway, one.isolationGap)
 		}
 	})
 	return all
@@ -118,25 +118,25 @@ func (all *caches) findIsolation(c chain) (found isolation) {
 	return found
 }
 
-func (all *caches) gapsOf(route cluster.Ref, passages *[]passage) *[]gapOfPolicy {
-	var found []gapOfPolicy
+func (all *caches) gapsOf(route cluster.Ref, passages *[]requestFlow) *[]isolationGapOfPolicy {
+	var found []isolationGapOfPolicy
 	for _, way := range *passages {
 		required := all.isolationOf(way.chain)
 		if len(required.policies) == 0 || way.isClosed {
 			continue
 		}
-		var gaps []gap
+		var gaps []isolationGap
 		if !required.authenticates && len(way.backends) > 0 {
-			gaps = append(gaps, gap{noAuthentication, route})
+			gaps = append(gaps, isolationGap{noAuthentication, route})
 		}
 		for _, object := range all.receivers(route, way) {
 			for _, why := range all.causesOf(object) {
-				gaps = append(gaps, gap{why, object})
+				gaps = append(gaps, isolationGap{why, object})
 			}
 		}
 		for _, name := range required.policies {
 			for _, g := range gaps {
-				found = append(found, gapOfPolicy{policyOnGateway{name, way.gateway}, g})
+				found = append(found, isolationGapOfPolicy{policyOnGateway{name, way.gateway}, g})
 			}
 		}
 	}
@@ -147,10 +147,10 @@ func (all *caches) gapsOf(route cluster.Ref, passages *[]passage) *[]gapOfPolicy
 }
 
 // receivers returns all objects that can get the prompts of a passage: its backends and mirrors, including the fallback's.
-func (all *caches) receivers(route cluster.Ref, way passage) []cluster.Ref {
-	ways := []passage{way}
+func (all *caches) receivers(route cluster.Ref, way requestFlow) []cluster.Ref {
+	ways := []requestFlow{way}
 	if name := all.attachments.Routes.Get(route).Route.Choice.Fallback; name != "" {
-		var fallback passage
+		var fallback requestFlow
 		for _, ref := range all.routesByName.Get(servedName{way.gateway, route.Namespace, name}) {
 			other := all.attachments.Routes.Get(ref).Route
 			for _, rule := range other.Rules {
@@ -185,7 +185,7 @@ func (all *caches) findCauses(object cluster.Ref) (causes []cause) {
 	if ms == nil {
 		return nil
 	}
-	origins := models.NewOrigins(ms, all.cluster.Revisions.Get(object.NamespacedName))
+	origins := models.NewPodRevisions(ms, all.cluster.Revisions.Get(object.NamespacedName))
 	for _, e := range origins.Engines(all.cluster.PodsOfModel(object)) {
 		switch e {
 		case engine.VLLM:

@@ -20,11 +20,11 @@ import (
 type clients struct {
 	// chains are those that each policy is a part of. Closed routes are left out, since the policy with the keys may be missing.
 	chains *memo.Table[cluster.Ref, []chain]
-	finder func(cluster.Ref) *tokenrules.Finder
+	finder func(cluster.Ref) *tokenrules.Authenticator
 }
 
-func newClients(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]passage]) *clients {
-	distinct := memo.Count(passages, func(all *[]passage, put func(chain)) {
+func newClients(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]requestFlow]) *clients {
+	distinct := memo.Count(passages, func(all *[]requestFlow, put func(chain)) {
 		for _, p := range *all {
 			if !p.isClosed {
 				put(p.chain)
@@ -36,10 +36,10 @@ func newClients(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]passage
 			put(policy, one)
 		}
 	})
-	return &clients{chains, memo.Func(c.Graph, func(name cluster.Ref) *tokenrules.Finder { return finderOf(c, name) })}
+	return &clients{chains, memo.Func(c.Graph, func(name cluster.Ref) *tokenrules.Authenticator { return finderOf(c, name) })}
 }
 
-func finderOf(c *cluster.Cluster, name cluster.Ref) *tokenrules.Finder {
+func finderOf(c *cluster.Cluster, name cluster.Ref) *tokenrules.Authenticator {
 	p := tokenPolicy(c, name)
 	if p == nil {
 		return nil
@@ -50,13 +50,13 @@ func finderOf(c *cluster.Cluster, name cluster.Ref) *tokenrules.Finder {
 			keys, _ = tokenpolicy.ReadKeys(secret.Data) // The status of that policy has the problems.
 		}
 	}
-	return tokenrules.NewFinder(p, keys)
+	return tokenrules.NewAuthenticator(p, keys)
 }
 
 // waysTo returns the Finders above a policy in each of some chains.
-func (c *clients) waysTo(name cluster.Ref, chains []chain) (ways []tokenrules.Way) {
+func (c *clients) waysTo(name cluster.Ref, chains []chain) (ways []tokenrules.AuthenticatorChain) {
 	for _, one := range chains {
-		var way tokenrules.Way
+		var way tokenrules.AuthenticatorChain
 		all := one.policies()
 		for _, above := range all[:slices.Index(all, name)] {
 			if f := c.finder(above); f != nil {
@@ -77,7 +77,7 @@ func (c *clients) problem(name cluster.Ref, p *gangwayv1alpha1.TokenPolicy, gate
 	if len(p.Spec.Clients)+len(p.Spec.AllowedClients) == 0 || len(c.chains.Get(name)) == 0 {
 		return report.Problem{}
 	}
-	finders := tokenrules.NearestFinders(c.waysTo(name, c.chains.Get(name)))
+	finders := tokenrules.NearestAuthenticators(c.waysTo(name, c.chains.Get(name)))
 	return problemOf(conditions.ReasonUnknownClient, tokenrules.UnknownClients(p, finders...))
 }
 
@@ -91,7 +91,7 @@ func (c *clients) note(name cluster.Ref, p *gangwayv1alpha1.TokenPolicy) string 
 	if len(p.Spec.Clients) == 0 || len(p.Spec.AllowedClients) > 0 || !admitsUnlisted || !slices.ContainsFunc(policies.TargetsOf(p), isRoute) {
 		return ""
 	}
-	if len(tokenrules.NearestFinders(c.waysTo(name, c.chains.Get(name)))) == 0 {
+	if len(tokenrules.NearestAuthenticators(c.waysTo(name, c.chains.Get(name)))) == 0 {
 		return ""
 	}
 	return "spec.clients does not block other clients; to make the route private, set allowedClients."

@@ -30,7 +30,7 @@ import (
 
 // New adds the step. It returns the status of each policy, with what the step has found.
 func New(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[cluster.Ref, *[]gatewayv1.PolicyAncestorStatus] {
-	passages := newPassages(c, attachments, all)
+	passages := newRequestFlows(c, attachments, all)
 	prices, clients := newPrices(c, passages), newClients(c, passages)
 	caches := newCaches(c, attachments, passages)
 	return memo.Each(all.Outcomes, func(name cluster.Ref, o *targets.Outcome) *[]gatewayv1.PolicyAncestorStatus {

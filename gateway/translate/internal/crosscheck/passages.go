@@ -19,8 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// passage is what the requests of some rules of a route pass, and where they end.
-type passage struct {
+// requestFlow is what the requests of some rules of a route pass, and where they end.
+type requestFlow struct {
 	chain
 	// isClosed: a policy cannot be enforced, and is missing in the chain.
 	isClosed bool
@@ -59,24 +59,24 @@ type backend struct {
 	isModel bool
 }
 
-// newPassages returns those of each route. They do not depend on the content of policies, and no route is looked at unless
+// newRequestFlows returns those of each route. They do not depend on the content of policies, and no route is looked at unless
 // a policy needs that.
-func newPassages(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[cluster.Ref, *[]passage] {
+func newRequestFlows(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[cluster.Ref, *[]requestFlow] {
 	count := memo.Count(c.Policies, func(o metav1.Object, put func(struct{})) {
-		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && needsPassages(p) {
+		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && needsRequestFlows(p) {
 			put(struct{}{})
 		}
 	})
 	// Routes read this instead of the count, which changes with each new policy.
 	anyPolicy := memo.Each(count, func(struct{}, []struct{}) *struct{} { return &struct{}{} })
-	return memo.Each(attachments.Routes, func(_ cluster.Ref, a *attachment.Attachment) *[]passage {
+	return memo.Each(attachments.Routes, func(_ cluster.Ref, a *attachment.Attachment) *[]requestFlow {
 		if anyPolicy.Get(struct{}{}) == nil {
 			return nil
 		}
-		var found []passage
-		for _, place := range a.Places {
+		var found []requestFlow
+		for _, place := range a.Bindings {
 			for _, rule := range a.Route.Rules {
-				next := passageOf(place.Gateway, all.ForRule(place.Point, a.Route.Ref, rule.Section))
+				next := requestFlowOf(place.Gateway, all.ForRule(place.AttachPoint, a.Route.Ref, rule.Section))
 				if next.names == "" {
 					continue
 				}
@@ -93,8 +93,8 @@ func newPassages(c *cluster.Cluster, attachments *attachment.Attachments, all *t
 	})
 }
 
-// needsPassages is false for the most common policy, which has the keys and limits of a whole Gateway.
-func needsPassages(p *gangwayv1alpha1.TokenPolicy) bool {
+// needsRequestFlows is false for the most common policy, which has the keys and limits of a whole Gateway.
+func needsRequestFlows(p *gangwayv1alpha1.TokenPolicy) bool {
 	switch {
 	case policies.Spending(&p.Spec) != nil, p.Spec.Scope == tokenpolicy.ScopeUser, policies.IsolatesCaches(&p.Spec):
 		return true
@@ -104,17 +104,17 @@ func needsPassages(p *gangwayv1alpha1.TokenPolicy) bool {
 	return len(p.Spec.Clients)+len(p.Spec.AllowedClients) > 0
 }
 
-func passageOf(gateway types.NamespacedName, on targets.OnRule) passage {
+func requestFlowOf(gateway types.NamespacedName, on targets.OnRule) requestFlow {
 	var names []string
 	for _, filter := range on.Filters {
 		if filter.Name == tokenpolicy.Filter {
 			names = append(names, filter.Policy)
 		}
 	}
-	return passage{chain: chain{gateway, strings.Join(names, " ")}, isClosed: on.Failure != nil}
+	return requestFlow{chain: chain{gateway, strings.Join(names, " ")}, isClosed: on.Failure != nil}
 }
 
-func (p *passage) addBackends(route *routes.Route, rule routes.Rule) {
+func (p *requestFlow) addBackends(route *routes.Route, rule routes.Rule) {
 	for _, m := range rule.Mirrors {
 		if b := route.Backend(m.Backend); b != nil {
 			p.mirrors = append(p.mirrors, cmp.Or(b.OfModel.Model, b.ID.Ref))

@@ -42,8 +42,8 @@ type entry struct {
 	name   string
 }
 
-// charge is a backend behind a policy that keeps usage.
-type charge struct {
+// billedBackend is a backend behind a policy that keeps usage.
+type billedBackend struct {
 	policyOnGateway
 	backend
 	// matched are the names in the policy's prices that match the backend.
@@ -52,7 +52,7 @@ type charge struct {
 	escapesBudget bool
 }
 
-func newPrices(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]passage]) *prices {
+func newPrices(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]requestFlow]) *prices {
 	p := &prices{}
 	p.rules = memo.Each(c.Policies, func(_ cluster.Ref, o metav1.Object) *spending.Rules {
 		if policy, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy {
@@ -61,21 +61,21 @@ func newPrices(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]passage]
 		return nil
 	})
 	charges := memo.Each(passages, p.chargesOf)
-	p.withoutPrice = memo.Group(charges, strings.Compare, func(_ cluster.Ref, all *[]charge, put func(policyOnGateway, string)) {
+	p.withoutPrice = memo.Group(charges, strings.Compare, func(_ cluster.Ref, all *[]billedBackend, put func(policyOnGateway, string)) {
 		for _, one := range *all {
 			if one.escapesBudget {
 				put(one.policyOnGateway, one.id)
 			}
 		}
 	})
-	p.matches = memo.Count(charges, func(all *[]charge, put func(entry)) {
+	p.matches = memo.Count(charges, func(all *[]billedBackend, put func(entry)) {
 		for _, one := range *all {
 			for _, name := range one.matched {
 				put(entry{one.policy, name})
 			}
 		}
 	})
-	p.models = memo.Group(charges, compareModels, func(_ cluster.Ref, all *[]charge, put func(cluster.Ref, backend)) {
+	p.models = memo.Group(charges, compareModels, func(_ cluster.Ref, all *[]billedBackend, put func(cluster.Ref, backend)) {
 		for _, one := range *all {
 			if one.isModel {
 				put(one.policy, one.backend)
@@ -108,8 +108,8 @@ func modelNamed(c *cluster.Cluster, object cluster.Ref) metav1.Object {
 	return nil
 }
 
-func (p *prices) chargesOf(_ cluster.Ref, passages *[]passage) *[]charge {
-	var found []charge
+func (p *prices) chargesOf(_ cluster.Ref, passages *[]requestFlow) *[]billedBackend {
+	var found []billedBackend
 	for _, way := range *passages {
 		pricings := make([]spending.Pricing, len(way.backends))
 		for i, b := range way.backends {
@@ -127,7 +127,7 @@ func (p *prices) chargesOf(_ cluster.Ref, passages *[]passage) *[]charge {
 					return !isListed
 				})
 				pricings[i].Pass(rules, false) // The price in a budget does not depend on which policy finds the client.
-				found = append(found, charge{policyOnGateway{policy, way.gateway}, b, matched, isInMoney && b.isModel && !pricings[i].InBudget.IsListed})
+				found = append(found, billedBackend{policyOnGateway{policy, way.gateway}, b, matched, isInMoney && b.isModel && !pricings[i].InBudget.IsListed})
 			}
 		}
 	}

@@ -30,7 +30,7 @@ func TestRedirectPort(t *testing.T) {
 		{"the default port of another scheme is not omitted", "HTTPS", 80, ir.Redirect{Host: "a"}, 80},
 		{"a default port of the HTTPRoute is omitted too", "HTTP", 80, ir.Redirect{Scheme: "https", Port: 443}, 0},
 	} {
-		if got := redirectPort(&c.redirect, &listeners.Point{Protocol: c.protocol, Port: c.port}); got != c.want {
+		if got := redirectPort(&c.redirect, &listeners.AttachPoint{Protocol: c.protocol, Port: c.port}); got != c.want {
 			t.Errorf("%s: the port is %d, want %d", c.rule, got, c.want)
 		}
 	}

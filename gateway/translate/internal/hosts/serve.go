@@ -22,7 +22,7 @@ type placement struct {
 
 func serve(a *attachment.Attachment, policies *targets.Policies) (placements []placement) {
 	r := a.Route
-	for _, place := range a.Places {
+	for _, place := range a.Bindings {
 		if len(place.Domains) == 0 {
 			continue
 		}
@@ -32,9 +32,9 @@ func serve(a *attachment.Attachment, policies *targets.Policies) (placements []p
 		for i := range r.Rules {
 			rule := &r.Rules[i]
 			if i == 0 || rule.Section != r.Rules[i-1].Section {
-				applying = policies.ForRule(place.Point, r.Ref, rule.Section)
+				applying = policies.ForRule(place.AttachPoint, r.Ref, rule.Section)
 			}
-			served := withRedirectPort(withPolicies(withEncryption(rule.Route, r, place), applying), place.Point)
+			served := withRedirectPort(withPolicies(withEncryption(rule.Route, r, place), applying), place.AttachPoint)
 			entries[i] = entry{rule, r, place.ID, served}
 		}
 		placements = append(placements, placement{place.Table, place.Domains, entries})
@@ -56,7 +56,7 @@ func withPolicies(rule *ir.Route, applying targets.OnRule) *ir.Route {
 	return &served
 }
 
-func withEncryption(rule *ir.Route, source *routes.Route, place attachment.Place) *ir.Route {
+func withEncryption(rule *ir.Route, source *routes.Route, place attachment.ListenerBinding) *ir.Route {
 	if !slices.ContainsFunc(source.Backends, place.Encrypts) {
 		return rule
 	}
@@ -70,7 +70,7 @@ func withEncryption(rule *ir.Route, source *routes.Route, place attachment.Place
 	return &served
 }
 
-func withRedirectPort(rule *ir.Route, l *listeners.Point) *ir.Route {
+func withRedirectPort(rule *ir.Route, l *listeners.AttachPoint) *ir.Route {
 	if rule.Redirect == nil {
 		return rule
 	}
@@ -82,7 +82,7 @@ func withRedirectPort(rule *ir.Route, l *listeners.Point) *ir.Route {
 
 // redirectPort returns the port of the HTTPRoute, the default one of its scheme, or that of the listener. It returns 0 if
 // the new URL needs none and data planes would not keep one of the request.
-func redirectPort(r *ir.Redirect, l *listeners.Point) int32 {
+func redirectPort(r *ir.Redirect, l *listeners.AttachPoint) int32 {
 	defaults := map[string]int32{"http": 80, "https": 443}
 	scheme := strings.ToLower(string(l.Protocol))
 	port := cmp.Or(r.Port, defaults[r.Scheme], l.Port)

@@ -40,10 +40,10 @@ func findShadowedModels(entries []entry, own int, known *comparisons) (findings 
 		case e.source == nil:
 		case !e.source.IsOfModel:
 			users = append(users, e)
-		case e.IsUnlisted || e.Shares && slices.ContainsFunc(reached[e.teamName()], overlaps):
+		case e.IsUnlisted || e.SharesAlias && slices.ContainsFunc(reached[e.teamName()], overlaps):
 		default:
 			at := slices.IndexFunc(users, func(user entry) bool { return user.shadows(e, i >= own, known) })
-			if at < 0 && e.Shares {
+			if at < 0 && e.SharesAlias {
 				reached[e.teamName()] = append(reached[e.teamName()], e.Match.Path)
 			}
 			if at >= 0 && !found.Has(e.source.Ref) {

@@ -26,7 +26,7 @@ func (e entry) exactName() string {
 }
 
 func (e entry) sharesAliasWith(other entry) bool {
-	return e.Shares && other.Shares && e.teamName() == other.teamName()
+	return e.SharesAlias && other.SharesAlias && e.teamName() == other.teamName()
 }
 
 func (e entry) forwards() bool { return len(e.Backends) > 0 && e.served.Closed == "" }
@@ -36,7 +36,7 @@ func (e entry) forwards() bool { return len(e.Backends) > 0 && e.served.Closed =
 func heaviestFirst(entries []entry) []entry {
 	positions := map[teamName][]int{}
 	for i, e := range entries {
-		if e.Shares {
+		if e.SharesAlias {
 			positions[e.teamName()] = append(positions[e.teamName()], i)
 		}
 	}

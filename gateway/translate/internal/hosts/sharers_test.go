@@ -19,10 +19,10 @@ func TestAnnotationsBecomeRulesOnlyOnTheRouteOfAModel(t *testing.T) {
 	}{
 		"both": {
 			sample{weight: "90", fallback: "small", path: "/v1"},
-			[]reach.Rules{{Fallback: "small"}, {Alias: "chat", Model: "a", Shares: true, Weight: 90, Fallback: "small"}, {Unlisted: true}, {Unlisted: true}},
+			[]reach.Rules{{Fallback: "small"}, {Alias: "chat", Model: "a", SharesAlias: true, Weight: 90, Fallback: "small"}, {Unlisted: true}, {Unlisted: true}},
 			"",
 		},
-		"a deleted model":   {sample{weight: "0", lacksModel: true}, []reach.Rules{{}, {Alias: "chat", Model: "a", Shares: true}}, ""},
+		"a deleted model":   {sample{weight: "0", lacksModel: true}, []reach.Rules{{}, {Alias: "chat", Model: "a", SharesAlias: true}}, ""},
 		"neither":           {sample{}, plain, ""},
 		"no number":         {sample{weight: "10%"}, plain, `is "10%", which has no effect; set gatewayRef.weight to a whole number from 0 to 1000000`},
 		"negative":          {sample{weight: "-1"}, plain, "from 0 to"},

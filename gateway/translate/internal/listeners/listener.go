@@ -24,9 +24,9 @@ var routeKinds = map[gatewayv1.ProtocolType][]string{
 	gatewayv1.UDPProtocolType:   {cluster.UDPRoute},
 }
 
-// Point is what a route keeps of a listener that it is attached to. It leaves out the certificates and the status, so that
+// AttachPoint is what a route keeps of a listener that it is attached to. It leaves out the certificates and the status, so that
 // their changes do not concern the route.
-type Point struct {
+type AttachPoint struct {
 	// ID is unique among the listeners of all Gateways.
 	ID       string
 	Gateway  types.NamespacedName
@@ -41,18 +41,18 @@ type Point struct {
 }
 
 // IsHTTP reports whether the listener selects a route for each request, not for each connection.
-func (p *Point) IsHTTP() bool {
+func (p *AttachPoint) IsHTTP() bool {
 	return p.Protocol == gatewayv1.HTTPProtocolType || p.Protocol == gatewayv1.HTTPSProtocolType
 }
 
 // hasTLS reports whether clients send a server name.
-func (p *Point) hasTLS() bool {
+func (p *AttachPoint) hasTLS() bool {
 	return p.Protocol == gatewayv1.HTTPSProtocolType || p.Protocol == gatewayv1.TLSProtocolType
 }
 
 // Listener is a listener of a Gateway or ListenerSet.
 type Listener struct {
-	*Point
+	*AttachPoint
 	// Hostname is empty for all host names.
 	Hostname string
 
@@ -69,7 +69,7 @@ type Listener struct {
 }
 
 func (r reader) listener(p *Parent, spec *gatewayv1.Listener) *Listener {
-	l := &Listener{spec: spec, Point: &Point{
+	l := &Listener{spec: spec, AttachPoint: &AttachPoint{
 		ID:      p.Kind + "/" + p.String() + "/" + string(spec.Name),
 		Gateway: p.Gateway, Parent: p.Ref, Name: string(spec.Name), Port: spec.Port, Protocol: spec.Protocol,
 	}}

@@ -34,7 +34,7 @@ func TestListenersOnOnePort(t *testing.T) {
 		"UDP has its own ports":     {"protocol: UDP", "protocol: TCP", "Accepted"},
 	} {
 		g := read(t, clustertest.Gateway("name: first, port: 1, "+c.first, "name: second, port: 1, "+c.second)).All.Get(gateway.NamespacedName)
-		for _, l := range g.Status(func(*Point) int { return 0 }).Listeners {
+		for _, l := range g.Status(func(*AttachPoint) int { return 0 }).Listeners {
 			if got := meta.FindStatusCondition(l.Conditions, "Accepted").Reason; got != c.reason {
 				t.Errorf("%s: listener %s has the reason %s, want %s", name, l.Name, got, c.reason)
 			}

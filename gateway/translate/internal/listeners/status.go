@@ -17,10 +17,10 @@ import (
 )
 
 // Status returns the status of a Gateway, given the number of routes of each listener.
-func (g *Gateway) Status(attachedRoutes func(*Point) int) *gatewayv1.GatewayStatus {
+func (g *Gateway) Status(attachedRoutes func(*AttachPoint) int) *gatewayv1.GatewayStatus {
 	status := &gatewayv1.GatewayStatus{Conditions: slices.Clip(g.conditions)}
 	for _, l := range g.Listeners {
-		status.Listeners = append(status.Listeners, l.status(attachedRoutes(l.Point), g.Generation))
+		status.Listeners = append(status.Listeners, l.status(attachedRoutes(l.AttachPoint), g.Generation))
 	}
 	if len(g.Sets) > 0 {
 		status.AttachedListenerSets = new(int32)
@@ -34,10 +34,10 @@ func (g *Gateway) Status(attachedRoutes func(*Point) int) *gatewayv1.GatewayStat
 }
 
 // SetStatus is Status for a ListenerSet.
-func (p *Parent) SetStatus(attachedRoutes func(*Point) int) *gatewayv1.ListenerSetStatus {
+func (p *Parent) SetStatus(attachedRoutes func(*AttachPoint) int) *gatewayv1.ListenerSetStatus {
 	status := &gatewayv1.ListenerSetStatus{Conditions: p.conditions}
 	for _, l := range p.Listeners {
-		status.Listeners = append(status.Listeners, gatewayv1.ListenerEntryStatus(l.status(attachedRoutes(l.Point), p.Generation)))
+		status.Listeners = append(status.Listeners, gatewayv1.ListenerEntryStatus(l.status(attachedRoutes(l.AttachPoint), p.Generation)))
 	}
 	return status
 }

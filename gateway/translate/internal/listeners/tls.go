@@ -86,8 +86,8 @@ func (r reader) certificate(from cluster.Ref, ref *gatewayv1.SecretObjectReferen
 		return ir.Secret{}, problem
 	}
 	pair := r.keyPair(keySource{to.NamespacedName, use, r.envoy})
-	if pair.Fault != "" {
-		return ir.Secret{}, report.Newf(gatewayv1.ListenerReasonInvalidCertificateRef, "Secret %s %s", to.NamespacedName, pair.Fault)
+	if pair.Problem != "" {
+		return ir.Secret{}, report.Newf(gatewayv1.ListenerReasonInvalidCertificateRef, "Secret %s %s", to.NamespacedName, pair.Problem)
 	}
 	return ir.Secret{Name: to.String(), Certificate: pair.Chain, Key: pair.Key}, report.Problem{}
 }

@@ -3,25 +3,25 @@ package memo
 // source and reader are the two ends of a link: entries of Tables of any type.
 type (
 	source interface {
-		firstReader() **link
+		firstReader() **dependency
 		dropIfUnused()
 	}
 	reader interface{ outdate() }
 )
 
-// link says that one entry has read another. The readers of an entry are a linked list, because a Gateway has thousands, and
+// dependency says that one entry has read another. The readers of an entry are a linked list, because a Gateway has thousands, and
 // each must be able to leave without a search.
-type link struct {
+type dependency struct {
 	source         source
 	reader         reader
-	previous, next *link
+	previous, next *dependency
 }
 
-func connect(r reader, sources []source) []link {
-	links := make([]link, len(sources))
+func connect(r reader, sources []source) []dependency {
+	links := make([]dependency, len(sources))
 	for i, s := range sources {
 		l, first := &links[i], s.firstReader()
-		*l = link{source: s, reader: r, next: *first}
+		*l = dependency{source: s, reader: r, next: *first}
 		if l.next != nil {
 			l.next.previous = l
 		}
@@ -30,7 +30,7 @@ func connect(r reader, sources []source) []link {
 	return links
 }
 
-func (g *Graph) disconnect(links []link) {
+func (g *Graph) disconnect(links []dependency) {
 	for i := range links {
 		l, first := &links[i], links[i].source.firstReader()
 		if l.next != nil {

@@ -66,8 +66,8 @@ type entry[K comparable, V any] struct {
 	table   *Table[K, V]
 	key     K
 	value   V
-	readers *link
-	reads   []link
+	readers *dependency
+	reads   []dependency
 	// batch is the position of its changes in a Group, counted from 1.
 	batch                         int32
 	exists, isOutdated, isChanged bool
@@ -213,4 +213,4 @@ func (e *entry[K, V]) dropIfUnused() {
 	delete(t.entries, e.key)
 }
 
-func (e *entry[K, V]) firstReader() **link { return &e.readers }
+func (e *entry[K, V]) firstReader() **dependency { return &e.readers }

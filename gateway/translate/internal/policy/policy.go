@@ -42,12 +42,12 @@ func Typed[P metav1.Object](f func(*cluster.Cluster, P, types.NamespacedName) Re
 
 // Result is what a policy becomes on a Gateway.
 type Result struct {
-	Verdict
+	StatusDetails
 	Effects
 }
 
-// Verdict is what the status says of a policy, whatever its targets are.
-type Verdict struct {
+// StatusDetails is what the status says of a policy, whatever its targets are.
+type StatusDetails struct {
 	// Invalid and Unresolved are the problems of the conditions Accepted and ResolvedRefs. Only the first stops the policy.
 	Invalid, Unresolved report.Problem
 	// Note is added to the message of an accepted policy.
@@ -61,9 +61,9 @@ type Verdict struct {
 type Effects struct {
 	// Filters handle the requests of the target. A backend has at most one. Those of an invalid policy are dropped.
 	Filters []ir.Filter
-	// IsGuard: if the policy is invalid, or its rule or listener is gone, routes respond with status 503 rather than be served
+	// IsAccessPolicy: if the policy is invalid, or its rule or listener is gone, routes respond with status 503 rather than be served
 	// without it. A guard that loses a conflict is only skipped.
-	IsGuard bool
+	IsAccessPolicy bool
 	// Authenticates: the policy asks for a key or a token. If it loses a conflict to one that does not, routes respond with status 503.
 	Authenticates bool
 	// IsPrivate: the policy admits only some clients. Routes respond with status 503 if it loses any conflict, or if neither it

@@ -42,9 +42,9 @@ func (r *reader) addReach() {
 		// A deleted model can lose its Service before its route. The rule then still shares the alias, so that the others answer.
 		if name := ModelOf(x.Route); name != "" && aliases[name] != "" && (len(x.Backends) > 0 || r.route.Choice.HasWeight) {
 			rules.Alias, rules.Model = name, aliases[name]
-			rules.Shares, rules.Weight = r.route.Choice.HasWeight, r.route.Choice.Weight
+			rules.SharesAlias, rules.Weight = r.route.Choice.HasWeight, r.route.Choice.Weight
 		}
-		r.rules[i].Shares = rules.Shares
+		r.rules[i].SharesAlias = rules.SharesAlias
 		if opensAll {
 			rules.Open = reach.AllPaths
 		} else if r.reachesModel(x.Route) {
@@ -111,7 +111,7 @@ func (r *reader) closeUnlistedPaths() {
 				Name: x.Name, Match: ir.Match{Path: AllPaths, Headers: x.Match.Headers},
 				Status: http.StatusNotFound, CORS: x.CORS, Filters: referTo(reach.Rules{Unlisted: true}),
 			}
-			x.Index, x.IsUnlisted, x.Shares = len(r.rules), true, false
+			x.Index, x.IsUnlisted, x.SharesAlias = len(r.rules), true, false
 			r.rules = append(r.rules, x)
 		}
 	}

@@ -70,8 +70,8 @@ type Rule struct {
 	ServiceLength int
 	// IsHostDefault marks the paths of a gatewayRef without models, and IsUnlisted the 404 for the paths that one does not list.
 	IsHostDefault, IsUnlisted bool
-	// Shares: the rule matches an alias, and its route has a weight.
-	Shares bool
+	// SharesAlias: the rule matches an alias, and its route has a weight.
+	SharesAlias bool
 }
 
 // Limits protect the control plane from large routes.

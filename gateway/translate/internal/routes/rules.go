@@ -206,7 +206,7 @@ func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gate
 
 func (r *reader) isReserve(target ir.WeightedBackend) bool {
 	b := named(r.resolved, target.Backend)
-	return b != nil && b.IsReserve
+	return b != nil && b.IsFallback
 }
 
 // retry repeats a request once by default: each attempt costs a model server the same work.

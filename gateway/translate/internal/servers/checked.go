@@ -19,7 +19,7 @@ import (
 // healthCheck.replaceAfter. This file lists the servers that healthCheck.generate must follow all the same.
 
 // checked returns the servers of a model that have served and still run, or nil if there are none.
-func checked(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) *balancing.Checked {
+func checked(c *cluster.Cluster, of backends.ModelPort, l models.ServedRevisions, r ranks) *balancing.Checked {
 	hasServed := func(p furtherPort) bool { return p.isLost || p.isReady && !p.Draining }
 	var all []balancing.Server
 	for _, s := range serversAmong(c, podsThatHaveServed(c, of.Model), of, l) {
@@ -38,7 +38,7 @@ type podServer struct {
 }
 
 // serversAmong returns the servers among some Pods of a model: the entry Pods of the roles that get requests.
-func serversAmong(c *cluster.Cluster, pods []*corev1.Pod, of backends.ModelPort, l models.Lineup) (all []podServer) {
+func serversAmong(c *cluster.Cluster, pods []*corev1.Pod, of backends.ModelPort, l models.ServedRevisions) (all []podServer) {
 	model := backends.ModelOf(c, of.Model)
 	if model == nil {
 		return nil
@@ -79,7 +79,7 @@ func isEntryOf(pod *corev1.Pod, role string) bool {
 
 func serversOfBothRoles(c *cluster.Cluster, name types.NamespacedName, pods []*corev1.Pod, port int32) (all []podServer) {
 	ms := c.ModelServings.Get(name)
-	settings, origins := prefilldecode.Of(ms), models.NewOrigins(ms, c.Revisions.Get(name))
+	settings, origins := prefilldecode.Of(ms), models.NewPodRevisions(ms, c.Revisions.Get(name))
 	for _, pod := range pods {
 		for role, named := range map[string]string{balancing.Prefill: settings.PrefillRole, balancing.Decode: settings.DecodeRole} {
 			if isEntryOf(pod, named) {

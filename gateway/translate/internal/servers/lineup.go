@@ -16,16 +16,16 @@ import (
 // follow its Pods.
 
 // lineup reads no EndpointSlice, so a change of one does not read the Pods again.
-func lineup(c *cluster.Cluster, of backends.ModelPort) models.Lineup {
+func lineup(c *cluster.Cluster, of backends.ModelPort) models.ServedRevisions {
 	name := of.Model.NamespacedName
 	if of.Model.Kind == cluster.ModelServing {
 		if ms := c.ModelServings.Get(name); ms != nil {
-			return models.LineupOfModelServing(ms, c.Revisions.Get(name), c.PodsOfModel(of.Model), models.Port{Number: of.Port, IsOfRoute: of.IsOfRoute})
+			return models.ServedRevisionsOfModelServing(ms, c.Revisions.Get(name), c.PodsOfModel(of.Model), models.Port{Number: of.Port, IsOfRoute: of.IsOfRoute})
 		}
 	} else if v := c.VLLMServices.Get(name); v != nil {
-		return models.LineupOfVLLMService(v, c.PodsOfModel(of.Model), of.Port)
+		return models.ServedRevisionsOfVLLMService(v, c.PodsOfModel(of.Model), of.Port)
 	}
-	return models.Lineup{}
+	return models.ServedRevisions{}
 }
 
 // atOwnPorts gives each endpoint the port of its Pod. One whose Pod is not known stays as it is.

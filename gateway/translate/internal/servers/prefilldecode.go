@@ -25,7 +25,7 @@ func prefillDecode(c *cluster.Cluster, model cluster.Ref, r ranks) *balancing.Pr
 		return nil
 	}
 	settings, port := prefilldecode.Of(ms), route.ForModelServing(ms).Backend.Port
-	origins, isSGLang := models.NewOrigins(ms, c.Revisions.Get(model.NamespacedName)), settings.Protocol == workloadv1alpha1.ProtocolSGLang
+	origins, isSGLang := models.NewPodRevisions(ms, c.Revisions.Get(model.NamespacedName)), settings.Protocol == workloadv1alpha1.ProtocolSGLang
 	result := &balancing.PrefillDecode{Protocol: string(settings.Protocol), MinPromptBytes: int(settings.MinPromptBytes)}
 	add := func(group string, partners models.Partners) {
 		revisions := origins.Pairs(partners.Prefill, partners.Decode)

@@ -46,7 +46,7 @@ type furtherPort struct {
 func hostPort(e ir.Endpoint) string { return net.JoinHostPort(e.Address, strconv.Itoa(int(e.Port))) }
 
 // ranksOf reads each Pod by itself, so a rollout from one layout to another needs no special case.
-func ranksOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup) ranks {
+func ranksOf(c *cluster.Cluster, of backends.ModelPort, l models.ServedRevisions) ranks {
 	if !of.IsOfRoute || !haveRanks(c.PodsOfModel(of.Model)) {
 		return ranks{}
 	}
@@ -100,7 +100,7 @@ func replicaOf(pod *corev1.Pod) string {
 
 // entryPorts returns a function for the port on which a Pod gets the requests of a backend. It is 0 for workers, and for the roles
 // behind a router.
-func entryPorts(c *cluster.Cluster, of backends.ModelPort, l models.Lineup) func(*corev1.Pod) int32 {
+func entryPorts(c *cluster.Cluster, of backends.ModelPort, l models.ServedRevisions) func(*corev1.Pod) int32 {
 	portOf := func(pod *corev1.Pod) int32 { return cmp.Or(l.Ports[pod.Name], of.Port) }
 	if of.Model.Kind != cluster.ModelServing {
 		return portOf
@@ -110,7 +110,7 @@ func entryPorts(c *cluster.Cluster, of backends.ModelPort, l models.Lineup) func
 		return func(*corev1.Pod) int32 { return 0 }
 	}
 	if of.Disaggregated {
-		origins, ofRoute := models.NewOrigins(ms, c.Revisions.Get(of.Model.NamespacedName)), route.ForModelServing(ms).Backend.Port
+		origins, ofRoute := models.NewPodRevisions(ms, c.Revisions.Get(of.Model.NamespacedName)), route.ForModelServing(ms).Backend.Port
 		portOf = func(pod *corev1.Pod) int32 { return origins.Port(pod, ofRoute) }
 	}
 	roles := []string{engine.RequestRole(ms), prefilldecode.Of(ms).PrefillRole}

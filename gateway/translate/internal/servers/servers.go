@@ -29,8 +29,8 @@ type Servers struct {
 	LostWorkers *balancing.LostWorkers
 	// Count is for the limit of a Gateway.
 	Count int
-	// CannotWake: the model scales to zero, and its Pods cannot be scheduled.
-	CannotWake bool
+	// CannotActivate: the model scales to zero, and its Pods cannot be scheduled.
+	CannotActivate bool
 	// WaitsForQuota is true if the model scales to zero, and Kueue has not admitted any of its replicas.
 	WaitsForQuota bool
 }
@@ -46,9 +46,9 @@ type Finder struct {
 
 // New adds the step.
 func New(c *cluster.Cluster, all *backends.Backends) *Finder {
-	lineupOf := memo.Func(c.Graph, func(of backends.ModelPort) models.Lineup { return lineup(c, of) })
+	lineupOf := memo.Func(c.Graph, func(of backends.ModelPort) models.ServedRevisions { return lineup(c, of) })
 	ranksAt := memo.Func(c.Graph, func(of backends.ModelPort) ranks { return ranksOf(c, of, lineupOf(of)) })
-	standingAt := memo.Func(c.Graph, func(of backends.ModelPort) standing { return standingOf(c, of, lineupOf(of), ranksAt(of)) })
+	standingAt := memo.Func(c.Graph, func(of backends.ModelPort) endpointState { return endpointStateOf(c, of, lineupOf(of), ranksAt(of)) })
 	return &Finder{
 		Of: memo.Func(c.Graph, func(id backends.ID) *Servers {
 			b := all.Get(id)
@@ -66,7 +66,7 @@ func New(c *cluster.Cluster, all *backends.Backends) *Finder {
 	}
 }
 
-func serversOf(c *cluster.Cluster, b *backends.Backend, lineupOf func(backends.ModelPort) models.Lineup, ranksAt func(backends.ModelPort) ranks) *Servers {
+func serversOf(c *cluster.Cluster, b *backends.Backend, lineupOf func(backends.ModelPort) models.ServedRevisions, ranksAt func(backends.ModelPort) ranks) *Servers {
 	s := &Servers{}
 	if b.Service != (cluster.Ref{}) {
 		s.Addresses = serviceEndpoints(c.EndpointSlices.Get(b.Service), b)
@@ -92,7 +92,7 @@ func serversOf(c *cluster.Cluster, b *backends.Backend, lineupOf func(backends.M
 	}
 	if b.ScaleToZero.Model != "" && !hasActiveServer(s.Addresses) {
 		pods := c.PodsOfModel(cmp.Or(b.Owner, b.OfModel.Model))
-		s.CannotWake, s.WaitsForQuota = models.AreUnschedulable(pods), models.AwaitQuota(pods)
+		s.CannotActivate, s.WaitsForQuota = models.AreUnschedulable(pods), models.AwaitQuota(pods)
 	}
 	return s
 }

@@ -19,7 +19,7 @@ type Sizes struct {
 	Mean int
 }
 
-func statedSizes(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) *Sizes {
+func statedSizes(c *cluster.Cluster, of backends.ModelPort, l models.ServedRevisions, r ranks) *Sizes {
 	flags := map[string]demand.Size{}
 	var withSlots []demand.Size
 	add := func(address, role string, size demand.Size) {

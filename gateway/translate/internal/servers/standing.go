@@ -20,8 +20,8 @@ import (
 // A Ready Pod can still be a bad choice, because of its version or because of the nodes of its role replica. No EndpointSlice
 // shows either.
 
-// standing says which servers of a model are new, have failed, have lost a worker or will stop. It is zero for a model at rest.
-type standing struct {
+// endpointState says which servers of a model are new, have failed, have lost a worker or will stop. It is zero for a model at rest.
+type endpointState struct {
 	versions    *balancing.Versions
 	lostWorkers *balancing.LostWorkers
 	// ending has the addresses of the servers that are about to stop.
@@ -31,7 +31,7 @@ type standing struct {
 	standby []ir.Endpoint
 }
 
-func standingOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) (s standing) {
+func endpointStateOf(c *cluster.Cluster, of backends.ModelPort, l models.ServedRevisions, r ranks) (s endpointState) {
 	judged := judgedRevisions(c, of.Model)
 	shutsDown, hasLostWorker := troubledReplicas(c, of.Model)
 	s.standby = standbyServers(c, of, l, r)
@@ -62,7 +62,7 @@ func standingOf(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ra
 }
 
 // standbyServers leaves out prefill servers, which are not among the addresses of a backend.
-func standbyServers(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) (all []ir.Endpoint) {
+func standbyServers(c *cluster.Cluster, of backends.ModelPort, l models.ServedRevisions, r ranks) (all []ir.Endpoint) {
 	pods := c.PodsOfModel(of.Model)
 	if !slices.ContainsFunc(pods, models.IsStandby) {
 		return nil
@@ -105,7 +105,7 @@ func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) 
 func troubledReplicas(c *cluster.Cluster, model cluster.Ref) (shutsDown, hasLostWorker map[string]bool) {
 	shutsDown, hasLostWorker = map[string]bool{}, map[string]bool{}
 	for _, pod := range c.PodsOfModel(model) {
-		switch trouble := c.NodeTroubles.Get(pod.Spec.NodeName); {
+		switch trouble := c.NodeHealth.Get(pod.Spec.NodeName); {
 		case trouble == models.NodeShutsDown:
 			shutsDown[replicaOf(pod)] = true
 		case trouble == models.NodeIsUnreachable && isWorker(pod):
@@ -116,7 +116,7 @@ func troubledReplicas(c *cluster.Cluster, model cluster.Ref) (shutsDown, hasLost
 }
 
 // entriesByAddress returns the entry Pod for each HOST:PORT at which a replica takes requests, or will take them.
-func entriesByAddress(c *cluster.Cluster, of backends.ModelPort, l models.Lineup, r ranks) map[string]*corev1.Pod {
+func entriesByAddress(c *cluster.Cluster, of backends.ModelPort, l models.ServedRevisions, r ranks) map[string]*corev1.Pod {
 	entries, portOf := map[string]*corev1.Pod{}, entryPorts(c, of, l)
 	for _, pod := range byPrecedence(c.PodsOfModel(of.Model)) {
 		port := portOf(pod)
@@ -135,7 +135,7 @@ func entriesByAddress(c *cluster.Cluster, of backends.ModelPort, l models.Lineup
 }
 
 // withStanding returns the Servers with their standing.
-func (s *Servers) withStanding(of standing) *Servers {
+func (s *Servers) withStanding(of endpointState) *Servers {
 	s = s.withStandby(of.standby).withDraining(of.ending)
 	s.Versions, s.LostWorkers = of.versions, of.lostWorkers
 	if of.versions == nil {

@@ -30,10 +30,10 @@ type Message struct {
 	// Node is the same as in ADS: NAMESPACE/GATEWAY/POD.
 	Node   string        `json:"node"`
 	Report demand.Report `json:"report"`
-	// StoreFailure says why the data plane cannot use the store of rate limits.
-	StoreFailure storefailure.Reason `json:"storeFailure,omitempty"`
-	// UsageStore says how well that store keeps usage.
-	UsageStore storefailure.Usage `json:"usageStore,omitzero"`
+	// ValkeyFailure says why the data plane cannot use the store of rate limits.
+	ValkeyFailure storefailure.Reason `json:"storeFailure,omitempty"`
+	// UsageDurability says how well that store keeps usage.
+	UsageDurability storefailure.Usage `json:"usageStore,omitzero"`
 	// AuditLog is zero if the proxy Pod has no audit log.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`
 }

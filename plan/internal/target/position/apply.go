@@ -148,7 +148,7 @@ func (t *Table) neededReplacements() []wait {
 		if !t.hasPods(holder) || t.hasReplacement(position) {
 			continue
 		}
-		switch d := t.cluster.Departure(holder, ""); {
+		switch d := t.cluster.NodeDisruption(holder, ""); {
 		case d.IsLost:
 			lost = append(lost, wait{holder, d})
 		case d.IsDrain && t.units[holder].Health == facts.Down: // Its next eviction will be admitted.
@@ -169,7 +169,7 @@ func (t *Table) hasReplacement(position int) bool {
 		if !t.hasPods(ordinal) || !t.units[ordinal].Dismissed {
 			return true
 		}
-		if !t.cluster.Departure(ordinal, "").IsLost && !t.cluster.IsOnTerminatingNode(ordinal) {
+		if !t.cluster.NodeDisruption(ordinal, "").IsLost && !t.cluster.IsOnTerminatingNode(ordinal) {
 			return true
 		}
 	}

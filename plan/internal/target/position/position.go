@@ -13,7 +13,7 @@
 //  3. If the node had been uncordoned before the eviction, group 3 would have been superseded instead.
 //
 // A termination notice, a shutdown, an unreachable node, an admitted eviction and repeated startup failures add a replacement in
-// the same way; see facts.Departure.
+// the same way; see facts.NodeDisruption.
 //
 // Decide finds the positions of the existing units. Table.Apply finds ordinals for the positions that scaling adds.
 package position
@@ -51,8 +51,8 @@ type Unit struct {
 type Cluster interface {
 	// HasStuckPod reports whether a Pod that is stuck terminating occupies one of an ordinal's names.
 	HasStuckPod(ordinal int) bool
-	// Departure returns which node a unit is losing. recorded is the node for which the unit already has a replacement, or "".
-	Departure(ordinal int, recorded string) facts.Departure
+	// NodeDisruption returns which node a unit is losing. recorded is the node for which the unit already has a replacement, or "".
+	NodeDisruption(ordinal int, recorded string) facts.NodeDisruption
 	// RunsOn reports whether a unit has an active Pod on a node.
 	RunsOn(ordinal int, node string) bool
 	// IsOnTerminatingNode reports whether a unit has a Pod on a node that has a termination notice or is shutting down.
@@ -69,23 +69,23 @@ type Cluster interface {
 	LacksQuota(ordinal int) bool
 }
 
-// Place is the result for one unit.
-type Place struct {
+// Slot is the result for one unit.
+type Slot struct {
 	Position int
-	// StandsInFor is set for a replacement replica that waits to take over.
-	StandsInFor facts.Departure
+	// ReplacementFor is set for a replacement replica that waits to take over.
+	ReplacementFor facts.NodeDisruption
 	// Extra is true if another unit holds the position. Scaling and partitions then ignore this unit.
 	Extra bool
 }
 
-// IsStandIn reports whether the unit is a replacement replica that waits to take over.
-func (p Place) IsStandIn() bool { return p.StandsInFor.Node != "" }
+// IsPendingReplacement reports whether the unit is a replacement replica that waits to take over.
+func (p Slot) IsPendingReplacement() bool { return p.ReplacementFor.Node != "" }
 
 // wait describes what a replacement replica waits for.
 type wait struct {
 	// holder is the ordinal of the unit that it replaces.
 	holder    int
-	departure facts.Departure
+	departure facts.NodeDisruption
 }
 
 // Table contains a pool's positions. In a nil Table, each unit's position is its ordinal.
@@ -134,13 +134,13 @@ func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 }
 
 // Of returns the place of the unit with an ordinal.
-func (t *Table) Of(ordinal int) Place {
+func (t *Table) Of(ordinal int) Slot {
 	if t == nil {
-		return Place{Position: ordinal}
+		return Slot{Position: ordinal}
 	}
-	place := Place{Position: t.positionOf(ordinal), Extra: t.superseded[ordinal]}
+	place := Slot{Position: t.positionOf(ordinal), Extra: t.superseded[ordinal]}
 	if t.isWaiting(ordinal) {
-		place.StandsInFor, place.Extra = t.waiting[ordinal].departure, true
+		place.ReplacementFor, place.Extra = t.waiting[ordinal].departure, true
 	}
 	return place
 }

@@ -21,11 +21,11 @@ func (c cluster) IsAsStrong(int, int) bool          { return true }
 func (c cluster) IsOnTerminatingNode(int) bool      { return false }
 func (c cluster) CanServeWithout(int, int) bool     { return true }
 
-func (c cluster) Departure(ordinal int, _ string) facts.Departure {
+func (c cluster) NodeDisruption(ordinal int, _ string) facts.NodeDisruption {
 	if c.cordoned && c.onNode && ordinal == 0 {
-		return facts.Departure{Node: "node"}
+		return facts.NodeDisruption{Node: "node"}
 	}
-	return facts.Departure{}
+	return facts.NodeDisruption{}
 }
 
 func serving(ordinal int) Unit { return Unit{Ordinal: ordinal, Health: facts.Stable} }
@@ -39,27 +39,27 @@ var (
 )
 
 func TestDecide(t *testing.T) {
-	holder, superseded, waiting := Place{}, Place{Extra: true}, Place{Extra: true, StandsInFor: facts.Departure{Node: "node"}}
+	holder, superseded, waiting := Slot{}, Slot{Extra: true}, Slot{Extra: true, ReplacementFor: facts.NodeDisruption{Node: "node"}}
 	for name, tc := range map[string]struct {
 		units     []Unit
 		records   map[int]Record
 		cluster   cluster
-		want      [2]Place
+		want      [2]Slot
 		surgeLeft int
 	}{
-		"no replacement":                 {[]Unit{serving(0), serving(1)}, nil, cluster{}, [2]Place{holder, {Position: 1}}, 1},
-		"before the eviction":            {[]Unit{serving(0), serving(1)}, waits, draining, [2]Place{holder, waiting}, 0},
-		"after the eviction":             {[]Unit{down(0), serving(1)}, waits, cluster{cordoned: true}, [2]Place{superseded, holder}, 1},
-		"the node is uncordoned":         {[]Unit{serving(0), serving(1)}, waits, cluster{onNode: true}, [2]Place{holder, superseded}, 1},
-		"a failure while it loads":       {[]Unit{down(0), down(1)}, waits, draining, [2]Place{holder, waiting}, 0},
-		"a failure when it serves":       {[]Unit{down(0), serving(1)}, waits, draining, [2]Place{superseded, holder}, 1},
-		"a probe fails briefly":          {[]Unit{{Health: facts.Unready}, serving(1)}, waits, draining, [2]Place{holder, waiting}, 0},
-		"the replacement finds no nodes": {[]Unit{serving(0), down(1)}, waits, cluster{cordoned: true, onNode: true, full: true}, [2]Place{holder, waiting}, 1},
-		"the replacement lacks quota":    {[]Unit{{Terminating: true}, down(1)}, waits, cluster{queued: true}, [2]Place{holder, superseded}, 1},
-		"a record wins over the ordinal": {[]Unit{serving(0), down(1)}, tookOver, cluster{}, [2]Place{superseded, holder}, 1},
+		"no replacement":                 {[]Unit{serving(0), serving(1)}, nil, cluster{}, [2]Slot{holder, {Position: 1}}, 1},
+		"before the eviction":            {[]Unit{serving(0), serving(1)}, waits, draining, [2]Slot{holder, waiting}, 0},
+		"after the eviction":             {[]Unit{down(0), serving(1)}, waits, cluster{cordoned: true}, [2]Slot{superseded, holder}, 1},
+		"the node is uncordoned":         {[]Unit{serving(0), serving(1)}, waits, cluster{onNode: true}, [2]Slot{holder, superseded}, 1},
+		"a failure while it loads":       {[]Unit{down(0), down(1)}, waits, draining, [2]Slot{holder, waiting}, 0},
+		"a failure when it serves":       {[]Unit{down(0), serving(1)}, waits, draining, [2]Slot{superseded, holder}, 1},
+		"a probe fails briefly":          {[]Unit{{Health: facts.Unready}, serving(1)}, waits, draining, [2]Slot{holder, waiting}, 0},
+		"the replacement finds no nodes": {[]Unit{serving(0), down(1)}, waits, cluster{cordoned: true, onNode: true, full: true}, [2]Slot{holder, waiting}, 1},
+		"the replacement lacks quota":    {[]Unit{{Terminating: true}, down(1)}, waits, cluster{queued: true}, [2]Slot{holder, superseded}, 1},
+		"a record wins over the ordinal": {[]Unit{serving(0), down(1)}, tookOver, cluster{}, [2]Slot{superseded, holder}, 1},
 	} {
 		table := Decide(tc.units, tc.records, tc.cluster)
-		if got := [2]Place{table.Of(0), table.Of(1)}; got != tc.want || table.SurgeLeft(1) != tc.surgeLeft {
+		if got := [2]Slot{table.Of(0), table.Of(1)}; got != tc.want || table.SurgeLeft(1) != tc.surgeLeft {
 			t.Errorf("%s: got %+v and a surge of %d, want %+v and %d", name, got, table.SurgeLeft(1), tc.want, tc.surgeLeft)
 		}
 	}

@@ -24,7 +24,7 @@ func (t *Table) resolveReplacement(ordinal int) {
 		}
 		return
 	}
-	departure, takesOver := t.cluster.Departure(holder, record.Node), false
+	departure, takesOver := t.cluster.NodeDisruption(holder, record.Node), false
 	if hasPods {
 		departure, takesOver = t.compare(replacement, t.units[holder], departure)
 	}
@@ -56,13 +56,13 @@ func (t *Table) hasSuccessor(replacement int) bool {
 	return false
 }
 
-func (t *Table) await(replacement, holder int, departure facts.Departure) {
+func (t *Table) await(replacement, holder int, departure facts.NodeDisruption) {
 	t.records[replacement] = Record{Position: t.positionOf(holder), Node: departure.Node}
 	t.waiting[replacement] = wait{holder, departure}
 }
 
 // compare chooses between a replacement with Pods and its position's holder. A replacement that neither waits nor takes over is deleted.
-func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (waitsFor facts.Departure, takesOver bool) {
+func (t *Table) compare(replacement, holder *Unit, departure facts.NodeDisruption) (waitsFor facts.NodeDisruption, takesOver bool) {
 	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
 	switch {
 	case t.cluster.LacksQuota(replacement.Ordinal):
@@ -72,9 +72,9 @@ func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (w
 		// The holder's nodes are not being terminated, so it must not give up GPUs that the replacement lacks.
 		return departure, false
 	case t.isBetter(replacement, holder, hasLeft || departure.IsLost || departure.FailsToStart):
-		return facts.Departure{}, true
+		return facts.NodeDisruption{}, true
 	case t.isOnDisruptedNode(replacement, holder):
-		return facts.Departure{}, false
+		return facts.NodeDisruption{}, false
 	case departure.Node != "":
 		// An evicted Pod still occupies its GPUs, so a replacement that starts beside it counts toward maxSurge.
 		return departure, false
@@ -85,20 +85,20 @@ func (t *Table) compare(replacement, holder *Unit, departure facts.Departure) (w
 
 // compareAfterDisruption handles a holder that is no longer losing a node, either because it has left the node or because the node
 // is no longer disrupted.
-func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) (waitsFor facts.Departure, takesOver bool) {
+func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) (waitsFor facts.NodeDisruption, takesOver bool) {
 	// A holder that has lost a role replica can still serve, but its recovery may be about to delete the whole group.
 	isWeaker := !t.cluster.IsAsStrong(holder.Ordinal, replacement.Ordinal)
 	switch node := t.records[replacement.Ordinal].Node; {
 	case hasLeft && holder.Health == facts.Down:
 		// Both must load the model, and the replacement is ahead. But the holder's other Pods stay if the replacement cannot start.
-		return facts.Departure{}, holder.Terminating || t.cluster.CanStart(replacement.Ordinal)
+		return facts.NodeDisruption{}, holder.Terminating || t.cluster.CanStart(replacement.Ordinal)
 	case hasLeft && (t.cluster.CanStart(replacement.Ordinal) || isWeaker):
-		return facts.Departure{Node: node, IsLost: true, Cause: "a role replica lost node " + node}, false
+		return facts.NodeDisruption{Node: node, IsLost: true, Cause: "a role replica lost node " + node}, false
 	case (holder.Health < facts.Fresh || isWeaker) && t.cluster.CanStart(replacement.Ordinal):
 		// After a reboot, the holder has to load the model again.
-		return facts.Departure{Node: node, Cause: "the replica on node " + node + " has not resumed serving yet"}, false
+		return facts.NodeDisruption{Node: node, Cause: "the replica on node " + node + " has not resumed serving yet"}, false
 	default:
-		return facts.Departure{}, isWeaker && t.isBetter(replacement, holder, true)
+		return facts.NodeDisruption{}, isWeaker && t.isBetter(replacement, holder, true)
 	}
 }
 
@@ -115,7 +115,7 @@ func (t *Table) isBetter(replacement, holder *Unit, isLost bool) bool {
 // nodes. Spot nodes are often terminated together. A replacement that serves is deleted only if the holder can return from standby. A
 // replacement on the holder's node stays, because a volume or a node selector might not allow any other node.
 func (t *Table) isOnDisruptedNode(replacement, holder *Unit) bool {
-	node := t.cluster.Departure(replacement.Ordinal, "").Node
+	node := t.cluster.NodeDisruption(replacement.Ordinal, "").Node
 	getsOtherNodes := node != "" && t.cluster.IsRepelledBy(replacement.Ordinal, node) &&
 		node != t.records[replacement.Ordinal].Node && !t.cluster.RunsOn(holder.Ordinal, node)
 	if !getsOtherNodes {

@@ -47,7 +47,7 @@ type Origin struct {
 // Unit is a ServingGroup or role replica.
 type Unit struct {
 	Origin
-	position.Place
+	position.Slot
 	// Counts is false if a percentage must not protect the unit, for example because a scale-down removes it.
 	Counts bool
 }
@@ -89,7 +89,7 @@ func (d *Decision) Of(i int) Choice {
 	}
 	isExcluded := isProtected || p.Paused
 	choice := Choice{Revision: p.revisionFor(u, isProtected), Protected: isProtected, Due: u.Pinned && u.Outdated && !isExcluded}
-	if !u.IsStandIn() {
+	if !u.IsPendingReplacement() {
 		return choice
 	}
 	for j := range d.units {

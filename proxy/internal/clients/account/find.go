@@ -23,14 +23,14 @@ func (i Identity) Label() string { return signin.GroupOf(i.Client) }
 // Refusal says why a policy knows no client for a request. The Message is for the client.
 type Refusal struct {
 	Code, Message string
-	insight       insight
+	insight       credentialMatch
 }
 
-// insight is how much of a request's credentials a policy has recognised.
-type insight int
+// credentialMatch is how much of a request's credentials a policy has recognised.
+type credentialMatch int
 
 const (
-	knowsNothing insight = iota
+	knowsNothing credentialMatch = iota
 	knowsForm
 	knowsIssuer
 	knowsCredential

@@ -63,8 +63,8 @@ type byFilter = map[*routing.Filter]*Policy
 // Policies are the TokenPolicies of the configuration in force.
 type Policies struct {
 	Metrics *Metrics
-	// SignIn verifies the tokens of all policies.
-	SignIn signin.Shared
+	// OIDC verifies the tokens of all policies.
+	OIDC signin.Shared
 
 	parsed      atomic.Pointer[byFilter]
 	owners      atomic.Pointer[Owners]
@@ -102,7 +102,7 @@ func (all *Policies) Configure(table *routing.Table) {
 			tokenOwners[namespace] = append(tokenOwners[namespace], p.verifier)
 		}
 	}
-	all.SignIn.Configure(slices.Concat(slices.Collect(maps.Values(tokenOwners))...))
+	all.OIDC.Configure(slices.Concat(slices.Collect(maps.Values(tokenOwners))...))
 	all.tokenOwners.Store(&tokenOwners)
 	all.owners.Store(&owners)
 	all.parsed.Store(&next)
@@ -142,7 +142,7 @@ func (all *Policies) Of(f *routing.Filter) *Policy {
 	if err != nil {
 		p.Err = fmt.Errorf("read %s: %w", f.Policy, err)
 	}
-	p.verifier = all.SignIn.NewVerifier(p.Issuers)
+	p.verifier = all.OIDC.NewVerifier(p.Issuers)
 	p.byClient = make(map[string]*Policy, len(p.ClientRates))
 	for client, rates := range p.ClientRates {
 		own := *p

@@ -56,8 +56,8 @@ func refusalOfToken(err error) *Refusal {
 	return refusal
 }
 
-// SignedIn returns the issuer and the subject of the first token that a policy has accepted. Both are empty without a token.
-func (all Accounts) SignedIn() (issuer, subject string) {
+// OIDCIdentity returns the issuer and the subject of the first token that a policy has accepted. Both are empty without a token.
+func (all Accounts) OIDCIdentity() (issuer, subject string) {
 	for _, a := range all {
 		if a.Subject != "" {
 			issuer, subject, _ = strings.Cut(a.Subject, "#") // The URL of an issuer has no fragment.

@@ -59,7 +59,7 @@ type row struct {
 // Ledger has the usage and the budgets of a data plane.
 type Ledger struct {
 	// store is nil without one.
-	store *store
+	store *valkeyStore
 	log   logr.Logger
 
 	mu     sync.Mutex
@@ -95,7 +95,7 @@ func New(storeURL, credentials string, log logr.Logger) *Ledger {
 	l.open, l.stop = context.WithCancel(context.Background())
 	if address, err := storeurl.Parse(storeURL); err == nil {
 		address.Timeout = max(address.Timeout, minTimeout)
-		l.store = &store{Client: quota.NewClient(address, credentials)}
+		l.store = &valkeyStore{Client: quota.NewClient(address, credentials)}
 	}
 	return l
 }

@@ -334,10 +334,10 @@ func TestBudgetsAreSharedAndOutlastTheStore(t *testing.T) {
 
 	server.Kill()
 	a.bill(noon, alice, "ai/chat")
-	if a.sync(noon) == nil || b.sync(noon) == nil || a.StoreState().Failure != storefailure.Unreachable {
-		t.Errorf("got %+v", a.StoreState())
+	if a.sync(noon) == nil || b.sync(noon) == nil || a.ValkeyState().Failure != storefailure.Unreachable {
+		t.Errorf("got %+v", a.ValkeyState())
 	}
-	if _, err := a.Read(t.Context(), spending.Query{Gateway: gateway, From: "2100-12-30", To: "2100-12-30"}); !errors.Is(err, ErrStore) {
+	if _, err := a.Read(t.Context(), spending.Query{Gateway: gateway, From: "2100-12-30", To: "2100-12-30"}); !errors.Is(err, ErrValkey) {
 		t.Errorf("got %v", err)
 	}
 	server.Restart(t)
@@ -360,8 +360,8 @@ func TestANewDataPlaneLearnsBudgetsFromAStoreThatTakesNoWrites(t *testing.T) {
 			server.Do(t, "REPLICAOF", "127.0.0.1", server.Port) // It never gets a copy, and so keeps its data.
 		}
 		l := open(t, server.URL, "")
-		if l.sync(noon) == nil || l.StoreState().Failure != reason {
-			t.Errorf("got %+v, want %s", l.StoreState(), reason)
+		if l.sync(noon) == nil || l.ValkeyState().Failure != reason {
+			t.Errorf("got %+v, want %s", l.ValkeyState(), reason)
 		}
 		l.expectSpent(t, noon, spending.Month, 1)
 	}
@@ -455,7 +455,7 @@ func TestWarningsAboutTheStore(t *testing.T) {
 	} {
 		server.Do(t, "CONFIG", "SET", step.setting, step.value)
 		_ = l.sync(noon.Add(time.Duration(i) * checkInterval))
-		if got := l.StoreState(); got != step.want {
+		if got := l.ValkeyState(); got != step.want {
 			t.Errorf("with %s %s: got %+v, want %+v", step.setting, step.value, got, step.want)
 		}
 	}
@@ -469,7 +469,7 @@ func TestAReplicaStandsInForAnAppendOnlyFile(t *testing.T) {
 		return func(context.Context) error {
 			now = now.Add(checkInterval)
 			err := l.sync(now)
-			return errors.Join(err, gangwaytesting.Equal(want, l.StoreState().Volatile))
+			return errors.Join(err, gangwaytesting.Equal(want, l.ValkeyState().Volatile))
 		}
 	}
 	gangwaytesting.Eventually(t, "the warning", isVolatile(true))
@@ -501,7 +501,7 @@ func allow(t *testing.T, server *redis.Server, access string) {
 
 func limitsWork(t *testing.T, url, credentials string) bool {
 	address, _ := storeurl.Parse(url)
-	limits := quota.OpenStore(address, credentials, logr.Discard())
+	limits := quota.OpenValkeyStore(address, credentials, logr.Discard())
 	t.Cleanup(limits.Close)
 	return limits.Up()
 }
@@ -511,14 +511,14 @@ func TestAnAccessListForLimitsAndWhatTheStatusAddsToIt(t *testing.T) {
 	server := redis.Start(t)
 	credentials := addUser(t, server, "", "~gangway:quota:* +eval +evalsha +get +set +ttl +time")
 	l := open(t, server.URL, credentials)
-	if l.sync(noon) == nil || l.StoreState().Failure != storefailure.AccessDenied || !limitsWork(t, server.URL, credentials) {
-		t.Errorf("got %+v", l.StoreState())
+	if l.sync(noon) == nil || l.ValkeyState().Failure != storefailure.AccessDenied || !limitsWork(t, server.URL, credentials) {
+		t.Errorf("got %+v", l.ValkeyState())
 	}
 	l.bill(noon, alice, "ai/chat")
 	allow(t, server, storefailure.UsageAccess)
 	l.mustSync(t, noon)
 	l.expect(t, spending.Query{}, "1")
-	if got := l.StoreState(); got != (storefailure.Usage{Volatile: true}) {
+	if got := l.ValkeyState(); got != (storefailure.Usage{Volatile: true}) {
 		t.Errorf("got %+v", got)
 	}
 }

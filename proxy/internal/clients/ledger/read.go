@@ -21,8 +21,8 @@ const (
 )
 
 var (
-	// ErrStore says that the store cannot be read.
-	ErrStore = errors.New("usage cannot be read from Valkey")
+	// ErrValkey says that the store cannot be read.
+	ErrValkey = errors.New("usage cannot be read from Valkey")
 	// ErrTooManyRows says that a query must be split.
 	ErrTooManyRows = fmt.Errorf("the usage report has more than %d rows; request fewer days, or aggregate over days, clients, users or models", maxRows)
 )
@@ -130,7 +130,7 @@ func (l *Ledger) readStoredClient(ctx context.Context, p page, into *sums) error
 // readError leaves the text of the error to the log, since it can quote a password.
 func (l *Ledger) readError(p page, err error) error {
 	l.log.Error(err, "Cannot read usage", "key", p.key())
-	return fmt.Errorf("%w: %s", ErrStore, storefailure.ExplainUsage(quota.ReasonOf(err)))
+	return fmt.Errorf("%w: %s", ErrValkey, storefailure.ExplainUsage(quota.ReasonOf(err)))
 }
 
 // Budgets returns the budgets of the clients, and if wanted of the users, that have used something in the current day or month

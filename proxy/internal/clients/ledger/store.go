@@ -46,8 +46,8 @@ const (
 // firstCursor begins and ends an HSCAN.
 const firstCursor = "0"
 
-// store has the commands to the Valkey or Redis server.
-type store struct {
+// valkeyStore has the commands to the Valkey or Redis server.
+type valkeyStore struct {
 	*quota.Client
 	// turn is held for a series of writes. It guards inspected.
 	turn      sync.Mutex
@@ -77,7 +77,7 @@ type receipt struct {
 	sums []spending.Totals
 }
 
-func (s *store) write(key string, b *batch) (r receipt, _ error) {
+func (s *valkeyStore) write(key string, b *batch) (r receipt, _ error) {
 	var reply []string
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
 		args := []any{key, key + ":" + b.writer, writerPrefix + b.writer, b.expected, b.version, int64(b.keepSums.Seconds()), int64(b.keepTotals.Seconds())}
@@ -105,7 +105,7 @@ func (s *store) write(key string, b *batch) (r receipt, _ error) {
 	return r, nil
 }
 
-func (s *store) keepBill(key string, b *Bill) error {
+func (s *valkeyStore) keepBill(key string, b *Bill) error {
 	text, _ := json.Marshal(b) // It has only numbers, a time and strings.
 	return s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		_, err := keepScript.DoContext(ctx, conn, key, text, int64(keepTime.Seconds()), b.field())
@@ -114,7 +114,7 @@ func (s *store) keepBill(key string, b *Bill) error {
 }
 
 // claimBill returns nil if the store has no such bill, or another token has claimed it.
-func (s *store) claimBill(key, token string) (*Bill, error) {
+func (s *valkeyStore) claimBill(key, token string) (*Bill, error) {
 	var text []byte
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
 		text, err = redis.Bytes(claimScript.DoContext(ctx, conn, key, token, int64(mendingTime.Seconds())))
@@ -129,7 +129,7 @@ func (s *store) claimBill(key, token string) (*Bill, error) {
 }
 
 // register adds users to a roster, and reports for each user whether the client has room for more. If it has, the user is in the roster.
-func (s *store) register(key string, users []registration, maxUsers int, keep time.Duration) (hasRoom []bool, _ error) {
+func (s *valkeyStore) register(key string, users []registration, maxUsers int, keep time.Duration) (hasRoom []bool, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		args := []any{key, maxUsers, int64(keep.Seconds())}
 		for _, user := range users {
@@ -148,7 +148,7 @@ func (s *store) register(key string, users []registration, maxUsers int, keep ti
 }
 
 // scan returns about count fields of a page, each followed by its value, and the next cursor. A field can come twice.
-func (s *store) scan(key, cursor string, count int) (fields []string, next string, _ error) {
+func (s *valkeyStore) scan(key, cursor string, count int) (fields []string, next string, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		reply, err := redis.Values(redis.DoContext(conn, ctx, "HSCAN", key, cursor, "COUNT", count))
 		if err != nil {
@@ -167,7 +167,7 @@ func (s *store) scan(key, cursor string, count int) (fields []string, next strin
 }
 
 // field returns the value of one field of a page, or "".
-func (s *store) field(key, name string) (value string, _ error) {
+func (s *valkeyStore) field(key, name string) (value string, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
 		value, err = redis.String(redis.DoContext(conn, ctx, "HGET", key, name))
 		if errors.Is(err, redis.ErrNil) {
@@ -180,7 +180,7 @@ func (s *store) field(key, name string) (value string, _ error) {
 
 // inspect tries all commands, so that the status tells of an access list before the first request, and reads the settings of
 // the server. In a cluster, one server speaks for all.
-func (s *store) inspect() error {
+func (s *valkeyStore) inspect() error {
 	probe := &batch{writer: newWriter(), version: 1, keepSums: time.Minute, keepTotals: time.Minute}
 	probe.add(row{}, spending.Totals{})
 	key := keyPrefix + "{probe}" + probe.writer
@@ -210,6 +210,6 @@ func (s *store) inspect() error {
 	})
 }
 
-func (s *store) state() storefailure.Usage {
+func (s *valkeyStore) state() storefailure.Usage {
 	return storefailure.Usage{Failure: s.Failure(), Volatile: s.volatile.Load(), Evicts: s.evicts.Load()}
 }

@@ -69,8 +69,8 @@ func budgetsOn(p page, rules *spending.Rules) spending.Budgets {
 	return rules.Budgets
 }
 
-// StoreState returns what the status of policies should say about the store.
-func (l *Ledger) StoreState() storefailure.Usage {
+// ValkeyState returns what the status of policies should say about the store.
+func (l *Ledger) ValkeyState() storefailure.Usage {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.store == nil || len(l.policies) == 0 {

@@ -20,7 +20,7 @@ type backlog struct {
 	owed   buckets
 	limits Limits
 	// unanswered has the commands without an answer. A server that has paused executes them after their timeout.
-	unanswered []*unansweredError
+	unanswered []*noResponseError
 }
 
 func (b *backlog) empty() bool { return b.owed == buckets{} && len(b.unanswered) == 0 }
@@ -32,7 +32,7 @@ func (b *buckets) add(other buckets, factor float64) {
 }
 
 // owe notes a change that was made only locally, and its command if that is unanswered. It requires the lock.
-func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *unansweredError) {
+func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *noResponseError) {
 	b := &c.backlog
 	b.owed.add(made, 1)
 	for i, rate := range limits.Rates {
@@ -77,7 +77,7 @@ func (l *Limiter) catchUp(k Key) bool {
 
 // nextStep returns an unanswered command, or else takes what is owed. It leaves out what has drained since: after
 // an hour without the store, a client must not pay that hour from its limit for a minute.
-func (l *Limiter) nextStep(c *counter) (d *unansweredError, owed buckets, limits Limits) {
+func (l *Limiter) nextStep(c *counter) (d *noResponseError, owed buckets, limits Limits) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	b := &c.backlog
@@ -94,7 +94,7 @@ func (l *Limiter) nextStep(c *counter) (d *unansweredError, owed buckets, limits
 }
 
 // resolve finds out what has become of the first unanswered command. It returns false if the store does not answer.
-func (l *Limiter) resolve(c *counter, d *unansweredError) bool {
+func (l *Limiter) resolve(c *counter, d *noResponseError) bool {
 	executed, err := l.store.withdraw(d)
 	if err != nil {
 		return false

@@ -32,8 +32,8 @@ type outage struct {
 	*Limiter
 	t      *testing.T
 	server *redis.Server
-	// other is the Store of another process.
-	other *Store
+	// other is the ValkeyStore of another process.
+	other *ValkeyStore
 	start time.Time
 }
 
@@ -155,7 +155,7 @@ func TestWithdrawnCommandHasNoEffect(t *testing.T) {
 	t.Parallel()
 	s := open(t, redis.Start(t).URL, "")
 	w := s.writers.next(slotOf(alice.storeKey()))
-	if executed, err := s.withdraw(&unansweredError{writer: writer{w.key, w.slot, w.number + 1}}); executed || err != nil {
+	if executed, err := s.withdraw(&noResponseError{writer: writer{w.key, w.slot, w.number + 1}}); executed || err != nil {
 		t.Fatalf("got %v: %v", executed, err)
 	}
 	s.writers.release(w)

@@ -60,7 +60,7 @@ type change struct {
 	needs [limitCount]bool
 }
 
-// apply drains the buckets, and makes a change if they have room. The script of the Store does the same.
+// apply drains the buckets, and makes a change if they have room. The script of the ValkeyStore does the same.
 func (b *buckets) apply(l Limits, elapsed time.Duration, c change) bool {
 	ok := true
 	for i := range limitCount {

@@ -21,7 +21,7 @@ type Client struct {
 	shards *shards
 }
 
-// NewClient takes the arguments of OpenStore. It does not connect.
+// NewClient takes the arguments of OpenValkeyStore. It does not connect.
 func NewClient(address storeurl.URL, credentials string) *Client {
 	return &Client{dialer: dialer{address, credentials}}
 }

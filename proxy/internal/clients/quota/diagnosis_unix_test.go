@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
-func awaitFailure(t *testing.T, s *Store, want storefailure.Reason) {
+func awaitFailure(t *testing.T, s *ValkeyStore, want storefailure.Reason) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the failure of the store", func(context.Context) error { return gangwaytesting.Equal(want, s.Failure()) })
 }

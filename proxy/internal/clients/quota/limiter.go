@@ -45,7 +45,7 @@ const (
 
 // Limiter has the counters of a process.
 type Limiter struct {
-	store *Store
+	store *ValkeyStore
 	// arrivals numbers the requests, and waiting counts those in all lines.
 	arrivals atomic.Uint64
 	waiting  atomic.Int64
@@ -56,7 +56,7 @@ type Limiter struct {
 	// parts is the number of counters by owner.
 	parts map[string]int
 	swept time.Time
-	lines map[Key]*line
+	lines map[Key]*waitQueue
 	// behind says that a counter may have a backlog.
 	behind bool
 }
@@ -73,9 +73,9 @@ func (c *counter) keepUntil(t time.Time) {
 	}
 }
 
-// NewLimiter returns a Limiter that shares its counters through a Store, unless that is nil.
-func NewLimiter(store *Store) *Limiter {
-	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, lines: map[Key]*line{}}
+// NewLimiter returns a Limiter that shares its counters through a ValkeyStore, unless that is nil.
+func NewLimiter(store *ValkeyStore) *Limiter {
+	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, lines: map[Key]*waitQueue{}}
 	if store != nil {
 		store.repeat(func(ctx context.Context) {
 			if store.Up() {
@@ -91,7 +91,7 @@ func NewLimiter(store *Store) *Limiter {
 type Step int
 
 const (
-	// ArrivalAndStart is both steps with one command to the Store.
+	// ArrivalAndStart is both steps with one command to the ValkeyStore.
 	ArrivalAndStart Step = iota
 	// Arrival counts the request, and checks that its tokens are not used up.
 	Arrival

@@ -27,20 +27,20 @@ func (r Rank) compare(other Rank) int {
 	return cmp.Or(cmp.Compare(other.priority, r.priority), cmp.Compare(r.arrival, other.arrival))
 }
 
-// line has the requests that wait for one counter. It exists while it has any, and requires the lock of the Limiter.
-// Only its first request looks at the counter, so that the load on a Store does not grow with the line.
-type line struct {
+// waitQueue has the requests that wait for one counter. It exists while it has any, and requires the lock of the Limiter.
+// Only its first request looks at the counter, so that the load on a ValkeyStore does not grow with the line.
+type waitQueue struct {
 	// places are sorted by Rank.
-	places []*Place
+	places []*Waiter
 	// refusal is the latest reason why the first request had no room.
 	refusal Decision
 }
 
-// Place is that of a request in the line of a counter. It reserves nothing.
-type Place struct {
+// Waiter is that of a request in the line of a counter. It reserves nothing.
+type Waiter struct {
 	limiter *Limiter
 	request Request
-	line    *line
+	line    *waitQueue
 	// changed signals that the request should look at the line and the counter again.
 	changed chan struct{}
 	// left requires the lock of the Limiter.
@@ -49,17 +49,17 @@ type Place struct {
 
 // Join puts a request that Reserve has refused into the line of its counter. If more than maxLength would then wait, the
 // last one by Rank loses its place. Join returns nil if that is the new request.
-func (l *Limiter) Join(r Request, refusal Decision, maxLength int) *Place {
+func (l *Limiter) Join(r Request, refusal Decision, maxLength int) *Waiter {
 	r.Key = l.bounded(r.Key)
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	waiting := l.lines[r.Key]
 	if waiting == nil {
-		waiting = &line{refusal: refusal}
+		waiting = &waitQueue{refusal: refusal}
 		l.lines[r.Key] = waiting
 	}
-	p := &Place{limiter: l, request: r, line: waiting, changed: make(chan struct{}, 1)}
-	index, _ := slices.BinarySearchFunc(waiting.places, r.Rank, func(other *Place, rank Rank) int { return other.request.Rank.compare(rank) })
+	p := &Waiter{limiter: l, request: r, line: waiting, changed: make(chan struct{}, 1)}
+	index, _ := slices.BinarySearchFunc(waiting.places, r.Rank, func(other *Waiter, rank Rank) int { return other.request.Rank.compare(rank) })
 	waiting.places = slices.Insert(waiting.places, index, p)
 	l.waiting.Add(1)
 	if len(waiting.places) > maxLength {
@@ -75,7 +75,7 @@ func (l *Limiter) Join(r Request, refusal Decision, maxLength int) *Place {
 // Exceeded, and the caller can try Reserve again.
 //
 // It returns the latest refusal if the context ends, if the request loses its place, or if worthWaiting rejects a refusal.
-func (p *Place) Await(ctx context.Context, worthWaiting func(Decision) bool) Decision {
+func (p *Waiter) Await(ctx context.Context, worthWaiting func(Decision) bool) Decision {
 	for {
 		refusal, first, left := p.state()
 		if left || ctx.Err() != nil {
@@ -98,7 +98,7 @@ func (p *Place) Await(ctx context.Context, worthWaiting func(Decision) bool) Dec
 }
 
 // Leave lets the next request have its turn. It can be called again.
-func (p *Place) Leave() {
+func (p *Waiter) Leave() {
 	p.limiter.mu.Lock()
 	defer p.limiter.mu.Unlock()
 	if !p.left {
@@ -106,14 +106,14 @@ func (p *Place) Leave() {
 	}
 }
 
-func (p *Place) state() (refusal Decision, first, left bool) {
+func (p *Waiter) state() (refusal Decision, first, left bool) {
 	p.limiter.mu.Lock()
 	defer p.limiter.mu.Unlock()
 	return p.line.refusal, !p.left && p.line.places[0] == p, p.left
 }
 
 // checkCounter returns what Reserve would decide.
-func (p *Place) checkCounter() Decision {
+func (p *Waiter) checkCounter() Decision {
 	l := p.limiter
 	state, _ := l.newReservation(p.request).apply(change{})
 	d := state.decision(p.request, false)
@@ -126,7 +126,7 @@ func (p *Place) checkCounter() Decision {
 }
 
 // remove requires the lock of the Limiter.
-func (p *Place) remove() {
+func (p *Waiter) remove() {
 	index := slices.Index(p.line.places, p)
 	p.line.places = slices.Delete(p.line.places, index, index+1)
 	p.limiter.waiting.Add(-1)
@@ -139,7 +139,7 @@ func (p *Place) remove() {
 	}
 }
 
-func (p *Place) wake() {
+func (p *Waiter) wake() {
 	select {
 	case p.changed <- struct{}{}:
 	default: // It has not seen the last signal yet.

@@ -18,7 +18,7 @@ import (
 )
 
 // countUp adds one unit to a counter, and fails unless it then has as many as wanted. No unit drains during a test.
-func countUp(t *testing.T, s *Store, k Key, want int) {
+func countUp(t *testing.T, s *ValkeyStore, k Key, want int) {
 	t.Helper()
 	const unit = 1e6
 	state, _, err := s.apply(k, slow, change{add: buckets{TokensPerMinute: {unit, unit}}})
@@ -92,7 +92,7 @@ func TestCounterFollowsTheMigrationOfItsSlot(t *testing.T) {
 	<-counted
 
 	// The target has never seen the script that withdraws.
-	if executed, err := s.withdraw(&unansweredError{writer: s.writers.next(slot)}); executed || err != nil {
+	if executed, err := s.withdraw(&noResponseError{writer: s.writers.next(slot)}); executed || err != nil {
 		t.Errorf("got %v for a command that was not sent: %v", executed, err)
 	}
 

@@ -32,12 +32,12 @@ const (
 	probeInterval = time.Second
 )
 
-// Store is a Valkey or Redis server, or a cluster of them. After an error no request waits for the Store, until it has
+// ValkeyStore is a Valkey or Redis server, or a cluster of them. After an error no request waits for the ValkeyStore, until it has
 // answered a probe.
-type Store struct {
+type ValkeyStore struct {
 	dialer dialer
 	log    logr.Logger
-	// shards is nil while the Store is down.
+	// shards is nil while the ValkeyStore is down.
 	shards atomic.Pointer[shards]
 	// probedSlot is the hash slot of the command with which the last outage began. If probes went to a healthy shard, requests
 	// would wait for a broken one again after each of them.
@@ -50,18 +50,18 @@ type Store struct {
 	tasks sync.WaitGroup
 }
 
-// OpenStore returns after one attempt to connect. credentials is empty, or a directory that can have the files username,
+// OpenValkeyStore returns after one attempt to connect. credentials is empty, or a directory that can have the files username,
 // password, ca.crt, tls.crt, tls.key and prefix. They are read again after a failure.
-func OpenStore(address storeurl.URL, credentials string, log logr.Logger) *Store {
-	s := &Store{dialer: dialer{address, credentials}, log: log.WithValues("address", address.Address)}
+func OpenValkeyStore(address storeurl.URL, credentials string, log logr.Logger) *ValkeyStore {
+	s := &ValkeyStore{dialer: dialer{address, credentials}, log: log.WithValues("address", address.Address)}
 	s.open, s.stop = context.WithCancel(context.Background())
 	s.check()
 	s.repeat(func(context.Context) { s.check() })
 	return s
 }
 
-// repeat runs a task after each probeInterval until the Store is closed.
-func (s *Store) repeat(task func(context.Context)) {
+// repeat runs a task after each probeInterval until the ValkeyStore is closed.
+func (s *ValkeyStore) repeat(task func(context.Context)) {
 	s.tasks.Go(func() {
 		for {
 			select {
@@ -74,19 +74,19 @@ func (s *Store) repeat(task func(context.Context)) {
 	})
 }
 
-// Up reports whether counters are shared. The Store can be nil.
-func (s *Store) Up() bool { return s != nil && s.shards.Load() != nil }
+// Up reports whether counters are shared. The ValkeyStore can be nil.
+func (s *ValkeyStore) Up() bool { return s != nil && s.shards.Load() != nil }
 
-// Failure returns why probes fail, or nothing. The Store can be nil.
-func (s *Store) Failure() storefailure.Reason {
+// Failure returns why probes fail, or nothing. The ValkeyStore can be nil.
+func (s *ValkeyStore) Failure() storefailure.Reason {
 	if s == nil {
 		return ""
 	}
 	return s.diagnosis.reason()
 }
 
-// Close ends the probes and the connections. The Store can be nil.
-func (s *Store) Close() {
+// Close ends the probes and the connections. The ValkeyStore can be nil.
+func (s *ValkeyStore) Close() {
 	if s == nil {
 		return
 	}
@@ -98,8 +98,8 @@ func (s *Store) Close() {
 	}
 }
 
-// check probes the Store, and logs the error behind each new Failure.
-func (s *Store) check() {
+// check probes the ValkeyStore, and logs the error behind each new Failure.
+func (s *ValkeyStore) check() {
 	err := s.probe()
 	changed := s.diagnosis.update(reasonOf(err))
 	if changed && err != nil {
@@ -109,7 +109,7 @@ func (s *Store) check() {
 
 // probe writes, because a server that is full or has become a replica still answers a ping. It starts with new
 // connections after a failure: the name may lead to another server by now, and a shard may have another primary.
-func (s *Store) probe() error {
+func (s *ValkeyStore) probe() error {
 	servers := s.shards.Load()
 	wasDown := servers == nil
 	if wasDown {
@@ -123,8 +123,8 @@ func (s *Store) probe() error {
 	return err
 }
 
-// apply returns an *unansweredError if it has failed after sending its command.
-func (s *Store) apply(k Key, l Limits, c change) (state buckets, ok bool, err error) {
+// apply returns an *noResponseError if it has failed after sending its command.
+func (s *ValkeyStore) apply(k Key, l Limits, c change) (state buckets, ok bool, err error) {
 	reply, err := s.run(s.shards.Load(), k, l, c)
 	if err != nil {
 		return state, false, err
@@ -139,7 +139,7 @@ func (s *Store) apply(k Key, l Limits, c change) (state buckets, ok bool, err er
 func (k Key) storeKey() string { return keyPrefix + k.Owner + ":" + k.Part }
 
 // run executes apply.lua.
-func (s *Store) run(servers *shards, k Key, l Limits, c change) ([]float64, error) {
+func (s *ValkeyStore) run(servers *shards, k Key, l Limits, c change) ([]float64, error) {
 	if servers == nil {
 		return nil, errDown
 	}
@@ -157,7 +157,7 @@ func (s *Store) run(servers *shards, k Key, l Limits, c change) ([]float64, erro
 			err = fmt.Errorf("the reply has %d numbers instead of %d", len(reply), want)
 		}
 		if err != nil && !mustResend(err) {
-			return &unansweredError{err, w, c.add}
+			return &noResponseError{err, w, c.add}
 		}
 		s.writers.release(w)
 		return err
@@ -166,7 +166,7 @@ func (s *Store) run(servers *shards, k Key, l Limits, c change) ([]float64, erro
 }
 
 // withdraw reports whether a command has changed its counter. If not, it never will.
-func (s *Store) withdraw(d *unansweredError) (executed bool, err error) {
+func (s *ValkeyStore) withdraw(d *noResponseError) (executed bool, err error) {
 	servers := s.shards.Load()
 	err = s.use(servers, d.slot, func(ctx context.Context, conn redis.Conn) error {
 		executed, err = redis.Bool(withdrawScript.DoContext(ctx, conn, servers.prefix+d.key, d.number, writerLifetime))
@@ -175,8 +175,8 @@ func (s *Store) withdraw(d *unansweredError) (executed bool, err error) {
 	return executed, err
 }
 
-// use runs a command. If that fails, the Store is down.
-func (s *Store) use(servers *shards, slot hashSlot, c command) error {
+// use runs a command. If that fails, the ValkeyStore is down.
+func (s *ValkeyStore) use(servers *shards, slot hashSlot, c command) error {
 	if servers == nil {
 		return errDown
 	}

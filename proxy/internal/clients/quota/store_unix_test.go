@@ -29,18 +29,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
-func open(t *testing.T, url, credentials string) *Store {
+func open(t *testing.T, url, credentials string) *ValkeyStore {
 	t.Helper()
 	address, err := storeurl.Parse(url)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := OpenStore(address, credentials, testr.New(t))
+	s := OpenValkeyStore(address, credentials, testr.New(t))
 	t.Cleanup(s.Close)
 	return s
 }
 
-func awaitUp(t *testing.T, s *Store) {
+func awaitUp(t *testing.T, s *ValkeyStore) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the store is up", func(context.Context) error { return gangwaytesting.Equal(true, s.Up()) })
 }
@@ -109,7 +109,7 @@ func TestStoreWithTLSAndCredentialsThatArriveLater(t *testing.T) {
 	authority := issue(t, &x509.Certificate{IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign}, nil)
 	forServer := issue(t, &x509.Certificate{IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}}, authority)
 	forClient := issue(t, &x509.Certificate{ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}, authority)
-	start := func(args ...string) *Store {
+	start := func(args ...string) *ValkeyStore {
 		address := gangwaytesting.FreeAddress(t)
 		redis.Start(t, append(args, "--tls-port", strings.TrimPrefix(address, "127.0.0.1:"), "--tls-ca-cert-file", write("ca.crt", authority.certificate),
 			"--tls-cert-file", write("server.crt", forServer.certificate), "--tls-key-file", write("server.key", forServer.key))...)

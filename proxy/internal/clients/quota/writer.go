@@ -49,17 +49,17 @@ func (ws *writers) release(w writer) {
 	ws.idle[w.slot] = append(ws.idle[w.slot], w)
 }
 
-// unansweredError is the error of a command that may have been executed.
-type unansweredError struct {
+// noResponseError is the error of a command that may have been executed.
+type noResponseError struct {
 	error
 	writer
 	add buckets
 }
 
-func (d *unansweredError) Unwrap() error { return d.error }
+func (d *noResponseError) Unwrap() error { return d.error }
 
 // unansweredOf returns nil unless the command of an error may have been executed.
-func unansweredOf(err error) *unansweredError {
-	d, _ := errors.AsType[*unansweredError](err)
+func unansweredOf(err error) *noResponseError {
+	d, _ := errors.AsType[*noResponseError](err)
 	return d
 }

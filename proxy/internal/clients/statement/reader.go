@@ -22,7 +22,7 @@ type Ledger interface {
 	Read(context.Context, spending.Query) (spending.Report, error)
 	Spent(at time.Time, policy string, per spending.Period, c ledger.Client) spending.Totals
 	CountsAs(at time.Time, user ledger.Client) ledger.Client
-	StoreState() storefailure.Usage
+	ValkeyState() storefailure.Usage
 }
 
 // Reader makes the Statements of a data plane. No limit of a policy applies to them, so the Reader itself protects the store: it

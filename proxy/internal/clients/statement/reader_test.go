@@ -34,7 +34,7 @@ func TestPollingHardlyLoadsTheStore(t *testing.T) {
 		least, most int64
 	}{
 		"one client":         {1, nil, 10, 11},
-		"a store that fails": {1, ledger.ErrStore, 10, 11},
+		"a store that fails": {1, ledger.ErrValkey, 10, 11},
 		"many clients":       {50, nil, 20, 65},
 	} {
 		synctest.Test(t, func(t *testing.T) {

@@ -122,7 +122,7 @@ func (r *Reader) problemsOf(u *Usage) []string {
 		return []string{unreadable}
 	case !u.Stored:
 		return []string{noStore}
-	case r.ledger.StoreState().Failure != "":
+	case r.ledger.ValkeyState().Failure != "":
 		return []string{behind}
 	}
 	return nil

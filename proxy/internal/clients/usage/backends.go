@@ -18,11 +18,11 @@ const memoryTime = 10 * time.Minute
 type Backends struct {
 	mu sync.RWMutex
 	// known has the time of each fact.
-	known map[fact]time.Time
+	known map[optionSupport]time.Time
 }
 
-// fact says that a backend, or one of its servers, has accepted or refused the option.
-type fact struct {
+// optionSupport says that a backend, or one of its servers, has accepted or refused the option.
+type optionSupport struct {
 	backend, server string
 	accepted        bool
 }
@@ -33,13 +33,13 @@ type Sender func(withOption bool) (r *http.Response, server string, err error)
 // Send sends a request with the option. A backend that refuses it gets the request again without the option, and later
 // ones at once. The last call of send gave the result.
 func (b *Backends) Send(backend string, call *engine.Call, send Sender) (*http.Response, error) {
-	refused, accepted := fact{backend: backend}, fact{backend: backend, accepted: true}
+	refused, accepted := optionSupport{backend: backend}, optionSupport{backend: backend, accepted: true}
 	known := b.knows(refused, memoryTime)
 	r, server, err := send(!known)
 	if known || err != nil {
 		return r, err
 	}
-	byServer := fact{backend, server, true}
+	byServer := optionSupport{backend, server, true}
 	r, suspected := suspectsOption(r, call, b.knows(byServer, memoryTime))
 	if !suspected {
 		if streams(r, call) && !b.knows(byServer, memoryTime/10) {
@@ -74,7 +74,7 @@ func suspectsOption(r *http.Response, call *engine.Call, acceptedBefore bool) (_
 	return r, resend.WithoutUsageOption(r.StatusCode, text, acceptedBefore)
 }
 
-func (b *Backends) knows(f fact, within time.Duration) bool {
+func (b *Backends) knows(f optionSupport, within time.Duration) bool {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
 	at, ok := b.known[f]
@@ -82,14 +82,14 @@ func (b *Backends) knows(f fact, within time.Duration) bool {
 }
 
 // learn also forgets what is too old, and so the backends and servers that are gone.
-func (b *Backends) learn(facts ...fact) {
+func (b *Backends) learn(facts ...optionSupport) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.known == nil {
-		b.known = map[fact]time.Time{}
+		b.known = map[optionSupport]time.Time{}
 	}
 	now := time.Now()
-	maps.DeleteFunc(b.known, func(_ fact, at time.Time) bool { return now.Sub(at) >= memoryTime })
+	maps.DeleteFunc(b.known, func(_ optionSupport, at time.Time) bool { return now.Sub(at) >= memoryTime })
 	for _, f := range facts {
 		b.known[f] = now
 	}

@@ -76,7 +76,7 @@ func TestWhatIsAnEstimate(t *testing.T) {
 		"the duration of other work":   {one, `{"duration":100}`, Tokens{100, 4, 0, 0}, true},
 	} {
 		for _, hidden := range []Hidden{HideNothing, HideRunning, HideRunning | HideFinal} {
-			_, seen := readThrough(tc.response, Options{Hidden: hidden, Answers: tc.request.choices})
+			_, seen := readThrough(tc.response, Options{Hidden: hidden, Choices: tc.request.choices})
 			if got, estimated := tc.request.Complete(seen, 0); got != tc.want || estimated != tc.estimated {
 				t.Errorf("%s, hiding %d: got %v and %t, want %v and %t", name, hidden, got, estimated, tc.want, tc.estimated)
 			}
@@ -96,7 +96,7 @@ func TestTheRunningUsageIsHidden(t *testing.T) {
 		"the client wants the final usage": {HideRunning, data(final, "[DONE]"), data(lastChoice+"}", final, "[DONE]")},
 		"the finish has the final usage":   {HideRunning, data("[DONE]"), data(running(lastChoice, 5), "[DONE]")},
 	} {
-		if got, _ := readThrough(sent+tc.end, Options{Hidden: tc.hidden, Answers: 2}); got != plain+tc.want {
+		if got, _ := readThrough(sent+tc.end, Options{Hidden: tc.hidden, Choices: 2}); got != plain+tc.want {
 			t.Errorf("%s: the client got\n%s", name, got)
 		}
 	}
@@ -150,7 +150,7 @@ func TestWhichFetchEndsTheBackground(t *testing.T) {
 func TestTheRunningCountsOfSeveralAnswersAddUp(t *testing.T) {
 	second := func(choice string) string { return strings.Replace(choice, `[{`, `[{"index":1,`, 1) }
 	sent := data(opening, second(opening), running(textChoice, 10), running(second(textChoice), 20), running(second(lastChoice), 25), running(textChoice, 30))
-	if _, seen := readThrough(sent+"...", Options{Hidden: HideRunning, Answers: 2}); seen.Tokens != (Tokens{10, 55, 3, 4}) {
+	if _, seen := readThrough(sent+"...", Options{Hidden: HideRunning, Choices: 2}); seen.Tokens != (Tokens{10, 55, 3, 4}) {
 		t.Errorf("got %v", seen.Tokens)
 	}
 }

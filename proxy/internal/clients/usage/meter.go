@@ -76,9 +76,9 @@ type meter struct {
 
 // Options say what a Meter does besides counting.
 type Options struct {
-	// Hidden is removed from a stream, which has so many Answers.
+	// Hidden is removed from a stream, which has so many Choices.
 	Hidden  Hidden
-	Answers int64
+	Choices int64
 	// Stored asks for Result.Stored.
 	Stored bool
 }
@@ -89,11 +89,11 @@ func Meter(r *http.Response, options Options, o Observer) {
 	if options.Stored {
 		m.report.stored = &Stored{}
 	}
-	if options.Hidden&HideRunning != 0 && options.Answers > 1 {
-		m.events.outputs = make([]int64, min(options.Answers, maxAnswers))
+	if options.Hidden&HideRunning != 0 && options.Choices > 1 {
+		m.events.outputs = make([]int64, min(options.Choices, maxAnswers))
 	}
 	if m.stream && options.Hidden != HideNothing {
-		m.hidden, m.unfinished = options.Hidden, options.Answers
+		m.hidden, m.unfinished = options.Hidden, options.Choices
 		sse.DropLength(r)
 	}
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-ndjson") {

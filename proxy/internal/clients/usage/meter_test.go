@@ -28,7 +28,7 @@ func metered(source io.Reader, stream, hide bool) (io.ReadCloser, *results) {
 	if hide {
 		hidden = HideFinal
 	}
-	Meter(r, Options{Hidden: hidden, Answers: 1}, seen)
+	Meter(r, Options{Hidden: hidden, Choices: 1}, seen)
 	return r.Body, seen
 }
 
@@ -115,7 +115,7 @@ func TestLinesOfOllama(t *testing.T) {
 	} {
 		r, seen := &http.Response{Header: http.Header{"Content-Type": {"application/x-ndjson"}}, ContentLength: -1}, &results{}
 		r.Body = io.NopCloser(iotest.OneByteReader(strings.NewReader(text)))
-		Meter(r, Options{Hidden: HideNothing, Answers: 1}, seen)
+		Meter(r, Options{Hidden: HideNothing, Choices: 1}, seen)
 		if out, err := io.ReadAll(r.Body); err != nil || string(out) != text || (*seen)[0].Tokens != want {
 			t.Errorf("%s: got %+v, want %v: %v", text, *seen, want, err)
 		}
@@ -180,7 +180,7 @@ func TestOnlyTheLastChoiceOfACompletionWaitsForTheUsage(t *testing.T) {
 	finish := data(`{"choices":[{"text":"a","finish_reason":"length"}]}`)
 	source := io.MultiReader(strings.NewReader(finish+finish+finish), iotest.ErrReader(errors.New("this read would block")))
 	r := &http.Response{Header: http.Header{"Content-Type": {"text/event-stream"}}, ContentLength: -1, Body: io.NopCloser(source)}
-	Meter(r, Options{Hidden: HideFinal, Answers: 3}, &results{})
+	Meter(r, Options{Hidden: HideFinal, Choices: 3}, &results{})
 	if n, err := r.Body.Read(make([]byte, 512)); n != 2*len(finish) || err != nil {
 		t.Errorf("read %d bytes with the error %v, want two choices of %d", n, err, len(finish))
 	}

@@ -56,7 +56,7 @@ func withOption(p *payload.Request, name string) *payload.Request {
 		options[name] = json.RawMessage("true")
 		value, _ = json.Marshal(options) // They were just parsed.
 	}
-	return p.With(payload.Edit{Member: payload.StreamOptions, Value: value})
+	return p.With(payload.Edit{Field: payload.StreamOptions, Value: value})
 }
 
 // Hidden is the set of usages that a stream has only because the data plane has asked for them.

@@ -54,21 +54,21 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 		return Estimate{text: mediaSize, choices: 1, seconds: likelySeconds(o, int64(len(p.Data)), p.Data[p.File.Start:p.File.End])}
 	}
 	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
-	e.text = int64(p.Weight(mediaSize))
+	e.text = int64(p.WeightedSize(mediaSize))
 	if o.Dialect == inference.Ollama {
 		// For SGLang's streams the estimate is final, so it leaves out what is no prompt.
-		e.text -= int64(p.WeightOf(p.Span(payload.Options), mediaSize) + payload.TextSize(p.Raw(payload.Model)))
+		e.text -= int64(p.WeightedSizeOf(p.Span(payload.Options), mediaSize) + payload.TextSize(p.Raw(payload.Model)))
 		e.text = max(0, e.text)
 	}
 	if o.Work != inference.Generates {
 		// A reranker reads its query with each document.
 		e.documents = max(1, o.Sequences(p))
-		query := int64(p.WeightOf(p.Span(payload.Query), mediaSize))
+		query := int64(p.WeightedSizeOf(p.Span(payload.Query), mediaSize))
 		e.text += min(query*(e.documents-1), maxCount)
 		return e
 	}
 	e.choices = min(o.Sequences(p), maxCount)
-	if m, ok := o.BatchMember(p); ok && e.choices > 1 && p.Batch(m) > 1 {
+	if m, ok := o.BatchField(p); ok && e.choices > 1 && p.Batch(m) > 1 {
 		list := gjson.ParseBytes(p.Raw(m))
 		if m == payload.Prompt {
 			e.prefix = sharedPrefixOf(list)
@@ -84,7 +84,7 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 			break
 		}
 		// Only llama.cpp obeys this one, so on the paths that other servers have too, it promises no short answer.
-		if mayBeIgnored := place.Member == payload.NPredict && (o.AtProviders || o.UsageOnRequest); !mayBeIgnored || e.output > 0 {
+		if mayBeIgnored := place.Field == payload.NPredict && (o.AtProviders || o.UsageOnRequest); !mayBeIgnored || e.output > 0 {
 			e.output = max(e.output, limit)
 		}
 	}
@@ -92,12 +92,12 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 }
 
 // promptSize measures one prompt of a batch, which is a text, a list, or an object with media.
-func promptSize(p *payload.Request, batch payload.Member, prompt gjson.Result) int64 {
+func promptSize(p *payload.Request, batch payload.Field, prompt gjson.Result) int64 {
 	if prompt.Type == gjson.String {
 		return int64(len(prompt.Str))
 	}
 	start := p.Span(batch).Start + prompt.Index
-	return int64(p.WeightOf(payload.Span{Start: start, End: start + len(prompt.Raw)}, mediaSize))
+	return int64(p.WeightedSizeOf(payload.Span{Start: start, End: start + len(prompt.Raw)}, mediaSize))
 }
 
 // Likely returns what to reserve. output is for each answer that has no lower limit: agents allow answers far longer than

@@ -30,7 +30,7 @@ func (c *Call) FailureStatus() int {
 	return c.AbortStatus()
 }
 
-func (a *Answer) noteAbort() {
+func (a *Response) noteAbort() {
 	if a.aborted {
 		return
 	}

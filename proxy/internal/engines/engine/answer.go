@@ -48,8 +48,8 @@ type Observer interface {
 	Stalled()
 }
 
-// Answer follows what one server answers to a Call. After Follow it is the body of that response.
-type Answer struct {
+// Response follows what one server answers to a Call. After Follow it is the body of that response.
+type Response struct {
 	call *Call
 	ctx  context.Context
 	// observer can be nil.
@@ -85,9 +85,9 @@ type Answer struct {
 }
 
 // Begin is called for each server that gets the request. The caller sends the request that it returns, and passes the result to Follow.
-func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (*Answer, *http.Request) {
+func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (*Response, *http.Request) {
 	c.Failure, c.Begun = nil, false
-	a := &Answer{call: c, ctx: r.Context(), observer: o}
+	a := &Response{call: c, ctx: r.Context(), observer: o}
 	// A timeout would not end work in the background, and take from its client the ID with which to cancel it.
 	if timeouts == (balancing.Timeouts{}) || c.Work == inference.NoWork || c.Background {
 		return a, r
@@ -109,7 +109,7 @@ func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (
 }
 
 // Follow returns the result that takes the place of r and err. With hold, it waits a moment for a stream to begin.
-func (a *Answer) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
+func (a *Response) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
 	a.clock.stop()
 	if err != nil {
 		return nil, cmp.Or(context.Cause(a.ctx), err)
@@ -142,19 +142,19 @@ func (a *Answer) Follow(r *http.Response, err error, hold bool) (*http.Response,
 	return r, nil
 }
 
-// HasOutput reports whether an event has had output of the engine. The Answer can be nil.
-func (a *Answer) HasOutput() bool { return a != nil && a.output }
+// HasOutput reports whether an event has had output of the engine. The Response can be nil.
+func (a *Response) HasOutput() bool { return a != nil && a.output }
 
-// HasOpened reports whether the server has sent a stream event other than a keep-alive. The Answer can be nil.
-func (a *Answer) HasOpened() bool { return a != nil && a.opened }
+// HasOpened reports whether the server has sent a stream event other than a keep-alive. The Response can be nil.
+func (a *Response) HasOpened() bool { return a != nil && a.opened }
 
-// IsStream reports whether the server has responded with a stream of events. The Answer can be nil.
-func (a *Answer) IsStream() bool { return a != nil && a.events }
+// IsStream reports whether the server has responded with a stream of events. The Response can be nil.
+func (a *Response) IsStream() bool { return a != nil && a.events }
 
 // Context returns that of the request to the server, whose cause is a timeout that has expired.
-func (a *Answer) Context() context.Context { return a.ctx }
+func (a *Response) Context() context.Context { return a.ctx }
 
-func (a *Answer) Read(p []byte) (int, error) {
+func (a *Response) Read(p []byte) (int, error) {
 	if a.ending != nil {
 		return 0, a.ending
 	}
@@ -192,7 +192,7 @@ func (a *Answer) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func (a *Answer) stall(timeout *TimeoutError) {
+func (a *Response) stall(timeout *TimeoutError) {
 	if a.observer != nil {
 		a.observer.Stalled()
 	}
@@ -200,7 +200,7 @@ func (a *Answer) stall(timeout *TimeoutError) {
 }
 
 // end ends the stream with a failure, unless the server has sent an error event before.
-func (a *Answer) end(f inference.Failure) {
+func (a *Response) end(f inference.Failure) {
 	if a.call.Failure != nil {
 		a.endWith(io.EOF)
 		return
@@ -209,11 +209,11 @@ func (a *Answer) end(f inference.Failure) {
 	a.endWith(&StreamError{f})
 }
 
-func (a *Answer) endWith(err error) {
+func (a *Response) endWith(err error) {
 	_ = a.source.Close() // Nothing more comes of it.
 	a.source, a.ending = http.NoBody, err
 	a.clock.set(nil)
 }
 
 // Close implements io.Closer.
-func (a *Answer) Close() error { return a.source.Close() }
+func (a *Response) Close() error { return a.source.Close() }

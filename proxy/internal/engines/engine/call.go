@@ -23,18 +23,18 @@ type Call struct {
 	Streams, Background bool
 	// MaxTokens is the limit for the answer, or 0 if none is known.
 	MaxTokens int64
-	// HoldsUntilOutput says that the client gets keep-alives, so the headers of a stream can be held for as long as it takes.
-	HoldsUntilOutput bool
-	// HasStandIn says that another backend gets the request if this backend fails it before any output.
-	HasStandIn bool
+	// BuffersUntilOutput says that the client gets keep-alives, so the headers of a stream can be held for as long as it takes.
+	BuffersUntilOutput bool
+	// HasFallback says that another backend gets the request if this backend fails it before any output.
+	HasFallback bool
 	// Client tells its sender from others.
 	Client string
 	// Quarantine has the servers that have failed the request, also in earlier tries of its client.
 	Quarantine quarantine.Request
 
-	// Failure is the one that the last Answer has reported in an event, or nil.
+	// Failure is the one that the last Response has reported in an event, or nil.
 	Failure *inference.Failure
-	// Begun says that an event of the last Answer can be read without waiting.
+	// Begun says that an event of the last Response can be read without waiting.
 	Begun bool
 	// MayHaveActed says that a server failed the request after it may have caused side effects, so it must not go to a fallback.
 	MayHaveActed bool

@@ -19,24 +19,24 @@ var cutFailure = inference.Failure{
 }
 
 // FailIfCut must precede Follow. hasDied is called if the engine aborts the answer, and reports whether its death is the cause.
-func (a *Answer) FailIfCut(hasDied func() bool) {
+func (a *Response) FailIfCut(hasDied func() bool) {
 	if a.call.Work == inference.Generates && !a.call.Background {
 		a.hasDied = hasDied
 	}
 }
 
 // mayShowCut is for events that show no abort otherwise.
-func (a *Answer) mayShowCut(events []byte) bool {
+func (a *Response) mayShowCut(events []byte) bool {
 	return a.hasDied != nil && a.call.LacksStopReason(events)
 }
 
 // isCutBy reports whether an event ends the answer because its engine has died.
-func (a *Answer) isCutBy(data []byte) bool {
+func (a *Response) isCutBy(data []byte) bool {
 	return a.hasDied != nil && (a.call.ShowsAbort(data) || a.call.LacksStopReason(data)) && a.hasDied()
 }
 
 // readWhole reads an answer without a stream, and puts an error in its place if it was cut.
-func (a *Answer) readWhole(r *http.Response) error {
+func (a *Response) readWhole(r *http.Response) error {
 	if a.hasDied == nil || a.events || r.ContentLength <= 0 || r.ContentLength > maxWholeAnswer {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // look reads the next bytes of the response. last says that no others follow.
-func (a *Answer) look(p []byte, last bool) {
+func (a *Response) look(p []byte, last bool) {
 	if a.events && !a.started {
 		failed := a.start(p)
 		if failed {
@@ -38,11 +38,11 @@ func (a *Answer) look(p []byte, last bool) {
 
 // lookOnBorrowedStack is for first events that come after the headers. Unlike later tokens they are parsed, which would double the
 // stack of the stream's goroutine.
-func (a *Answer) lookOnBorrowedStack(p []byte, last bool) { stack.Borrow(func() { a.look(p, last) }) }
+func (a *Response) lookOnBorrowedStack(p []byte, last bool) { stack.Borrow(func() { a.look(p, last) }) }
 
 // start reads the first bytes of a stream, and reports whether they are a bare error. Servers that people write themselves
 // also send that, plain text or lines of JSON as a stream of events.
-func (a *Answer) start(p []byte) (failed bool) {
+func (a *Response) start(p []byte) (failed bool) {
 	p = bytes.TrimLeft(p, "\ufeff \t\r\n")
 	a.started = len(p) > 0
 	if sse.CanBegin(p) {
@@ -58,7 +58,7 @@ func (a *Answer) start(p []byte) (failed bool) {
 const maxPing = 100
 
 // onlyTokens reports whether a text is whole events that need no closer look. Nearly every read of a stream is.
-func (a *Answer) onlyTokens(p []byte) bool {
+func (a *Response) onlyTokens(p []byte) bool {
 	whole := len(a.splitter.Rest()) == 0 && bytes.HasSuffix(p, []byte("\n\n"))
 	isGenerating := a.output && a.call.Failure == nil
 	mayBeKeepAlive := len(p) <= maxPing || p[0] == ':'
@@ -66,7 +66,7 @@ func (a *Answer) onlyTokens(p []byte) bool {
 }
 
 // split reads the events that p completes, and reports whether one of them is output.
-func (a *Answer) split(p []byte, last bool) (output bool) {
+func (a *Response) split(p []byte, last bool) (output bool) {
 	each := func(e sse.Event) error {
 		output = a.onlyTokens(e) || a.event(e) == inference.Output || output
 		return nil
@@ -82,7 +82,7 @@ func (a *Answer) split(p []byte, last bool) (output bool) {
 	return output
 }
 
-func (a *Answer) event(e sse.Event) inference.EventKind {
+func (a *Response) event(e sse.Event) inference.EventKind {
 	if old := e.Field("error"); old != nil { // Older versions of llama.cpp have a field of their own.
 		return a.note("error", old)
 	}
@@ -92,12 +92,12 @@ func (a *Answer) event(e sse.Event) inference.EventKind {
 // mayBeRefusal reports whether a failure can be that of a bad request, although it is called one of the server. SGLang ends a
 // stream of /v1/responses with the code server_error whatever the reason. The status 500 would make clients retry it. That
 // doubt must not keep the request from another backend that can answer it.
-func (a *Answer) mayBeRefusal(f *inference.Failure) bool {
-	return !a.call.HasStandIn && a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
+func (a *Response) mayBeRefusal(f *inference.Failure) bool {
+	return !a.call.HasFallback && a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
 }
 
 // note records what an event shows of the engine.
-func (a *Answer) note(name string, data []byte) inference.EventKind {
+func (a *Response) note(name string, data []byte) inference.EventKind {
 	c := a.call
 	if c.Failure != nil {
 		return inference.Failed
@@ -120,7 +120,7 @@ func (a *Answer) note(name string, data []byte) inference.EventKind {
 		if !gjson.GetBytes(data, "error").Exists() {
 			a.failure = c.Dialect.Error(*failure, "")
 		}
-	case kind == inference.KeepAlive && c.HoldsUntilOutput:
+	case kind == inference.KeepAlive && c.BuffersUntilOutput:
 	default:
 		// The client of a job in the background needs the ID in its opening at once, to be able to cancel it.
 		a.due = kind != inference.Opening || c.Background

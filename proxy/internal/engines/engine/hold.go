@@ -15,14 +15,14 @@ import (
 
 // hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
 // are held can a fallback take over.
-func (a *Answer) hold(r *http.Response) (*http.Response, error) {
+func (a *Response) hold(r *http.Response) (*http.Response, error) {
 	c := a.call
 	paused := c.HeaderTimer != nil && c.HeaderTimer.Stop()
 	if paused {
 		defer c.HeaderTimer.Reset(c.HeaderTimeout)
 	}
 	var timeUp <-chan time.Time
-	if a.first == nil && !c.HoldsUntilOutput {
+	if a.first == nil && !c.BuffersUntilOutput {
 		timer := time.NewTimer(holdTime)
 		defer timer.Stop()
 		timeUp = timer.C
@@ -47,7 +47,7 @@ func (a *Answer) hold(r *http.Response) (*http.Response, error) {
 
 // await holds the stream until the client is due something, an event reports a failure, or the time is up. It returns an error
 // if the stream ends before that. look reads the bytes that arrive.
-func (a *Answer) await(timeUp <-chan time.Time, look func(p []byte, last bool)) error {
+func (a *Response) await(timeUp <-chan time.Time, look func(p []byte, last bool)) error {
 	body := a.held
 	for inTime := true; inTime && !a.isDecided() && body.err == nil; {
 		var data []byte
@@ -67,11 +67,11 @@ func (a *Answer) await(timeUp <-chan time.Time, look func(p []byte, last bool)) 
 }
 
 // isDecided reports whether the held bytes show what the client gets: the stream, or an error in its place.
-func (a *Answer) isDecided() bool { return a.due || a.failure != nil }
+func (a *Response) isDecided() bool { return a.due || a.failure != nil }
 
 // Pending reports whether the stream of another server could still take the place of this one, although its headers have been
 // released. That holds while the client is due nothing but keep-alives, and only if each Read comes after Await.
-func (a *Answer) Pending() bool {
+func (a *Response) Pending() bool {
 	if a.held == nil || !a.events || a.call.Failure != nil {
 		return false
 	}
@@ -81,7 +81,7 @@ func (a *Answer) Pending() bool {
 
 // Await returns when a Pending stream can be read without waiting. If it has failed instead, the result is an error, or the
 // Failure of the Call is set. Read then tells the client of that.
-func (a *Answer) Await() error {
+func (a *Response) Await() error {
 	if a.due && len(a.held.held) > 0 {
 		return nil
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 // members returns those of the top level in their order, with the bytes of their values, as encoding/json reads them.
-func members(data []byte) (all []member, ok bool) {
+func members(data []byte) (all []field, ok bool) {
 	data = bytes.TrimPrefix(data, []byte("\ufeff"))
 	if !json.Valid(data) {
 		return nil, false
@@ -29,7 +29,7 @@ func members(data []byte) (all []member, ok bool) {
 		name, _ := decoder.Token()
 		var value json.RawMessage
 		_ = decoder.Decode(&value)
-		all = append(all, member{name.(string), string(value)})
+		all = append(all, field{name.(string), string(value)})
 	}
 	return all, true
 }
@@ -56,7 +56,7 @@ func FuzzEdits(f *testing.F) {
 			if !valid {
 				return // Scan leaves the inside of strings to the server.
 			}
-			want := slices.DeleteFunc(slices.Clone(sent), func(m member) bool { return slices.Contains(removed, m.name) })
+			want := slices.DeleteFunc(slices.Clone(sent), func(m field) bool { return slices.Contains(removed, m.name) })
 			if !ok || len(got) != len(want)+len(own) || !slices.Equal(got[:len(want)], want) {
 				t.Fatalf("%q became %q", data, edited)
 			}
@@ -80,7 +80,7 @@ func FuzzEdits(f *testing.F) {
 			}
 			removed := append(slices.Collect(maps.Keys(own)), "stream", "stream_options", "min_tokens")
 			own["kv_transfer_params"] = params
-			expect(oneToken(&o, p, params, member{"cache_salt", `"salt"`}), own, removed...)
+			expect(oneToken(&o, p, params, field{"cache_salt", `"salt"`}), own, removed...)
 			if o.Prompts(p) <= maxRooms {
 				rooms := bootstrapMembers(&o, p, Pair{PrefillAddress: "[::1]:80"})
 				expect(p.Replace(nil, rooms), map[string]string{"bootstrap_host": "", "bootstrap_port": "", "bootstrap_room": ""})

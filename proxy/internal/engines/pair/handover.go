@@ -136,7 +136,7 @@ func (h *handOver) release() {
 	cancelAfter(ctx, orphanTime, cancel)
 	content := body.ConcatAnyway(h.budget, oneToken(&h.operation, h.payload, h.params, releaseMembers(&h.operation, h.payload)...)...)
 	defer content.Close()
-	response, err := h.to.Aside(&engine.Call{Operation: h.operation}, withBody(ctx, h.request, content))
+	response, err := h.to.DecodeOnAnyServer(&engine.Call{Operation: h.operation}, withBody(ctx, h.request, content))
 	if !succeeded(response, err) {
 		h.series.stranded.Inc()
 	}

@@ -35,9 +35,11 @@ func (f *frozen) Prefill(_ *engine.Call, r *http.Request) (*http.Response, error
 	}
 }
 
-func (f *frozen) Decode(r *http.Request, _ func()) (*http.Response, error) { return f.Aside(nil, r) }
+func (f *frozen) Decode(r *http.Request, _ func()) (*http.Response, error) {
+	return f.DecodeOnAnyServer(nil, r)
+}
 
-func (*frozen) Aside(_ *engine.Call, r *http.Request) (*http.Response, error) {
+func (*frozen) DecodeOnAnyServer(_ *engine.Call, r *http.Request) (*http.Response, error) {
 	<-r.Context().Done()
 	return nil, r.Context().Err()
 }

@@ -67,8 +67,8 @@ type Servers interface {
 	Prefill(call *engine.Call, r *http.Request) (*http.Response, error)
 	// Decode makes the call for the client. output is called when the engine has made something, and can be nil.
 	Decode(r *http.Request, output func()) (*http.Response, error)
-	// Aside calls any decode server that can read the cache of the prefill server. It can outlive the attempt.
-	Aside(call *engine.Call, r *http.Request) (*http.Response, error)
+	// DecodeOnAnyServer calls any decode server that can read the cache of the prefill server. It can outlive the attempt.
+	DecodeOnAnyServer(call *engine.Call, r *http.Request) (*http.Response, error)
 	// GiveUp notes that nobody waits any longer for a call that goes on, with the cause in the context.
 	GiveUp(ctx context.Context, role string)
 	// HandOver keeps the prefill server from being deleted, until done is called once.

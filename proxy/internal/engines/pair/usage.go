@@ -40,7 +40,7 @@ func usageOf(usage gjson.Result) prefillUsage {
 // insert puts the counts into each usage of a response. A short one keeps a length, and so reaches the client in one write.
 func (u prefillUsage) insert(r *http.Response) (*http.Response, error) {
 	short := r.ContentLength > 0 && r.ContentLength <= body.Small && !sse.Compressed(r.Header)
-	splice.Answer(r, u)
+	splice.Response(r, u)
 	if !short {
 		return r, nil
 	}
@@ -54,8 +54,8 @@ func (u prefillUsage) insert(r *http.Response) (*http.Response, error) {
 	return r, nil
 }
 
-// Member implements splice.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
-func (prefillUsage) Member(of splice.Role, name []byte) splice.Role {
+// Field implements splice.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
+func (prefillUsage) Field(of splice.Role, name []byte) splice.Role {
 	switch {
 	case string(name) == "usage":
 		return splice.Object

@@ -32,7 +32,7 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 	// Only the server that computes a prompt has its probabilities.
 	scoresPrompt := p.Has(payload.PromptLogprobs) || p.Bool(payload.Echo)
 	switch {
-	case !o.HandsOver, several, scoresPrompt, promptsCanDiffer(o, p), forcesTool(p), x.call.Background:
+	case !o.SupportsKVTransfer, several, scoresPrompt, promptsCanDiffer(o, p), forcesTool(p), x.call.Background:
 		return Unsuited, nil
 	case x.Settings.MinPromptBytes > 0 && promptSize(o, p) < x.Settings.MinPromptBytes:
 		return ShortPrompt, nil
@@ -48,7 +48,7 @@ func promptsCanDiffer(o *inference.Operation, p *payload.Request) bool {
 	// A template can use the time and random numbers.
 	hasTemplate := p.Has(payload.ChatTemplate) || payload.Inner(gjson.ParseBytes(p.Raw(payload.ChatTemplateKwargs)), "chat_template").Exists()
 	// Only decode has the earlier responses. After a call of one of its own tools, it uses the hand-over again for a longer prompt.
-	return truncates || hasTemplate || p.LinksMedia || o.Stores && inference.EffectsOf(p) != inference.NoEffects
+	return truncates || hasTemplate || p.ReferencesMedia || o.Stores && inference.EffectsOf(p) != inference.NoEffects
 }
 
 // forcesTool reports whether the answer must be the call of a tool. Prefill would take its one token for that, and fail with the
@@ -119,30 +119,30 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 	}
 }
 
-// member is one of the top level of a body, with its value as JSON.
-type member struct{ name, value string }
+// field is one of the top level of a body, with its value as JSON.
+type field struct{ name, value string }
 
 // releaseMembers returns those with which decode reads a hand-over only to free it.
-func releaseMembers(o *inference.Operation, p *payload.Request) []member {
+func releaseMembers(o *inference.Operation, p *payload.Request) []field {
 	// Should the blocks be gone, whatever is read in their place must not enter decode's cache as that of this prompt.
-	members := []member{{"cache_salt", strconv.Quote(cryptorand.Text())}}
+	members := []field{{"cache_salt", strconv.Quote(cryptorand.Text())}}
 	// Decode refuses a budget for thinking that is not below max_tokens. Without a budget, the prompt is the same.
 	thinking := gjson.ParseBytes(p.Raw(payload.Thinking))
 	if o.Dialect == inference.Anthropic && payload.Inner(thinking, "type").Str == "enabled" {
-		members = append(members, member{payload.Thinking.String(), `{"type":"adaptive"}`})
+		members = append(members, field{payload.Thinking.String(), `{"type":"adaptive"}`})
 	}
 	return members
 }
 
 // oneToken returns the parts of a request for one token, with the transfer parameters and further members.
-func oneToken(o *inference.Operation, p *payload.Request, params string, further ...member) [][]byte {
+func oneToken(o *inference.Operation, p *payload.Request, params string, further ...field) [][]byte {
 	members, unwanted := transferMember(params), []string{"stream", "stream_options", "min_tokens"}
 	set := func(name, value string) {
 		members, unwanted = fmt.Appendf(members, ",%q:%s", name, value), append(unwanted, name)
 	}
 	for i, limit := range o.Limits {
-		if i == 0 || p.Raw(limit.Member) != nil { // vLLM logs a warning for each member that it does not know.
-			set(limit.Member.String(), "1")
+		if i == 0 || p.Raw(limit.Field) != nil { // vLLM logs a warning for each member that it does not know.
+			set(limit.Field.String(), "1")
 		}
 	}
 	if o.Stores {

@@ -35,7 +35,7 @@ func Remove(r Request) error { return remove(r, isParam) }
 // data-parallel rank: the two servers can have different ranks, and SGLang hangs if that of prefill contradicts its room.
 func RemoveWithRank(r Request) error {
 	maps.DeleteFunc(r.Header(), func(name string, _ []string) bool { return ranks.IsHeader(name) })
-	return remove(r, func(name string) bool { return isParam(name) || ranks.IsMember(name) })
+	return remove(r, func(name string) bool { return isParam(name) || ranks.IsField(name) })
 }
 
 func remove(r Request, isUnwanted func(member string) bool) error {

@@ -11,7 +11,7 @@ import (
 // With a queue, the parts of a long list of prompts run on all servers at once, and each part has the parameters of the list. So
 // a list begins with a trial, in which its parts reach only two servers. The parts that have slots on other servers wait.
 //
-//   - The trial ends when a part is answered, or after TrialTime in which nothing has waited in their engines. So the two servers
+//   - The trial ends when a part is answered, or after IsolationTime in which nothing has waited in their engines. So the two servers
 //     keep a lead, and if they die later, the list fails before its parts have got as far on the other servers.
 //   - A list needs no trial if its client has lately had an answer with the same parameters. So a job pays for one trial only.
 //   - When a part fails, a new trial begins with only one server. So does the retry of a list that has failed.
@@ -36,12 +36,12 @@ type list struct {
 	failures  uint32
 	hasPassed bool
 	// places are the servers of the latest trial, and ends is when that trial is over.
-	places []place
+	places []isolationServer
 	ends   time.Time
 }
 
-// place is a server in the trial of a list.
-type place struct {
+// isolationServer is a server in the trial of a list.
+type isolationServer struct {
 	server *Server
 	// Prefill servers count apart, since a part needs a server of each role.
 	isPrefill bool
@@ -72,8 +72,8 @@ func (l *list) isOnTrial() bool {
 	return !l.hasPassed && (len(l.places) == 0 || time.Now().Before(l.ends))
 }
 
-// IsOnTrial reports whether the request may reach only the servers that the quarantine allows.
-func (r *Request) IsOnTrial() bool {
+// IsIsolated reports whether the request may reach only the servers that the quarantine allows.
+func (r *Request) IsIsolated() bool {
 	if r.isSuspect || r.list == nil {
 		return r.isSuspect
 	}
@@ -121,7 +121,7 @@ func (r *Request) Reaches(s *Server, isPrefill bool) {
 		l.places[i].parts++
 		return
 	}
-	l.places, l.ends = append(l.places, place{s, isPrefill, 1}), time.Now().Add(r.records.listTrialTime)
+	l.places, l.ends = append(l.places, isolationServer{s, isPrefill, 1}), time.Now().Add(r.records.listTrialTime)
 }
 
 // NoteWaiting prolongs the trial of a part's list, if the server is in that trial and sequences have waited in its engine until
@@ -145,16 +145,16 @@ func (r *Request) NotTaken(s *Server) {
 	defer l.mu.Unlock()
 	if i := l.indexOf(s); i >= 0 && l.isOnTrial() {
 		l.places[i].parts--
-		l.places = slices.DeleteFunc(l.places, func(p place) bool { return p.parts == 0 })
+		l.places = slices.DeleteFunc(l.places, func(p isolationServer) bool { return p.parts == 0 })
 	}
 }
 
 func (l *list) indexOf(s *Server) int {
-	return slices.IndexFunc(l.places, func(p place) bool { return p.server == s })
+	return slices.IndexFunc(l.places, func(p isolationServer) bool { return p.server == s })
 }
 
-// ListAnswered returns a channel that is closed if an answer ends the trial of the request's list from now on. It can be nil.
-func (r *Request) ListAnswered() <-chan struct{} {
+// ListResponded returns a channel that is closed if an answer ends the trial of the request's list from now on. It can be nil.
+func (r *Request) ListResponded() <-chan struct{} {
 	if r.list == nil {
 		return nil
 	}
@@ -170,14 +170,14 @@ func (r *Request) ListAnswered() <-chan struct{} {
 func (r *Request) IsPartOfFailedList() bool { return r.list != nil && r.list.countFailures() > 0 }
 
 // Abandoned is for a part of a failed list that was still open when the list ended. Its server may be about to die of the same
-// cause, and no call is left there to notice that. So the server is asked once more after TrialTime.
+// cause, and no call is left there to notice that. So the server is asked once more after IsolationTime.
 func (r *Request) Abandoned(failures ...Failure) {
 	if len(failures) == 0 || !r.Identify() {
 		return
 	}
 	all := r.records
 	added := all.add(r, failures)
-	time.AfterFunc(TrialTime, func() {
+	time.AfterFunc(IsolationTime, func() {
 		all.mu.Lock()
 		defer all.mu.Unlock()
 		for _, f := range added {
@@ -207,10 +207,10 @@ func (l *list) noteAnswer() (isHarmless bool) {
 func (l *list) noteFailure(failures []Failure, trialTime time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var kept []place
+	var kept []isolationServer
 	for _, p := range l.places {
 		hasFailed := slices.ContainsFunc(failures, func(f Failure) bool { return f.Server == p.server })
-		roleHasServer := slices.ContainsFunc(kept, func(other place) bool { return other.isPrefill == p.isPrefill })
+		roleHasServer := slices.ContainsFunc(kept, func(other isolationServer) bool { return other.isPrefill == p.isPrefill })
 		if l.isOnTrial() && !hasFailed && !roleHasServer {
 			kept = append(kept, p)
 		}

@@ -12,7 +12,7 @@
 //  4. A request that succeeds loses its strikes.
 //
 // A trial is the short time in which a request is kept apart, because an engine that a request crashes mostly dies at once. The
-// trial of a suspect ends with its first token, or after TrialTime. A list of prompts is one request with one count of strikes,
+// trial of a suspect ends with its first token, or after IsolationTime. A list of prompts is one request with one count of strikes,
 // and lists.go has the trial that keeps its parts from reaching all servers together.
 //
 // A BackendLBPolicy can disable all of this for a backend (disabled.go).
@@ -29,8 +29,8 @@ import (
 const (
 	// Duration is how long the failures of a request are remembered after the last one.
 	Duration = 5 * time.Minute
-	// TrialTime is the length of a trial that nothing ends sooner.
-	TrialTime = 1500 * time.Millisecond
+	// IsolationTime is the length of a trial that nothing ends sooner.
+	IsolationTime = 1500 * time.Millisecond
 	// suspicious is the number of strikes that make a request a suspect.
 	suspicious = 2
 	// dyingTime is how long a server can seem alive after its engine has failed a request for good.

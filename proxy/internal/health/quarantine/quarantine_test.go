@@ -82,7 +82,7 @@ func expect(t *testing.T, l *Records, text, want string) {
 	got, r := free, request(t, l, "alice", text)
 	if err := r.Check(t.Context()); err != nil {
 		got = refused
-	} else if r.Standing().IsSuspect {
+	} else if r.IsolationState().IsSuspect {
 		got = suspect
 	}
 	if got != want {
@@ -157,7 +157,7 @@ func TestWhatDeathsMakeOfARequest(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				l := NewRecords(nil, TrialTime)
+				l := NewRecords(nil, IsolationTime)
 				c.happen(t, l)
 				expect(t, l, "a", c.want)
 				time.Sleep(Duration + time.Second)
@@ -172,7 +172,7 @@ func TestWhatDeathsMakeOfARequest(t *testing.T) {
 
 func TestAQuarantineEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := NewRecords(nil, TrialTime)
+		l := NewRecords(nil, IsolationTime)
 		crash(t, l, "a")
 		expect(t, l, "a", free)
 		crash(t, l, "a")
@@ -189,7 +189,7 @@ func TestAQuarantineEnds(t *testing.T) {
 // The entry Pod of a role replica can fail requests for long after one of its workers has died.
 func TestAServerCountsOnceForEachDeath(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, m := NewRecords(nil, TrialTime), &machine{}
+		l, m := NewRecords(nil, IsolationTime), &machine{}
 		for i := range 6 {
 			fail(Dead, m.send(t, l, "a"))
 			time.Sleep(time.Duration(i) * dyingTime / 2)
@@ -204,7 +204,7 @@ func TestAServerCountsOnceForEachDeath(t *testing.T) {
 func TestOnlyADeathSoonAfterAnErrorCounts(t *testing.T) {
 	for survives, want := range map[time.Duration]string{dyingTime / 2: refused, dyingTime: free} {
 		synctest.Test(t, func(t *testing.T) {
-			l, first, second := NewRecords(nil, TrialTime), &machine{}, &machine{}
+			l, first, second := NewRecords(nil, IsolationTime), &machine{}, &machine{}
 			fail(Alive, first.send(t, l, "a"))
 			fail(Alive, second.send(t, l, "a"))
 			time.Sleep(survives)
@@ -217,7 +217,7 @@ func TestOnlyADeathSoonAfterAnErrorCounts(t *testing.T) {
 
 func TestAnErrorIsLookedIntoAtTheNextOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := NewRecords(nil, TrialTime)
+		l := NewRecords(nil, IsolationTime)
 		for range 2 {
 			time.Sleep(time.Minute)
 			c := (&machine{health: Dead}).send(t, l, "a")
@@ -231,7 +231,7 @@ func TestAnErrorIsLookedIntoAtTheNextOne(t *testing.T) {
 
 func TestAServerGetsOneQuestionForManyFailures(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, m, answers := NewRecords(nil, TrialTime), &machine{health: Alive}, make(chan struct{})
+		l, m, answers := NewRecords(nil, IsolationTime), &machine{health: Alive}, make(chan struct{})
 		for i := range 100 {
 			c := m.send(t, l, fmt.Sprint(i))
 			f := c.failure()
@@ -252,7 +252,7 @@ func TestAServerGetsOneQuestionForManyFailures(t *testing.T) {
 
 func TestAFloodOfBadRequestsIsBoundedAndFreesNoOther(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, m := NewRecords(nil, TrialTime), &machine{}
+		l, m := NewRecords(nil, IsolationTime), &machine{}
 		crash(t, l, "a")
 		crash(t, l, "a")
 		for n := range maxRecords + 100 {
@@ -282,7 +282,7 @@ func crashWith(t *testing.T, r *Request) {
 
 func TestDisablingTheQuarantineOfABackend(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := NewRecords(nil, TrialTime)
+		l := NewRecords(nil, IsolationTime)
 		expectRefused := func(when, model, text string, want bool) {
 			t.Helper()
 			if got := requestAt(t, l, model, text).IsRefused(t.Context()); got != want {

@@ -35,7 +35,7 @@ type Records struct {
 	harmless map[uint64]time.Time
 }
 
-// NewRecords registers its metric if registry is not nil. listTrialTime is TrialTime, except in tests with a real clock.
+// NewRecords registers its metric if registry is not nil. listTrialTime is IsolationTime, except in tests with a real clock.
 func NewRecords(registry prometheus.Registerer, listTrialTime time.Duration) *Records {
 	return &Records{
 		seed: maphash.MakeSeed(), listTrialTime: listTrialTime, records: map[uint64]*record{}, harmless: map[uint64]time.Time{},
@@ -82,7 +82,7 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 		f := &failure{Failure: reported, record: r, at: now, sending: all.sendings, isRepeat: request.isRepeat || request.list != nil}
 		r.addUnconfirmed(f)
 		added = append(added, f)
-		if f.SaysDead {
+		if f.ReportedCrash {
 			all.decide(f, Unknown)
 		} else if f.WasCut {
 			all.ask(f)
@@ -146,7 +146,7 @@ func (all *Records) askAgain(request *Request) (answers []<-chan struct{}) {
 func (all *Records) ask(f *failure) <-chan struct{} {
 	s := f.Server
 	if s.next == nil {
-		s.next = &question{answered: make(chan struct{})}
+		s.next = &healthQuery{answered: make(chan struct{})}
 	}
 	s.next.failures = append(s.next.failures, f)
 	if !s.asking {

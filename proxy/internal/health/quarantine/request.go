@@ -34,8 +34,8 @@ type Request struct {
 	wasChecked, isRepeat, isSuspect bool
 }
 
-// Standing is what the choice of a server must know of a request. It is zero unless the request is a suspect or a part.
-type Standing struct {
+// IsolationState is what the choice of a server must know of a request. It is zero unless the request is a suspect or a part.
+type IsolationState struct {
 	// Key is equal for the copies of a request, and for the parts of a list.
 	Key               uint64
 	IsSuspect, IsPart bool
@@ -116,12 +116,12 @@ func (r *Request) check(ctx context.Context) (strikes int, err error) {
 	return strikes, err
 }
 
-// Standing returns what the last Check has found.
-func (r *Request) Standing() Standing {
+// IsolationState returns what the last Check has found.
+func (r *Request) IsolationState() IsolationState {
 	if !r.isSuspect && r.list == nil {
-		return Standing{}
+		return IsolationState{}
 	}
-	return Standing{Key: r.key, IsSuspect: r.isSuspect, IsPart: r.list != nil}
+	return IsolationState{Key: r.key, IsSuspect: r.isSuspect, IsPart: r.list != nil}
 }
 
 // AwaitsSuccess reports whether a call of Succeeded would change anything.

@@ -31,9 +31,9 @@ type Failure struct {
 	// Call is the number of the failed call, and Calls describes the server when that call ended.
 	Call  uint64
 	Calls Calls
-	// SaysDead is set if the engine has reported its death in the answer. WasCut is set if the connection has broken, or the answer
+	// ReportedCrash is set if the engine has reported its death in the answer. WasCut is set if the connection has broken, or the answer
 	// has ended midway. WasShared is set if another request was open at the server.
-	SaysDead, WasCut, WasShared bool
+	ReportedCrash, WasCut, WasShared bool
 	// Ask returns the Health of the server, and Calls.Last after its answer. It takes a limited time.
 	Ask func() (Health, uint64)
 }
@@ -50,11 +50,11 @@ type failure struct {
 	// wasAsked says that the server has been asked for its health since.
 	wasAsked bool
 	// death is nil unless the server has been found to have died with this call open.
-	death *death
+	death *serverCrash
 }
 
-// death is one death of a server.
-type death struct {
+// serverCrash is one death of a server.
+type serverCrash struct {
 	// The calls up to lastOpen were open. Those after it and up to lastInVain have come to a server that was dead already.
 	lastOpen, lastInVain uint64
 	// key is the key of the first request that has failed. wasShared says that another request was open too.
@@ -63,37 +63,39 @@ type death struct {
 }
 
 // lasts reports whether the server is not known to be gone or back.
-func (d *death) lasts() bool { return d.lastInVain == math.MaxUint64 }
+func (d *serverCrash) lasts() bool { return d.lastInVain == math.MaxUint64 }
 
-func (d *death) add(f *failure) { d.wasShared = d.wasShared || f.WasShared || f.record.key != d.key }
+func (d *serverCrash) add(f *failure) {
+	d.wasShared = d.wasShared || f.WasShared || f.record.key != d.key
+}
 
 // Server is what the quarantine knows of one server. Its zero value is ready for use, and the mutex of the Records guards it.
 type Server struct {
 	// death is its latest death, or nil.
-	death *death
+	death *serverCrash
 	// asking says that a question about its health is open. next is the question that follows, or nil.
 	asking bool
-	next   *question
+	next   *healthQuery
 }
 
-// question asks for the health of a server, for all the failures since the last question.
-type question struct {
+// healthQuery asks for the health of a server, for all the failures since the last question.
+type healthQuery struct {
 	failures []*failure
 	answered chan struct{}
 }
 
 // deathOf returns the death at which a failed call was open, or nil. health is from after the failure.
-func (s *Server) deathOf(f *failure, health Health) *death {
+func (s *Server) deathOf(f *failure, health Health) *serverCrash {
 	last := s.death
 	if last != nil && f.Call <= last.lastOpen {
 		return last
 	}
 	cameInVain := last != nil && f.Call <= last.lastInVain && f.Calls.LastWorked <= last.lastOpen
-	hasDied := f.SaysDead || health == Dead || health == Gone
+	hasDied := f.ReportedCrash || health == Dead || health == Gone
 	if cameInVain || !hasDied {
 		return nil
 	}
-	s.death = &death{lastOpen: f.Calls.Last, lastInVain: math.MaxUint64, key: f.record.key}
+	s.death = &serverCrash{lastOpen: f.Calls.Last, lastInVain: math.MaxUint64, key: f.record.key}
 	return s.death
 }
 

@@ -50,15 +50,15 @@ func (r Result) IsWorseThan(other Result) bool {
 	return slices.Index(order, r) > slices.Index(order, other)
 }
 
-// Verdict is a Result with the status of the response that it rests on, or 0.
-type Verdict struct {
+// ResultWithStatus is a Result with the status of the response that it rests on, or 0.
+type ResultWithStatus struct {
 	Result Result
 	Status int
 }
 
 // isUnreachedByProxy reports whether a proxy, such as the sidecar of a mesh, has got no connection to the server. It accepts
 // all connections itself, and can need longer than the timeout to give up.
-func (v Verdict) isUnreachedByProxy() bool {
+func (v ResultWithStatus) isUnreachedByProxy() bool {
 	return v.Result == Unavailable && (v.Status == http.StatusBadGateway || v.Status == http.StatusServiceUnavailable)
 }
 
@@ -73,8 +73,8 @@ type Server interface {
 	Accepts(context.Context) bool
 	// HeardSince reports whether the engine has produced something for a client since then.
 	HeardSince(time.Time) bool
-	// Owes reports whether a request that began before a time is open, and has had no output.
-	Owes(before time.Time) bool
+	// HasRequestWithoutOutput reports whether a request that began before a time is open, and has had no output.
+	HasRequestWithoutOutput(before time.Time) bool
 }
 
 // Check checks one server.
@@ -92,7 +92,7 @@ type Check struct {
 	// judgesItself says that the engine passes its check whenever it works, also for others.
 	judgesItself atomic.Bool
 
-	verdict Verdict
+	verdict ResultWithStatus
 	// decided is the time of the last verdict.
 	decided time.Time
 	// oldest is the late request that stays open, or nil.
@@ -105,16 +105,16 @@ type Check struct {
 }
 
 // Next checks the server once. The request that it may leave open ends with ctx.
-func (c *Check) Next(ctx context.Context) Verdict {
+func (c *Check) Next(ctx context.Context) ResultWithStatus {
 	if c.decided.IsZero() {
-		c.verdict, c.decided = Verdict{Result: Working}, time.Now().Add(-c.Settings.Interval)
+		c.verdict, c.decided = ResultWithStatus{Result: Working}, time.Now().Add(-c.Settings.Interval)
 	}
-	found := finding{Verdict: Verdict{Result: Working}}
+	found := finding{ResultWithStatus: ResultWithStatus{Result: Working}}
 	if !c.Server.HeardSince(c.decided) {
 		found = c.examine(ctx)
 	}
 	if c.Server.HeardSince(c.decided) {
-		found = finding{Verdict: Verdict{Result: Working}}
+		found = finding{ResultWithStatus: ResultWithStatus{Result: Working}}
 	}
 	c.decide(found)
 	return c.verdict
@@ -122,34 +122,34 @@ func (c *Check) Next(ctx context.Context) Verdict {
 
 // finding is the result of one check. mayBeFull says that a full engine would explain it.
 type finding struct {
-	Verdict
+	ResultWithStatus
 	mayBeFull bool
 }
 
 func (c *Check) examine(ctx context.Context) finding {
 	v, late := c.ask(ctx)
-	if v == (Verdict{Busy, http.StatusServiceUnavailable}) {
+	if v == (ResultWithStatus{Busy, http.StatusServiceUnavailable}) {
 		isFrozen := c.standsStill(ctx)
 		if isFrozen {
-			return finding{Verdict: Verdict{Silent, v.Status}}
+			return finding{ResultWithStatus: ResultWithStatus{Silent, v.Status}}
 		}
 	}
 	if !late {
-		return finding{Verdict: v}
+		return finding{ResultWithStatus: v}
 	}
 	if !c.Server.Accepts(ctx) {
-		return finding{Verdict: Verdict{Result: Unavailable}}
+		return finding{ResultWithStatus: ResultWithStatus{Result: Unavailable}}
 	}
-	silent := finding{Verdict: Verdict{Result: Silent}}
+	silent := finding{ResultWithStatus: ResultWithStatus{Result: Silent}}
 	if c.judgesItself.Load() {
 		return silent
 	}
 	before, now := c.counters, c.readProgress(ctx)
 	c.counters = cmp.Or(now.counters, before)
 	if before != "" && before != c.counters {
-		return finding{Verdict: Verdict{Result: Busy}}
+		return finding{ResultWithStatus: ResultWithStatus{Result: Busy}}
 	}
-	silent.mayBeFull = now.incomplete && c.Server.Owes(c.oldest.sent)
+	silent.mayBeFull = now.incomplete && c.Server.HasRequestWithoutOutput(c.oldest.sent)
 	return silent
 }
 
@@ -166,13 +166,13 @@ func (c *Check) standsStill(ctx context.Context) bool {
 type request struct {
 	sent   time.Time
 	cancel context.CancelFunc
-	answer chan Verdict
+	answer chan ResultWithStatus
 }
 
 // ask waits for a token until the timeout. If it is late, c.oldest is set.
-func (c *Check) ask(ctx context.Context) (v Verdict, late bool) {
+func (c *Check) ask(ctx context.Context) (v ResultWithStatus, late bool) {
 	ctx, cancel := context.WithCancel(ctx)
-	r := &request{time.Now(), cancel, make(chan Verdict, 1)}
+	r := &request{time.Now(), cancel, make(chan ResultWithStatus, 1)}
 	go func() { r.answer <- c.requestToken(ctx) }()
 	defer func() {
 		if c.oldest != r {
@@ -181,7 +181,7 @@ func (c *Check) ask(ctx context.Context) (v Verdict, late bool) {
 	}()
 	timeUp := time.After(c.Settings.Timeout)
 	for {
-		var earlier chan Verdict
+		var earlier chan ResultWithStatus
 		if c.oldest != nil {
 			earlier = c.oldest.answer
 		}
@@ -197,7 +197,7 @@ func (c *Check) ask(ctx context.Context) (v Verdict, late bool) {
 			if c.oldest == nil {
 				c.oldest = r
 			}
-			return Verdict{}, true
+			return ResultWithStatus{}, true
 		}
 	}
 }
@@ -226,7 +226,7 @@ func (c *Check) decide(found finding) {
 	} else if c.failures < threshold {
 		return
 	}
-	c.verdict = found.Verdict
+	c.verdict = found.ResultWithStatus
 	if limit := c.Settings.ReplaceAfter; limit > 0 && !c.silentSince.IsZero() && c.decided.Sub(c.silentSince) >= limit {
 		c.verdict.Result = Hung
 	}

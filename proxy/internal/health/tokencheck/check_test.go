@@ -78,7 +78,7 @@ func (e *engine) HeardSince(t time.Time) (heard bool) {
 	return heard
 }
 
-func (e *engine) Owes(before time.Time) (owes bool) {
+func (e *engine) HasRequestWithoutOutput(before time.Time) (owes bool) {
 	e.change(func() { owes = !e.owed.IsZero() && e.owed.Before(before) })
 	return owes
 }
@@ -285,20 +285,20 @@ func TestAnswersWithoutAToken(t *testing.T) {
 	for _, c := range []struct {
 		answer string
 		proven bool
-		want   Verdict
+		want   ResultWithStatus
 	}{
-		{"400", true, Verdict{Refused, 400}},
-		{"401", true, Verdict{Refused, 401}},
-		{`404{"error":{"message":"no such model"}}`, true, Verdict{Refused, 404}},
-		{`200{"error":{"message":"The model does not support Completions API","code":400}}`, true, Verdict{Refused, 400}},
-		{"501", true, Verdict{Refused, 501}},
-		{"500", false, Verdict{Refused, 500}},
-		{"500", true, Verdict{Hung, 500}},
-		{"400" + dead, false, Verdict{Hung, 400}},
-		{"429", true, Verdict{Busy, 429}},
-		{`503{"error":{"message":"The request queue is full."}}`, true, Verdict{Busy, 503}},
-		{`503{"error":{"message":"Loading model"}}`, true, Verdict{Unavailable, 503}},
-		{"502", true, Verdict{Unavailable, 502}},
+		{"400", true, ResultWithStatus{Refused, 400}},
+		{"401", true, ResultWithStatus{Refused, 401}},
+		{`404{"error":{"message":"no such model"}}`, true, ResultWithStatus{Refused, 404}},
+		{`200{"error":{"message":"The model does not support Completions API","code":400}}`, true, ResultWithStatus{Refused, 400}},
+		{"501", true, ResultWithStatus{Refused, 501}},
+		{"500", false, ResultWithStatus{Refused, 500}},
+		{"500", true, ResultWithStatus{Hung, 500}},
+		{"400" + dead, false, ResultWithStatus{Hung, 400}},
+		{"429", true, ResultWithStatus{Busy, 429}},
+		{`503{"error":{"message":"The request queue is full."}}`, true, ResultWithStatus{Busy, 503}},
+		{`503{"error":{"message":"Loading model"}}`, true, ResultWithStatus{Unavailable, 503}},
+		{"502", true, ResultWithStatus{Unavailable, 502}},
 	} {
 		watch(t, &engine{answers: map[string]string{"*": c.answer}, proven: c.proven}, func(t *testing.T, check *Check, run func(int) string) {
 			run(20)

@@ -12,8 +12,8 @@ const (
 	// Unknown: the engine has given no token, and either has no counters or has refused the check. It may be full, or be reading a
 	// long prompt.
 	Unknown Activity = iota
-	// Answers: it has given a token.
-	Answers
+	// Responds: it has given a token.
+	Responds
 	// Progresses: its counters have moved.
 	Progresses
 	// Frozen: it has failed the check, and its counters stand still.
@@ -32,7 +32,7 @@ func (c *Check) Examine(ctx context.Context) Activity {
 	c.dropOldest()
 	if v.Result == Working {
 		c.counters = ""
-		return Answers
+		return Responds
 	}
 	select {
 	case <-timeUp.C:

@@ -39,13 +39,13 @@ const sglangRankCheck = `{"input_ids":[0],"sampling_params":{"max_new_tokens":1,
 
 // askSGLangRank takes the place of /health_generate, which passes if any rank has output. It cannot tell for a model that does not
 // generate, nor for a version without counters, in which a full rank would seem frozen.
-func (c *Check) askSGLangRank(ctx context.Context) (v Verdict, canTell bool) {
+func (c *Check) askSGLangRank(ctx context.Context) (v ResultWithStatus, canTell bool) {
 	counters, err := c.sglangCounters(ctx)
 	if err != nil {
-		return Verdict{Result: Unavailable}, true
+		return ResultWithStatus{Result: Unavailable}, true
 	}
 	if counters == "" {
-		return Verdict{}, false
+		return ResultWithStatus{}, false
 	}
 	v = c.judge(c.exchange(ctx, "/generate", fmt.Appendf(nil, sglangRankCheck, c.Rank.Local)))
 	return v, v.Result != Refused

@@ -36,10 +36,10 @@ var forms = []struct {
 }
 
 // requestToken has no time limit.
-func (c *Check) requestToken(ctx context.Context) Verdict {
+func (c *Check) requestToken(ctx context.Context) ResultWithStatus {
 	status, models, err := c.exchange(ctx, "/v1/models", nil)
 	if err != nil {
-		return Verdict{Result: Unavailable}
+		return ResultWithStatus{Result: Unavailable}
 	}
 	// vLLM lists its adapters after the model.
 	first := gjson.GetBytes(models, "data.0")
@@ -55,23 +55,23 @@ func (c *Check) requestToken(ctx context.Context) Verdict {
 		return c.askSGLang(ctx)
 	}
 	if status == http.StatusUnauthorized {
-		return Verdict{Refused, status}
+		return ResultWithStatus{Refused, status}
 	}
 	return c.tryForms(ctx, cmp.Or(c.Settings.Model, first.Get("id").Str))
 }
 
 // askSGLang lets SGLang generate the token itself. Its prefill and decode servers answer no ordinary request alone.
-func (c *Check) askSGLang(ctx context.Context) Verdict {
+func (c *Check) askSGLang(ctx context.Context) ResultWithStatus {
 	sent := time.Now()
 	status, body, err := c.exchange(ctx, "/health_generate", nil)
 	if err == nil && status == http.StatusServiceUnavailable && time.Since(sent) >= sglangWait {
-		return Verdict{Silent, status}
+		return ResultWithStatus{Silent, status}
 	}
 	return c.judge(status, body, err)
 }
 
 // tryForms begins with the one that was answered last.
-func (c *Check) tryForms(ctx context.Context, model string) (first Verdict) {
+func (c *Check) tryForms(ctx context.Context, model string) (first ResultWithStatus) {
 	start := int(c.form.Load())
 	for i := range forms {
 		index := (start + i) % len(forms)
@@ -89,7 +89,7 @@ func (c *Check) tryForms(ctx context.Context, model string) (first Verdict) {
 	return first
 }
 
-func (c *Check) tryForm(ctx context.Context, index int, model string) Verdict {
+func (c *Check) tryForm(ctx context.Context, index int, model string) ResultWithStatus {
 	request := maps.Clone(forms[index].body)
 	if model != "" {
 		request["model"] = model
@@ -98,9 +98,9 @@ func (c *Check) tryForm(ctx context.Context, index int, model string) Verdict {
 	return c.judge(c.exchange(ctx, forms[index].path, body))
 }
 
-func (c *Check) judge(status int, body []byte, err error) Verdict {
+func (c *Check) judge(status int, body []byte, err error) ResultWithStatus {
 	if err != nil {
-		return Verdict{Result: Unavailable}
+		return ResultWithStatus{Result: Unavailable}
 	}
 	f := inference.ReadError(status, string(body))
 	if status/100 == 2 {
@@ -108,18 +108,18 @@ func (c *Check) judge(status int, body []byte, err error) Verdict {
 		_, f = new(inference.Operation).ReadEvent("", body)
 		if f == nil {
 			c.Proven.Store(true)
-			return Verdict{Result: Working}
+			return ResultWithStatus{Result: Working}
 		}
 	}
 	switch {
 	case f.Full():
-		return Verdict{Busy, f.Status}
+		return ResultWithStatus{Busy, f.Status}
 	case f.EngineEnded(), f.Status == http.StatusInternalServerError && c.Proven.Load():
-		return Verdict{Silent, f.Status}
+		return ResultWithStatus{Silent, f.Status}
 	case f.Status > http.StatusNotImplemented:
-		return Verdict{Unavailable, f.Status}
+		return ResultWithStatus{Unavailable, f.Status}
 	default:
-		return Verdict{Refused, f.Status}
+		return ResultWithStatus{Refused, f.Status}
 	}
 }
 

@@ -84,12 +84,12 @@ func (a *alias) restore(r *http.Response) {
 	kind, _, _ := strings.Cut(strings.ToLower(r.Header.Get("Content-Type")), ";")
 	isJSON := strings.HasSuffix(strings.TrimSpace(kind), "json") // Ollama streams application/x-ndjson.
 	if r.StatusCode/100 == 2 && (isJSON || sse.Announced(r.Header)) {
-		splice.Answer(r, a)
+		splice.Response(r, a)
 	}
 }
 
-// Member implements splice.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
-func (*alias) Member(of splice.Role, name []byte) splice.Role {
+// Field implements splice.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
+func (*alias) Field(of splice.Role, name []byte) splice.Role {
 	switch {
 	case string(name) == "model":
 		return splice.Value

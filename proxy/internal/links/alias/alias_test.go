@@ -49,7 +49,7 @@ func TestTheClientGetsTheAliasInASuccessfulAnswer(t *testing.T) {
 		{http.StatusBadRequest, "application/json", `{"model":%q}`, "meta/llama"},
 	} {
 		bed := newBed(t)
-		bed.Next = linktest.Answer(c.status, http.Header{"Content-Type": {c.contentType}}, fmt.Sprintf(c.format, "meta/llama"))
+		bed.Next = linktest.Respond(c.status, http.Header{"Content-Type": {c.contentType}}, fmt.Sprintf(c.format, "meta/llama"))
 		got := bed.Send(Restore, linktest.Post("/v1/messages", `{"model":"fast"}`))
 		if want := fmt.Sprintf(c.format, c.want); got.Body != want {
 			t.Errorf("%d %s: the client gets %s, want %s", c.status, c.contentType, got.Body, want)

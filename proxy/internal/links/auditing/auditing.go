@@ -117,7 +117,7 @@ func isExcludedModel(log *audit.Log, cluster string) bool {
 // reachesOnlyExcludedModels is false if a fallback or another backend of the route could still need a record. That record must
 // begin here, because a keep-alive can send the response's headers before the request moves.
 func reachesOnlyExcludedModels(log *audit.Log, t link.Target) bool {
-	if rules := t.Config.Rules(t.Route); rules.Fallback != "" || rules.Shares {
+	if rules := t.Config.Rules(t.Route); rules.Fallback != "" || rules.SharesAlias {
 		return false
 	}
 	isAudited := func(d routing.Destination) bool { return !isExcludedModel(log, d.Cluster) }
@@ -152,9 +152,9 @@ func factsOf(req *request.Request, result spans.Result) *audit.Facts {
 	}
 	// The body of a response names the alias that the client asked for, not the model behind it.
 	if req.Route != nil && !req.Replied {
-		facts.RespondingModel = l.AnsweredBy
+		facts.RespondingModel = l.RespondingModel
 		if !xdsname.IsProvider(l.Cluster) {
-			facts.RespondingModel = cmp.Or(l.AnsweredBy, req.Config.Rules(req.Route).Model)
+			facts.RespondingModel = cmp.Or(l.RespondingModel, req.Config.Rules(req.Route).Model)
 		}
 	}
 	return facts

@@ -44,7 +44,7 @@ func findPrompt(req *request.Request, r *http.Request, onFailure auditlog.OnFail
 	}
 	// Body.Payload would tell later middleware that it may edit the request, and the audit log should not change what a server gets.
 	held := body.Of(r).Clone()
-	req.Body.Hold(held)
+	req.Body.CloseOnRelease(held)
 	data, _ := held.Borrow()
 	p, err := payload.Scan(data, contentType)
 	switch {

@@ -78,10 +78,10 @@ func admit(req *request.Request, policies []*account.Policy, r *http.Request) er
 
 // answerOutsider answers a client for which the route does not exist. No later link sees the request, not even a plugin.
 func answerOutsider(req *request.Request, r *http.Request, reason error) (*http.Response, error) {
-	if forHost := req.Attempt.Answer; forHost != nil {
+	if forHost := req.Attempt.RespondForHost; forHost != nil {
 		return forHost() // The host has no model for this client, and the answer says so.
 	}
-	response, err := modelhost.AnswerWithoutModels(req, r)
+	response, err := modelhost.RespondWithoutModels(req, r)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", err, reason)
 	}

@@ -33,10 +33,10 @@ type joiner interface {
 	finish(out *bytes.Buffer)
 }
 
-// answer is the body of the response to a whole list. Reading it sends the further parts.
+// joinedResponse is the body of the response to a whole list. Reading it sends the further parts.
 //
 // The events of streams go out as they come, as those of an engine do. All else is joined in the order of the parts.
-type answer struct {
+type joinedResponse struct {
 	parts *parts
 	// head has the status and the headers of the first response. It and joiner are nil until then. streams is the joiner, or nil.
 	head    *http.Response
@@ -57,7 +57,7 @@ type answer struct {
 // join sends the first parts, and returns the response to the whole list.
 func join(all *parts) (response *http.Response, err error) {
 	budget := all.req.Body.Budget
-	a := &answer{parts: all, held: memory{budget: budget}, parsed: memory{budget: budget}}
+	a := &joinedResponse{parts: all, held: memory{budget: budget}, parsed: memory{budget: budget}}
 	defer func() {
 		if response == nil || response.Body != io.ReadCloser(a) {
 			a.Close()
@@ -76,7 +76,7 @@ func join(all *parts) (response *http.Response, err error) {
 	case err != nil:
 		return nil, err
 	}
-	all.missedFallback = all.req.HasFallback || all.req.HasStandIn || all.req.WasRerouted()
+	all.missedFallback = all.req.HasFallback || all.req.HasAlternativeBackend || all.req.WasRerouted()
 	response = a.head
 	response.ContentLength, response.Body = -1, a
 	if a.streams == nil && errors.Is(a.err, io.EOF) {
@@ -87,7 +87,7 @@ func join(all *parts) (response *http.Response, err error) {
 }
 
 // hold joins parts until the answer is complete, or has no more memory.
-func (a *answer) hold() error {
+func (a *joinedResponse) hold() error {
 	for hasMemory := true; hasMemory && a.err == nil; {
 		if err := a.advance(); err != nil {
 			return err
@@ -98,7 +98,7 @@ func (a *answer) hold() error {
 }
 
 // advance takes one step, which can add to out.
-func (a *answer) advance() error {
+func (a *joinedResponse) advance() error {
 	all := a.parts
 	switch {
 	case a.current != nil:
@@ -120,7 +120,7 @@ func (a *answer) advance() error {
 }
 
 // take handles the news of a part.
-func (a *answer) take(n news) error {
+func (a *joinedResponse) take(n partEvent) error {
 	p, call := n.part, a.parts.whole.Call
 	if n.failure != nil && p.response == nil {
 		call.Failure = n.failure
@@ -146,7 +146,7 @@ func (a *answer) take(n news) error {
 }
 
 // noteHead lets the first response decide the form of the answer.
-func (a *answer) noteHead(r *http.Response) error {
+func (a *joinedResponse) noteHead(r *http.Response) error {
 	isStream := sse.Is(r.Header)
 	switch {
 	case a.head != nil && isStream != (a.streams != nil):
@@ -166,7 +166,7 @@ func (a *answer) noteHead(r *http.Response) error {
 	return nil
 }
 
-func (a *answer) copySome() error {
+func (a *joinedResponse) copySome() error {
 	p := a.current
 	partHasEnded, err := a.joiner.copySome(&a.out)
 	if !partHasEnded && err == nil {
@@ -177,7 +177,7 @@ func (a *answer) copySome() error {
 }
 
 // endPart follows the last bytes of a part. err says what was wrong with them.
-func (a *answer) endPart(p *part, err error) error {
+func (a *joinedResponse) endPart(p *part, err error) error {
 	a.parts.end(p)
 	if a.parts.whole.Call.Failure != nil && a.streams != nil {
 		a.parts.close()
@@ -190,7 +190,7 @@ func (a *answer) endPart(p *part, err error) error {
 	return err
 }
 
-func (a *answer) finish() {
+func (a *joinedResponse) finish() {
 	a.joiner.finish(&a.out)
 	if call := a.parts.whole.Call; call.AbortStatus() == 0 {
 		call.Quarantine.Succeeded()
@@ -198,7 +198,7 @@ func (a *answer) finish() {
 	a.err = io.EOF
 }
 
-func (a *answer) Read(p []byte) (int, error) {
+func (a *joinedResponse) Read(p []byte) (int, error) {
 	for a.out.Len() == 0 && a.err == nil {
 		if err := a.advance(); err != nil {
 			a.failInResponse(err)
@@ -216,7 +216,7 @@ func (a *answer) Read(p []byte) (int, error) {
 }
 
 // failInResponse ends an answer that has begun. A stream gets an error event, which tells more than a closed connection.
-func (a *answer) failInResponse(err error) {
+func (a *joinedResponse) failInResponse(err error) {
 	a.parts.close()
 	failure := a.closeFailed()
 	requestHasEnded := a.parts.message.Context().Err() != nil
@@ -233,7 +233,7 @@ func (a *answer) failInResponse(err error) {
 }
 
 // closeFailed returns what the response of a failed part says, or nil if there is none.
-func (a *answer) closeFailed() *inference.Failure {
+func (a *joinedResponse) closeFailed() *inference.Failure {
 	if a.failed == nil {
 		return nil
 	}
@@ -242,7 +242,7 @@ func (a *answer) closeFailed() *inference.Failure {
 	return inference.ReadError(response.StatusCode, text)
 }
 
-func (a *answer) Close() error {
+func (a *joinedResponse) Close() error {
 	a.parts.close()
 	a.held.release()
 	a.parsed.release()

@@ -28,7 +28,7 @@ func weight(sequences int64) int { return int(min(sequences, maxWeight)) }
 
 // Queues says how many slots a request may use.
 type Queues interface {
-	Room(cluster string, priority int) queue.Room
+	Capacity(cluster string, priority int) queue.Capacity
 }
 
 // New returns the link.
@@ -50,7 +50,7 @@ func New(queues Queues) link.Func {
 			if sequences == 1 {
 				return next(req, attempt, r)
 			}
-			room := func() queue.Room { return queues.Room(attempt.Backend(), req.Client.Accounts.Priority()) }
+			room := func() queue.Capacity { return queues.Capacity(attempt.Backend(), req.Client.Accounts.Priority()) }
 			if !t.IsQueued() || fits(sequences, len(p.Data), room()) || !req.Operation().CanSplit(p) {
 				return next(req, attempt, r)
 			}
@@ -89,7 +89,7 @@ func isWorthAScan(o *inference.Operation, content *body.Body) bool {
 }
 
 // fits reports whether a request of a size in bytes can run in one piece. Others would wait for all prompts of a larger one.
-func fits(sequences int64, size int, room queue.Room) bool {
+func fits(sequences int64, size int, room queue.Capacity) bool {
 	hasQueue := room.Most > 0
 	fitsWindow := room.Window == 0 || size <= room.Window
 	return !hasQueue || sequences <= int64(room.Most) && fitsWindow

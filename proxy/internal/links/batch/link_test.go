@@ -35,7 +35,7 @@ func (*listener) Context() context.Context { return context.Background() }
 
 // bed runs the link before a script. That has no queue to admit a part, so each is sent when the last has ended.
 type bed struct {
-	room queue.Room
+	room queue.Capacity
 	// script has the response to each part, and the last one repeats. "busy" is a refusal of the queue, and "400 " a status.
 	script []string
 	// sent has the prompts and the weight of each part.
@@ -43,10 +43,10 @@ type bed struct {
 }
 
 func withOneSlot(script ...string) *bed {
-	return &bed{room: queue.Room{Most: 1, Free: 1}, script: script}
+	return &bed{room: queue.Capacity{Most: 1, Free: 1}, script: script}
 }
 
-func (b *bed) Room(string, int) queue.Room { return b.room }
+func (b *bed) Capacity(string, int) queue.Capacity { return b.room }
 
 func (b *bed) respond(_ *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	text := b.script[min(len(b.sent), len(b.script)-1)]
@@ -109,9 +109,9 @@ const (
 func events(data ...string) string { return "data: " + strings.Join(data, "\n\ndata: ") + "\n\n" }
 
 func TestWeightsAndParts(t *testing.T) {
-	noQueue, twoSlots := queue.Room{}, queue.Room{Most: 2, Free: 2}
+	noQueue, twoSlots := queue.Capacity{}, queue.Capacity{Most: 2, Free: 2}
 	for name, c := range map[string]struct {
-		room             queue.Room
+		room             queue.Capacity
 		path, body, want string
 	}{
 		"no queue":            {noQueue, "", `{"prompt":["a","b"],"n":3}`, `["a","b"]=6+0`},
@@ -120,13 +120,13 @@ func TestWeightsAndParts(t *testing.T) {
 		"tokens":              {twoSlots, "", `{"prompt":[1,2,3]}`, `[1,2,3]=1+0`},
 		"embeddings":          {twoSlots, "/v1/embeddings", `{"input":["a","b","c"]}`, `=1+0`},
 		"no JSON":             {twoSlots, "", `{`, `=1+0`},
-		"a list that fits":    {queue.Room{Most: 2}, "", `{"prompt":["a","b"]}`, `["a","b"]=2+0`},
+		"a list that fits":    {queue.Capacity{Most: 2}, "", `{"prompt":["a","b"]}`, `["a","b"]=2+0`},
 		"a heavy list":        {twoSlots, "", `{"prompt":[ [1] , [2,3] , [4] ]}`, `[[1]]=1+2 [[2,3]]=1+1 [[4]]=1+0`},
 		"short answers":       {twoSlots, "", `{"max_tokens":0,"prompt":[ [1] , [2,3] , [4] ]}`, `[[1] , [2,3]]=2+1 [[4]]=1+0`},
 		"answers without end": {twoSlots, "", `{"max_tokens":-1,"prompt":["a","b","c"]}`, `["a"]=1+2 ["b"]=1+1 ["c"]=1+0`},
 		"heavy prompts":       {twoSlots, "", `{"prompt":["a","b"],"n":3}`, `["a"]=3+3 ["b"]=3+0`},
-		"few slots are free":  {queue.Room{Most: 3, Free: 1}, "", `{"max_tokens":1,"prompt":["a","b"],"n":2}`, `["a"]=2+2 ["b"]=2+0`},
-		"no slot is free":     {queue.Room{Most: 8}, "", `{"max_tokens":1,"prompt":[` + strings.Repeat(`"",`, 8) + `""]}`, `["",""]=2+7 ["",""]=2+5 ["",""]=2+3 ["",""]=2+1 [""]=1+0`},
+		"few slots are free":  {queue.Capacity{Most: 3, Free: 1}, "", `{"max_tokens":1,"prompt":["a","b"],"n":2}`, `["a"]=2+2 ["b"]=2+0`},
+		"no slot is free":     {queue.Capacity{Most: 8}, "", `{"max_tokens":1,"prompt":[` + strings.Repeat(`"",`, 8) + `""]}`, `["",""]=2+7 ["",""]=2+5 ["",""]=2+3 ["",""]=2+1 [""]=1+0`},
 		"it cannot be joined": {twoSlots, "", `{"prompt":["a","b","c"],"rid":"x"}`, `["a","b","c"]=3+0`},
 	} {
 		b := &bed{room: c.room, script: []string{oneChoice}}

@@ -18,8 +18,8 @@ type list struct {
 	// content keeps the payload in memory after the chain has returned.
 	content *body.Body
 	payload *payload.Request
-	member  payload.Member
-	room    func() queue.Room
+	member  payload.Field
+	room    func() queue.Capacity
 	rest    rest
 
 	// perPrompt is the number of sequences that each prompt starts. isCertain says that it gets as many answers: engines differ
@@ -41,8 +41,8 @@ type rest struct {
 	first, count int64
 }
 
-func newList(o *inference.Operation, p *payload.Request, content *body.Body, room func() queue.Room) *list {
-	member, _ := o.BatchMember(p)
+func newList(o *inference.Operation, p *payload.Request, content *body.Body, room func() queue.Capacity) *list {
+	member, _ := o.BatchField(p)
 	l := &list{
 		content: content.Clone(), payload: p, member: member, room: room, rest: rest{prompts: p.List(member), count: o.Prompts(p)},
 		perPrompt: o.SequencesPerPrompt(p), hasShortAnswers: hasShortAnswers(o, p), repeated: int64(len(p.Data) - len(p.Raw(member))),
@@ -100,7 +100,7 @@ func (l *list) parameters() [][]byte {
 func (l *list) take(prompts int64) payload.Edit {
 	l.rest.first += prompts
 	l.rest.count -= prompts
-	return payload.Edit{Member: l.member, Value: slices.Concat([]byte("["), l.rest.prompts.Take(int(prompts)), []byte("]"))}
+	return payload.Edit{Field: l.member, Value: slices.Concat([]byte("["), l.rest.prompts.Take(int(prompts)), []byte("]"))}
 }
 
 // shareOfRest returns how much of its bytes no part has had yet.

@@ -23,11 +23,11 @@ type parts struct {
 	message *http.Request
 	next    link.Handler
 	list    *list
-	shelf   shelf
+	shelf   reorderBuffer
 	// tracked is what the quarantine knows of each part at its start.
 	tracked quarantine.Request
 
-	news   chan news
+	news   chan partEvent
 	closed chan struct{}
 	// open are the parts that have not been joined, in their order. running counts those that have slots, and waiting is the
 	// one that has none yet, or nil.
@@ -53,7 +53,7 @@ type part struct {
 	// attempt belongs to the sender until the part has ended.
 	attempt *request.Attempt
 	cancel  context.CancelFunc
-	kept    keeping
+	kept    bufferedPart
 	// counted is how many times the whole attempt knows it to have been sent.
 	counted int
 	// response is set when it has ended with one that is left to read.
@@ -70,7 +70,7 @@ func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *
 		return nil, err
 	}
 	whole.NeedPlainResponse(r)
-	all := &parts{req: req, whole: whole, message: r, next: next, list: l, tracked: tracked, news: make(chan news), closed: make(chan struct{})}
+	all := &parts{req: req, whole: whole, message: r, next: next, list: l, tracked: tracked, news: make(chan partEvent), closed: make(chan struct{})}
 	all.shelf.budget = req.Body.Budget
 	return all, nil
 }
@@ -78,10 +78,10 @@ func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *
 func (all *parts) areJoined() bool { return len(all.open) == 0 && all.list.rest.count == 0 }
 
 // await sends the next part if it is time for that, and returns the next news of any part.
-func (all *parts) await() (news, error) {
+func (all *parts) await() (partEvent, error) {
 	for {
 		if err := context.Cause(all.message.Context()); err != nil {
-			return news{}, err
+			return partEvent{}, err
 		}
 		all.sendNext()
 		n := all.receive()
@@ -99,7 +99,7 @@ func (all *parts) await() (news, error) {
 	}
 }
 
-func (all *parts) receive() news {
+func (all *parts) receive() partEvent {
 	if all.running == 0 {
 		defer all.req.PauseTimeout()()
 	}
@@ -139,14 +139,14 @@ func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 		// The first part reserves the tokens of all. That uses the request of the list, which does nothing but wait meanwhile.
 		req.Usage.Limits = all.req.Usage.Limits
 	}
-	req.Body.Hold(l.content.Clone()) // A part that waits counts with the memory of its list.
+	req.Body.CloseOnRelease(l.content.Clone()) // A part that waits counts with the memory of its list.
 	// Other requests have freed their body when their response begins. A list still has it, and so can be evicted.
-	req.Body.Budget.Claim().SetState(pool.Busy)
+	req.Body.Budget.Reservation().SetState(pool.Busy)
 	return req
 }
 
 // report tells the earlier links what some news means for the whole list.
-func (all *parts) report(n news) {
+func (all *parts) report(n partEvent) {
 	req, p := all.req, n.part
 	all.whole.NoteParts(n.times-p.counted, n.server)
 	p.counted = n.times
@@ -164,7 +164,7 @@ func (all *parts) report(n news) {
 }
 
 // follow notes what a part does, and reports whether that is of no concern to the answer.
-func (all *parts) follow(n news) (isOwn bool) {
+func (all *parts) follow(n partEvent) (isOwn bool) {
 	p, wasWaiting := n.part, n.part == all.waiting
 	switch {
 	case n.kind == admitted:

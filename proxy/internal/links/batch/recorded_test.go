@@ -38,22 +38,22 @@ func TestTheRecordedAnswersOfEnginesAreJoined(t *testing.T) {
 }
 
 func expectJoinedTwice(t *testing.T, e recorded.Engine, c recorded.Call, o *inference.Operation, p *payload.Request) {
-	member, _ := o.BatchMember(p)
+	member, _ := o.BatchField(p)
 	list, sequences := p.Raw(member), o.Sequences(p)
-	twice := p.With(payload.Edit{Member: member, Value: slices.Concat(list[:len(list)-1], []byte(","), list[1:])})
+	twice := p.With(payload.Edit{Field: member, Value: slices.Concat(list[:len(list)-1], []byte(","), list[1:])})
 	for _, limit := range o.Limits { // Only a list of short answers has parts with several prompts.
 		one := "1"
 		if limit.Inner != "" {
-			one, _ = sjson.Set(string(twice.Raw(limit.Member)), limit.Inner, 1)
+			one, _ = sjson.Set(string(twice.Raw(limit.Field)), limit.Inner, 1)
 		}
-		twice = twice.With(payload.Edit{Member: limit.Member, Value: []byte(one)})
+		twice = twice.With(payload.Edit{Field: limit.Field, Value: []byte(one)})
 	}
-	b := &bed{room: queue.Room{Most: int(sequences), Free: int(sequences)}, script: []string{c.Answer.Body}}
+	b := &bed{room: queue.Capacity{Most: int(sequences), Free: int(sequences)}, script: []string{c.Response.Body}}
 	_, got, err := b.ask(t, c.Path, string(twice.Data))
-	if err != nil || len(b.sent) != 2 || strings.Count(got, doneData) != strings.Count(c.Answer.Body, doneData) {
+	if err != nil || len(b.sent) != 2 || strings.Count(got, doneData) != strings.Count(c.Response.Body, doneData) {
 		t.Fatalf("after %d parts, got %s with the error %v", len(b.sent), got, err)
 	}
-	want := numbers(c.Answer.Body, "index")
+	want := numbers(c.Response.Body, "index")
 	for _, index := range slices.Clone(want) {
 		want = append(want, index+sequences)
 	}
@@ -61,7 +61,7 @@ func expectJoinedTwice(t *testing.T, e recorded.Engine, c recorded.Call, o *infe
 		t.Errorf("the indexes are %d, want %d", indexes, want)
 	}
 	reportsOnlyFirst := e == recorded.LlamaCpp && !p.Bool(payload.Stream)
-	once, joined := sum(numbers(c.Answer.Body, "completion_tokens")), sum(numbers(got, "completion_tokens"))
+	once, joined := sum(numbers(c.Response.Body, "completion_tokens")), sum(numbers(got, "completion_tokens"))
 	if joined != 2*once && !reportsOnlyFirst {
 		t.Errorf("%d tokens are reported for twice %d", joined, once)
 	}

@@ -16,10 +16,10 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// news is what the goroutine of a part tells that of its list.
-type news struct {
+// partEvent is what the goroutine of a part tells that of its list.
+type partEvent struct {
 	part *part
-	kind newsKind
+	kind partEventKind
 	// ticket is that of admitted. response is that of began, and of ended if the list has to read it. data is that of streamed.
 	ticket   *queue.Ticket
 	response *http.Response
@@ -30,17 +30,17 @@ type news struct {
 }
 
 // discard is for news that nobody needs.
-func (n *news) discard() {
+func (n *partEvent) discard() {
 	if n.kind == ended && n.response != nil {
 		_ = n.response.Body.Close() // Nobody reads it.
 	}
 }
 
-type newsKind int
+type partEventKind int
 
 const (
 	// admitted parts have their slots.
-	admitted newsKind = iota
+	admitted partEventKind = iota
 	// began and streamed are for the start and the bytes of a stream that is passed on while it arrives.
 	began
 	streamed
@@ -68,14 +68,14 @@ type sender struct {
 	// passesOn says that the events of a stream can be joined while they arrive.
 	passesOn bool
 	// Nobody receives from news once closed is closed.
-	news   chan<- news
+	news   chan<- partEvent
 	closed <-chan struct{}
 }
 
 func (s *sender) run(r *http.Request, whole *payload.Request, prompts payload.Edit, next link.Handler) {
 	defer func() {
 		if value := recover(); value != nil {
-			s.tell(news{kind: panicked, err: fmt.Errorf("send a part of a list: %v\n%s", value, debug.Stack())})
+			s.tell(partEvent{kind: panicked, err: fmt.Errorf("send a part of a list: %v\n%s", value, debug.Stack())})
 		}
 	}()
 	response, err := s.send(r, whole, prompts, next)
@@ -103,7 +103,7 @@ func (s *sender) send(r *http.Request, whole *payload.Request, prompts payload.E
 // end tells the list of the end of the part.
 func (s *sender) end(response *http.Response, err error) {
 	s.req.End()
-	n := news{kind: ended, response: response, err: err}
+	n := partEvent{kind: ended, response: response, err: err}
 	if isTaken := s.tell(n); !isTaken {
 		n.discard()
 	}
@@ -116,10 +116,10 @@ func (s *sender) passOn(response *http.Response) {
 }
 
 func (s *sender) copyStream(response *http.Response) error {
-	isWanted := s.tell(news{kind: began, response: &http.Response{StatusCode: response.StatusCode, Header: response.Header}})
+	isWanted := s.tell(partEvent{kind: began, response: &http.Response{StatusCode: response.StatusCode, Header: response.Header}})
 	for buffer := make([]byte, 2<<10); isWanted; {
 		n, err := response.Body.Read(buffer)
-		isWanted = n == 0 || s.tell(news{kind: streamed, data: bytes.Clone(buffer[:n])})
+		isWanted = n == 0 || s.tell(partEvent{kind: streamed, data: bytes.Clone(buffer[:n])})
 		if err != nil {
 			return unlessEOF(err)
 		}
@@ -128,7 +128,7 @@ func (s *sender) copyStream(response *http.Response) error {
 }
 
 func (s *sender) tellAdmitted() {
-	isTaken := s.tell(news{kind: admitted, ticket: s.req.Attempt.Ticket})
+	isTaken := s.tell(partEvent{kind: admitted, ticket: s.req.Attempt.Ticket})
 	// Contexts end one after another, so the slot can be that of a part which has just ended with the list.
 	if !isTaken || s.list.Err() != nil {
 		s.part.cancel()
@@ -136,7 +136,7 @@ func (s *sender) tellAdmitted() {
 }
 
 // tell reports whether the list has taken the news.
-func (s *sender) tell(n news) bool {
+func (s *sender) tell(n partEvent) bool {
 	req := s.req
 	n.part = s.part
 	n.facts = facts{

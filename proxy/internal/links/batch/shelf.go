@@ -17,8 +17,8 @@ const (
 
 func heldLimit(budget *body.Budget) int64 { return min(maxHeld, budget.Total/16) }
 
-// shelf has the answers that have come before their turn. Otherwise one long answer would keep the later parts in their slots.
-type shelf struct {
+// reorderBuffer has the answers that have come before their turn. Otherwise one long answer would keep the later parts in their slots.
+type reorderBuffer struct {
 	budget *body.Budget
 
 	mu   sync.Mutex
@@ -27,15 +27,15 @@ type shelf struct {
 	unread int
 }
 
-func (s *shelf) isFull() bool {
+func (s *reorderBuffer) isFull() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.size >= heldLimit(s.budget) || s.unread > 0
 }
 
-// keeping is what one part has of a shelf, whose mutex guards it.
-type keeping struct {
-	shelf *shelf
+// bufferedPart is what one part has of a shelf, whose mutex guards it.
+type bufferedPart struct {
+	shelf *reorderBuffer
 	// other is the size of what the part needs beside its answer.
 	other            int64
 	answer           memory
@@ -43,7 +43,7 @@ type keeping struct {
 }
 
 // begin counts a part whose body has so many bytes that the list had only once.
-func (k *keeping) begin(s *shelf, repeated int64) {
+func (k *bufferedPart) begin(s *reorderBuffer, repeated int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	k.shelf, k.other, k.answer.budget = s, partCost+repeated, s.budget
@@ -51,7 +51,7 @@ func (k *keeping) begin(s *shelf, repeated int64) {
 }
 
 // growTo reports whether the answer has so much room.
-func (k *keeping) growTo(size int64) bool {
+func (k *bufferedPart) growTo(size int64) bool {
 	s := k.shelf
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -68,7 +68,7 @@ func (k *keeping) growTo(size int64) bool {
 	return true
 }
 
-func (k *keeping) end() {
+func (k *bufferedPart) end() {
 	s := k.shelf
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -81,7 +81,7 @@ func (k *keeping) end() {
 }
 
 // readAhead takes as much of an answer into memory as there is room for, and returns the reader that takes its place.
-func (k *keeping) readAhead(answer io.ReadCloser) io.ReadCloser {
+func (k *bufferedPart) readAhead(answer io.ReadCloser) io.ReadCloser {
 	var data []byte
 	for {
 		if len(data) == cap(data) {

@@ -21,8 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 )
 
-// Link checks the budgets of all policies of a request.
-type Link struct {
+// Middleware checks the budgets of all policies of a request.
+type Middleware struct {
 	policies *account.Policies
 	ledger   *ledger.Ledger
 	// rules are those that the ledger has.
@@ -30,15 +30,15 @@ type Link struct {
 }
 
 // New returns the link. The registry can be nil.
-func New(policies *account.Policies, l *ledger.Ledger, registry prometheus.Registerer) *Link {
+func New(policies *account.Policies, l *ledger.Ledger, registry prometheus.Registerer) *Middleware {
 	if registry != nil {
 		registry.MustRegister(metrics{policies, l})
 	}
-	return &Link{policies: policies, ledger: l}
+	return &Middleware{policies: policies, ledger: l}
 }
 
-// Configure implements link.Link.
-func (l *Link) Configure(c *request.Config) link.Func {
+// Configure implements link.Middleware.
+func (l *Middleware) Configure(c *request.Config) link.Func {
 	rules, claims := map[string]*spending.Rules{}, spending.UserClaims{}
 	for _, f := range c.Table.Filters {
 		if f.Name != filter.TokenPolicy {
@@ -62,7 +62,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 	return l.wrap
 }
 
-func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
+func (l *Middleware) wrap(t link.Target, next link.Handler) link.Handler {
 	hasBudget := false
 	for _, f := range t.Filters(filter.TokenPolicy) {
 		hasBudget = hasBudget || l.policies.Of(f).Spending.HasAnyBudget()
@@ -88,7 +88,7 @@ func mayRunModel(attempt *request.Attempt, r *http.Request) bool {
 
 // check begins with the client's budgets under all policies, because a higher budget for the user would not help while one of
 // these is spent.
-func (l *Link) check(req *request.Request) error {
+func (l *Middleware) check(req *request.Request) error {
 	for _, a := range req.Client.Accounts {
 		if limit := a.Budget(); limit != nil && !req.WasCheckedBy(a) {
 			if err := l.checkBudget(req, a, limit, a.InLedger().Whole()); err != nil {
@@ -106,7 +106,7 @@ func (l *Link) check(req *request.Request) error {
 	return nil
 }
 
-func (l *Link) checkBudget(req *request.Request, a account.Account, limit *spending.Limit, holder ledger.Client) error {
+func (l *Middleware) checkBudget(req *request.Request, a account.Account, limit *spending.Limit, holder ledger.Client) error {
 	arrived := req.Log.Time
 	var amount string
 	switch spent := l.ledger.Spent(arrived, a.Name, limit.Per, holder); {

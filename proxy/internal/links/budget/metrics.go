@@ -42,7 +42,7 @@ func (m metrics) Collect(to chan<- prometheus.Metric) {
 		to <- prometheus.MustNewConstMetric(spentRatio, prometheus.GaugeValue, ratio, labels[:]...)
 	}
 	down := 0.0
-	if m.ledger.StoreState().Failure != "" {
+	if m.ledger.ValkeyState().Failure != "" {
 		down = 1
 	}
 	to <- prometheus.MustNewConstMetric(storeDown, prometheus.GaugeValue, down)

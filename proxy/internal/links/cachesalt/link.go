@@ -19,12 +19,12 @@ var (
 	errSaltType = &request.Error{Status: http.StatusBadRequest, Code: "invalid_cache_salt", Message: "cache_salt must be a string; send one string, or omit the field"}
 )
 
-// Link must follow the fallbacks, so that a provider gets the original request. It must precede all middleware that splits,
+// Middleware must follow the fallbacks, so that a provider gets the original request. It must precede all middleware that splits,
 // copies or hashes the body.
-type Link struct{}
+type Middleware struct{}
 
-// Configure implements link.Link.
-func (Link) Configure(c *request.Config) link.Func {
+// Configure implements link.Middleware.
+func (Middleware) Configure(c *request.Config) link.Func {
 	all := readPolicies(c)
 	return func(t link.Target, next link.Handler) link.Handler {
 		isProvider := t.Config.Provider(t.Destination.Cluster) != nil
@@ -83,5 +83,5 @@ func withSalt(p *payload.Request, s *scope) (*payload.Request, error) {
 	salt := s.salt(ofRequest)
 	isSalt := func(name string) bool { return strings.EqualFold(name, payload.CacheSalt.String()) }
 	topLevelOnly := func(string) bool { return false }
-	return p.Without(isSalt, topLevelOnly).With(payload.Edit{Member: payload.CacheSalt, Value: []byte(`"` + salt + `"`)}), nil
+	return p.Without(isSalt, topLevelOnly).With(payload.Edit{Field: payload.CacheSalt, Value: []byte(`"` + salt + `"`)}), nil
 }

@@ -35,7 +35,7 @@ func send(t *testing.T, values string, r *http.Request, accounts ...account.Acco
 			Name: tokenpolicy.CacheIsolationFilter, Policy: fmt.Sprint("TokenPolicy/ai/", i), Config: fmt.Appendf(nil, `{"by":%q}`, by), Secret: []byte("key"),
 		})
 	}
-	return bed.Send(Link{}.Configure(&request.Config{Table: bed.Table}), r)
+	return bed.Send(Middleware{}.Configure(&request.Config{Table: bed.Table}), r)
 }
 
 func saltOf(t *testing.T, values, body string, accounts ...account.Account) string {
@@ -149,7 +149,7 @@ func TestAValueOfALaterReleaseClosesTheRoute(t *testing.T) {
 func TestWithoutAPolicyTheMiddlewareIsNotInTheChain(t *testing.T) {
 	bed := linktest.New(t)
 	config := &request.Config{Table: bed.Table}
-	got := Link{}.Configure(config)(link.Target{Config: config, Route: bed.Route, Destination: bed.Route.Forward.Destination()}, linktest.Hang)
+	got := Middleware{}.Configure(config)(link.Target{Config: config, Route: bed.Route, Destination: bed.Route.Forward.Destination()}, linktest.Hang)
 	if reflect.ValueOf(got).Pointer() != reflect.ValueOf(linktest.Hang).Pointer() {
 		t.Error("the middleware has wrapped the next handler")
 	}

@@ -6,8 +6,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 )
 
-// Question returns the headers of the preflight with which to ask an engine about a request. They have no key or cookie.
-func Question(r *http.Request) http.Header {
+// PreflightHeaders returns the headers of the preflight with which to ask an engine about a request. They have no key or cookie.
+func PreflightHeaders(r *http.Request) http.Header {
 	h := http.Header{"Origin": {r.Header.Get("Origin")}, requestMethod: {r.Method}}
 	if r.Method != http.MethodOptions {
 		return h

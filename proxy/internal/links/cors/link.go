@@ -8,8 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Link answers the preflights of a route with a CORS filter, and lets web pages read all its other responses, also errors.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware answers the preflights of a route with a CORS filter, and lets web pages read all its other responses, also errors.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	filter := t.Route.CORS
 	if filter == nil {
 		return next

@@ -12,7 +12,7 @@ import (
 )
 
 // Count returns the link that counts the requests which a backend gets as a fallback. The registry can be nil.
-func Count(registry prometheus.Registerer) link.Link {
+func Count(registry prometheus.Registerer) link.Middleware {
 	return &counter{metric: promauto.With(registry).NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_fallbacks_total",
 		Help: "Number of requests sent to a fallback AIService or model (`NAMESPACE/NAME`) because another backend failed. Each " +
@@ -35,7 +35,7 @@ func labelsOf(cluster string) labels {
 	return labels{model: xdsname.Model(cluster)}
 }
 
-// Configure implements link.Link.
+// Configure implements link.Middleware.
 func (c *counter) Configure(config *request.Config) link.Func {
 	series := map[labels]prometheus.Counter{}
 	for name, cluster := range config.Table.Clusters {

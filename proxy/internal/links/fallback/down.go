@@ -15,7 +15,7 @@ func SkipIfDown(t link.Target, next link.Handler) link.Handler {
 		return next
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		if !req.HasStandIn || !attempt.RunsModel() {
+		if !req.HasAlternativeBackend || !attempt.RunsModel() {
 			return next(req, attempt, r)
 		}
 		attempt.UseLatestServers(req.Config)
@@ -24,10 +24,10 @@ func SkipIfDown(t link.Target, next link.Handler) link.Handler {
 			// A request in quarantine gets its own status, so that its client does not retry.
 			return nil, cmp.Or[error](attempt.Call.Quarantine.Check(r.Context()), request.ErrDown)
 		}
-		attempt.Call.HasStandIn, req.IsProbe = true, visit.IsProbe
+		attempt.Call.HasFallback, req.IsProbe = true, visit.IsProbe
 		response, err := next(req, attempt, r)
 		if err != nil {
-			visit.Unanswered()
+			visit.NoteNoResponse()
 		}
 		switch {
 		case !visit.IsProbe:

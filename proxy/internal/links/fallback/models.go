@@ -19,12 +19,12 @@ import (
 // that is being applied.
 type ToModels func() *modelhost.Chooser
 
-// Configure implements link.Link.
+// Configure implements link.Middleware.
 func (currentChooser ToModels) Configure(*request.Config) link.Func {
 	chooser := currentChooser()
 	return func(t link.Target, next link.Handler) link.Handler {
 		rules := t.Config.Rules(t.Route)
-		if !rules.Shares && rules.Fallback == "" {
+		if !rules.SharesAlias && rules.Fallback == "" {
 			return next
 		}
 		m := &model{rules: rules, chooser: chooser, next: next, restart: t.Restart}
@@ -41,7 +41,7 @@ type model struct {
 
 func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	// The default route of a host matches no name, so the log gets the name of its HTTPRoute.
-	req.Log.AnsweredBy = cmp.Or(m.rules.Model, req.NameOfRoute(), xdsname.Route(req.Route.Name))
+	req.Log.RespondingModel = cmp.Or(m.rules.Model, req.NameOfRoute(), xdsname.Route(req.Route.Name))
 	hasFallback := m.rules.Fallback != "" && (!req.Model.IsFallback || m.chooser.WasAskedFor(req, r))
 	holder, isStored := m.chooser.StoredAt(req, r)
 	if holder != nil && hasFallback {
@@ -54,7 +54,7 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 		return m.next(req, attempt, r)
 	}
 	body.Of(r).Keep()
-	req.HasFallback, req.HasStandIn = hasFallback, req.HasStandIn || hasFallback || req.Model.HasPeer
+	req.HasFallback, req.HasAlternativeBackend = hasFallback, req.HasAlternativeBackend || hasFallback || req.Model.HasPeer
 	first := send(m.next, req, attempt, r)
 	if req.Model.HasPeer {
 		first = first.readRefusal()
@@ -68,7 +68,7 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 // restartAsFallback passes a request that was rerouted through its new route, as if its client had asked for the fallback.
 func (m *model) restartAsFallback(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	name := m.rules.Fallback
-	req.Model.IsFallback, req.Log.AnsweredBy = true, cmp.Or(req.Config.Rules(req.Route).Model, name)
+	req.Model.IsFallback, req.Log.RespondingModel = true, cmp.Or(req.Config.Rules(req.Route).Model, name)
 	naming.RenameOutsideBody(r, r.Header.Get(bymodel.Header), name)
 	bymodel.Select(r, name)
 	p, err := req.Body.Payload(r)

@@ -23,13 +23,13 @@ func ToServices(providers *provider.Clients) link.Func {
 				return next(req, attempt, r)
 			}
 			body.Of(r).Keep()
-			req.HasFallback, req.HasStandIn = true, true
+			req.HasFallback, req.HasAlternativeBackend = true, true
 			chosen := send(next, req, attempt, r)
 			if chosen.backendFailed() && chosen.mayGoElsewhere(r) {
 				chosen = fallBack(t, req, r, services, chosen)
 			}
 			if chosen.wasSkipped() && canRepeat(r) { // The services refuse the request, and the model may work after all.
-				req.HasStandIn, attempt.Call.HasStandIn = false, false
+				req.HasAlternativeBackend, attempt.Call.HasFallback = false, false
 				chosen = send(next, req, attempt, r)
 			}
 			req.Attempt = chosen.attempt

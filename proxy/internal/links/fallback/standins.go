@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// search looks for a stand-in: another model that answers a request which has failed at the model of its route.
-type search struct {
+// fallbackSearch looks for a stand-in: another model that answers a request which has failed at the model of its route.
+type fallbackSearch struct {
 	*model
 	req     *request.Request
 	message *http.Request
@@ -30,10 +30,10 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	if first.isQuarantined(r) || !first.mayGoElsewhere(r) {
 		return first
 	}
-	s := &search{model: m, req: req, message: r, first: first, final: first, isOutage: first.showsOutage(req.Config)}
+	s := &fallbackSearch{model: m, req: req, message: r, first: first, final: first, isOutage: first.showsOutage(req.Config)}
 	hasFallback, isFirstRoute := req.HasFallback && !first.isTooLong, !req.WasRerouted()
-	if isFirstRoute && req.Config.Readiness(first.attempt.Backend()) == bymodel.Asleep {
-		req.Model.Waking = first.attempt.Backend()
+	if isFirstRoute && req.Config.Readiness(first.attempt.Backend()) == bymodel.ScaledToZero {
+		req.Model.ActivatingBackend = first.attempt.Backend()
 	}
 	if s.isOutage {
 		s.askPeer(m.chooser.Peer(req, r))
@@ -59,15 +59,15 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 }
 
 // hasWoken reports whether the request's own model has begun to serve since the request left it.
-func (s *search) hasWoken() bool {
-	return s.req.Config.Readiness(s.req.Model.Waking) == bymodel.Serving
+func (s *fallbackSearch) hasWoken() bool {
+	return s.req.Config.Readiness(s.req.Model.ActivatingBackend) == bymodel.Serving
 }
 
-func (s *search) goesOn() bool { return !s.isOver && !s.hasWoken() }
+func (s *fallbackSearch) goesOn() bool { return !s.isOver && !s.hasWoken() }
 
 // askPeer does nothing for a nil route. The client has asked for each model of an alias, so the refusal of a peer is final,
 // unless it is only about the size of its context.
-func (s *search) askPeer(route *routing.Route) {
+func (s *fallbackSearch) askPeer(route *routing.Route) {
 	if route == nil {
 		return
 	}
@@ -76,7 +76,7 @@ func (s *search) askPeer(route *routing.Route) {
 	s.conclude(next, next.routeFailed(s.req) || next.isTooLong, takeBack)
 }
 
-func (s *search) askFallback() {
+func (s *fallbackSearch) askFallback() {
 	route := s.chooser.Fallback(s.req, s.message)
 	if route == nil {
 		s.giveUpFirst()
@@ -87,24 +87,24 @@ func (s *search) askFallback() {
 	s.conclude(next, next.err != nil || next.status() >= http.StatusBadRequest, takeBack)
 }
 
-func (s *search) giveUpFirst() {
+func (s *fallbackSearch) giveUpFirst() {
 	if !s.hasGivenUp {
 		s.final, s.hasGivenUp = s.first.giveUp(s.req), true
 	}
 }
 
-func (s *search) sendTo(route *routing.Route, handler link.Handler) (next result, takeBack func()) {
+func (s *fallbackSearch) sendTo(route *routing.Route, handler link.Handler) (next result, takeBack func()) {
 	s.giveUpFirst()
 	takeBack = s.req.Reroute(route, s.message)
 	// If the first model still works, a stand-in that is down is skipped: the client had better retry.
-	s.req.HasStandIn = !s.isOutage
+	s.req.HasAlternativeBackend = !s.isOutage
 	next = send(handler, s.req, s.req.Attempt, s.message)
 	next.attempt = s.req.Attempt
 	return next, takeBack
 }
 
 // conclude ends the search with the result of a stand-in, or takes the request back to this route.
-func (s *search) conclude(next result, hasFailed bool, takeBack func()) {
+func (s *fallbackSearch) conclude(next result, hasFailed bool, takeBack func()) {
 	req := s.req
 	if !hasFailed || req.Context.Err() != nil {
 		s.final, s.isOver = next, true

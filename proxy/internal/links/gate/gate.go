@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
-// Link must precede all links that count a request, wake a model or send a copy.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware must precede all links that count a request, wake a model or send a copy.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	rules := t.Config.Rules(t.Route)
 	switch {
 	case t.Cluster.Balancing.PrefillDecode != nil: // The data plane sets these members itself.

@@ -28,7 +28,7 @@ func TestClosedPaths(t *testing.T) {
 			bed := linktest.New(t, c.route)
 			bed.AddRules(c.rules)
 			bed.Cluster.Model = !c.isService
-			got := bed.Send(Link, linktest.Post(c.path, "{}"))
+			got := bed.Send(Middleware, linktest.Post(c.path, "{}"))
 			if c.wantClosed {
 				got.WantRefusal(t, http.StatusNotFound, "path_closed")
 			} else {
@@ -43,7 +43,7 @@ func TestTransferParamsAreRemovedWhereTheRouteSaysSo(t *testing.T) {
 	for remove, want := range map[bool]string{false: text, true: `{"prompt":"hi"}`} {
 		bed := linktest.New(t)
 		bed.AddRules(reach.Rules{RemoveTransferParams: remove})
-		sent := bed.Send(Link, linktest.Post("/v1/completions", text)).Forwarded(t)
+		sent := bed.Send(Middleware, linktest.Post("/v1/completions", text)).Forwarded(t)
 		// A member is removed by overwriting it with spaces.
 		if strings.ReplaceAll(sent.Body, " ", "") != want {
 			t.Errorf("remove=%t: the server gets %s, want %s", remove, sent.Body, want)
@@ -54,5 +54,5 @@ func TestTransferParamsAreRemovedWhereTheRouteSaysSo(t *testing.T) {
 func TestABodyThatCouldHideTransferParamsIsRefused(t *testing.T) {
 	bed := linktest.New(t)
 	bed.AddRules(reach.Rules{RemoveTransferParams: true})
-	bed.Send(Link, linktest.Post("/v1/completions", "no JSON")).WantRefusal(t, http.StatusBadRequest, "unreadable_body")
+	bed.Send(Middleware, linktest.Post("/v1/completions", "no JSON")).WantRefusal(t, http.StatusBadRequest, "unreadable_body")
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Link must precede the rewrite of the route, which can change the host and the headers.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware must precede the rewrite of the route, which can change the host and the headers.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	settings := &t.Cluster.Balancing
 	if settings.Type != balancing.ConsistentHash {
 		return next

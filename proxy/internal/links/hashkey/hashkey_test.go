@@ -25,7 +25,7 @@ func TestTheKeyComesFromWhereThePolicySays(t *testing.T) {
 			r.Host = "Models.Example.com:8080"
 			r.Header["X-Tenant"] = []string{"a", "b"}
 
-			got := bed.Send(Link, r)
+			got := bed.Send(Middleware, r)
 			got.Forwarded(t)
 			if key := got.Request.Attempt.Key; key != affinity.Hash(c.want) {
 				t.Errorf("the key is %d, want the hash of %q", key, c.want)
@@ -35,7 +35,7 @@ func TestTheKeyComesFromWhereThePolicySays(t *testing.T) {
 }
 
 func TestOtherBalancersGetNoKey(t *testing.T) {
-	got := linktest.New(t).Send(Link, linktest.Chat())
+	got := linktest.New(t).Send(Middleware, linktest.Chat())
 	if key := got.Request.Attempt.Key; key != 0 {
 		t.Errorf("the key is %d", key)
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
-// Link neither changes nor refuses a body that it cannot read. Such a request gets keep-alives once its stream has begun.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware neither changes nor refuses a body that it cannot read. Such a request gets keep-alives once its stream has begun.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	interval := t.Cluster.Balancing.KeepAlive
 	if interval <= 0 {
 		return next
@@ -37,7 +37,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 			req.EarlyHeader = cmp.Or(req.EarlyHeader, plan.EarlyHeader)
 			attempt.NeedPlainResponse(r)
 			if attempt.Call != nil {
-				attempt.Call.HoldsUntilOutput = holdsHeaders || req.HasFallback
+				attempt.Call.BuffersUntilOutput = holdsHeaders || req.HasFallback
 			}
 		}
 		req.Client.Connection.KeepAlive(plan)

@@ -65,7 +65,7 @@ func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.Rec
 	m := &meter{req: req}
 	// The models of an alias can know the same client through different policies.
 	client := cmp.Or(req.Client.Accounts.Verified().Client, req.Client.Address)
-	identity := quarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.AnsweredBy, Backend: backend}
+	identity := quarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.RespondingModel, Backend: backend}
 	m.call = engine.Call{Operation: *req.Operation(), Client: req.Client.Name(), Quarantine: quarantined.Track(identity, req.Body.Received)}
 	return m
 }

@@ -34,7 +34,7 @@ func (m *meter) follow(response *http.Response, err error) {
 	case m.call.Work == inference.NoWork:
 		m.settle(charge{})
 	case err == nil && response.StatusCode/100 == 2:
-		usage.Meter(response, usage.Options{Hidden: attempt.HiddenUsage, Answers: attempt.Answers, Stored: m.call.Background}, m)
+		usage.Meter(response, usage.Options{Hidden: attempt.HiddenUsage, Choices: attempt.Choices, Stored: m.call.Background}, m)
 	case wasInterrupted && !wasEvicted(m.req):
 		// The server has worked until the client left, or until the timeout. A stream would have shown its output.
 		m.Ended(usage.Result{Stream: attempt.Call.Streams})
@@ -78,7 +78,7 @@ func (m *meter) Ended(r usage.Result) {
 		c.Output, c.estimated = r.Output, true // A failure costs only what the client got before it.
 	default:
 		if !r.Complete {
-			r.LikelyCached = m.req.Attempt.CachedShare()
+			r.LikelyCached = m.req.Attempt.CachedFraction()
 		}
 		c.Tokens, c.estimated = m.Estimate.In(m.req.Attempt.Parts).Complete(r, m.unseenWork())
 	}

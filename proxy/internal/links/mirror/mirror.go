@@ -22,20 +22,22 @@ import (
 // maxCopies limits the memory that a slow backend can use.
 const maxCopies = 256
 
-// Link sends the copies when the request is complete, unless its body cannot be kept.
-type Link struct {
+// Middleware sends the copies when the request is complete, unless its body cannot be kept.
+type Middleware struct {
 	metrics *modelmetrics.Metrics
 	// copies has an item for each open copy.
 	copies chan struct{}
 }
 
-// New returns a Link.
-func New(metrics *modelmetrics.Metrics) *Link { return &Link{metrics, make(chan struct{}, maxCopies)} }
+// New returns a Middleware.
+func New(metrics *modelmetrics.Metrics) *Middleware {
+	return &Middleware{metrics, make(chan struct{}, maxCopies)}
+}
 
-// Configure implements link.Link.
-func (l *Link) Configure(*request.Config) link.Func { return l.wrap }
+// Configure implements link.Middleware.
+func (l *Middleware) Configure(*request.Config) link.Func { return l.wrap }
 
-func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
+func (l *Middleware) wrap(t link.Target, next link.Handler) link.Handler {
 	mirrors := t.Route.Forward.Mirrors
 	if len(mirrors) == 0 {
 		return next
@@ -67,7 +69,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 }
 
 // start sends a copy in the background, and reads its response to the end, so that the server does the same work.
-func (l *Link) start(req *request.Request, operation *inference.Operation, m *routing.Mirror, r *http.Request) {
+func (l *Middleware) start(req *request.Request, operation *inference.Operation, m *routing.Mirror, r *http.Request) {
 	select {
 	case l.copies <- struct{}{}:
 	default:
@@ -95,7 +97,7 @@ func (l *Link) start(req *request.Request, operation *inference.Operation, m *ro
 	}()
 }
 
-func (l *Link) send(req *request.Request, operation *inference.Operation, cluster string, r *http.Request) (*http.Response, error) {
+func (l *Middleware) send(req *request.Request, operation *inference.Operation, cluster string, r *http.Request) (*http.Response, error) {
 	to, delivery := req.Config.Clusters[cluster], &upstream.Delivery{}
 	settings := req.Config.Table.Clusters[cluster].Balancing.PrefillDecode
 	if settings == nil {

@@ -15,15 +15,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Link asks an endpoint picker which servers get a request, and forwards the request as the picker returns it.
-type Link struct {
+// Middleware asks an endpoint picker which servers get a request, and forwards the request as the picker returns it.
+type Middleware struct {
 	clients  *Clients
 	failures prometheus.Counter
 }
 
-// New returns a Link. The arguments are those of NewClients, and a registry, which can be nil.
-func New(timeout time.Duration, registry prometheus.Registerer) *Link {
-	return &Link{
+// New returns a Middleware. The arguments are those of NewClients, and a registry, which can be nil.
+func New(timeout time.Duration, registry prometheus.Registerer) *Middleware {
+	return &Middleware{
 		clients: NewClients(timeout),
 		failures: promauto.With(registry).NewCounter(prometheus.CounterOpts{
 			Name: "gangway_proxy_picker_failures_total", Help: "Number of requests for which an endpoint picker did not select a server.",
@@ -31,16 +31,16 @@ func New(timeout time.Duration, registry prometheus.Registerer) *Link {
 	}
 }
 
-// Configure implements link.Link.
-func (l *Link) Configure(c *request.Config) link.Func {
+// Configure implements link.Middleware.
+func (l *Middleware) Configure(c *request.Config) link.Func {
 	l.clients.Configure(c.Table)
 	return l.wrap
 }
 
 // Close closes the connections to all pickers.
-func (l *Link) Close() { l.clients.Configure(&routing.Table{}) }
+func (l *Middleware) Close() { l.clients.Configure(&routing.Table{}) }
 
-func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
+func (l *Middleware) wrap(t link.Target, next link.Handler) link.Handler {
 	settings := t.Destination.Picker
 	if settings == nil {
 		return next

@@ -27,17 +27,17 @@ var (
 	errPluginResponse = &request.Error{Status: http.StatusBadGateway, Code: "response_too_large", Message: "the response is too large for a plugin on the route"}
 )
 
-// Link has the plugins of the last configuration. Only they have metrics.
-type Link struct {
+// Middleware has the plugins of the last configuration. Only they have metrics.
+type Middleware struct {
 	memory int64
 	log    logr.Logger
 	// current is by policy.
 	current atomic.Pointer[map[string]*plugin]
 }
 
-// New returns a Link. memory is the budget for bodies. The registry can be nil.
-func New(memory int64, log logr.Logger, registry prometheus.Registerer) *Link {
-	l := &Link{memory: memory, log: log}
+// New returns a Middleware. memory is the budget for bodies. The registry can be nil.
+func New(memory int64, log logr.Logger, registry prometheus.Registerer) *Middleware {
+	l := &Middleware{memory: memory, log: log}
 	l.current.Store(&map[string]*plugin{})
 	if registry != nil {
 		registry.MustRegister(l)
@@ -45,8 +45,8 @@ func New(memory int64, log logr.Logger, registry prometheus.Registerer) *Link {
 	return l
 }
 
-// Configure implements link.Link.
-func (l *Link) Configure(c *request.Config) link.Func {
+// Configure implements link.Middleware.
+func (l *Middleware) Configure(c *request.Config) link.Func {
 	byPolicy := l.update(c.Table)
 	return func(t link.Target, next link.Handler) link.Handler {
 		for _, f := range slices.Backward(t.Filters(filter.Wasm)) {
@@ -57,7 +57,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 }
 
 // Close ends all plugins.
-func (l *Link) Close() { l.update(&routing.Table{}) }
+func (l *Middleware) Close() { l.update(&routing.Table{}) }
 
 func (p *plugin) wrap(f *routing.Filter, next link.Handler) link.Handler {
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {

@@ -14,14 +14,14 @@ var (
 )
 
 // Describe implements prometheus.Collector.
-func (*Link) Describe(out chan<- *prometheus.Desc) {
+func (*Middleware) Describe(out chan<- *prometheus.Desc) {
 	for _, d := range []*prometheus.Desc{pluginFailures, pluginCounter, pluginGauge, pluginSamples} {
 		out <- d
 	}
 }
 
 // Collect implements prometheus.Collector.
-func (l *Link) Collect(out chan<- prometheus.Metric) {
+func (l *Middleware) Collect(out chan<- prometheus.Metric) {
 	for _, p := range *l.current.Load() {
 		p = p.inForce()
 		out <- prometheus.MustNewConstMetric(pluginFailures, prometheus.CounterValue, float64(p.failures.Load()), p.Name)

@@ -77,7 +77,7 @@ func (p *plugin) filterBody(req *request.Request, r *http.Request, s *wasm.Strea
 		source := content.Clone()
 		req.AtEnd(func() { source.Close() })
 		filtered := body.New(s.StreamRequestBody(source), r.ContentLength, budget)
-		req.Body.Hold(filtered)
+		req.Body.CloseOnRelease(filtered)
 		r.Body = filtered
 		return nil
 	}

@@ -32,7 +32,7 @@ type plugin struct {
 }
 
 // update loads the plugins that are new or have changed, retires those that are gone, and returns all by policy.
-func (l *Link) update(t *routing.Table) map[string]*plugin {
+func (l *Middleware) update(t *routing.Table) map[string]*plugin {
 	last, next := *l.current.Load(), map[string]*plugin{}
 	for _, f := range t.Filters {
 		if f.Name != filter.Wasm {
@@ -57,7 +57,7 @@ func (l *Link) update(t *routing.Table) map[string]*plugin {
 }
 
 // load returns a version that follows last, which can be nil.
-func (l *Link) load(f *routing.Filter, last *plugin) *plugin {
+func (l *Middleware) load(f *routing.Filter, last *plugin) *plugin {
 	loading, done := context.WithCancel(context.Background())
 	p := &plugin{source: f, loading: loading}
 	p.previous.Store(last)

@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Link refuses all requests of such a route. Only the access log has the reason.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware refuses all requests of such a route. Only the access log has the reason.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	if reason := Unenforced(t.Route, t.Config.Table); reason != nil {
 		return link.Refuse(request.ErrClosed.Because(reason))
 	}

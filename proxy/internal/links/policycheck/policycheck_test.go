@@ -20,7 +20,7 @@ func TestARouteIsClosedIfAPolicyCannotBeEnforced(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bed := linktest.New(t)
 			configure(bed)
-			got := bed.Send(Link, linktest.Chat())
+			got := bed.Send(Middleware, linktest.Chat())
 			got.WantRefusal(t, http.StatusServiceUnavailable, "policy_not_enforced")
 			if !strings.Contains(got.Err.Error(), policy) || strings.Contains(got.Body, policy) {
 				t.Errorf("the log has %q and the client %q, want the policy only in the log", got.Err, got.Body)
@@ -33,5 +33,5 @@ func TestKnownAndOptionalFiltersLeaveARouteOpen(t *testing.T) {
 	bed := linktest.New(t)
 	bed.Route.Filters = []routing.FilterRef{{ID: "future/Policy/team/extra", Optional: true}}
 	bed.AddFilter(&routing.Filter{Name: filter.TokenPolicy, Policy: "TokenPolicy/team/keys"})
-	bed.Send(Link, linktest.Chat()).Forwarded(t)
+	bed.Send(Middleware, linktest.Chat()).Forwarded(t)
 }

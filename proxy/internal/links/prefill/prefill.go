@@ -16,8 +16,8 @@ var errNoPair = &request.Error{
 	Message: "no ServingGroup of the model has both a prefill and a decode server that accept connections; try again",
 }
 
-// Link must follow all links that change the body.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware must follow all links that change the body.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	settings := t.Cluster.Balancing.PrefillDecode
 	if settings == nil {
 		return next

@@ -29,7 +29,7 @@ func wrap(policies *account.Policies, t link.Target, next link.Handler) link.Han
 		queueUsesPrompts := picker.QueueCountsPrompts() || t.Cluster.Balancing.ShortPromptsFirst
 		needsPrefix := picksServer && (picker.UsesPrompts() || queueUsesPrompts || cacheHasPrice && picker.IsPrefixAware())
 		// The usual time for a request depends on its mode. A large body is not loaded only for that.
-		mayEject := (attempt.Cluster.CanEjectSilent() || req.HasStandIn) && isLoaded(body.Of(r))
+		mayEject := (attempt.Cluster.CanEjectSilent() || req.HasAlternativeBackend) && isLoaded(body.Of(r))
 		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())
 		if !needsPrefix && !needsMode {
 			return next(req, attempt, r)

@@ -24,24 +24,24 @@ func busy(limit, message string) *request.Error {
 }
 
 func asleep(code, message string) *request.Error {
-	return &request.Error{Status: http.StatusServiceUnavailable, Code: code, Message: message, Limit: request.LimitHold}
+	return &request.Error{Status: http.StatusServiceUnavailable, Code: code, Message: message, Limit: request.LimitColdStart}
 }
 
 // forClient returns what the client is told of a refusal.
 func forClient(r *queue.Refusal) error {
 	var e *request.Error
 	switch {
-	case r.Asleep && r.FailsToStart:
+	case r.ScaledToZero && r.FailsToStart:
 		e = errFailsToStart
-	case r.Asleep && r.WaitsForQuota:
+	case r.ScaledToZero && r.WaitsForQuota:
 		e = errWaitsForQuota
-	case r.Asleep && r.WaitsForTurn:
+	case r.ScaledToZero && r.WaitsForSwap:
 		e = errGPUsBusy
-	case r.Asleep && r.Unschedulable:
+	case r.ScaledToZero && r.Unschedulable:
 		e = errUnschedulable
-	case r.Asleep && r.Reason == queue.Full:
+	case r.ScaledToZero && r.Reason == queue.Full:
 		e = errHoldFull
-	case r.Asleep:
+	case r.ScaledToZero:
 		e = errHoldTimeout
 	case r.Reason == queue.Stopped:
 		return request.ErrStopping

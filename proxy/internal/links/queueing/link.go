@@ -24,27 +24,27 @@ import (
 // for a list whose response has begun. The shorter timeout would only break the response and discard the finished parts.
 const timeoutWithoutFallback = 5 * time.Minute
 
-// Link connects requests with the queues of their backends.
-type Link struct {
+// Middleware connects requests with the queues of their backends.
+type Middleware struct {
 	queues   *queue.Queues
 	sleepers *hold.Models
 	load     *load.Counts
 }
 
-// New returns a Link. The registry can be nil.
-func New(queues *queue.Queues, sleepers *hold.Models, counts *load.Counts, registry prometheus.Registerer) *Link {
+// New returns a Middleware. The registry can be nil.
+func New(queues *queue.Queues, sleepers *hold.Models, counts *load.Counts, registry prometheus.Registerer) *Middleware {
 	if registry != nil {
 		registry.MustRegister(collector{queues})
 	}
-	return &Link{queues, sleepers, counts}
+	return &Middleware{queues, sleepers, counts}
 }
 
 func hasQueue(c *routing.Cluster) bool { return c.Balancing.Queue.RequestsPerServer > 0 }
 
 func sleeps(c *routing.Cluster) bool { return c.ScaleToZero.Model != "" }
 
-// Configure implements link.Link.
-func (l *Link) Configure(c *request.Config) link.Func {
+// Configure implements link.Middleware.
+func (l *Middleware) Configure(c *request.Config) link.Func {
 	sleeping, queued := map[string]hold.Backend{}, map[string]queue.Backend{}
 	for name, cluster := range c.Table.Clusters {
 		if !sleeps(cluster) && !hasQueue(cluster) && !cluster.Balancing.ShortPromptsFirst {
@@ -55,7 +55,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 			sleeping[name] = hold.Backend{Settings: cluster.ScaleToZero, Ready: ready}
 		}
 		queued[name] = queue.Backend{
-			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
+			Queue: cluster.Balancing.Queue, ScaleToZero: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
 			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
 			IsDown:            c.Clusters[name].IsSurelyDown,
 			ShortPromptsFirst: cluster.Balancing.ShortPromptsFirst, HasPrefill: cluster.Balancing.PrefillDecode != nil,
@@ -66,7 +66,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 	return l.wrap
 }
 
-func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
+func (l *Middleware) wrap(t link.Target, next link.Handler) link.Handler {
 	cluster, isPinned := t.Cluster, t.Kind != link.Balanced
 	ordersPrompts := cluster.Balancing.ShortPromptsFirst && !isPinned
 	if !t.IsQueued() && !ordersPrompts {
@@ -79,7 +79,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		wanted := describe(req, attempt, r)
 		awake := l.sleepers.Begin(cluster.Name)
 		if awake != nil {
-			wanted.NotBefore = awake.Trusted
+			wanted.NotBefore = awake.ServersStableAt
 		}
 		if isPinned && !wanted.Slot {
 			req.AtEnd(awake.End)
@@ -93,7 +93,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 			req.AtEnd(admitted.end) // A WebSocket keeps its model awake for as long as it is open.
 		}
 		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
-			if req.HasStandIn && r.Context().Err() == nil {
+			if req.HasAlternativeBackend && r.Context().Err() == nil {
 				awake.Divert()
 			}
 			return nil, err
@@ -116,16 +116,16 @@ func describe(req *request.Request, attempt *request.Attempt, r *http.Request) q
 	wanted := queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
 		Slot: attempt.RunsModel(), Affinity: attempt.Affinity, Overflows: fallsBackByName || req.Model.IsFallback,
-		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasStandIn && !req.IsProbe,
+		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasFallback && !req.IsProbe,
 	}
 	if req.MissedFallback {
 		wanted.MinTimeout = timeoutWithoutFallback
 	}
 	if wanted.LeavesIfDown {
-		wanted.Alternatives = req.Model.SleepingPeers
+		wanted.Alternatives = req.Model.ScaledToZeroPeers
 	}
-	if req.Model.Waking != "" {
-		wanted.Alternatives = append([]string{req.Model.Waking}, wanted.Alternatives...)
+	if req.Model.ActivatingBackend != "" {
+		wanted.Alternatives = append([]string{req.Model.ActivatingBackend}, wanted.Alternatives...)
 	}
 	if attempt.Prompt == nil && attempt.Cluster.Picker().QueueCountsPrompts() {
 		wanted.TextSize = textSize(req, r)
@@ -145,7 +145,7 @@ func textSize(req *request.Request, r *http.Request) int {
 	return 0
 }
 
-func (l *Link) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (l *Middleware) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	ticket := attempt.Ticket
 	if !ticket.Admitted() {
 		return l.awaitTurn(req, attempt, r)
@@ -157,7 +157,7 @@ func (l *Link) awaitSlots(cluster *routing.Cluster, req *request.Request, attemp
 }
 
 // followPort lets a request wait again if its queue has ended, because the model has a new port and so a new cluster.
-func (l *Link) followPort(entered *routing.Cluster, admitted *admission, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (l *Middleware) followPort(entered *routing.Cluster, admitted *admission, req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	attempt.UseLatestServers(req.Config)
 	if attempt.Cluster.Name() == entered.Name {
 		return nil
@@ -172,7 +172,7 @@ func (l *Link) followPort(entered *routing.Cluster, admitted *admission, req *re
 }
 
 // reserveTokens is for a request that has its slot. While it waits for its own limit, other requests get that slot.
-func (l *Link) reserveTokens(req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (l *Middleware) reserveTokens(req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	for !req.ReserveTokens() {
 		attempt.Ticket.Yield()
 		if err := req.Usage.Limits.Await(r); err != nil {
@@ -185,9 +185,9 @@ func (l *Link) reserveTokens(req *request.Request, attempt *request.Attempt, r *
 	return nil
 }
 
-func (l *Link) awaitTurn(req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (l *Middleware) awaitTurn(req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	ticket, reason := attempt.Ticket, "queue"
-	if ticket.Waking() {
+	if ticket.Activating() {
 		reason = "cold_start"
 		// The servers that wake can be of several revisions.
 		if err := req.ReadName(attempt, r); err != nil {

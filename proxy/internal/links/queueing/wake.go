@@ -8,21 +8,21 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/hold"
 )
 
-// WakeSleeper returns the link that wakes the model to which a request for a shared alias was due, while another model answers
+// ActivateAliasMembers returns the link that wakes the model to which a request for a shared alias was due, while another model answers
 // the request. Otherwise the sleeping model would never get its share again. A request that waits for a model that fails to
 // start wakes the other models of the alias.
-func WakeSleeper(sleepers *hold.Models) link.Func {
+func ActivateAliasMembers(sleepers *hold.Models) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
-		if !t.Config.Rules(t.Route).Shares {
+		if !t.Config.Rules(t.Route).SharesAlias {
 			return next
 		}
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			if req.Model.Sleeper != "" {
-				sleepers.Wish(req.Model.Sleeper)
+			if req.Model.BackendToActivate != "" {
+				sleepers.Activate(req.Model.BackendToActivate)
 			}
 			if t.Cluster.ScaleToZero.FailsToStart {
-				for _, peer := range req.Model.SleepingPeers {
-					sleepers.Wish(peer)
+				for _, peer := range req.Model.ScaledToZeroPeers {
+					sleepers.Activate(peer)
 				}
 			}
 			return next(req, attempt, r)

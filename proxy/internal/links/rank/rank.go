@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
-// Link must follow all links that change headers or the body. With prefill and decode, an earlier one has removed the choice.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware must follow all links that change headers or the body. With prefill and decode, an earlier one has removed the choice.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	settings := &t.Cluster.Balancing
 	// A model that sleeps has no ports yet, and its first requests wait behind this link.
 	mayWake := t.Cluster.ScaleToZero.Model != "" && settings.Ranks == nil

@@ -20,16 +20,16 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// Link must precede the one that gives every request an X-Request-Id.
-type Link struct{ rids openRIDs }
+// Middleware must precede the one that gives every request an X-Request-Id.
+type Middleware struct{ rids openRIDs }
 
-// New returns a Link.
-func New() *Link { return &Link{} }
+// New returns a Middleware.
+func New() *Middleware { return &Middleware{} }
 
-// Configure implements link.Link.
-func (l *Link) Configure(*request.Config) link.Func { return l.wrap }
+// Configure implements link.Middleware.
+func (l *Middleware) Configure(*request.Config) link.Func { return l.wrap }
 
-func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
+func (l *Middleware) wrap(t link.Target, next link.Handler) link.Handler {
 	if !t.Config.IsEngine(t.Destination.Cluster) {
 		return next
 	}
@@ -38,7 +38,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		if attempt.GRPC || !req.Operation().Known() {
 			return next(req, attempt, r)
 		}
-		mayBeOfRouter := servesRouters && req.Operation().HandsOver && r.Header[request.IDHeader] != nil
+		mayBeOfRouter := servesRouters && req.Operation().SupportsKVTransfer && r.Header[request.IDHeader] != nil
 		if !mayBeOfRouter && req.Body.Scanned() == nil && !mayHaveID(body.Of(r)) {
 			return next(req, attempt, r)
 		}
@@ -56,7 +56,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		case req.Operation().Name == inference.Responses && p.Text(payload.RequestID) != "":
 			// vLLM and SGLang also store the response under this ID, so it must differ from those of finished requests too.
 			unique, _ := json.Marshal(engine.UniqueID(p.Text(payload.RequestID))) // It is a string.
-			if err := req.Body.SetPayload(r, p.With(payload.Edit{Member: payload.RequestID, Value: unique})); err != nil {
+			if err := req.Body.SetPayload(r, p.With(payload.Edit{Field: payload.RequestID, Value: unique})); err != nil {
 				return nil, err
 			}
 		case p.Has(payload.RID):

@@ -21,7 +21,7 @@ import (
 // maxRIDs limits the work for one batch. The IDs of a larger one pass as they are.
 const maxRIDs = 4096
 
-func (l *Link) sendWithRID(req *request.Request, attempt *request.Attempt, r *http.Request, p *payload.Request, next link.Handler) (*http.Response, error) {
+func (l *Middleware) sendWithRID(req *request.Request, attempt *request.Attempt, r *http.Request, p *payload.Request, next link.Handler) (*http.Response, error) {
 	rid := gjson.ParseBytes(p.Raw(payload.RID))
 	if rid.Get("#").Int() > maxRIDs {
 		return next(req, attempt, r)
@@ -34,13 +34,13 @@ func (l *Link) sendWithRID(req *request.Request, attempt *request.Attempt, r *ht
 
 	// The unique part comes first, because SGLang aborts all requests whose IDs begin with that of an aborted one.
 	unique := ridPrefix(engine.UniqueID("gangway") + "-")
-	if err := req.Body.SetPayload(r, p.With(payload.Edit{Member: payload.RID, Value: []byte(unique.addTo(rid))})); err != nil {
+	if err := req.Body.SetPayload(r, p.With(payload.Edit{Field: payload.RID, Value: []byte(unique.addTo(rid))})); err != nil {
 		return nil, err
 	}
 	attempt.NeedPlainResponse(r)
 	response, err := next(req, attempt, r)
 	if err == nil {
-		splice.Answers(response, unique)
+		splice.BatchResponse(response, unique)
 	}
 	return response, err
 }
@@ -90,7 +90,7 @@ func (p ridPrefix) addTo(rid gjson.Result) string {
 	return ids[0]
 }
 
-func (ridPrefix) Member(_ splice.Role, name []byte) splice.Role {
+func (ridPrefix) Field(_ splice.Role, name []byte) splice.Role {
 	switch string(name) {
 	case "id":
 		return splice.Value

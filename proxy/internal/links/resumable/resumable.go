@@ -39,8 +39,8 @@ var (
 	}
 )
 
-// Link must follow the one that rewrites the path and the headers.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware must follow the one that rewrites the path and the headers.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	if !t.Config.IsEngine(t.Destination.Cluster) {
 		return next
 	}
@@ -93,7 +93,7 @@ func lookUp(req *request.Request, attempt *request.Attempt, r *http.Request, nex
 	attempt.NeedPlainResponse(r)
 	response, err := next(req, attempt, r)
 	if err == nil {
-		splice.Answers(response, own)
+		splice.BatchResponse(response, own)
 	}
 	return response, err
 }

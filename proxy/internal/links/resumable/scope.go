@@ -44,7 +44,7 @@ func (s scope) addTo(ids []string) []string {
 	return scoped
 }
 
-func (scope) Member(_ splice.Role, name []byte) splice.Role {
+func (scope) Field(_ splice.Role, name []byte) splice.Role {
 	if string(name) == "conversation_id" {
 		return splice.Value
 	}

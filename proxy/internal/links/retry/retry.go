@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
-// Link repeats a request as its route says. A request whose body cannot be kept is repeated only if nothing of it was sent.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware repeats a request as its route says. A request whose body cannot be kept is repeated only if nothing of it was sent.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	policy := t.Route.Forward.Retry
 	if policy == nil {
 		return next

@@ -27,9 +27,9 @@ func inTurn(servers []link.Handler) link.Handler {
 
 func TestWhatIsRepeated(t *testing.T) {
 	const text = `{"prompt":"hi"}`
-	ok := linktest.Answer(http.StatusOK, nil, "")
-	busy := linktest.Answer(http.StatusServiceUnavailable, nil, "")
-	broken := linktest.Answer(http.StatusInternalServerError, nil, "")
+	ok := linktest.Respond(http.StatusOK, nil, "")
+	busy := linktest.Respond(http.StatusServiceUnavailable, nil, "")
+	broken := linktest.Respond(http.StatusInternalServerError, nil, "")
 	for name, c := range map[string]struct {
 		servers               []link.Handler
 		wantTries, wantStatus int
@@ -44,7 +44,7 @@ func TestWhatIsRepeated(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			bed := linktest.New(t, twoRetries)
 			bed.Next = inTurn(c.servers)
-			got := bed.Send(Link, linktest.Post("/v1/completions", text))
+			got := bed.Send(Middleware, linktest.Post("/v1/completions", text))
 			if len(got.Sent) != c.wantTries || got.Response.StatusCode != c.wantStatus {
 				t.Errorf("%s: status %d after %d tries, want %d after %d", name, got.Response.StatusCode, len(got.Sent), c.wantStatus, c.wantTries)
 			}
@@ -60,17 +60,17 @@ func TestWhatIsRepeated(t *testing.T) {
 func TestABodyThatCannotBeKeptIsSentOnce(t *testing.T) {
 	bed := linktest.New(t, twoRetries)
 	bed.Budget.Each = 4
-	bed.Next = linktest.Answer(http.StatusServiceUnavailable, nil, "")
-	bed.Send(Link, linktest.Chat()).Forwarded(t)
+	bed.Next = linktest.Respond(http.StatusServiceUnavailable, nil, "")
+	bed.Send(Middleware, linktest.Chat()).Forwarded(t)
 }
 
 func TestAClientThatLeavesDuringTheBackoffGetsNoRetry(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		bed := linktest.New(t, twoRetries)
-		bed.Next = linktest.Answer(http.StatusServiceUnavailable, nil, "")
+		bed.Next = linktest.Respond(http.StatusServiceUnavailable, nil, "")
 		ctx, leave := context.WithCancel(t.Context())
 		time.AfterFunc(time.Millisecond, leave)
-		got := bed.Send(Link, linktest.Chat().WithContext(ctx))
+		got := bed.Send(Middleware, linktest.Chat().WithContext(ctx))
 		if len(got.Sent) != 1 || !errors.Is(got.Err, context.Canceled) {
 			t.Errorf("%d tries with the error %v, want one that is canceled", len(got.Sent), got.Err)
 		}

@@ -15,8 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
-// Link applies the rules of HTTP for proxies, and the changes of headers, host and path that the route asks for.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware applies the rules of HTTP for proxies, and the changes of headers, host and path that the route asks for.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	if t.Config.Clusters[t.Destination.Cluster] == nil {
 		return link.Refuse(&request.Error{Status: t.Route.Forward.UnknownClusterStatus, Code: "backend_not_found", Message: "the route's backend does not exist"})
 	}

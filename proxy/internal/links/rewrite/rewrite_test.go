@@ -11,7 +11,7 @@ import (
 
 func TestTheRouteChangesHostAndPath(t *testing.T) {
 	bed := linktest.New(t, "host_rewrite_literal: engine.example.com", "prefix_rewrite: /v1/")
-	sent := bed.Send(Link, linktest.Post("/models/meta%2Fllama?a=b", "")).Forwarded(t)
+	sent := bed.Send(Middleware, linktest.Post("/models/meta%2Fllama?a=b", "")).Forwarded(t)
 	if sent.Host != "engine.example.com" || sent.URI != "/v1/models/meta%2Fllama?a=b" {
 		t.Errorf("the server gets %s%s", sent.Host, sent.URI)
 	}
@@ -20,12 +20,12 @@ func TestTheRouteChangesHostAndPath(t *testing.T) {
 func TestHeadersFollowTheRulesForProxies(t *testing.T) {
 	bed := linktest.New(t)
 	header := http.Header{"Connection": {"X-Hop"}, "X-Hop": {"1"}, "X-Kept": {"1"}}
-	bed.Next = linktest.Answer(http.StatusOK, header, "")
+	bed.Next = linktest.Respond(http.StatusOK, header, "")
 	r := linktest.Chat()
 	r.Header = header.Clone()
 	r.Header.Set("X-Forwarded-For", "203.0.113.9")
 
-	got := bed.Send(Link, r)
+	got := bed.Send(Middleware, r)
 	sent := got.Forwarded(t)
 	for name, want := range map[string]string{"Connection": "", "X-Hop": "", "X-Kept": "1", request.IDHeader: got.Request.Log.RequestID} {
 		if server, client := sent.Header.Get(name), got.Response.Header.Get(name); server != want || client != want {
@@ -50,10 +50,10 @@ func TestOnlyAnAllowedWebSocketSwitchesProtocols(t *testing.T) {
 	} {
 		bed := linktest.New(t)
 		bed.Client.MayUpgrade = c.mayUpgrade
-		bed.Next = linktest.Answer(http.StatusSwitchingProtocols, http.Header{"Connection": {"Upgrade"}, "Upgrade": {c.answered}}, "")
+		bed.Next = linktest.Respond(http.StatusSwitchingProtocols, http.Header{"Connection": {"Upgrade"}, "Upgrade": {c.answered}}, "")
 		r := httptest.NewRequest(http.MethodGet, "/v1/realtime", http.NoBody)
 		r.Header = http.Header{"Connection": {"Upgrade"}, "Upgrade": {c.asked}}
-		got := bed.Send(Link, r)
+		got := bed.Send(Middleware, r)
 		if got.Response.StatusCode != c.want {
 			t.Errorf("%+v: the status is %d", c, got.Response.StatusCode)
 		}
@@ -63,5 +63,5 @@ func TestOnlyAnAllowedWebSocketSwitchesProtocols(t *testing.T) {
 func TestAMissingBackendGivesTheStatusOfTheRoute(t *testing.T) {
 	bed := linktest.New(t, "cluster_not_found_response_code: INTERNAL_SERVER_ERROR")
 	delete(bed.Table.Clusters, linktest.Cluster)
-	bed.Send(Link, linktest.Chat()).WantRefusal(t, http.StatusInternalServerError, "backend_not_found")
+	bed.Send(Middleware, linktest.Chat()).WantRefusal(t, http.StatusInternalServerError, "backend_not_found")
 }

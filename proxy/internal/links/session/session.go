@@ -10,9 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
-// Link sends a request to the server of its session. It starts a new session if that server is gone or avoided, or does not
+// Middleware sends a request to the server of its session. It starts a new session if that server is gone or avoided, or does not
 // know the model of the request.
-func Link(t link.Target, next link.Handler) link.Handler {
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	sessions := t.Config.Sessions(t.Route.Forward, t.Destination.Cluster)
 	if sessions == nil {
 		return next

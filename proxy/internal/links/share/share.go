@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
-// Link refuses a request if a pool is full and its model holds the most of it.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware refuses a request if a pool is full and its model holds the most of it.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	owner := t.Owner()
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		if req.Unassigned != nil {

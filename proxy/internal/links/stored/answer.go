@@ -79,11 +79,11 @@ func (t *ids) knownPrefix(text string) string {
 }
 
 // translate replaces the ids in an answer while the client reads it.
-func (t *ids) translate(r *http.Response) { splice.Answer(r, t) }
+func (t *ids) translate(r *http.Response) { splice.Response(r, t) }
 
-// Member implements splice.Editor. It selects the members that have an id, and the messages of errors, which can quote an id.
+// Field implements splice.Editor. It selects the members that have an id, and the messages of errors, which can quote an id.
 // Text of the model or of the client is never edited.
-func (*ids) Member(of splice.Role, name []byte) splice.Role {
+func (*ids) Field(of splice.Role, name []byte) splice.Role {
 	switch {
 	case of == splice.Event && string(name) == "response":
 		return splice.Document
@@ -95,7 +95,7 @@ func (*ids) Member(of splice.Role, name []byte) splice.Role {
 	return splice.Other
 }
 
-// eventNames are the ends of the names that Member selects in an event. They lack their first letters, because a search is
+// eventNames are the ends of the names that Field selects in an event. They lack their first letters, because a search is
 // faster if it begins with a rare letter.
 var eventNames = [][]byte{[]byte(`ponse"`), []byte(`ponse_id"`), []byte(`rror"`), []byte(`ge"`)}
 

@@ -113,7 +113,7 @@ func (t *ids) create(c *call) (*http.Response, error) {
 		return nil, notFound(previous, true, reason)
 	}
 	value, _ := json.Marshal(id) // It is a string.
-	if err := c.req.Body.SetPayload(c.r, p.With(payload.Edit{Member: payload.PreviousResponseID, Value: value})); err != nil {
+	if err := c.req.Body.SetPayload(c.r, p.With(payload.Edit{Field: payload.PreviousResponseID, Value: value})); err != nil {
 		return nil, err
 	}
 	t.at = locate(at, c)

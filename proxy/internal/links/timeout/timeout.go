@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
-// Link limits the time until the end of the response, or until a WebSocket begins.
-func Link(t link.Target, next link.Handler) link.Handler {
+// Middleware limits the time until the end of the response, or until a WebSocket begins.
+func Middleware(t link.Target, next link.Handler) link.Handler {
 	f := t.Route.Forward
 	if f.Timeout <= 0 {
 		return next

@@ -14,7 +14,7 @@ func TestASilentServerTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		bed, start := linktest.New(t, "timeout: 5s"), time.Now()
 		bed.Next = linktest.Hang
-		got := bed.Send(Link, linktest.Chat())
+		got := bed.Send(Middleware, linktest.Chat())
 		if got.Response.StatusCode != http.StatusGatewayTimeout || time.Since(start) != 5*time.Second {
 			t.Errorf("the status is %d after %s, want 504 after 5s", got.Response.StatusCode, time.Since(start))
 		}
@@ -36,8 +36,8 @@ func TestWhatExpiresAfterTheHeadersOfTheResponse(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			bed := linktest.New(t, c.route)
-			bed.Next = linktest.Answer(c.status, nil, "")
-			got := bed.Send(Link, linktest.Chat())
+			bed.Next = linktest.Respond(c.status, nil, "")
+			got := bed.Send(Middleware, linktest.Chat())
 			time.Sleep(time.Hour)
 			if expired := got.Request.Context.Err() != nil; expired != c.wantExpired {
 				t.Errorf("%s: expired is %t", name, expired)

@@ -13,7 +13,7 @@ import (
 
 // admission takes one request through the limits of all its policies. It implements request.TokenLimits.
 type admission struct {
-	link     *Link
+	link     *Middleware
 	req      *request.Request
 	counters []counter
 	// step is what the request asks for next, unless it has started.
@@ -33,7 +33,7 @@ type counter struct {
 	// arrival and tokens are what the two steps have taken, or nil. A request that takes both at once has only tokens.
 	arrival, tokens *quota.Reservation
 	// place is set while the request is in the line of the counter, and waited is the sum of these times.
-	place  *quota.Place
+	place  *quota.Waiter
 	waited time.Duration
 	// hasArrived says that the request was counted on the route of another model, so only its tokens are left to take.
 	hasArrived bool
@@ -42,7 +42,7 @@ type counter struct {
 }
 
 // newAdmission returns nil if no policy limits the request.
-func (l *Link) newAdmission(req *request.Request, backendHasQueue bool) *admission {
+func (l *Middleware) newAdmission(req *request.Request, backendHasQueue bool) *admission {
 	needsTokens := req.Usage != nil && req.Operation().Work != inference.NoWork
 	rank, step := l.limiter.NewRank(req.Client.Accounts.Priority()), quota.ArrivalAndStart
 	var counters []counter

@@ -25,27 +25,27 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
-// Link admits a request if all its accounts have room.
-type Link struct {
+// Middleware admits a request if all its accounts have room.
+type Middleware struct {
 	limiter *quota.Limiter
 	// waiting is in bytes. Each request counts as at least minWaitingSize, which limits their number too.
 	waiting         *pool.Pool
 	minWaitingSize  int64
 	reservationWait time.Duration
 	// store is nil if the counters are local.
-	store *quota.Store
+	store *quota.ValkeyStore
 }
 
-// New returns a Link whose counters are in the store at a URL, or local without one. credentials is a directory.
-func New(storeURL, credentials string, waiting Capacity, log logr.Logger, registry prometheus.Registerer) *Link {
-	l := &Link{
+// New returns a Middleware whose counters are in the store at a URL, or local without one. credentials is a directory.
+func New(storeURL, credentials string, waiting Capacity, log logr.Logger, registry prometheus.Registerer) *Middleware {
+	l := &Middleware{
 		waiting:         pool.New(waiting.Bytes, pool.NoHeadroom),
 		minWaitingSize:  max(1, waiting.Bytes/int64(max(1, waiting.Requests))),
 		reservationWait: cmp.Or(waiting.ReservationWait, defaultReservationWait),
 	}
 	isShared := storeURL != ""
 	if address, err := storeurl.Parse(storeURL); err == nil {
-		l.store = quota.OpenStore(address, credentials, log)
+		l.store = quota.OpenValkeyStore(address, credentials, log)
 	} else if isShared {
 		log.Error(err, "The URL of the store of rate limits is invalid; limits hold for each data plane")
 	}
@@ -62,16 +62,16 @@ func New(storeURL, credentials string, waiting Capacity, log logr.Logger, regist
 	return l
 }
 
-// Configure implements link.Link.
-func (l *Link) Configure(*request.Config) link.Func { return l.wrap }
+// Configure implements link.Middleware.
+func (l *Middleware) Configure(*request.Config) link.Func { return l.wrap }
 
-// StoreFailure returns why the store cannot be used, or nothing.
-func (l *Link) StoreFailure() storefailure.Reason { return l.store.Failure() }
+// ValkeyFailure returns why the store cannot be used, or nothing.
+func (l *Middleware) ValkeyFailure() storefailure.Reason { return l.store.Failure() }
 
 // Close closes the store.
-func (l *Link) Close() { l.store.Close() }
+func (l *Middleware) Close() { l.store.Close() }
 
-func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
+func (l *Middleware) wrap(t link.Target, next link.Handler) link.Handler {
 	if len(t.Filters(filter.TokenPolicy)) == 0 {
 		return next
 	}

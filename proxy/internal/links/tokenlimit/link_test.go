@@ -34,13 +34,13 @@ func clientOf(policy string, c tokenpolicy.Config) account.Account {
 
 type bed struct {
 	*testing.T
-	link *Link
+	link *Middleware
 	// cluster and queued describe the backend of the next requests.
 	cluster string
 	queued  bool
 }
 
-// run gives a test a Link in which 80 requests can wait.
+// run gives a test a Middleware in which 80 requests can wait.
 func run(t *testing.T, test func(*bed)) {
 	synctest.Test(t, func(t *testing.T) {
 		test(&bed{T: t, link: New("", "", Capacity{Requests: 80, Bytes: 80_000}, logr.Discard(), nil), cluster: "Service/a/chat"})

@@ -78,7 +78,7 @@ func (a *admission) waitInLine(c *counter, r *http.Request) error {
 		return nil
 	}
 	size := max(req.Body.Memory(), a.link.minWaitingSize)
-	claim := a.link.waiting.Claim(pool.OwnerOf(req.Attempt.Backend()), evictable{c.place})
+	claim := a.link.waiting.NewReservation(pool.OwnerOf(req.Attempt.Backend()), evictable{c.place})
 	if fits := claim.Grow(size); !fits {
 		return nil
 	}
@@ -129,6 +129,6 @@ func (c *counter) maxLineLength() int {
 }
 
 // evictable is the pool.Holder of a request that waits.
-type evictable struct{ place *quota.Place }
+type evictable struct{ place *quota.Waiter }
 
 func (e evictable) Evict(*pool.Pool) { e.place.Leave() }

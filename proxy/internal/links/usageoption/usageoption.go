@@ -87,6 +87,6 @@ func withOption(ask option, req *request.Request, attempt *request.Attempt, r *h
 	if err := req.Body.SetPayload(changed, edited); err != nil {
 		return nil, usage.HideNothing, err
 	}
-	attempt.Answers = req.Operation().Sequences(original)
+	attempt.Choices = req.Operation().Sequences(original)
 	return changed, hidden, nil
 }

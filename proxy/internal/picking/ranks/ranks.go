@@ -45,7 +45,7 @@ func InHeader(h http.Header) Choice {
 
 // InBody returns the Choice that a body makes, which only SGLang reads. data_parallel_rank is the name in its older versions.
 func InBody(p *payload.Request) Choice {
-	for _, member := range [...]payload.Member{payload.RoutedDPRank, payload.DataParallelRank} {
+	for _, member := range [...]payload.Field{payload.RoutedDPRank, payload.DataParallelRank} {
 		if rank, isNumber := p.Int(member); isNumber {
 			return Choice{Made: true, Rank: int(rank)}
 		}
@@ -63,12 +63,12 @@ func InBody(p *payload.Request) Choice {
 // IsHeader reports whether a header can make a Choice.
 func IsHeader(name string) bool { return name == balancing.RankHeader || name == overrideHeader }
 
-// IsMember reports whether a member of a body names a rank.
-func IsMember(name string) bool {
+// IsField reports whether a member of a body names a rank.
+func IsField(name string) bool {
 	return name == payload.RoutedDPRank.String() || name == payload.DataParallelRank.String()
 }
 
-// WithMember returns the parts of a body for SGLang's /generate, which does not read the header.
-func WithMember(p *payload.Request, rank int) [][]byte {
-	return p.Replace(IsMember, []byte(strconv.Quote(payload.RoutedDPRank.String())+":"+strconv.Itoa(rank)))
+// WithField returns the parts of a body for SGLang's /generate, which does not read the header.
+func WithField(p *payload.Request, rank int) [][]byte {
+	return p.Replace(IsField, []byte(strconv.Quote(payload.RoutedDPRank.String())+":"+strconv.Itoa(rank)))
 }

@@ -32,7 +32,7 @@ type Clients struct {
 	// Dial opens the connections to providers and to the HTTP proxy.
 	Dial egress.Dial
 
-	exit     atomic.Pointer[exit]
+	exit     atomic.Pointer[egressConfig]
 	attempts *prometheus.CounterVec
 
 	mu sync.Mutex
@@ -50,7 +50,7 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 				"`none` if the provider did not respond.",
 		}, []string{"aiservice", "code"}),
 	}
-	c.exit.Store(&exit{guard: guard})
+	c.exit.Store(&egressConfig{guard: guard})
 	c.Dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
 		return tcp.Dialer{Timeout: connectTimeout, LostAfter: tcp.LostAfter, Control: check}.Dial(ctx, address)
 	}
@@ -105,7 +105,7 @@ type Client struct {
 	mu        sync.Mutex
 	transport *egress.Transport
 	// exit is the one for which the transport was made.
-	exit    *exit
+	exit    *egressConfig
 	renewAt time.Time
 }
 
@@ -139,7 +139,7 @@ func (c *Client) connections(now time.Time) *egress.Transport {
 		go c.transport.CloseIdleConnections()
 	}
 	c.renewAt, c.exit = now.Add(connectionAge), exit
-	way := egress.Way{Guard: exit.guard, Proxy: exit.proxy, Authorities: string(c.Authorities), Dial: c.clients.Dial}
+	way := egress.Options{Guard: exit.guard, Proxy: exit.proxy, Authorities: string(c.Authorities), Dial: c.clients.Dial}
 	c.transport = egress.NewTransport(way, &http.Transport{
 		TLSHandshakeTimeout:    connectTimeout,
 		ForceAttemptHTTP2:      true,

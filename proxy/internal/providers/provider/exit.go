@@ -7,20 +7,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// exit has what holds for the connections to all providers. It does not change.
-type exit struct {
+// egressConfig has what holds for the connections to all providers. It does not change.
+type egressConfig struct {
 	guard egress.Guard
 	proxy egress.Proxy
-	from  exitFilters
+	from  egressFilters
 }
 
-// exitFilters are those that configure an exit. Each can be nil.
-type exitFilters struct{ clusterRanges, proxy, login *routing.Filter }
+// egressFilters are those that configure an exit. Each can be nil.
+type egressFilters struct{ clusterRanges, proxy, login *routing.Filter }
 
 // after returns the exit for a Table. It returns e itself if nothing has changed, so that the connections stay, and also if it
 // cannot read a filter, because the last settings are better than none.
-func (e *exit) after(t *routing.Table) *exit {
-	next := &exit{guard: egress.Guard{Private: e.guard.Private}, from: exitFiltersOf(t)}
+func (e *egressConfig) after(t *routing.Table) *egressConfig {
+	next := &egressConfig{guard: egress.Guard{Private: e.guard.Private}, from: exitFiltersOf(t)}
 	if next.from == e.from {
 		return e
 	}
@@ -41,7 +41,7 @@ func (e *exit) after(t *routing.Table) *exit {
 	return next
 }
 
-func exitFiltersOf(t *routing.Table) (found exitFilters) {
+func exitFiltersOf(t *routing.Table) (found egressFilters) {
 	for _, f := range t.Filters {
 		switch f.Name {
 		case egress.ClusterFilter:

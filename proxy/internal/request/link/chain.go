@@ -9,9 +9,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Step is the place of a Link in a Chain.
+// Step is the place of a Middleware in a Chain.
 type Step struct {
-	Link Link
+	Middleware Middleware
 	// For has the kinds of requests that pass it.
 	For Kind
 	// Filter is the name by which the data plane announces the link to the control plane, if older releases lack it.
@@ -25,7 +25,7 @@ type Chain []Step
 func (chain Chain) Configure(c *request.Config, last Handler) *Handlers {
 	h := &Handlers{chain: chain, config: c, last: last}
 	for _, step := range chain {
-		h.funcs = append(h.funcs, step.Link.Configure(c))
+		h.funcs = append(h.funcs, step.Middleware.Configure(c))
 	}
 	return h
 }
@@ -33,7 +33,7 @@ func (chain Chain) Configure(c *request.Config, last Handler) *Handlers {
 // Close ends the background work of the links.
 func (chain Chain) Close() {
 	for _, step := range chain {
-		if closer, ok := step.Link.(interface{ Close() }); ok {
+		if closer, ok := step.Middleware.(interface{ Close() }); ok {
 			closer.Close()
 		}
 	}
@@ -62,7 +62,7 @@ type start struct {
 func (h *Handlers) Handle(req *request.Request, r *http.Request) (*http.Response, error) {
 	attempt, kind := req.Attempt, Balanced
 	switch {
-	case attempt.Answer != nil:
+	case attempt.RespondForHost != nil:
 		kind = ForHost
 	case attempt.Destination == nil:
 		kind = Local

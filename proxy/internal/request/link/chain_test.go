@@ -15,7 +15,7 @@ import (
 type trail []string
 
 func (tr *trail) step(name string, kinds link.Kind) link.Step {
-	return link.Step{For: kinds, Link: link.Func(func(_ link.Target, next link.Handler) link.Handler {
+	return link.Step{For: kinds, Middleware: link.Func(func(_ link.Target, next link.Handler) link.Handler {
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			*tr = append(*tr, name)
 			defer func() { *tr = append(*tr, "/"+name) }()
@@ -34,7 +34,7 @@ func (tr *trail) want(t *testing.T, want string) {
 // handle passes requests through a chain, under the configuration of the first.
 func handle(t *testing.T, chain link.Chain, requests ...*request.Request) {
 	t.Helper()
-	handlers := chain.Configure(requests[0].Config, linktest.Answer(http.StatusAccepted, nil, ""))
+	handlers := chain.Configure(requests[0].Config, linktest.Respond(http.StatusAccepted, nil, ""))
 	for _, req := range requests {
 		response, err := handlers.Handle(req, linktest.Chat())
 		if err != nil || response.StatusCode != http.StatusAccepted {
@@ -46,7 +46,7 @@ func handle(t *testing.T, chain link.Chain, requests ...*request.Request) {
 func TestARequestPassesTheLinksOfItsKindInOrder(t *testing.T) {
 	bed := linktest.New(t)
 	balanced, forHost := bed.Begin(linktest.Chat()), bed.Begin(linktest.Chat())
-	forHost.Attempt.Answer = func() (*http.Response, error) { return forHost.ReplyJSON("models"), nil }
+	forHost.Attempt.RespondForHost = func() (*http.Response, error) { return forHost.ReplyJSON("models"), nil }
 	bed.Route = &routing.Route{Response: &routing.Response{Status: http.StatusOK}}
 	local := bed.Begin(linktest.Chat())
 
@@ -80,10 +80,10 @@ func TestRestHasTheLaterLinksForAnotherBackend(t *testing.T) {
 	var tr trail
 	handle(t, link.Chain{
 		tr.step("earlier", link.All),
-		{Link: link.Func(divert), For: link.All},
+		{Middleware: link.Func(divert), For: link.All},
 		tr.step("fallback", link.Fallback),
 		tr.step("balanced", link.Balanced),
-		{Link: link.Func(observe), For: link.Fallback},
+		{Middleware: link.Func(observe), For: link.Fallback},
 	}, bed.Begin(linktest.Chat()))
 	tr.want(t, "earlier fallback /fallback /earlier")
 	if later.Kind != link.Fallback || later.Cluster != provider || later.Route != bed.Route {
@@ -98,7 +98,7 @@ func TestAHandlerIsBuiltOnceForEachTarget(t *testing.T) {
 		return next
 	}
 	one, other := linktest.New(t), linktest.New(t)
-	chain := link.Chain{{Link: link.Func(count), For: link.All}}
+	chain := link.Chain{{Middleware: link.Func(count), For: link.All}}
 	handle(t, chain, one.Begin(linktest.Chat()), other.Begin(linktest.Chat()), one.Begin(linktest.Chat()))
 	if built != 2 {
 		t.Errorf("%d handlers were built for two routes", built)

@@ -18,8 +18,8 @@ import (
 // A Handler must not wait for the body of the response, but it can wrap it.
 type Handler func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error)
 
-// Link is a step of the chain. If it also has a method Close, that is called when the data plane has stopped.
-type Link interface {
+// Middleware is a step of the chain. If it also has a method Close, that is called when the data plane has stopped.
+type Middleware interface {
 	// Configure is called for each configuration, in their order, and returns the step for the requests under it.
 	Configure(c *request.Config) Func
 }
@@ -28,7 +28,7 @@ type Link interface {
 // first request to the target, so what it prepares costs later requests nothing.
 type Func func(t Target, next Handler) Handler
 
-// Configure makes a Func a Link without state.
+// Configure makes a Func a Middleware without state.
 func (f Func) Configure(*request.Config) Func { return f }
 
 // Kind says how a request gets its answer. Kinds can be combined to a set.

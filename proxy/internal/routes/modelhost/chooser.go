@@ -42,7 +42,7 @@ type candidate struct {
 
 func (m candidate) Object() string { return xdsname.Route(m.Route.Name) }
 
-func (m candidate) SharesName() bool { return m.rules.Shares }
+func (m candidate) SharesName() bool { return m.rules.SharesAlias }
 
 // backend returns the cluster of the model. A model's route has exactly one backend.
 func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].Cluster }
@@ -53,7 +53,7 @@ func (c *Chooser) chooseRoute(req *request.Request, r *http.Request) {
 	if rules.Fallback != "" {
 		req.Client.ReadCredentials(r) // The fallback can need them, after this route has removed or replaced them.
 	}
-	if rules.Shares {
+	if rules.SharesAlias {
 		req.SetRoute(c.share(req, r), r)
 	}
 }
@@ -90,7 +90,7 @@ func (c *Chooser) Peer(req *request.Request, r *http.Request) *routing.Route {
 func (c *Chooser) PeerWithoutServer(req *request.Request, r *http.Request, isOutage bool) *routing.Route {
 	return c.peer(req, r, func(m candidate) bool {
 		readiness := c.readiness(m)
-		if readiness == bymodel.Asleep {
+		if readiness == bymodel.ScaledToZero {
 			return m.rules.Weight > 0 || isOutage
 		}
 		isDown := readiness != bymodel.Serving || c.config.Clusters[m.backend()].FailsEverywhere()
@@ -100,7 +100,7 @@ func (c *Chooser) PeerWithoutServer(req *request.Request, r *http.Request, isOut
 
 func (c *Chooser) peer(req *request.Request, r *http.Request, isFit func(candidate) bool) *routing.Route {
 	rules := c.config.Rules(req.Route)
-	if !rules.Shares {
+	if !rules.SharesAlias {
 		return nil
 	}
 	all := untried(req, c.admitting(req, r, c.behind(req, r, rules.Alias), req.Model.Name))
@@ -140,7 +140,7 @@ func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []c
 			matching = append(matching, candidate{Model: m, rules: c.config.Rules(m.Route)})
 		}
 	}
-	return bymodel.Behind(matching)
+	return bymodel.RulesForName(matching)
 }
 
 // admitting keeps the candidates that accept the client and the path of the request. If name is not empty, the client must also
@@ -161,27 +161,27 @@ func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candida
 	return found
 }
 
-// byWeight chooses the route of a candidate by the weights, or returns nil without candidates. It sets Model.Sleeper,
-// Model.SleepingPeers and Model.HasPeer in the request.
+// byWeight chooses the route of a candidate by the weights, or returns nil without candidates. It sets Model.BackendToActivate,
+// Model.ScaledToZeroPeers and Model.HasPeer in the request.
 func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidate) *routing.Route {
 	if len(all) == 0 {
 		return nil
 	}
-	shares := make([]bymodel.Share, 0, 4)
+	shares := make([]bymodel.WeightedModel, 0, 4)
 	for _, m := range all {
-		shares = append(shares, bymodel.Share{Route: m.Object(), Weight: m.rules.Weight, Readiness: c.readiness(m)})
+		shares = append(shares, bymodel.WeightedModel{Route: m.Object(), Weight: m.rules.Weight, Readiness: c.readiness(m)})
 	}
 	answers, due := bymodel.Choose(c.conversationOf(req, r, all), shares)
-	if due != answers && shares[due].Readiness == bymodel.Asleep {
-		req.Model.Sleeper = all[due].backend()
+	if due != answers && shares[due].Readiness == bymodel.ScaledToZero {
+		req.Model.BackendToActivate = all[due].backend()
 	}
-	req.Model.SleepingPeers = nil
+	req.Model.ScaledToZeroPeers = nil
 	for i, s := range shares {
-		if i != answers && s.Readiness == bymodel.Asleep && shares[answers].Readiness == bymodel.Asleep {
-			req.Model.SleepingPeers = append(req.Model.SleepingPeers, all[i].backend())
+		if i != answers && s.Readiness == bymodel.ScaledToZero && shares[answers].Readiness == bymodel.ScaledToZero {
+			req.Model.ScaledToZeroPeers = append(req.Model.ScaledToZeroPeers, all[i].backend())
 		}
 	}
-	req.Model.HasPeer = slices.ContainsFunc(shares, func(s bymodel.Share) bool { return s != shares[answers] && s.Readiness != bymodel.Down })
+	req.Model.HasPeer = slices.ContainsFunc(shares, func(s bymodel.WeightedModel) bool { return s != shares[answers] && s.Readiness != bymodel.Down })
 	return all[answers].Route
 }
 

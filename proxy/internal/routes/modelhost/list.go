@@ -48,7 +48,7 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 
 // shareName reports whether two routes that match the same name divide its requests between them.
 func (c *Chooser) shareName(a, b *routing.Route) bool {
-	return c.config.Rules(a).Shares && c.config.Rules(b).Shares && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
+	return c.config.Rules(a).SharesAlias && c.config.Rules(b).SharesAlias && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
 }
 
 // entries describes each name with the cards from the backends of its routes. An alias gets the card of its model.

@@ -72,7 +72,7 @@ func (rt *Router) ask(ctx context.Context, v voter, r *http.Request, path string
 	if sleeps := rt.config.Table.Clusters[v.to.Cluster].ScaleToZero.Model != "" && !rt.config.HasReadyServer(v.to.Cluster); sleeps {
 		return cors.Presumed(r), true
 	}
-	question := (&http.Request{Method: http.MethodOptions, URL: target, Header: cors.Question(r)}).WithContext(ctx)
+	question := (&http.Request{Method: http.MethodOptions, URL: target, Header: cors.PreflightHeaders(r)}).WithContext(ctx)
 	answer, err := engine.Ask(question, 0)
 	if err != nil {
 		return nil, false

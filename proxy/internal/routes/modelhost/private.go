@@ -35,8 +35,8 @@ func (c *Chooser) isPrivate(route *routing.Route) bool {
 	return c.config.Filters(route, tokenpolicy.AllowedClientsFilter) != nil
 }
 
-// AnswerWithoutModels answers for a private route that the headers alone have selected, as a host without any model would.
-func AnswerWithoutModels(req *request.Request, r *http.Request) (*http.Response, error) {
+// RespondWithoutModels answers for a private route that the headers alone have selected, as a host without any model would.
+func RespondWithoutModels(req *request.Request, r *http.Request) (*http.Response, error) {
 	name, asksForList := bymodel.ListEntry(r, req.Path())
 	if asksForList && name == "" {
 		return req.ReplyJSON(map[string]any{"object": "list", "data": []any{}}), nil

@@ -173,7 +173,7 @@ func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (
 	route := rt.mostOpenRoute(req, r)
 	AllowPage(req, nil, r)
 	req.SetRoute(nil, r) // The request counts for no route in the log and the metrics.
-	req.Route, req.Attempt.Answer = route, respond
+	req.Route, req.Attempt.RespondForHost = route, respond
 	return rt.handlers.Handle(req, r)
 }
 

@@ -31,7 +31,7 @@ func (r *Record) AppendLine(to []byte) []byte {
 	l = l.optionalText("route", r.Route)
 	l = l.optionalText("cluster", r.Cluster)
 	l = l.optionalText("model", r.Model)
-	l = l.optionalText("answeredBy", r.AnsweredBy)
+	l = l.optionalText("answeredBy", r.RespondingModel)
 	l = l.optionalText("endpoint", r.Endpoint)
 	l = l.optionalText("prefillDecode", string(r.Outcome))
 	l = l.optionalText("prefillEndpoint", r.Prefill)

@@ -40,8 +40,8 @@ type Record struct {
 	Cluster  string `json:"cluster,omitempty"`
 	// Model is the name that the client has asked for, which can be an alias.
 	Model string `json:"model,omitempty"`
-	// AnsweredBy is the model whose response the client has got, if Model is a shared alias or has a fallback.
-	AnsweredBy string `json:"answeredBy,omitempty"`
+	// RespondingModel is the model whose response the client has got, if Model is a shared alias or has a fallback.
+	RespondingModel string `json:"answeredBy,omitempty"`
 	// Endpoint is the server of the last of the Attempts.
 	Endpoint string `json:"endpoint,omitempty"`
 	pair.Record

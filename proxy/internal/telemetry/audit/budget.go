@@ -36,14 +36,14 @@ func (b *budget) fits(owner pool.Owner, size int, r ratio) bool {
 	return b.byModel[owner]+size <= allowed && b.byNamespace[owner.Namespace]+size <= 2*allowed
 }
 
-// claim is the part of a budget that one record holds.
-type claim struct {
+// budgetReservation is the part of a budget that one record holds.
+type budgetReservation struct {
 	budget *budget
 	owner  pool.Owner
 	size   int
 }
 
-func (c *claim) resize(size int) {
+func (c *budgetReservation) resize(size int) {
 	b, change := c.budget, size-c.size
 	c.size = size
 	b.used += change

@@ -18,7 +18,7 @@ const (
 // entry is an encoded record that waits for its export.
 type entry struct {
 	data []byte
-	*claim
+	*budgetReservation
 }
 
 // buffer bounds the memory of open and unsent records together. Its mutex guards the budgets and their claims.
@@ -52,20 +52,20 @@ func (b *buffer) wouldFit(from *budget, owner pool.Owner, size int, r ratio) boo
 }
 
 // open reserves space for a new record, or returns nil.
-func (b *buffer) open(from *budget, owner pool.Owner, size int, r ratio) *claim {
+func (b *buffer) open(from *budget, owner pool.Owner, size int, r ratio) *budgetReservation {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !from.fits(owner, size, r) {
 		return nil
 	}
-	c := &claim{budget: from, owner: owner}
+	c := &budgetReservation{budget: from, owner: owner}
 	c.resize(size)
 	from.records++
 	return c
 }
 
 // grow reports whether a claim has, or has been given, at least a size. Only the claim's record may call it.
-func (b *buffer) grow(c *claim, size int) bool {
+func (b *buffer) grow(c *budgetReservation, size int) bool {
 	if size <= c.size {
 		return true
 	}
@@ -79,7 +79,7 @@ func (b *buffer) grow(c *claim, size int) bool {
 }
 
 // commit queues a record, and gives back the part of its claim that it does not need.
-func (b *buffer) commit(c *claim, data []byte) {
+func (b *buffer) commit(c *budgetReservation, data []byte) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	c.resize(len(data) + entryOverhead)
@@ -103,7 +103,7 @@ func (b *buffer) take(limit int) []entry {
 }
 
 // release frees the space of a record that was exported or given up.
-func (b *buffer) release(c *claim) {
+func (b *buffer) release(c *budgetReservation) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	c.resize(0)

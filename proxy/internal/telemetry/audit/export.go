@@ -227,7 +227,7 @@ func (x *exporter) settle(b *batch, result attempt) {
 		return
 	}
 	for _, e := range b.entries {
-		x.buffer.release(e.claim)
+		x.buffer.release(e.budgetReservation)
 	}
 }
 

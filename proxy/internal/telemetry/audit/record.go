@@ -48,7 +48,7 @@ type Record struct {
 	status  int
 	mirrors []string
 	// claim is nil until the record has space in the buffer. fixed is the part of that space that the response cannot use.
-	claim *claim
+	claim *budgetReservation
 	fixed int
 	// isBodyReleased says that it is too late to read the prompt, and isStarved that the buffer had no space for the response.
 	isBodyReleased, isStarved, isEnded bool

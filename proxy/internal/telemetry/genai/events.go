@@ -60,7 +60,7 @@ func (o *Output) readEvent(raw sse.Event) {
 		return
 	}
 	e := &o.encoder
-	var space [12]member
+	var space [12]objectField
 	event := e.appendMembers(space[:0], view(data))
 	kind := event.get("type").text()
 	isFailure := kind == "error" || kind == "response.failed" || !event.get("error").isEmpty() || event.get("object") == `"error"`
@@ -98,7 +98,7 @@ func (o *Output) readFailure(name string, data []byte) bool {
 func (o *Output) readChunk(e *encoder, chunk object) {
 	o.summarize(e, chunk)
 	for item := range chunk.take("choices").items {
-		var choiceSpace, deltaSpace [8]member
+		var choiceSpace, deltaSpace [8]objectField
 		choice := e.appendMembers(choiceSpace[:0], item)
 		index := choice.get("index").number()
 		o.addText(blockKey{choice: index, kind: textBlock}, choice.takeString("text").text())
@@ -138,7 +138,7 @@ func (o *Output) readDelta(e *encoder, choice int64, delta object) {
 // readMessagesEvent reads an event of Anthropic's API.
 func (o *Output) readMessagesEvent(e *encoder, kind string, event object) {
 	index := event.get("index").number()
-	var space [8]member
+	var space [8]objectField
 	raw := event.takeFirst("delta", "content_block", "message")
 	content := e.appendMembers(space[:0], raw)
 	switch kind {
@@ -246,7 +246,7 @@ func (o *Output) keepFinalResponse(e *encoder, response object) {
 	response.drop(isResponseMetadata)
 	if output.isArray() && !output.isEmpty() && len(output) <= o.limit && o.document == nil {
 		members := append(object{{"output", output}, {"status", o.stream.ends[0]}}, response...)
-		final := e.join(members, func(m member) string { return string(m.value) })
+		final := e.join(members, func(m objectField) string { return string(m.value) })
 		if len(final) <= o.limit && o.allocate(len(final)) {
 			o.document, o.truncated, e.truncated = []byte(final), false, false
 			return

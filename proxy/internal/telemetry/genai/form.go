@@ -23,7 +23,7 @@ func (e *encoder) form(data []byte) Content {
 		case field.name == "prompt":
 			m.parts = append(m.parts, e.plainPart(string(view(field.content))))
 		case field.name != "model":
-			settings = append(settings, member{field.name, value(e.quotePlain(string(view(field.content))))})
+			settings = append(settings, objectField{field.name, value(e.quotePlain(string(view(field.content))))})
 		}
 	}
 	return Content{messages: messageList([]message{m}), parameters: e.parameters(settings)}

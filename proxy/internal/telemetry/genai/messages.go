@@ -109,7 +109,7 @@ func (e *encoder) rest(o object) part {
 	if len(o) == 0 {
 		return part{}
 	}
-	return otherPart(e.join(o, func(m member) string {
+	return otherPart(e.join(o, func(m objectField) string {
 		if m.name == "tools" && m.value.isArray() { // A tool search returns definitions, which can contain credentials.
 			return arrayOf(e.tools(m.value))
 		}
@@ -268,7 +268,7 @@ func appendPart(parts []part, p part) []part {
 }
 
 // join encodes members whose names come from a client.
-func (e *encoder) join(o object, encode func(member) string) string {
+func (e *encoder) join(o object, encode func(objectField) string) string {
 	pairs := make([]string, 0, 2*len(o))
 	for _, m := range o {
 		pairs = append(pairs, e.escape(m.name), encode(m))

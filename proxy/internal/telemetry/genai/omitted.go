@@ -60,7 +60,7 @@ func (e *encoder) omit(kind omissions, o *object, names ...string) {
 const maxBookkeepingSize = minStringSize
 
 // isBookkeeping is true for members that only identify, order or cache the object that contains them.
-func isBookkeeping(m member) bool {
+func isBookkeeping(m objectField) bool {
 	switch m.name {
 	case "type", "id", "status", "index", "cache_control":
 		return len(m.value) <= maxBookkeepingSize
@@ -69,7 +69,7 @@ func isBookkeeping(m member) bool {
 }
 
 // isResponseMetadata is true for the members of a response, a choice or an event that contain no output.
-func isResponseMetadata(m member) bool {
+func isResponseMetadata(m objectField) bool {
 	switch m.name {
 	case "id", "object", "model", "usage", "finish_reason", "stop_reason", "incomplete_details": // The record has its own places for these.
 		return true
@@ -82,7 +82,7 @@ func isResponseMetadata(m member) bool {
 }
 
 // repeatsRequest is true for the members that the Responses API copies from the request to the response.
-func repeatsRequest(m member) bool {
+func repeatsRequest(m objectField) bool {
 	switch m.name {
 	case "instructions", "tools", "tool_choice", "text", "reasoning", "truncation", "user", "previous_response_id", "conversation",
 		"prompt", "prompt_cache_key", "prompt_cache_retention", "safety_identifier":
@@ -98,7 +98,7 @@ func (e *encoder) omitErrorDetails(body value, message string) {
 		o = append(o, e.object(inner)...)
 	}
 	o.takeString("message")
-	o.drop(func(m member) bool {
+	o.drop(func(m objectField) bool {
 		isCode := m.name == "code" || m.name == "param" || m.name == "error_type" || m.name == "request_id"
 		return isResponseMetadata(m) || isCode && len(m.value) <= maxBookkeepingSize
 	})

@@ -51,9 +51,9 @@ func (e *encoder) tool(definition value) string {
 	}
 	known := object{{"type", value(`"` + kind + `"`)}, {"name", value(`"` + name + `"`)}}
 	if schema := o.take("input_schema"); schema != "" {
-		o = append(o, member{"parameters", schema})
+		o = append(o, objectField{"parameters", schema})
 	}
-	o.drop(func(m member) bool { return m.name == "cache_control" && isBookkeeping(m) })
+	o.drop(func(m objectField) bool { return m.name == "cache_control" && isBookkeeping(m) })
 	return e.join(append(known, o...), e.setting)
 }
 
@@ -62,7 +62,7 @@ func (e *encoder) parameters(request object) list {
 	if len(request) == 0 {
 		return list{}
 	}
-	encoded := e.join(request, func(m member) string {
+	encoded := e.join(request, func(m objectField) string {
 		if m.name == "mcp_servers" || m.name == "data_sources" { // Anthropic and Azure take the credentials for other services here.
 			const levels = 6
 			return e.nestedSetting(m, levels)
@@ -72,15 +72,15 @@ func (e *encoder) parameters(request object) list {
 	return stringList([]string{encoded})
 }
 
-func (e *encoder) nestedSetting(m member, depth int) string {
+func (e *encoder) nestedSetting(m objectField, depth int) string {
 	switch {
 	case depth == 0, isCredential(m.name):
 	case m.value.isObject():
-		return e.join(e.object(m.value), func(inner member) string { return e.nestedSetting(inner, depth-1) })
+		return e.join(e.object(m.value), func(inner objectField) string { return e.nestedSetting(inner, depth-1) })
 	case m.value.isArray():
 		var items []string
 		for _, item := range e.lastItems(m.value) {
-			items = append(items, e.nestedSetting(member{m.name, item}, depth-1))
+			items = append(items, e.nestedSetting(objectField{m.name, item}, depth-1))
 		}
 		return arrayOf(items)
 	}
@@ -89,7 +89,7 @@ func (e *encoder) nestedSetting(m member, depth int) string {
 
 // setting encodes a member's value without credentials. It does not look deeper, where the names belong to the client: a prompt
 // could otherwise be hidden in a template variable named "key".
-func (e *encoder) setting(m member) string {
+func (e *encoder) setting(m objectField) string {
 	switch {
 	case m.value.isEmpty(), m.value.isNumber(), m.value == "true", m.value == "false":
 	case isCredential(m.name):

@@ -51,9 +51,9 @@ func (v value) items(yield func(value) bool) {
 }
 
 // object holds the members of a JSON object that have not been taken yet.
-type object []member
+type object []objectField
 
-type member struct {
+type objectField struct {
 	name  string
 	value value
 }
@@ -76,7 +76,7 @@ func (v value) members(o object) (_ object, isComplete bool) {
 		if len(o) >= maxMembers {
 			return o, false
 		}
-		m := member{name.text(), content}
+		m := objectField{name.text(), content}
 		if strings.Contains(m.name, `\`) {
 			m.name = name.decoded()
 		}
@@ -135,7 +135,7 @@ func (o *object) takeFirst(names ...string) value {
 }
 
 // drop removes the members that are empty or that match a condition.
-func (o *object) drop(isUnwanted func(member) bool) {
+func (o *object) drop(isUnwanted func(objectField) bool) {
 	kept := 0
 	for _, m := range *o {
 		if !m.value.isEmpty() && !isUnwanted(m) {

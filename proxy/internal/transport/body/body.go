@@ -352,7 +352,7 @@ func (c *content) fits(size int64) error {
 	switch b := c.budget; {
 	case size > min(b.Each, b.Total), b.Total == 0:
 		return ErrTooLarge
-	case missing > 0 && !b.Pool().HasRoom(missing) && !b.Claim().CanGrow(missing):
+	case missing > 0 && !b.Pool().HasCapacity(missing) && !b.Reservation().CanGrow(missing):
 		return ErrNoMemory
 	}
 	return nil

@@ -14,13 +14,13 @@ type Budget struct {
 	// setUp creates the pool of a Budget that is not derived from another one.
 	setUp sync.Once
 	pool  *pool.Pool
-	claim pool.Claim
+	claim pool.Reservation
 }
 
 // For returns a Budget for the same memory whose bodies count for an owner. The holder is told if it must give them up.
 func (b *Budget) For(owner pool.Owner, holder pool.Holder) *Budget {
 	p := b.Pool()
-	return &Budget{Each: b.Each, Total: b.Total, pool: p, claim: p.Claim(owner, holder)}
+	return &Budget{Each: b.Each, Total: b.Total, pool: p, claim: p.NewReservation(owner, holder)}
 }
 
 // Pool returns the memory of all bodies.
@@ -28,14 +28,14 @@ func (b *Budget) Pool() *pool.Pool {
 	b.setUp.Do(func() {
 		if b.pool == nil {
 			b.pool = pool.New(b.Total, b.headroom)
-			b.claim = b.pool.Claim(pool.Owner{}, nil)
+			b.claim = b.pool.NewReservation(pool.Owner{}, nil)
 		}
 	})
 	return b.pool
 }
 
-// Claim returns the part of the Pool that the bodies of this Budget occupy.
-func (b *Budget) Claim() *pool.Claim {
+// Reservation returns the part of the Pool that the bodies of this Budget occupy.
+func (b *Budget) Reservation() *pool.Reservation {
 	b.Pool()
 	return &b.claim
 }
@@ -81,11 +81,11 @@ const (
 )
 
 func (b *Budget) take(bytes int64, need need) error {
-	grow := (*pool.Claim).TryGrow
+	grow := (*pool.Reservation).TryGrow
 	if need == required {
-		grow = (*pool.Claim).Grow
+		grow = (*pool.Reservation).Grow
 	}
-	if grown := grow(b.Claim(), bytes); !grown {
+	if grown := grow(b.Reservation(), bytes); !grown {
 		return ErrNoMemory
 	}
 	return nil
@@ -93,6 +93,6 @@ func (b *Budget) take(bytes int64, need need) error {
 
 func (b *Budget) release(bytes int64) {
 	if bytes > 0 {
-		b.Claim().Shrink(bytes)
+		b.Reservation().Shrink(bytes)
 	}
 }

@@ -19,8 +19,8 @@ const (
 	Protected
 )
 
-// Claim is what one Holder has of a Pool. It is safe for concurrent use, and must not be copied after its first use.
-type Claim struct {
+// Reservation is what one Holder has of a Pool. It is safe for concurrent use, and must not be copied after its first use.
+type Reservation struct {
 	pool   *Pool
 	holder Holder
 
@@ -31,16 +31,16 @@ type Claim struct {
 
 	// The claims of an account link to each other, so that a request needs no allocation for a list.
 	account      *account
-	older, newer *Claim
+	older, newer *Reservation
 }
 
-// Claim returns an empty Claim. Without a Holder, it is never evicted.
-func (p *Pool) Claim(owner Owner, holder Holder) Claim {
-	return Claim{pool: p, owner: owner, holder: holder}
+// NewReservation returns an empty NewReservation. Without a Holder, it is never evicted.
+func (p *Pool) NewReservation(owner Owner, holder Holder) Reservation {
+	return Reservation{pool: p, owner: owner, holder: holder}
 }
 
 // Grow adds n, and reports whether the Pool allows that. It can evict the claims of a larger Owner.
-func (c *Claim) Grow(n int64) bool {
+func (c *Reservation) Grow(n int64) bool {
 	p := c.pool
 	p.mu.Lock()
 	victims, ok := p.decide(c, n)
@@ -60,7 +60,7 @@ func (c *Claim) Grow(n int64) bool {
 }
 
 // TryGrow is Grow for a caller that can do without. It evicts nobody.
-func (c *Claim) TryGrow(n int64) bool {
+func (c *Reservation) TryGrow(n int64) bool {
 	p := c.pool
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -75,7 +75,7 @@ func (c *Claim) TryGrow(n int64) bool {
 }
 
 // CanGrow reports whether Grow would succeed now.
-func (c *Claim) CanGrow(n int64) bool {
+func (c *Reservation) CanGrow(n int64) bool {
 	c.pool.mu.Lock()
 	defer c.pool.mu.Unlock()
 	_, ok := c.pool.decide(c, n)
@@ -83,7 +83,7 @@ func (c *Claim) CanGrow(n int64) bool {
 }
 
 // Shrink gives n back, or all that the Claim has if that is less.
-func (c *Claim) Shrink(n int64) {
+func (c *Reservation) Shrink(n int64) {
 	c.pool.mu.Lock()
 	defer c.pool.mu.Unlock()
 	c.pool.resize(c, max(0, c.size-n))
@@ -91,7 +91,7 @@ func (c *Claim) Shrink(n int64) {
 
 // MoveTo makes the Claim count for another Owner. It returns false if that Owner would not have got it. The caller must
 // then refuse its request.
-func (c *Claim) MoveTo(owner Owner) bool {
+func (c *Reservation) MoveTo(owner Owner) bool {
 	p := c.pool
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -108,7 +108,7 @@ func (c *Claim) MoveTo(owner Owner) bool {
 }
 
 // SetState changes how readily the Claim is evicted.
-func (c *Claim) SetState(s State) {
+func (c *Reservation) SetState(s State) {
 	c.pool.mu.Lock()
 	defer c.pool.mu.Unlock()
 	c.state = s

@@ -26,7 +26,7 @@ type Pool struct {
 // account has the claims of an Owner. It exists while they hold anything.
 type account struct {
 	held   int64
-	newest *Claim
+	newest *Reservation
 }
 
 // New returns an empty Pool. headroom says how much must stay free after a Claim of the largest Owner has grown to a size.
@@ -40,12 +40,12 @@ func NoHeadroom(int64) int64 { return 0 }
 // Used returns the sum of all claims.
 func (p *Pool) Used() int64 { return p.used.Load() }
 
-// HasRoom reports whether any Owner would get a new Claim of this size.
-func (p *Pool) HasRoom(size int64) bool { return p.Used()+size <= p.limit-p.headroom(size) }
+// HasCapacity reports whether any Owner would get a new Claim of this size.
+func (p *Pool) HasCapacity(size int64) bool { return p.Used()+size <= p.limit-p.headroom(size) }
 
 // decide reports whether a Claim may grow by n, and which others must be evicted for that. It changes nothing, so that
 // nobody is evicted for a Claim that is refused after all.
-func (p *Pool) decide(c *Claim, n int64) (victims []*Claim, ok bool) {
+func (p *Pool) decide(c *Reservation, n int64) (victims []*Reservation, ok bool) {
 	if c.evicted {
 		return nil, false
 	}
@@ -60,7 +60,7 @@ func (p *Pool) decide(c *Claim, n int64) (victims []*Claim, ok bool) {
 	if free >= 0 {
 		return nil, Largest(maps.All(holdings), c.owner) != c.owner
 	}
-	candidates := map[Owner][]*Claim{}
+	candidates := map[Owner][]*Reservation{}
 	for free < 0 {
 		largest := Largest(maps.All(holdings), c.owner)
 		if largest == c.owner {
@@ -83,7 +83,7 @@ func (p *Pool) decide(c *Claim, n int64) (victims []*Claim, ok bool) {
 
 // evictable returns claims that hold an amount together, or else all that can be evicted. Idle ones come first, and then
 // the newest, into which the least work has gone.
-func (a *account) evictable(amount int64) (claims []*Claim) {
+func (a *account) evictable(amount int64) (claims []*Reservation) {
 	for _, s := range [...]State{Idle, Busy} {
 		for c := a.newest; c != nil && amount > 0; c = c.older {
 			if c.state == s && c.holder != nil {
@@ -96,7 +96,7 @@ func (a *account) evictable(amount int64) (claims []*Claim) {
 }
 
 // resize sets the size of a Claim, which is in the account of its Owner while that is not 0.
-func (p *Pool) resize(c *Claim, size int64) {
+func (p *Pool) resize(c *Reservation, size int64) {
 	if size == c.size {
 		return
 	}
@@ -111,7 +111,7 @@ func (p *Pool) resize(c *Claim, size int64) {
 	}
 }
 
-func (p *Pool) link(c *Claim) {
+func (p *Pool) link(c *Reservation) {
 	a := p.accounts[c.owner]
 	if a == nil {
 		a = &account{}
@@ -122,7 +122,7 @@ func (p *Pool) link(c *Claim) {
 	c.account, c.older, a.newest = a, a.newest, c
 }
 
-func (p *Pool) unlink(c *Claim) {
+func (p *Pool) unlink(c *Reservation) {
 	if c.older != nil {
 		c.older.newer = c.newer
 	}

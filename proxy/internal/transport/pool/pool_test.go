@@ -7,7 +7,7 @@ import (
 )
 
 type holder struct {
-	Claim
+	Reservation
 	evictions int
 }
 
@@ -15,7 +15,7 @@ func (h *holder) Evict(*Pool) { h.evictions++ }
 
 func newHolder(p *Pool, owner Owner) *holder {
 	h := &holder{}
-	h.Claim = p.Claim(owner, h)
+	h.Reservation = p.NewReservation(owner, h)
 	return h
 }
 

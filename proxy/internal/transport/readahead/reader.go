@@ -101,7 +101,7 @@ func (r *Reader) check() {
 		return
 	}
 	if r.backlog == nil {
-		r.backlog = &backlog{claim: r.watcher.memory.Claim(pool.OwnerOf(r.cluster), nil), limit: r.watcher.maxEach}
+		r.backlog = &backlog{claim: r.watcher.memory.NewReservation(pool.OwnerOf(r.cluster), nil), limit: r.watcher.maxEach}
 	}
 	if space := r.backlog.space(); space != nil {
 		r.filling, r.stopping = make(chan struct{}), false

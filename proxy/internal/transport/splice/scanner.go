@@ -176,7 +176,7 @@ func (s *scanner) stringEnd(p []byte) int {
 func (s *scanner) endString(c byte) {
 	s.inString, s.escaped, s.afterLine = false, false, c == '\n'
 	if s.wantsName {
-		s.next, s.wantsName = s.editor.Member(s.parent(), s.name), false
+		s.next, s.wantsName = s.editor.Field(s.parent(), s.name), false
 	}
 }
 

@@ -29,8 +29,8 @@ const (
 
 // Editor says which strings change, and how.
 type Editor interface {
-	// Member returns the role of a member of an Event or a Document.
-	Member(of Role, name []byte) Role
+	// Field returns the role of a member of an Event or a Document.
+	Field(of Role, name []byte) Role
 	// Hints are texts of which an event has at least one if it needs an edit.
 	Hints() [][]byte
 	// Edit returns what replaces a Value or a Message. Both texts have the escapes of JSON, and no quotes. For an Object,
@@ -38,12 +38,12 @@ type Editor interface {
 	Edit(role Role, text string) string
 }
 
-// Answer edits the body of a response. An error is one Message, since it can have any format. A compressed body stays
+// Response edits the body of a response. An error is one Message, since it can have any format. A compressed body stays
 // as it is.
-func Answer(r *http.Response, e Editor) { edit(r, scanner{editor: e, top: Document}) }
+func Response(r *http.Response, e Editor) { edit(r, scanner{editor: e, top: Document}) }
 
-// Answers is Answer for a body that can also be an array of Documents, as that of a batch is.
-func Answers(r *http.Response, e Editor) {
+// BatchResponse is Response for a body that can also be an array of Documents, as that of a batch is.
+func BatchResponse(r *http.Response, e Editor) {
 	edit(r, scanner{editor: e, top: Document, editsLists: true})
 }
 
@@ -54,7 +54,7 @@ func edit(r *http.Response, s scanner) {
 	if sse.Compressed(r.Header) {
 		return
 	}
-	a := &answer{ReadCloser: r.Body, scanner: s}
+	a := &editedBody{ReadCloser: r.Body, scanner: s}
 	switch {
 	case r.StatusCode >= http.StatusBadRequest:
 		a.scanner.top, a.scanner.holds = Message, Message
@@ -67,8 +67,8 @@ func edit(r *http.Response, s scanner) {
 	}
 }
 
-// answer is an edited body.
-type answer struct {
+// editedBody is an edited body.
+type editedBody struct {
 	io.ReadCloser
 	scanner scanner
 	// pending is what did not fit into the buffer of the caller, and err follows it.
@@ -76,7 +76,7 @@ type answer struct {
 	err     error
 }
 
-func (a *answer) Read(p []byte) (int, error) {
+func (a *editedBody) Read(p []byte) (int, error) {
 	for len(a.pending) == 0 && a.err == nil && len(p) > 0 {
 		var n int
 		n, a.err = a.ReadCloser.Read(p)

@@ -40,8 +40,8 @@ const (
 type Ending uint8
 
 const (
-	// Answered: the server works on the request, or has refused it as a bad one.
-	Answered Ending = iota
+	// Responded: the server works on the request, or has refused it as a bad one.
+	Responded Ending = iota
 	// Unsent: the server has accepted no connection.
 	Unsent
 	// Full: the queue of the engine has no room.
@@ -155,7 +155,7 @@ func ToOldVersion(status int) bool {
 	return status == http.StatusBadRequest || status == http.StatusNotFound || status == http.StatusUnprocessableEntity
 }
 
-// Note counts an Ending other than Answered. The caller does that before it asks ToAnotherServer.
+// Note counts an Ending other than Responded. The caller does that before it asks ToAnotherServer.
 func (r *Rules) Note(e Ending) {
 	if e != Unsent {
 		r.detours++

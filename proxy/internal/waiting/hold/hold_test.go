@@ -31,7 +31,7 @@ func (all *Models) request(open time.Duration) time.Duration {
 	r := all.Begin("cluster")
 	defer r.End()
 	defer time.Sleep(open)
-	return max(0, time.Until(r.Trusted))
+	return max(0, time.Until(r.ServersStableAt))
 }
 
 func TestDemand(t *testing.T) {

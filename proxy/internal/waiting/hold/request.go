@@ -12,8 +12,8 @@ const settleTime = time.Second
 
 // Request keeps a model awake until End.
 type Request struct {
-	// Trusted is when the servers of the model are known to stay.
-	Trusted time.Time
+	// ServersStableAt is when the servers of the model are known to stay.
+	ServersStableAt time.Time
 
 	all        *Models
 	model      *model
@@ -31,11 +31,11 @@ func (all *Models) Begin(cluster string) *Request {
 	m, now := all.models[b.Model], time.Now()
 	m.begin(now)
 	all.follow(m, now)
-	return &Request{Trusted: m.trusted, all: all, model: m}
+	return &Request{ServersStableAt: m.trusted, all: all, model: m}
 }
 
-// Wish wakes the model of a cluster for a request that another model answers at once. That request is never reported as open.
-func (all *Models) Wish(cluster string) {
+// Activate wakes the model of a cluster for a request that another model answers at once. That request is never reported as open.
+func (all *Models) Activate(cluster string) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	b, ok := all.backends[cluster]

@@ -72,9 +72,9 @@ func TestARequestThatAnotherModelAnswersGoesOnAsking(t *testing.T) {
 				time.Sleep(wait)
 				synctest.Wait()
 				use, _ := demand.ParseUse(all.Demand()[demand.UseKey("llm")])
-				return use.AsksForTurn()
+				return use.NeedsServer()
 			}
-			request, want := all.Begin("cluster"), demand.Wished.Since(time.Now())
+			request, want := all.Begin("cluster"), demand.Diverted.Since(time.Now())
 			time.Sleep(hold)
 			request.Divert()
 			request.End()
@@ -84,7 +84,7 @@ func TestARequestThatAnotherModelAnswersGoesOnAsking(t *testing.T) {
 			if !asksAfter(lasts-time.Millisecond) || asksAfter(time.Millisecond) {
 				t.Errorf("with a hold of %s, the wish does not last for %s", hold, lasts)
 			}
-			all.Wish("cluster")
+			all.Activate("cluster")
 			if !asksAfter(0) {
 				t.Error("a request for an alias leaves no wish")
 			}

@@ -27,8 +27,8 @@ type Backend struct {
 	busy    map[*Server]struct{}
 	sampled time.Time
 
-	answerTime answerTime
-	turnedAway turnedAway
+	answerTime responseTime
+	turnedAway unserved
 	names      names
 
 	// capacity is nil without a queue.
@@ -36,7 +36,7 @@ type Backend struct {
 	sizes    sizes
 	// slotTime is a moving average.
 	slotTime time.Duration
-	claims   []*claim
+	claims   []*slotDemand
 	backlog  backlog
 	// onPromptChange is the pending argument of OnNextPromptChange, or nil.
 	onPromptChange func()

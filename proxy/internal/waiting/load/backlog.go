@@ -28,7 +28,7 @@ type backlog struct {
 }
 
 // sampleFillable returns demand.Claim.Fillable for a claim of so many slots.
-func (b *Backend) sampleFillable(c *claim, claimed int) int {
+func (b *Backend) sampleFillable(c *slotDemand, claimed int) int {
 	held := 0
 	for s := range b.busy {
 		for _, slots := range s.slots {
@@ -52,12 +52,12 @@ func (b *Backend) sampleFillable(c *claim, claimed int) int {
 func (b *Backend) partOfWindows() float64 {
 	a, isFresh := b.Advice(time.Now())
 	// The advice has the backlogs of the others no sooner than the own backlog.
-	if !isFresh || !a.HasPeers() || !slices.ContainsFunc(a.Claims[a.Own], demand.Claim.WaitsForPrompts) {
+	if !isFresh || !a.HasPeers() || !slices.ContainsFunc(a.SlotClaims[a.Own], demand.Claim.WaitsForPrompts) {
 		return 1 / float64(b.activePlanes())
 	}
 	own := 1 + b.limitClaim(float64(b.main().sequences.waiting.value), 0)
 	all := own
-	for plane, claims := range a.Claims {
+	for plane, claims := range a.SlotClaims {
 		if plane != a.Own && len(claims) > 0 {
 			all += min(max(own/maxBacklogRatio, 1+float64(backlogOf(claims))), own*maxBacklogRatio)
 		}
@@ -68,7 +68,7 @@ func (b *Backend) partOfWindows() float64 {
 // activePlanes counts this data plane, and the others that have requests.
 func (b *Backend) activePlanes() int {
 	a, others := b.advice.Load(), 0
-	for plane, claims := range a.Claims {
+	for plane, claims := range a.SlotClaims {
 		if plane != a.Own && len(claims) > 0 {
 			others++
 		}

@@ -34,7 +34,7 @@ func (b *Backend) advise(a demand.BackendAdvice) {
 	if !reflect.DeepEqual(next.BackendAdvice, &a) {
 		next.BackendAdvice = &a
 	}
-	isInAdvice := func(claims []demand.Claim) bool { return slices.EqualFunc(claims, a.Claims[a.Own], isAdvised) }
+	isInAdvice := func(claims []demand.Claim) bool { return slices.EqualFunc(claims, a.SlotClaims[a.Own], isAdvised) }
 	if !a.HasPeers() || slices.ContainsFunc(b.reported[:], isInAdvice) {
 		next.confirmed = time.Now()
 	}
@@ -54,21 +54,21 @@ func (b *Backend) SetCapacity(c *demand.Capacity) {
 	b.capacity = c
 }
 
-// claim has the slots that the work of one priority holds or waits for.
-type claim struct {
+// slotDemand has the slots that the work of one priority holds or waits for.
+type slotDemand struct {
 	priority int
 	slots    gauge
 	// smoother is for all these slots, and heldSmoother for those that the work holds.
-	smoother, heldSmoother demand.ClaimSmoother
+	smoother, heldSmoother demand.SlotClaimSmoother
 }
 
-func (b *Backend) claimOf(priority int) *claim {
+func (b *Backend) claimOf(priority int) *slotDemand {
 	for _, c := range b.claims {
 		if c.priority == priority {
 			return c
 		}
 	}
-	c := &claim{priority: priority}
+	c := &slotDemand{priority: priority}
 	b.claims = append(b.claims, c)
 	return c
 }
@@ -84,7 +84,7 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 	for _, c := range claims {
 		stuck[c.Priority] += c.Slots
 	}
-	var inUse []*claim
+	var inUse []*slotDemand
 	for _, c := range b.claims {
 		mean := c.slots.mean(p)
 		slots := c.smoother.Add(b.limitClaim(mean, stuck[c.priority]), scarce)
@@ -99,7 +99,7 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 		return nil
 	}
 	copy(b.reported[1:], b.reported[:])
-	b.reported[0] = demand.MergeClaims(claims)
+	b.reported[0] = demand.MergeSlotClaims(claims)
 	return b.reported[0]
 }
 
@@ -119,7 +119,7 @@ func (b *Backend) slotsAreScarce() bool {
 		return false
 	}
 	wanted := 0
-	for _, c := range slices.Concat(a.Claims...) {
+	for _, c := range slices.Concat(a.SlotClaims...) {
 		wanted += c.Slots
 	}
 	// The advice does not have what this data plane has got since its last report.
@@ -127,7 +127,7 @@ func (b *Backend) slotsAreScarce() bool {
 	for _, c := range b.claims {
 		unreported += c.slots.value
 	}
-	for _, c := range a.Claims[a.Own] {
+	for _, c := range a.SlotClaims[a.Own] {
 		unreported -= c.Slots
 	}
 	return wanted+max(0, unreported) >= b.capacity.Unreserved(b.capacity.Slots())
@@ -154,5 +154,5 @@ func (b *Backend) stuckClaims(now time.Time) (claims []demand.Claim) {
 // them would only shift the slots of all data planes, and move conversations away from their caches.
 func (b *Backend) isGrantedAnyway(held Slots) bool {
 	isFlood := b.claimOf(held.Priority).slots.value >= 2*b.capacity.Slots()
-	return isFlood && held.Count*len(b.advice.Load().Claims) <= b.capacity.PerServer
+	return isFlood && held.Count*len(b.advice.Load().SlotClaims) <= b.capacity.PerServer
 }

@@ -91,7 +91,7 @@ func TestOneRecordFeedsAllCounts(t *testing.T) {
 		w, slots := b.NewWork(Weight{Sequences: 12, LaterSequences: 30}), Slots{Count: 8}
 		w.Wait(slots)
 		expect("while it waits", counts{Requests: 1, Waiting: 42, Claimed: 8})
-		w.Hold(slots, from)
+		w.HoldSlots(slots, from)
 		expect("with its slots", counts{Requests: 1, Open: 12, Waiting: 30, Claimed: 8, SlotsFrom: 8})
 		w.BeginCall(to)
 		expect("at another server", counts{Requests: 1, Open: 12, Waiting: 30, Claimed: 8, SlotsTo: 8, SequencesTo: 12, Draining: 1})

@@ -44,7 +44,7 @@ func (t *traffic) sample(p period) demand.Sample {
 }
 
 // sampleRoles returns what to report for a period, and the whole load of the period before it was divided and smoothed.
-func (b *Backend) sampleRoles(main, prefill *traffic, away turnedAwaySum, p period) ([demand.Roles]demand.Requests, demand.Sample) {
+func (b *Backend) sampleRoles(main, prefill *traffic, away unservedSum, p period) ([demand.Roles]demand.Requests, demand.Sample) {
 	whole := main.sample(p)
 	whole.TurnedAway, whole.Seconds = away.beside(whole), b.answerTime.mean.Seconds()
 	samples := divide(whole, prefill.sample(p))

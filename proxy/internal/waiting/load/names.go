@@ -42,7 +42,7 @@ func (n *names) count(w *Work, sign int, now time.Time) {
 	}
 }
 
-func (n *names) countTurnedAway(r turnedAwayRequest, sign int) {
+func (n *names) countTurnedAway(r unservedRequest, sign int) {
 	if r.restrictedTo != "" {
 		n.of(r.restrictedTo).turnedAway += sign * r.sequences
 	}
@@ -53,7 +53,7 @@ func (n *names) countTurnedAway(r turnedAwayRequest, sign int) {
 //
 // Each name gets its share of reported. Numbers that are smoothed separately do not add up, and the autoscaler would take
 // the difference for requests that any replica can answer.
-func (n *names) sample(whole demand.Sample, reported int, away turnedAwaySum, p period) map[string]int {
+func (n *names) sample(whole demand.Sample, reported int, away unservedSum, p period) map[string]int {
 	if len(n.byName) == 0 {
 		return nil
 	}

@@ -14,7 +14,7 @@ func TestReportsRestrictedRequestsByName(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var c Counts
 		b := c.Of("llm")
-		b.NoteAnswer(time.Minute)
+		b.NoteResponseTime(time.Minute)
 		expect := func(when string, want map[string]int) {
 			t.Helper()
 			var l demand.Load

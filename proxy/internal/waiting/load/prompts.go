@@ -212,9 +212,9 @@ func (b *Backend) notePromptChange() {
 	}
 }
 
-// UsualAnswer returns how long a whole answer takes, and how many bytes of prompts a server computes in that time. Each is 0 while
+// UsualResponseTime returns how long a whole answer takes, and how many bytes of prompts a server computes in that time. Each is 0 while
 // it is unknown.
-func (b *Backend) UsualAnswer() (took time.Duration, bytes float64) {
+func (b *Backend) UsualResponseTime() (took time.Duration, bytes float64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if speed := &b.main().speed; speed.knowsLongPrompts() {

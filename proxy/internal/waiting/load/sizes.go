@@ -81,7 +81,7 @@ func (all *sizes) isNew() bool { return time.Since(all.since) <= inheritTime }
 func (b *Backend) HasDemand() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return len(b.busy) > 0 || slices.ContainsFunc(b.advice.Load().Claims, func(claims []demand.Claim) bool { return len(claims) > 0 })
+	return len(b.busy) > 0 || slices.ContainsFunc(b.advice.Load().SlotClaims, func(claims []demand.Claim) bool { return len(claims) > 0 })
 }
 
 // WantsMoreOf reports whether requests wait in the queue while this data plane fills its part of a server. If it does not,
@@ -92,7 +92,7 @@ func (b *Backend) WantsMoreOf(s *Server) bool {
 	if b.capacity == nil || b.main().requests.waiting.value == 0 {
 		return false
 	}
-	part := b.capacity.Unreserved(b.sizes.byServer[s].slots) / max(1, len(b.advice.Load().Claims))
+	part := b.capacity.Unreserved(b.sizes.byServer[s].slots) / max(1, len(b.advice.Load().SlotClaims))
 	// Half is enough, because a heavy request can wait beside free slots.
 	return s.Slots() > 0 && 2*s.Slots() >= part
 }

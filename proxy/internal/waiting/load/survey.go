@@ -6,8 +6,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// SetSurveyor sets the function that adds the servers of the backend's cluster to a survey.
-func (b *Backend) SetSurveyor(surveyor func(*demand.Survey)) { b.surveyor.Store(&surveyor) }
+// SetLoadQueryHandler sets the function that adds the servers of the backend's cluster to a survey.
+func (b *Backend) SetLoadQueryHandler(surveyor func(*demand.Survey)) { b.surveyor.Store(&surveyor) }
 
 // takeSurvey answers a question once. Later reports repeat that answer until the question ends, and so cause no writes.
 // The caller must not hold the mutex, because a cluster takes its own one first.

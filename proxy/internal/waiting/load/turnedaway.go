@@ -23,16 +23,16 @@ const (
 // Fingerprint is the same for a request and its retries. It is 0 if it is not known.
 type Fingerprint uint64
 
-// turnedAway has the requests that a backend has not served. Each counts for as long as its answer would have taken, so that
+// unserved has the requests that a backend has not served. Each counts for as long as its answer would have taken, so that
 // the autoscaler sees the same load whether requests are served or not.
-type turnedAway struct {
+type unserved struct {
 	// list has the oldest first.
-	list                []turnedAwayRequest
+	list                []unservedRequest
 	byFingerprint       map[Fingerprint]equalRequests
-	requests, sequences turnedAwaySum
+	requests, sequences unservedSum
 }
 
-type turnedAwayRequest struct {
+type unservedRequest struct {
 	at           time.Time
 	fingerprint  Fingerprint
 	sequences    int
@@ -48,20 +48,20 @@ type equalRequests struct {
 	admitted bool
 }
 
-// turnedAwaySum counts in one unit: requests or sequences.
-type turnedAwaySum struct{ refused, fellBack int }
+// unservedSum counts in one unit: requests or sequences.
+type unservedSum struct{ refused, fellBack int }
 
 // beside returns how many count beside the requests that the backend has.
-func (s turnedAwaySum) beside(present demand.Sample) float64 {
+func (s unservedSum) beside(present demand.Sample) float64 {
 	return float64(s.fellBack) + min(float64(s.refused), maxRefusedFactor*max(1, present.Open+present.Waiting))
 }
 
 // NoteFallback counts a request that another backend serves instead.
-func (b *Backend) NoteFallback(w Weight) { b.turnAway(w, turnedAwayRequest{fellBack: true}) }
+func (b *Backend) NoteFallback(w Weight) { b.turnAway(w, unservedRequest{fellBack: true}) }
 
 // NoteRefusal counts a request that nobody has served. A retry adds nothing while an earlier try still counts.
 func (b *Backend) NoteRefusal(w Weight, f Fingerprint) {
-	b.turnAway(w, turnedAwayRequest{fingerprint: f})
+	b.turnAway(w, unservedRequest{fingerprint: f})
 }
 
 // NoteAdmission follows a request that has got its slots after a wait.
@@ -74,7 +74,7 @@ func (b *Backend) NoteAdmission(f Fingerprint) {
 	}
 }
 
-func (b *Backend) turnAway(w Weight, r turnedAwayRequest) {
+func (b *Backend) turnAway(w Weight, r unservedRequest) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	r.at, r.sequences = time.Now(), max(1, w.Sequences)+min(w.LaterSequences, maxLaterSequences)
@@ -103,12 +103,12 @@ func (b *Backend) expireTurnedAway(now time.Time) {
 		away.list = away.list[1:]
 	}
 	if len(away.list) == 0 {
-		*away = turnedAway{} // This frees the memory of a flood.
+		*away = unserved{} // This frees the memory of a flood.
 	}
 }
 
 // count adds a request to the sums, or with a sign of -1 takes it out.
-func (away *turnedAway) count(r turnedAwayRequest, sign int) {
+func (away *unserved) count(r unservedRequest, sign int) {
 	if r.fellBack {
 		away.requests.fellBack += sign
 		away.sequences.fellBack += sign * r.sequences
@@ -124,15 +124,15 @@ func (away *turnedAway) count(r turnedAwayRequest, sign int) {
 	}
 }
 
-// answerTime is a moving average of the time that the model takes for a request.
-type answerTime struct {
+// responseTime is a moving average of the time that the model takes for a request.
+type responseTime struct {
 	mean    time.Duration
 	samples int
 }
 
-// NoteAnswer takes the time of a request that has got a whole answer from the model. Errors, and what a server answers without
+// NoteResponseTime takes the time of a request that has got a whole answer from the model. Errors, and what a server answers without
 // its model, would make the usual time seem far too short.
-func (b *Backend) NoteAnswer(took time.Duration) {
+func (b *Backend) NoteResponseTime(took time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	usual := &b.answerTime
@@ -140,13 +140,13 @@ func (b *Backend) NoteAnswer(took time.Duration) {
 	usual.mean += (took - usual.mean) / time.Duration(usual.samples)
 }
 
-// MeasureAnswer is NoteAnswer for the last call. A call to prefill is left out, because the
+// MeasureResponseTime is NoteResponseTime for the last call. A call to prefill is left out, because the
 // call to decode begins with it.
-func (w *Work) MeasureAnswer() {
+func (w *Work) MeasureResponseTime() {
 	w.backend.mu.Lock()
 	role, called := w.server.role, w.called
 	w.backend.mu.Unlock()
 	if role == demand.Main {
-		w.backend.NoteAnswer(time.Since(called))
+		w.backend.NoteResponseTime(time.Since(called))
 	}
 }

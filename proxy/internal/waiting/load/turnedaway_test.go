@@ -35,7 +35,7 @@ func TestRequestsThatAreTurnedAwayCountForTheTimeOfAnAnswer(t *testing.T) {
 			answered := b.NewWork(Weight{})
 			answered.BeginCall(b.Server(demand.Main, first))
 			time.Sleep(2 * time.Second)
-			answered.MeasureAnswer()
+			answered.MeasureResponseTime()
 			answered.EndCall(true)
 
 			run := func(step func(*Backend, Fingerprint)) (requests, sequences int) {

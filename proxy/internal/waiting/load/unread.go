@@ -122,8 +122,8 @@ func (b *Backend) WindowOf(s *Server) int {
 type Progress struct {
 	// Begun is the size of the prompts that the engine has begun. It is an estimate for all data planes, from the own prompts.
 	Begun float64
-	// WasFull says that the window was full at some time. HoldsRequests says that requests also wait in the queue.
-	WasFull, HoldsRequests bool
+	// WasFull says that the window was full at some time. HasQueuedRequests says that requests also wait in the queue.
+	WasFull, HasQueuedRequests bool
 }
 
 // Gauges are what an engine shows of its prompts.
@@ -170,7 +170,7 @@ func (b *Backend) NoteReading(s *Server, g Gauges) Progress {
 	w.read, w.waiting = g.Read, g.Waiting
 	w.excess = min(max(0, w.excess+(w.waitingSize-w.limit)/excessReadings), w.limit/2)
 	w.setBegun(w.countBegun(g, 1-1/float64(b.activePlanes())))
-	progress := Progress{Begun: float64(w.begunSize) / part, WasFull: w.wasFull, HoldsRequests: w.wasFull && b.main().requests.waiting.value > 0}
+	progress := Progress{Begun: float64(w.begunSize) / part, WasFull: w.wasFull, HasQueuedRequests: w.wasFull && b.main().requests.waiting.value > 0}
 	w.begunSize, w.wasFull = 0, false
 	s.publishWindow()
 	return progress

@@ -20,7 +20,7 @@ func withWindow(t *testing.T, test func(*Backend, *Server, []*Work)) {
 		var all []*Work
 		for range 4 {
 			w := new(b.NewWork(Weight{}))
-			w.Hold(Slots{Count: 1}, s)
+			w.HoldSlots(Slots{Count: 1}, s)
 			w.AddUnread(s, promptSize)
 			all = append(all, w)
 		}
@@ -54,7 +54,7 @@ func TestWhichPromptsStillWaitInAnEngine(t *testing.T) {
 			b.NoteReading(s, twoWait(0))
 		}, 1},
 		"another data plane has sent one meanwhile": {func(b *Backend, s *Server, _ []*Work) {
-			b.advise(demand.BackendAdvice{Claims: [][]demand.Claim{nil, {{Slots: 4}}}})
+			b.advise(demand.BackendAdvice{SlotClaims: [][]demand.Claim{nil, {{Slots: 4}}}})
 			b.NoteReading(s, twoWait(2*promptSize))
 		}, 1},
 	} {
@@ -92,16 +92,16 @@ func TestThePartOfADataPlaneInTheWindows(t *testing.T) {
 		want   int
 	}{
 		"alone":                           {demand.BackendAdvice{}, 1200},
-		"beside an idle one":              {demand.BackendAdvice{Claims: [][]demand.Claim{backlog(29), nil}}, 1200},
-		"with an earlier control plane":   {demand.BackendAdvice{Claims: [][]demand.Claim{{{Slots: 30}}, {{Slots: 90}}}}, 600},
+		"beside an idle one":              {demand.BackendAdvice{SlotClaims: [][]demand.Claim{backlog(29), nil}}, 1200},
+		"with an earlier control plane":   {demand.BackendAdvice{SlotClaims: [][]demand.Claim{{{Slots: 30}}, {{Slots: 90}}}}, 600},
 		"beside a release without claims": {demand.BackendAdvice{Others: []int{5, 9}}, 400},
-		"beside a smaller backlog":        {demand.BackendAdvice{Claims: [][]demand.Claim{backlog(29), backlog(19)}}, 720},
-		"beside a far larger backlog":     {demand.BackendAdvice{Claims: [][]demand.Claim{backlog(29), backlog(999)}}, 400},
+		"beside a smaller backlog":        {demand.BackendAdvice{SlotClaims: [][]demand.Claim{backlog(29), backlog(19)}}, 720},
+		"beside a far larger backlog":     {demand.BackendAdvice{SlotClaims: [][]demand.Claim{backlog(29), backlog(999)}}, 400},
 	} {
 		withWindow(t, func(b *Backend, s *Server, _ []*Work) {
 			new(b.NewWork(Weight{Sequences: 29})).Wait(Slots{Count: 29})
 			if tc.advice.HasPeers() {
-				b.reported[0] = tc.advice.Claims[0] // So the advice is fresh.
+				b.reported[0] = tc.advice.SlotClaims[0] // So the advice is fresh.
 			}
 			b.advise(tc.advice)
 			b.SetWindow(s, 1200, nil)
@@ -121,7 +121,7 @@ func TestAWindowHasItsSizeInTheMean(t *testing.T) {
 			open[0].Finish()
 			for open = open[1:]; s.FullUpTo() == NoPriority; {
 				w := new(b.NewWork(Weight{}))
-				w.Hold(Slots{Count: 1}, s)
+				w.HoldSlots(Slots{Count: 1}, s)
 				w.AddUnread(s, promptSize)
 				open = append(open, w)
 			}

@@ -75,12 +75,12 @@ func (w *Work) Buffer(role demand.Role) {
 	w.update(func() { w.buffered, w.bufferedFor = true, role })
 }
 
-// Hold notes that the work has got slots. If the server is nil, they are on the server of the first call.
-func (w *Work) Hold(slots Slots, s *Server) {
+// HoldSlots notes that the work has got slots. If the server is nil, they are on the server of the first call.
+func (w *Work) HoldSlots(slots Slots, s *Server) {
 	w.update(func() { w.waiting, w.slots, w.server, w.started = false, slots, s, time.Now() })
 }
 
-// Release ends what Wait, Buffer or Hold has begun, if the work has not run.
+// Release ends what Wait, Buffer or HoldSlots has begun, if the work has not run.
 func (w *Work) Release() {
 	w.update(func() { w.waiting, w.buffered, w.slots = false, false, Slots{} })
 }
@@ -123,8 +123,8 @@ func (w *Work) EndCall(answered bool) {
 	})
 }
 
-// Answered reports whether the last call has ended with a whole answer.
-func (w *Work) Answered() bool {
+// HasCompleteResponse reports whether the last call has ended with a whole answer.
+func (w *Work) HasCompleteResponse() bool {
 	w.backend.mu.Lock()
 	defer w.backend.mu.Unlock()
 	return w.answered

@@ -158,7 +158,7 @@ func (b *bed) expectNothingLeft(q *queue) {
 
 // advise tells the data plane of the claims of one other.
 func (b *bed) advise(claims ...demand.Claim) {
-	b.counts.Advise(demand.Advice{"llm": {Claims: [][]demand.Claim{nil, claims}}})
+	b.counts.Advise(demand.Advice{"llm": {SlotClaims: [][]demand.Claim{nil, claims}}})
 }
 
 func (b *bed) apply() { b.Configure(map[string]Backend{"llm": b.Backend}) }

@@ -47,7 +47,7 @@ func (q *queue) serversFor(t *Ticket) *naming.Subset {
 
 // isAsleepFor reports whether a request waits for its model to wake. The servers that do not know its name do not count.
 func (q *queue) isAsleepFor(t *Ticket) bool {
-	return q.isAsleep() || q.Sleep.Model != "" && t.servers != nil && !t.servers.Ready
+	return q.isAsleep() || q.ScaleToZero.Model != "" && t.servers != nil && !t.servers.Ready
 }
 
 // regroup puts the waiting requests into the lines for the Names that the backend has now.

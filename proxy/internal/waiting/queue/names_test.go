@@ -49,7 +49,7 @@ func TestEachDataPlaneServesEachNameWhereverItsSlotsAre(t *testing.T) {
 
 func TestTheTimeForASlotBeginsWhenANameHasAServer(t *testing.T) {
 	simulate(t, balancing.Queue{RequestsPerServer: 1, Timeout: 10 * second}, 1, func(b *bed) {
-		b.Sleep = demand.Settings{Model: "llm", Hold: time.Hour, MaxHeld: 10}
+		b.ScaleToZero = demand.Settings{Model: "llm", Hold: time.Hour, MaxHeld: 10}
 		b.rename("first", "second")
 		calls := b.flood(3, named("second", 8*second))
 		time.Sleep(time.Minute)

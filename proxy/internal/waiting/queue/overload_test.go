@@ -133,7 +133,7 @@ func TestTheNamespaceWithTheMostWaitingRequestsIsRefused(t *testing.T) {
 		for _, name := range []string{"x", "y", "z"} {
 			backends[name] = Backend{
 				Load: b.counts.Of(name), Owner: pool.Owner{Namespace: "b", Model: name},
-				Sleep: demand.Settings{Model: name, Hold: time.Minute, MaxHeld: 100},
+				ScaleToZero: demand.Settings{Model: name, Hold: time.Minute, MaxHeld: 100},
 			}
 		}
 		b.Configure(backends)
@@ -147,7 +147,7 @@ func TestTheNamespaceWithTheMostWaitingRequestsIsRefused(t *testing.T) {
 		// This queue becomes the longest, but the sleeping models of the other namespace have more together.
 		own := b.flood(5, of("a", 0, second))
 		b.expect(own[3], 3*second, nil)
-		b.expect(held[1], 0, &Refusal{Reason: Full, Asleep: true})
+		b.expect(held[1], 0, &Refusal{Reason: Full, ScaledToZero: true})
 		b.expect(own[4], 0, &Refusal{Reason: Full})
 	})
 }

@@ -181,7 +181,7 @@ func (q *queue) placeOn(t *Ticket, s *server) {
 func (q *queue) choose(t *Ticket, v *vacancy) *server {
 	hasFirstChoice := slices.ContainsFunc(q.slots.servers, func(s *server) bool { return q.slots.isFirstChoice(s) && v.fits(s, t) })
 	// With fewer slots on a server than there are data planes, equal prompts would meet on one server and leave others idle.
-	serversAreShared := q.slots.capacity.PerServer >= len(q.slots.basis.advice.Claims)
+	serversAreShared := q.slots.capacity.PerServer >= len(q.slots.basis.advice.SlotClaims)
 	// The balancer tolerates an imbalance in proportion to the load. With the backlog as a part of the load, it moves
 	// conversations no sooner than without a queue.
 	backlog := q.waiting / len(q.slots.servers)

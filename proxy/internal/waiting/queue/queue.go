@@ -73,7 +73,7 @@ func (q *queue) configure(b Backend) {
 		q.emptyBuffer()
 	}
 	q.dispatch()
-	if sleepChanged || last.Sleep.Hold != b.Sleep.Hold || last.Queue.Timeout != b.Queue.Timeout {
+	if sleepChanged || last.ScaleToZero.Hold != b.ScaleToZero.Hold || last.Queue.Timeout != b.Queue.Timeout {
 		for t := range q.clients.waiting {
 			t.setAlarm()
 		}
@@ -182,7 +182,7 @@ func (q *queue) lineUp(t *Ticket) {
 		t.model = "" // It does not count against the limit for cold starts.
 		t.work.Buffer(q.prefillRole())
 	} else {
-		t.model = q.Sleep.Model
+		t.model = q.ScaleToZero.Model
 		t.work.Wait(q.slots.neededBy(t))
 	}
 	q.lineFor(t).add(t)
@@ -249,7 +249,7 @@ func (q *queue) start(t *Ticket, s *server) {
 	}
 	needed := q.slots.neededBy(t)
 	t.state, t.since, t.slots = admitted, q.slots.now, needed.Count
-	t.work.Hold(needed, at)
+	t.work.HoldSlots(needed, at)
 	q.clients.start(t.client, t.slots)
 	if s != nil {
 		q.chargePrompt(t, s)

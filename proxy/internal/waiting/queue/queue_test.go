@@ -141,7 +141,7 @@ func TestWhoIsRefused(t *testing.T) {
 
 func TestMemoryIsTakenFromTheQueueWithTheMost(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
-		b.Configure(map[string]Backend{"llm": b.Backend, "other": {Load: b.counts.Of("other"), Sleep: demand.Settings{Model: "other", Hold: second, MaxHeld: 9}}})
+		b.Configure(map[string]Backend{"llm": b.Backend, "other": {Load: b.counts.Of("other"), ScaleToZero: demand.Settings{Model: "other", Hold: second, MaxHeld: 9}}})
 		large := of("a", 5, second)
 		large.size = b.maxBytes / 4
 		flood, waking := b.flood(5, large), &call{size: b.maxBytes / 3}
@@ -152,7 +152,7 @@ func TestMemoryIsTakenFromTheQueueWithTheMost(t *testing.T) {
 		b.expect(flood[2], 2*second, nil)
 		b.expect(flood[3], 0, &Refusal{Reason: Full})
 		b.expect(flood[4], 0, &Refusal{Reason: Full})
-		b.expect(waking, second, &Refusal{Reason: TimedOut, Asleep: true})
+		b.expect(waking, second, &Refusal{Reason: TimedOut, ScaledToZero: true})
 	})
 }
 
@@ -325,7 +325,7 @@ func TestTheLineOfAServerIsFairToo(t *testing.T) {
 }
 
 func (b *bed) setReady(ready bool) {
-	b.Sleep.Model, b.Sleep.Hold, b.Sleep.MaxHeld, b.Ready = "llm", 5*time.Minute, 3, ready
+	b.ScaleToZero.Model, b.ScaleToZero.Hold, b.ScaleToZero.MaxHeld, b.Ready = "llm", 5*time.Minute, 3, ready
 	b.apply()
 }
 
@@ -335,7 +335,7 @@ func TestAModelWakesIntoItsQueue(t *testing.T) {
 		batch, free, chat := b.flood(2, of("batch", 0, second)), b.send(call{}), b.send(of("chat", 1, time.Minute))
 		time.Sleep(time.Minute)
 		b.setReady(true)
-		b.expect(batch[1], 0, &Refusal{Reason: Full, Asleep: true})
+		b.expect(batch[1], 0, &Refusal{Reason: Full, ScaledToZero: true})
 		b.expect(chat, time.Minute, nil)
 		b.expect(free, time.Minute, nil)
 		b.expect(batch[0], time.Minute+10*second, &Refusal{Reason: TimedOut})
@@ -346,9 +346,9 @@ func TestAModelThatCannotWake(t *testing.T) {
 	simulate(t, balancing.Queue{}, 0, func(b *bed) {
 		b.setReady(false)
 		held := b.send(of("a", 0, 0))
-		b.Sleep.Unschedulable = true
+		b.ScaleToZero.Unschedulable = true
 		b.apply()
-		b.expect(held, b.Sleep.Hold, &Refusal{Reason: TimedOut, Asleep: true, Unschedulable: true})
+		b.expect(held, b.ScaleToZero.Hold, &Refusal{Reason: TimedOut, ScaledToZero: true, Unschedulable: true})
 	})
 }
 

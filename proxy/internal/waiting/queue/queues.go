@@ -37,9 +37,9 @@ import (
 type Backend struct {
 	// Queue is zero if the servers take any number of requests.
 	Queue balancing.Queue
-	// Sleep is zero if its model never sleeps. Ready says that it has a server that is not terminating.
-	Sleep demand.Settings
-	Ready bool
+	// ScaleToZero is zero if its model never sleeps. Ready says that it has a server that is not terminating.
+	ScaleToZero demand.Settings
+	Ready       bool
 	// ShortPromptsFirst reorders requests by the size of their prompts. HasPrefill says that separate servers process the prompts.
 	ShortPromptsFirst, HasPrefill bool
 
@@ -54,7 +54,7 @@ type Backend struct {
 	IsDown func() bool
 }
 
-func (b *Backend) isAsleep() bool { return b.Sleep.Model != "" && !b.Ready }
+func (b *Backend) isAsleep() bool { return b.ScaleToZero.Model != "" && !b.Ready }
 
 // Queues are all queues of a data plane.
 type Queues struct {
@@ -194,8 +194,8 @@ func (q *queue) usage() Usage {
 	return usage
 }
 
-// Room is how heavy a request of some priority can be, in sequences.
-type Room struct {
+// Capacity is how heavy a request of some priority can be, in sequences.
+type Capacity struct {
 	// Most is the greatest number of slots that it may use on one server. It is 0 only if the backend has no queue.
 	Most int
 	// Free is the greatest number that it could take now.
@@ -204,20 +204,20 @@ type Room struct {
 	Window int
 }
 
-// Room returns the Room in a cluster. It changes with the shares of the data planes.
-func (all *Queues) Room(cluster string, priority int) Room {
+// Capacity returns the Capacity in a cluster. It changes with the shares of the data planes.
+func (all *Queues) Capacity(cluster string, priority int) Capacity {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	q := all.backends[cluster]
 	if q == nil || q.Queue.RequestsPerServer == 0 {
-		return Room{}
+		return Capacity{}
 	}
 	q.survey()
 	if len(q.usable) == 0 {
-		return Room{Most: q.slots.capacity.MostOnOneServer(priority)}
+		return Capacity{Most: q.slots.capacity.MostOnOneServer(priority)}
 	}
 	v, newcomer := q.slots.vacancy(priority), &Ticket{Request: Request{Priority: priority}, ignoresWindows: true}
-	room := Room{Most: 1}
+	room := Capacity{Most: 1}
 	for _, s := range q.slots.servers {
 		room.Most = max(room.Most, v.most(s))
 		room.Free = max(room.Free, v.free(s, newcomer))

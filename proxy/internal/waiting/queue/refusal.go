@@ -21,10 +21,10 @@ const (
 // Refusal is the error for a request that is not admitted.
 type Refusal struct {
 	Reason Reason
-	// Asleep says that the model has no server, and Unschedulable that the cluster has no room for one.
-	Asleep, Unschedulable bool
-	// WaitsForTurn says that other models keep the GPUs that the model needs, and FailsToStart that its last turn has failed.
-	WaitsForTurn, FailsToStart bool
+	// ScaledToZero says that the model has no server, and Unschedulable that the cluster has no room for one.
+	ScaledToZero, Unschedulable bool
+	// WaitsForSwap says that other models keep the GPUs that the model needs, and FailsToStart that its last turn has failed.
+	WaitsForSwap, FailsToStart bool
 	// WaitsForQuota says that Kueue has not admitted the model's Pods.
 	WaitsForQuota bool
 	// RetryAfter is set if the model's wait for GPUs is known to be long.
@@ -51,8 +51,8 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 		}
 	}
 	t.refusal = &Refusal{
-		Reason: reason, Asleep: q.isAsleepFor(t), SlotTime: q.Load.SlotTime(), RetryAfter: q.Sleep.RetryAfter,
-		Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, FailsToStart: q.Sleep.FailsToStart, WaitsForQuota: q.Sleep.WaitsForQuota,
+		Reason: reason, ScaledToZero: q.isAsleepFor(t), SlotTime: q.Load.SlotTime(), RetryAfter: q.ScaleToZero.RetryAfter,
+		Unschedulable: q.ScaleToZero.Unschedulable, WaitsForSwap: q.ScaleToZero.WaitsForTurn, FailsToStart: q.ScaleToZero.FailsToStart, WaitsForQuota: q.ScaleToZero.WaitsForQuota,
 	}
 	q.drop(t)
 }
@@ -143,7 +143,7 @@ func (all *Queues) hasTooManyWaiting() bool {
 
 func (q *queue) isOverfull() bool {
 	if q.onlyWaitsToWake() {
-		return q.all.byModel[q.Sleep.Model] > q.Sleep.MaxHeld
+		return q.all.byModel[q.ScaleToZero.Model] > q.ScaleToZero.MaxHeld
 	}
 	return q.waiting > q.Queue.MaxWaiting
 }
@@ -195,7 +195,7 @@ func (t *Ticket) deadline() time.Time {
 	case t.Buffered():
 		return began.Add(maxBuffering)
 	case q.onlyWaitsToWake(), q.isAsleepFor(t):
-		return began.Add(q.Sleep.Hold)
+		return began.Add(q.ScaleToZero.Hold)
 	case t.woke.After(began) && t.woke.After(q.woke):
 		return t.woke.Add(timeout)
 	case q.woke.After(began):

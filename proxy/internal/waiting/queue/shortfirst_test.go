@@ -273,7 +273,7 @@ func TestBufferingNeverRejectsARequest(t *testing.T) {
 func TestABufferedRequestDoesNotDisplaceAQueuedOne(t *testing.T) {
 	simulatePrefill(t, balancing.Queue{}, func(b *prefillBed) {
 		b.MaxWaiting = 2
-		sleeping := Backend{Sleep: demand.Settings{Model: "other", Hold: second, MaxHeld: 9}, Load: load.NewBackend()}
+		sleeping := Backend{ScaleToZero: demand.Settings{Model: "other", Hold: second, MaxHeld: 9}, Load: load.NewBackend()}
 		b.Configure(map[string]Backend{"llm": b.Backend, "other": sleeping})
 		b.ask(promptCall{prefill: 5 * second})
 		buffered := b.ask(promptCall{prefill: second})
@@ -283,14 +283,14 @@ func TestABufferedRequestDoesNotDisplaceAQueuedOne(t *testing.T) {
 		}
 		b.expectSent(buffered, 0, 0)
 		for i := range queued {
-			b.expect(&queued[i], second, &Refusal{Reason: TimedOut, Asleep: true})
+			b.expect(&queued[i], second, &Refusal{Reason: TimedOut, ScaledToZero: true})
 		}
 	})
 }
 
 func TestABufferedRequestWaitsForAColdStartIfItsModelLosesAllServers(t *testing.T) {
 	simulatePrefill(t, balancing.Queue{}, func(b *prefillBed) {
-		b.Sleep = demand.Settings{Model: "llm", Hold: time.Hour, MaxHeld: 1}
+		b.ScaleToZero = demand.Settings{Model: "llm", Hold: time.Hour, MaxHeld: 1}
 		b.apply()
 		b.ask(promptCall{prefill: 5 * second})
 		buffered := b.ask(promptCall{prefill: second})

@@ -26,15 +26,15 @@ type slots struct {
 	moved map[uint64]int
 
 	// shares, by priority, and firstChoice are computed when they are needed, and kept until their basis changes.
-	basis       basis
+	basis       shareInputs
 	shares      map[int]*demand.Share
 	firstChoice []int
 	// now is the time of the last update.
 	now time.Time
 }
 
-// basis is all that shares depend on.
-type basis struct {
+// shareInputs is all that shares depend on.
+type shareInputs struct {
 	capacity *demand.Capacity
 	advice   *demand.BackendAdvice
 	fresh    bool
@@ -90,7 +90,7 @@ func (all *slots) update(now time.Time) {
 		all.resize()
 	}
 	advice, fresh := all.load.Advice(now)
-	if next := (basis{all.capacity, advice, fresh, demand.Turn(now)}); next != all.basis {
+	if next := (shareInputs{all.capacity, advice, fresh, demand.TimeSlice(now)}); next != all.basis {
 		all.basis, all.shares, all.firstChoice = next, map[int]*demand.Share{}, nil
 	}
 }

@@ -108,8 +108,8 @@ type wait struct {
 // Admitted reports whether the request can begin without a call of Wait.
 func (t *Ticket) Admitted() bool { return t.atOnce }
 
-// Waking reports whether the model was not known to be awake when the request came.
-func (t *Ticket) Waking() bool { return t.waking }
+// Activating reports whether the model was not known to be awake when the request came.
+func (t *Ticket) Activating() bool { return t.waking }
 
 // Wait returns nil when the request is admitted, or else a *Refusal or the error of ctx. size is its memory.
 func (t *Ticket) Wait(ctx context.Context, size int64) error {
@@ -221,7 +221,7 @@ func (t *Ticket) leave() {
 // wasAdmittedTooLate reports whether the client has given up a running request that spent much of its time in the queue. An
 // overload can last without anybody leaving the queue itself, if each request gets its slot just before its time is up.
 func (t *Ticket) wasAdmittedTooLate(ran time.Duration) bool {
-	return t.wait != nil && t.waited >= ran/4 && isClosed(t.cancelled) && !t.work.Answered()
+	return t.wait != nil && t.waited >= ran/4 && isClosed(t.cancelled) && !t.work.HasCompleteResponse()
 }
 
 func (t *Ticket) isTiedTo(s *server) bool { return t.tied && t.chosen == s }

@@ -29,7 +29,7 @@ func (b *bed) keepBusy(connections int, c call, until time.Duration) {
 func TestARequestTakesASlotForEachSequence(t *testing.T) {
 	simulate(t, balancing.Queue{RequestsPerServer: 4}, 1, func(b *bed) {
 		b.send(of("a", 0, second).weighing(3))
-		if got, want := b.Room("llm", 0), (Room{Most: 4, Free: 1}); got != want {
+		if got, want := b.Capacity("llm", 0), (Capacity{Most: 4, Free: 1}); got != want {
 			t.Errorf("the room is %+v, want %+v", got, want)
 		}
 		light := b.flood(2, of("a", 0, time.Minute))

@@ -94,7 +94,7 @@ func (e *Estimate) add(r occupancy.Reading, wantsMore, holdsRequests bool) {
 	e.last = &r
 	if last == nil {
 		last = &r
-	} else if r.StandsStillSince(*last) {
+	} else if r.StalledSince(*last) {
 		return // What waits in a frozen engine says nothing about its size.
 	}
 	wantsMore = wantsMore && e.slots == before // The queue has not tried a new size yet.

@@ -74,7 +74,7 @@ func (w *window) add(r occupancy.Reading, s Server) (holdsRequests bool) {
 	w.measure(r, progress, now)
 	// The own count takes over if sizes are far too large, as when the cache has more than it is known to have.
 	s.SetWindow(int(min(max(1, w.byEngine, w.byOwnCount/2), math.MaxInt32)))
-	return progress.HoldsRequests
+	return progress.HasQueuedRequests
 }
 
 func (w *window) measure(r occupancy.Reading, progress load.Progress, now time.Time) {

@@ -75,9 +75,9 @@ func TestThePageLearnsWhichModelHasAnswered(t *testing.T) {
 		status int
 		want   string
 	}{
-		{bymodel.AnswerHeader, http.StatusOK, "200 text/event-stream: answered-by: small\n\nthe body"},
-		{http.TrailerPrefix + bymodel.AnswerHeader, http.StatusOK, "200 text/event-stream: the body\nanswered-by: small"},
-		{bymodel.AnswerHeader, http.StatusBadRequest, `502 text/plain; charset=utf-8: The request failed at model "small" (status 400): the body`},
+		{bymodel.RespondingModelHeader, http.StatusOK, "200 text/event-stream: answered-by: small\n\nthe body"},
+		{http.TrailerPrefix + bymodel.RespondingModelHeader, http.StatusOK, "200 text/event-stream: the body\nanswered-by: small"},
+		{bymodel.RespondingModelHeader, http.StatusBadRequest, `502 text/plain; charset=utf-8: The request failed at model "small" (status 400): the body`},
 	} {
 		r := relayTo(t, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set(tc.header, "small")

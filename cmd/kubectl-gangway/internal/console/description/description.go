@@ -31,8 +31,8 @@ type Weights struct {
 	Model, Revision string
 	// Commit is empty until the download has found it, and if the Revision is the commit.
 	Commit string
-	// Place says where the files are, such as "on claim models".
-	Place string
+	// Location says where the files are, such as "on claim models".
+	Location string
 	// Additional repositories are in the same place.
 	Additional []Weights
 }
@@ -76,7 +76,7 @@ func OfVLLMService(s *vllm.Snapshot) Model {
 
 // readVLLM needs no sign of the engine, because a VLLMService always runs vLLM, as its only container.
 func readVLLM(pod *corev1.PodSpec) *engine.Server {
-	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, 0, engine.Place{})
+	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, 0, engine.RoleContext{})
 }
 
 func (m *Model) add(s *engine.Server, pods int) {
@@ -91,12 +91,12 @@ func weightsOf(spec *workloadv1alpha1.WeightsSpec, defaultModel string, download
 	if spec == nil {
 		return nil
 	}
-	w := &Weights{Model: cmp.Or(spec.Model, defaultModel), Revision: cmp.Or(spec.Revision, "main"), Place: "in each Pod"}
+	w := &Weights{Model: cmp.Or(spec.Model, defaultModel), Revision: cmp.Or(spec.Revision, "main"), Location: "in each Pod"}
 	switch {
 	case spec.ClaimName != "":
-		w.Place = "on claim " + spec.ClaimName
+		w.Location = "on claim " + spec.ClaimName
 	case spec.HostPath != "":
-		w.Place = fmt.Sprintf("in %s on each node", spec.HostPath)
+		w.Location = fmt.Sprintf("in %s on each node", spec.HostPath)
 	}
 	// The first download is that of the spec, once Gangway has processed the spec.
 	if len(downloads) > 0 && downloads[0].Model == w.Model && downloads[0].Revision == w.Revision && downloads[0].Commit != w.Revision {

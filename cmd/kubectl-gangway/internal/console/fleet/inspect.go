@@ -33,7 +33,7 @@ type Inspection struct {
 	// Phase is the phase that the model had when it was inspected.
 	Phase  Phase
 	Status modelstatus.Model
-	Why    diagnosis.Answer
+	Why    diagnosis.Result
 	// Events are the latest Events about the model and its parts, the newest first.
 	Events []explain.Entry
 	// Weights is the condition WeightsReady, or nil.

@@ -35,13 +35,13 @@ func (t Tone) String() string { return [...]string{"failing", "changing", "servi
 type Phase struct {
 	Tone Tone
 	// Word is the reason of the condition Ready in a word or two, and Message its message.
-	Word, Message string
-	IsAsleep      bool
+	Word, Message  string
+	IsScaledToZero bool
 	// IsUpdating is true if Word and Message describe a rollout.
 	IsUpdating bool
 }
 
-// passing are the reasons of a whole model that end by themselves. modelstatus.IsPassing has the reasons of its parts.
+// passing are the reasons of a whole model that end by themselves. modelstatus.IsTransient has the reasons of its parts.
 var passing = []string{
 	workloadv1alpha1.ReasonRollingUpdate, workloadv1alpha1.ReasonRolloutPaused, workloadv1alpha1.ReasonWaitingForGatewayController,
 	aiinfrav1alpha1.ReasonReplicasNotReady, aiinfrav1alpha1.ReasonDeploymentProgressing,
@@ -59,10 +59,10 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 		return Phase{Tone: Changing, Word: "Deleting"}
 	case reason == "":
 		return Phase{Tone: Changing, Word: "New", Message: message}
-	case !isReady && !modelstatus.IsPassing(modelstatus.State(reason)) && !slices.Contains(passing, reason):
-		return Phase{Tone: Failing, Word: Words(reason), Message: message}
+	case !isReady && !modelstatus.IsTransient(modelstatus.State(reason)) && !slices.Contains(passing, reason):
+		return Phase{Tone: Failing, Word: HumanizeReason(reason), Message: message}
 	case isReady && meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionAsleep):
-		return Phase{Tone: Resting, Word: "Scaled to zero", Message: message, IsAsleep: true}
+		return Phase{Tone: Resting, Word: "Scaled to zero", Message: message, IsScaledToZero: true}
 	case isReady && m.Replicas == 0:
 		return Phase{Tone: Resting, Word: "Stopped", Message: message}
 	case meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionUpdateInProgress) && reason != workloadv1alpha1.ReasonWeightsPending:
@@ -70,7 +70,7 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 	case isReady:
 		return Phase{Tone: Serving, Word: "Ready", Message: message}
 	default:
-		return Phase{Tone: Changing, Word: Words(reason), Message: message, IsUpdating: reason == workloadv1alpha1.ReasonRollingUpdate}
+		return Phase{Tone: Changing, Word: HumanizeReason(reason), Message: message, IsUpdating: reason == workloadv1alpha1.ReasonRollingUpdate}
 	}
 }
 
@@ -91,7 +91,7 @@ var plainer = map[string]string{
 // wordStart finds the capital that begins a word, also after an abbreviation.
 var wordStart = regexp.MustCompile(`\B[A-Z][a-z]`)
 
-// Words returns a reason as people write, such as "Image pull failed" for ImagePullFailed.
-func Words(reason string) string {
+// HumanizeReason returns a reason as people write, such as "Image pull failed" for ImagePullFailed.
+func HumanizeReason(reason string) string {
 	return cmp.Or(plainer[reason], wordStart.ReplaceAllStringFunc(reason, func(start string) string { return " " + strings.ToLower(start) }))
 }

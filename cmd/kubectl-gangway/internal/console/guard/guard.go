@@ -23,8 +23,8 @@ import (
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-// Guard checks the requests to one address.
-type Guard struct {
+// Authenticator checks the requests to one address.
+type Authenticator struct {
 	address, port string
 	token         string
 	// ticket works once. The command line of a browser shows its URL to all users of the machine.
@@ -32,9 +32,9 @@ type Guard struct {
 	isUsed atomic.Bool
 }
 
-// New returns a Guard with new secrets for an address on loopback.
-func New(address *net.TCPAddr) *Guard {
-	return &Guard{address: address.String(), port: strconv.Itoa(address.Port), token: secret(), ticket: secret()}
+// New returns a Authenticator with new secrets for an address on loopback.
+func New(address *net.TCPAddr) *Authenticator {
+	return &Authenticator{address: address.String(), port: strconv.Itoa(address.Port), token: secret(), ticket: secret()}
 }
 
 func secret() string {
@@ -44,13 +44,13 @@ func secret() string {
 }
 
 // URL works as long as the console runs.
-func (g *Guard) URL() string { return "http://" + g.address + "/?token=" + g.token }
+func (g *Authenticator) URL() string { return "http://" + g.address + "/?token=" + g.token }
 
 // OneTimeURL works once.
-func (g *Guard) OneTimeURL() string { return "http://" + g.address + "/?token=" + g.ticket }
+func (g *Authenticator) OneTimeURL() string { return "http://" + g.address + "/?token=" + g.ticket }
 
-// Local refuses the requests of other sites, also of one whose name resolves to this machine.
-func (g *Guard) Local(next http.Handler) http.Handler {
+// RequireLocalOrigin refuses the requests of other sites, also of one whose name resolves to this machine.
+func (g *Authenticator) RequireLocalOrigin(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Content-Security-Policy", policy)
@@ -71,21 +71,21 @@ func (g *Guard) Local(next http.Handler) http.Handler {
 	})
 }
 
-func (g *Guard) isOwnHost(host string) bool {
+func (g *Authenticator) isOwnHost(host string) bool {
 	u := url.URL{Host: host}
 	return (u.Hostname() == "127.0.0.1" || u.Hostname() == "localhost") && cmp.Or(u.Port(), "80") == g.port
 }
 
 type handOverKey struct{}
 
-// HandOver returns the token if the page has to learn it from the answer to this request, or else "".
-func HandOver(r *http.Request) string {
+// TokenForPage returns the token if the page has to learn it from the answer to this request, or else "".
+func TokenForPage(r *http.Request) string {
 	token, _ := r.Context().Value(handOverKey{}).(string)
 	return token
 }
 
-// Private passes the requests with the token to next, and the others to refuse.
-func (g *Guard) Private(next, refuse http.Handler) http.Handler {
+// RequireToken passes the requests with the token to next, and the others to refuse.
+func (g *Authenticator) RequireToken(next, refuse http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case equal(r.Header.Get("Authorization"), "Bearer "+g.token):
@@ -99,7 +99,7 @@ func (g *Guard) Private(next, refuse http.Handler) http.Handler {
 	})
 }
 
-func (g *Guard) redeem(given string) bool {
+func (g *Authenticator) redeem(given string) bool {
 	return equal(given, g.token) || equal(given, g.ticket) && !g.isUsed.Swap(true)
 }
 

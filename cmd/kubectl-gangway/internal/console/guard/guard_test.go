@@ -11,8 +11,8 @@ import (
 
 func TestWhoIsAnswered(t *testing.T) {
 	g := New(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 8800})
-	handler := g.Local(g.Private(
-		http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, "view ", HandOver(r)) }),
+	handler := g.RequireLocalOrigin(g.RequireToken(
+		http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, "view ", TokenForPage(r)) }),
 		http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "locked", http.StatusUnauthorized) })))
 	const own = "http://127.0.0.1:8800"
 	bearer := "Bearer " + g.token

@@ -15,7 +15,7 @@ func sceneWithCanary(t *testing.T) *scene {
 		{Name: canary, RequestsPerSecond: 2, ErrorsPerSecond: 1, RefusedPerSecond: 0.5, TimeToFirstToken: &adminapi.Latency{Mean: 0.4, P95: 2}},
 	}
 	g.Aliases = []adminapi.SharedAlias{{Name: "<b>chat", Host: "llm.example.com", Models: []adminapi.AliasModel{
-		{Name: stable, Weight: 90, Servers: 3}, {Name: canary, Weight: 10, Servers: 1}, {Name: "ai/unlisted", WakesOnRequest: true},
+		{Name: stable, Weight: 90, Servers: 3}, {Name: canary, Weight: 10, Servers: 1}, {Name: "ai/unlisted", ScalesToZero: true},
 	}}}
 	return s
 }

@@ -23,11 +23,11 @@ type Chat struct {
 	Service   *corev1.Service
 }
 
-// ChatPartner returns the model that is the likeliest to answer at once.
-func ChatPartner(models []fleet.Model) (_ fleet.Model, exists bool) {
+// DefaultChatModel returns the model that is the likeliest to answer at once.
+func DefaultChatModel(models []fleet.Model) (_ fleet.Model, exists bool) {
 	for _, suits := range []func(fleet.Model) bool{
 		func(m fleet.Model) bool { return m.Address != "" && m.Available > 0 },
-		func(m fleet.Model) bool { return m.Address != "" && m.Phase.IsAsleep },
+		func(m fleet.Model) bool { return m.Address != "" && m.Phase.IsScaledToZero },
 		func(fleet.Model) bool { return true },
 	} {
 		if i := slices.IndexFunc(models, suits); i >= 0 {

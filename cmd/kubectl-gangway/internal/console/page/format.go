@@ -23,7 +23,7 @@ var functions = template.FuncMap{
 	"prose":    prose,
 	"tokens":   token.FindAllStringSubmatch,
 	"clock":    clock,
-	"words":    func(reason any) string { return fleet.Words(fmt.Sprint(reason)) },
+	"words":    func(reason any) string { return fleet.HumanizeReason(fmt.Sprint(reason)) },
 }
 
 // none stands where nothing was measured.

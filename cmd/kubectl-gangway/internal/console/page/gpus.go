@@ -25,8 +25,8 @@ const (
 
 // GPUs is the view of kubectl gangway gpus.
 type GPUs struct {
-	Census census.Census
-	Err    error
+	Allocation census.Report
+	Err        error
 	// Namespace is the one that is counted for a user who may not list all Pods.
 	Namespace string
 	// ShowsAll lists each node, holder and waiter.
@@ -83,7 +83,7 @@ type waiterRow struct {
 
 // View returns a notice until the first count is there.
 func (v GPUs) View(frame Frame) View {
-	c := v.Census
+	c := v.Allocation
 	switch {
 	case errors.Is(v.Err, recent.ErrPending):
 		return notice{Title: "Counting the GPUs", Text: "Loading nodes and their Pods."}.view("gpus", http.StatusOK)
@@ -125,7 +125,7 @@ func (v GPUs) View(frame Frame) View {
 }
 
 // gpusHeadline does not add parts of GPUs to whole ones.
-func gpusHeadline(c census.Census) string {
+func gpusHeadline(c census.Report) string {
 	var free, total int64
 	for _, pool := range c.Pools {
 		if pool.Part == "" && pool.Free != nil {
@@ -190,7 +190,7 @@ func (v GPUs) figures(pool census.Pool) []poolFigure {
 		return grouped(*n)
 	}
 	all := []poolFigure{{"Total", text(pool.Total)}, {"Held", text(&pool.Held)}}
-	if v.Census.IsPartial {
+	if v.Allocation.IsPartial {
 		all[1].Title = "Held, at least"
 	}
 	if ptr.Deref(pool.Unavailable, 0) > 0 {

@@ -32,7 +32,7 @@ type mark struct {
 
 // marksOf gives the first letters to the largest holders. A model's colour follows from its name, so that it seldom changes
 // when others come and go. The Pods of other tools are grey.
-func marksOf(c census.Census, frame Frame) map[modelinfo.ID]mark {
+func marksOf(c census.Report, frame Frame) map[modelinfo.ID]mark {
 	gpus := map[modelinfo.ID]int64{}
 	for _, w := range c.Waiting {
 		gpus[w.ID] = 0

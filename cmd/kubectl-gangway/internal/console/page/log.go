@@ -32,12 +32,12 @@ type option struct {
 	IsChosen     bool
 }
 
-// WishOf returns the log that the query of a URL asks for.
-func WishOf(query url.Values) podlog.Wish {
-	return podlog.Wish{Pod: query.Get("pod"), Container: query.Get("container"), IsPrevious: query.Has("previous")}
+// LogRequestOf returns the log that the query of a URL asks for.
+func LogRequestOf(query url.Values) podlog.Request {
+	return podlog.Request{Pod: query.Get("pod"), Container: query.Get("container"), IsPrevious: query.Has("previous")}
 }
 
-func queryOf(wish podlog.Wish) string {
+func queryOf(wish podlog.Request) string {
 	query := url.Values{"pod": {wish.Pod}}
 	if wish.Container != "" {
 		query.Set("container", wish.Container)
@@ -55,10 +55,10 @@ func (l Log) values(frame Frame) *logValues {
 	}
 	out := &logValues{Log: l, Notes: slices.Concat(l.Notes, l.gaps())}
 	for _, pod := range l.Pods {
-		out.PodOptions = append(out.PodOptions, option{pod, queryOf(podlog.Wish{Pod: pod}), pod == l.Pod})
+		out.PodOptions = append(out.PodOptions, option{pod, queryOf(podlog.Request{Pod: pod}), pod == l.Pod})
 	}
 	for _, c := range l.Containers {
-		label, wish := c.Name, podlog.Wish{Pod: l.Pod, Container: c.Name}
+		label, wish := c.Name, podlog.Request{Pod: l.Pod, Container: c.Name}
 		if c.IsInit {
 			label += " (init)"
 		}

@@ -52,7 +52,7 @@ type modelValues struct {
 	IsRollingOut          bool
 	Log                   *logValues
 	Download              *download
-	Picture               picture.Picture
+	Picture               picture.Diagram
 	Charts                []chart
 	Aliases               []aliasCard
 	Autoscalers           []autoscaler

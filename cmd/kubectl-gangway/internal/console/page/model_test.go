@@ -22,7 +22,7 @@ import (
 func TestAModelSaysWhatItIsAndHasALog(t *testing.T) {
 	s := newScene(t)
 	v := s.model("deepseek-v3")
-	v.Log.Choice = podlog.Choose(v.Inspection.PodsWithLogs, podlog.Wish{Pod: "deepseek-v3-0-decode-0-1"})
+	v.Log.Choice = podlog.Choose(v.Inspection.PodsWithLogs, podlog.Request{Pod: "deepseek-v3-0-decode-0-1"})
 	v.Log.Tail = podlog.Tail{Lines: []podlog.Line{{Text: "<b>loading"}}, HasEarlier: true}
 	s.wantText(t, v.View(s.frame), `To see earlier lines, run: kubectl logs deepseek-v3-0-decode-0-1 -c \S+ -n \S+ &lt;b&gt;loading`,
 		"Configuration after the rollout Role prefill 2 Pods in each ServingGroup .* Image registry.example/llm:2 GPUs 4 nvidia.com/gpu per Pod .*Workers of role decode 3 Pods")

@@ -70,8 +70,8 @@ type count struct {
 
 type row struct {
 	fleet.Model
-	// Why and WayOut explain a model that is not simply Ready.
-	Why, WayOut, WayOutLabel            string
+	// Why and Remedy explain a model that is not simply Ready.
+	Why, Remedy, RemedyLabel            string
 	Requests, Tokens, FirstToken, Cache chart
 	Waiting                             int
 	ReportsNoHits                       bool
@@ -225,9 +225,9 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 		r.Why = strings.Join(f.Why, "; ")
 	}
 	if f.Advice != "" {
-		r.WayOutLabel, r.WayOut = "You can", f.Advice
+		r.RemedyLabel, r.Remedy = "You can", f.Advice
 	} else if len(f.Next) > 0 {
-		r.WayOutLabel, r.WayOut = "Next", diagnosis.Step(f.Next[0], now)
+		r.RemedyLabel, r.Remedy = "Next", diagnosis.Step(f.Next[0], now)
 	}
 	return r
 }

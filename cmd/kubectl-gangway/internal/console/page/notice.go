@@ -12,9 +12,9 @@ type notice struct {
 	Title, Text string
 	// Command is what would fill the gap.
 	Command string
-	// HasWayBack adds a link to the models.
-	HasWayBack bool
-	Gaps       []string
+	// HasLinkToModels adds a link to the models.
+	HasLinkToModels bool
+	Gaps            []string
 }
 
 func (n notice) view(tab string, status int) View {
@@ -36,13 +36,13 @@ func Locked() View {
 
 // NoSuchPage answers an unknown path.
 func NoSuchPage() View {
-	return notice{Title: "Page not found", HasWayBack: true}.view("models", http.StatusNotFound)
+	return notice{Title: "Page not found", HasLinkToModels: true}.view("models", http.StatusNotFound)
 }
 
 // NoSuchModel is also what remains of a model that is deleted while it is shown.
 func NoSuchModel(id modelinfo.ID) View {
 	return notice{
-		Title: fmt.Sprintf("There is no model %s/%s", id.Kind, id.Name), HasWayBack: true,
+		Title: fmt.Sprintf("There is no model %s/%s", id.Kind, id.Name), HasLinkToModels: true,
 		Text: fmt.Sprintf("The model was deleted from namespace %s, or the console does not cover that namespace. If you create the model, it will appear here.",
 			id.Namespace),
 	}.view("models", http.StatusNotFound)
@@ -55,7 +55,7 @@ func NoChat() View {
 
 // Invalid answers a wrong parameter.
 func Invalid(problem string) View {
-	return notice{Title: "The URL is not valid", Text: problem, HasWayBack: true}.view("models", http.StatusBadRequest)
+	return notice{Title: "The URL is not valid", Text: problem, HasLinkToModels: true}.view("models", http.StatusBadRequest)
 }
 
 // Unreadable says why there is no list of models.

@@ -47,7 +47,7 @@ func lookOfGroup(part modelstatus.Part) Look {
 		return Ready
 	case part.State == modelstatus.Deleting || part.State == modelstatus.Terminating:
 		return Leaving
-	case modelstatus.IsPassing(part.State) || part.State == aiinfrav1alpha1.ReasonDeploymentProgressing:
+	case modelstatus.IsTransient(part.State) || part.State == aiinfrav1alpha1.ReasonDeploymentProgressing:
 		return Starting
 	default:
 		return Failing

@@ -20,8 +20,8 @@ const (
 	maxOverview = 1000
 )
 
-// Picture shows a model.
-type Picture struct {
+// Diagram shows a model.
+type Diagram struct {
 	// Legend counts the Pods, of which there are Total.
 	Legend []Square
 	Total  int
@@ -60,8 +60,8 @@ type Square struct {
 }
 
 // Draw gets the parts of a model. isEarlier says whether a rollout has yet to replace the Pod with a name.
-func Draw(parts []modelstatus.Part, isEarlier func(pod string) bool) Picture {
-	var p Picture
+func Draw(parts []modelstatus.Part, isEarlier func(pod string) bool) Diagram {
+	var p Diagram
 	var all []Square
 	for _, group := range groupsOf(parts) {
 		card, pods := cardOf(group, isEarlier)
@@ -151,7 +151,7 @@ func tally(squares []Square) (counts []Square) {
 }
 
 // fold joins the cards that look the same, and keeps those that need the most attention.
-func (p *Picture) fold() {
+func (p *Diagram) fold() {
 	var folded []Card
 	index := map[string]int{}
 	for _, card := range p.Cards {

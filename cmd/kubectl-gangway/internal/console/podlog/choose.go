@@ -17,8 +17,8 @@ import (
 // maxPods is the number of Pods from which a user can choose. Those with the most to tell are among them.
 const maxPods = 200
 
-// Wish is what a user has chosen. What is empty follows the model: from the download to the engine, and to a Pod that fails.
-type Wish struct {
+// Request is what a user has chosen. What is empty follows the model: from the download to the engine, and to a Pod that fails.
+type Request struct {
 	Pod, Container string
 	IsPrevious     bool
 }
@@ -28,7 +28,7 @@ type Choice struct {
 	Run
 	// HasStarted is false while the container has no log.
 	HasStarted bool
-	// Notes are sentences on the state of the run, and on a Wish that cannot be met.
+	// Notes are sentences on the state of the run, and on a Request that cannot be met.
 	Notes []string
 	// Pods and Containers are the other choices, and this one. Pods is empty for a model without any.
 	Pods       []string
@@ -43,8 +43,8 @@ type Container struct {
 	IsInit, HasPrevious bool
 }
 
-// Choose selects among the Pods of a model, so no Wish can lead to the log of any other Pod.
-func Choose(pods []*corev1.Pod, wish Wish) (c Choice) {
+// Choose selects among the Pods of a model, so no Request can lead to the log of any other Pod.
+func Choose(pods []*corev1.Pod, wish Request) (c Choice) {
 	if len(pods) == 0 {
 		return c
 	}

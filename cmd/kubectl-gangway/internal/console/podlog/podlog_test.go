@@ -57,19 +57,19 @@ func TestChoose(t *testing.T) {
 
 	for _, tc := range []struct {
 		pods []*corev1.Pod
-		wish Wish
+		wish Request
 		want string
 	}{
-		{all, Wish{}, "d-crashed engine once: This run exited with code 1, and the container is waiting to"},
-		{append(all[:5:5], job), Wish{}, "job engine follows"},
-		{all[:4], Wish{}, "c-downloading download follows"},
-		{all[:3], Wish{}, "a-ready engine follows: The container restarted"},
-		{all, Wish{Pod: "a-ready", Container: "engine", IsPrevious: true}, "a-ready engine previous once: This is the previous run, which exited with code 137"},
-		{all, Wish{Pod: "a-ready", Container: "download", IsPrevious: true}, "a-ready download once: This run exited with code 0."},
-		{all, Wish{Pod: "a-ready", Container: "gone", IsPrevious: true}, "a-ready engine follows"},
-		{all, Wish{Pod: "b-pending"}, "b-pending download none: The Pod is not scheduled yet"},
-		{all, Wish{Pod: "c-downloading", Container: "engine"}, "c-downloading engine none: The container has not started yet"},
-		{all[:2], Wish{Pod: "../other"}, `a-ready engine follows: The model no longer has a Pod named "../other"`},
+		{all, Request{}, "d-crashed engine once: This run exited with code 1, and the container is waiting to"},
+		{append(all[:5:5], job), Request{}, "job engine follows"},
+		{all[:4], Request{}, "c-downloading download follows"},
+		{all[:3], Request{}, "a-ready engine follows: The container restarted"},
+		{all, Request{Pod: "a-ready", Container: "engine", IsPrevious: true}, "a-ready engine previous once: This is the previous run, which exited with code 137"},
+		{all, Request{Pod: "a-ready", Container: "download", IsPrevious: true}, "a-ready download once: This run exited with code 0."},
+		{all, Request{Pod: "a-ready", Container: "gone", IsPrevious: true}, "a-ready engine follows"},
+		{all, Request{Pod: "b-pending"}, "b-pending download none: The Pod is not scheduled yet"},
+		{all, Request{Pod: "c-downloading", Container: "engine"}, "c-downloading engine none: The container has not started yet"},
+		{all[:2], Request{Pod: "../other"}, `a-ready engine follows: The model no longer has a Pod named "../other"`},
 	} {
 		c := Choose(tc.pods, tc.wish)
 		got := c.Pod + " " + c.Container
@@ -96,7 +96,7 @@ func TestTheChosenOfManyPodsIsAmongTheChoices(t *testing.T) {
 	for i := range 1000 {
 		pods = append(pods, podWith(fmt.Sprintf("llm-%03d", i), running, waiting, never))
 	}
-	if c := Choose(pods, Wish{Pod: "llm-999"}); len(c.Pods) != maxPods+1 || c.Pods[maxPods] != "llm-999" {
+	if c := Choose(pods, Request{Pod: "llm-999"}); len(c.Pods) != maxPods+1 || c.Pods[maxPods] != "llm-999" {
 		t.Errorf("got %v", c.Pods)
 	}
 }
@@ -190,7 +190,7 @@ func TestAStreamLastsAsLongAsATabShowsIt(t *testing.T) {
 			var tail Tail
 			for end := time.Now().Add(d); time.Now().Before(end); time.Sleep(700 * time.Millisecond) {
 				synctest.Wait()
-				tail = f.Read(t.Context(), Choose([]*corev1.Pod{pod}, Wish{}))
+				tail = f.Read(t.Context(), Choose([]*corev1.Pod{pod}, Request{}))
 			}
 			if err := gangwaytesting.Equal(want, textOf(tail.Lines)); err != nil || !errors.Is(tail.Err, wantErr) {
 				t.Fatal(err, tail.Err)

@@ -17,7 +17,7 @@ const (
 	ageOfPod     = 200 * time.Microsecond
 )
 
-// Inventory implements inventory.Sharer. Only this method watches the Pods of other programs. So the console has them only
+// Inventory implements inventory.SharedReader. Only this method watches the Pods of other programs. So the console has them only
 // while it shows the GPUs, or explains a model that is not scheduled.
 func (r *Reader) Inventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
 	age := inventoryAge + time.Duration(r.inventoryPods.Load())*ageOfPod

@@ -13,7 +13,7 @@ import (
 
 func TestAWatchThatDoesNotResumeIsAnOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var p Pulse
+		var p Heartbeat
 		c := newCollection(scope{})
 		go p.Run(t.Context(), func(context.Context) error { return nil }, c.interruption)
 		start := time.Now()

@@ -22,14 +22,14 @@ type Outage struct {
 	Cause error
 }
 
-// Pulse finds outages. A watch cannot: it is as silent when the network is gone as when nothing changes.
-type Pulse struct{ outage atomic.Pointer[Outage] }
+// Heartbeat finds outages. A watch cannot: it is as silent when the network is gone as when nothing changes.
+type Heartbeat struct{ outage atomic.Pointer[Outage] }
 
 // Outage returns the one that lasts, or nil.
-func (p *Pulse) Outage() *Outage { return p.outage.Load() }
+func (p *Heartbeat) Outage() *Outage { return p.outage.Load() }
 
 // Now returns the time of which the watches know. Compared with a later one, a Lease would seem to have expired.
-func (p *Pulse) Now() time.Time {
+func (p *Heartbeat) Now() time.Time {
 	if o := p.Outage(); o != nil {
 		return o.Since
 	}
@@ -37,7 +37,7 @@ func (p *Pulse) Now() time.Time {
 }
 
 // Run calls ping until ctx ends. An outage lasts while that fails, or while interruption keeps returning an error.
-func (p *Pulse) Run(ctx context.Context, ping func(context.Context) error, interruption func() error) {
+func (p *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, interruption func() error) {
 	current, wasInterrupted := time.Now(), false
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, pulseTimeout)

@@ -30,8 +30,8 @@ type Input struct {
 	MissingOfModels []string
 }
 
-// Census is also the output of kubectl gangway gpus -o json.
-type Census struct {
+// Report is also the output of kubectl gangway gpus -o json.
+type Report struct {
 	Pools []Pool `json:"types"`
 	// Waiting has the longest wait first.
 	Waiting []Waiter `json:"waiting"`
@@ -47,7 +47,7 @@ type Census struct {
 
 // WithoutUnusedShares takes out the kinds of shares and slices that nobody holds or waits for, and names them in a sentence.
 // They stay if the cluster has nothing else, or if the user cannot see all holders.
-func (c Census) WithoutUnusedShares() (_ Census, sentence string) {
+func (c Report) WithoutUnusedShares() (_ Report, sentence string) {
 	var kept []Pool
 	var unused []string
 	for _, p := range c.Pools {
@@ -142,8 +142,8 @@ func CountIdle(holders []Holder) (idle int) {
 }
 
 // Of takes time in proportion to the nodes and Pods.
-func Of(in Input) Census {
-	c := Census{Pools: []Pool{}, Waiting: waiters(in), IsPartial: !in.AllPods, Missing: slices.Concat(in.Missing, in.MissingOfModels), Gaps: gaps(in)}
+func Of(in Input) Report {
+	c := Report{Pools: []Pool{}, Waiting: waiters(in), IsPartial: !in.AllPods, Missing: slices.Concat(in.Missing, in.MissingOfModels), Gaps: gaps(in)}
 	nodes := nodesOfCluster
 	if in.Cluster == nil {
 		nodes = nodesOfPods

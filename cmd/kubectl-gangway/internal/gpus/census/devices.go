@@ -99,19 +99,19 @@ func contestedGPUs(in Input) []string {
 func isTainted(d *devices.Device) bool { return !d.IsTolerated(nil) }
 
 // groupDevices also returns all devices that are held on the node.
-func groupDevices(dra *capacity.DRA, node string, idle map[modelinfo.ID]bool) (groups map[Type]*deviceGroup, held []*devices.Device) {
+func groupDevices(resources *capacity.DRA, node string, idle map[modelinfo.ID]bool) (groups map[Type]*deviceGroup, held []*devices.Device) {
 	groups = map[Type]*deviceGroup{}
 	groupOf := func(d *devices.Device) *deviceGroup {
 		t := typeOfDevice(d)
 		if t.Product == "" { // Only a ResourceSlice names the product, so assume that a withdrawn device matches the node's other devices.
-			t = typeOfSibling(d, dra.Devices().OnNode(node))
+			t = typeOfSibling(d, resources.Devices().OnNode(node))
 		}
 		if groups[t] == nil {
 			groups[t] = &deviceGroup{}
 		}
 		return groups[t]
 	}
-	for _, d := range dra.Devices().OnNode(node) {
+	for _, d := range resources.Devices().OnNode(node) {
 		if d.IsGPU() {
 			g := groupOf(d)
 			g.offered = append(g.offered, d)
@@ -119,7 +119,7 @@ func groupDevices(dra *capacity.DRA, node string, idle map[modelinfo.ID]bool) (g
 	}
 	// Pods that share a claim hold the same devices, which count once for each owner and once for the node.
 	ofOwner := map[modelinfo.ID][]*devices.Device{}
-	for _, h := range dra.Holdings(node) {
+	for _, h := range resources.Holdings(node) {
 		owner, gpus := capacity.OwnerOf(h.Holder), map[*deviceGroup]int64{}
 		for _, d := range h.Devices {
 			if !d.IsGPU() {

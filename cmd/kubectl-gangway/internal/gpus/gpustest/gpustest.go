@@ -98,14 +98,14 @@ func (c *Cluster) Idle(namespace, model string) {
 	c.Route(namespace, model, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: turn.ReasonSpare})
 }
 
-// Sleeper adds a ModelServing of two Pods that fell asleep an hour ago, and has waited for its turn for 20 seconds.
-func (c *Cluster) Sleeper(namespace, name, gpusOfPod string) {
+// ModelWaitingForSwap adds a ModelServing of two Pods that fell asleep an hour ago, and has waited for its turn for 20 seconds.
+func (c *Cluster) ModelWaitingForSwap(namespace, name, gpusOfPod string) {
 	asleep := metav1.Condition{
 		Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonWaitingForTurn, LastTransitionTime: metav1.NewTime(Now.Add(-time.Hour)),
 	}
 	role := gangwaytesting.MakeRole("server").Workers(1).Limit(NVIDIA, gpusOfPod)
 	c.Models = append(c.Models, *gangwaytesting.MakeModelServing(name).Namespace(namespace).Role(role.Obj()).Condition(asleep).Obj())
-	waiting := turn.Turn{Phase: turn.Waiting, Began: Now, WaitsSince: Now.Add(-20 * time.Second)}
+	waiting := turn.State{Phase: turn.Waiting, Began: Now, WaitsSince: Now.Add(-20 * time.Second)}
 	c.Route(namespace, name, *waiting.Condition(), metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue, Reason: asleep.Reason})
 }
 
@@ -182,7 +182,7 @@ func Small() *Cluster {
 		c.Pod("chat/ms/deepseek", "", NVIDIA, 8)
 	}
 	c.Pod("research/job/sweep", "", NVIDIA, 6).CreationTimestamp.Time = Now.Add(-2 * time.Hour)
-	c.Sleeper("chat", "mistral", "4")
+	c.ModelWaitingForSwap("chat", "mistral", "4")
 	return c
 }
 

@@ -17,8 +17,8 @@ import (
 // connectTimeout leaves time for the detour where a firewall drops the packets of the first way.
 const connectTimeout = 8 * time.Second
 
-// Detour is how the Pods reach the hub. It is tried if the environment of this program gives no way.
-type Detour struct {
+// FallbackEgress is how the Pods reach the hub. It is tried if the environment of this program gives no way.
+type FallbackEgress struct {
 	// Proxy is a URL as people write it into a Secret, or "".
 	Proxy string
 	// Authorities are trusted on both ways, beside those of this machine.
@@ -26,7 +26,7 @@ type Detour struct {
 }
 
 // Transport returns one for a Hub. Its requests must have no body, so that they can be repeated.
-func (d Detour) Transport() http.RoundTripper {
+func (d FallbackEgress) Transport() http.RoundTripper {
 	own := http.DefaultTransport.(*http.Transport).Clone()
 	if pool, err := x509.SystemCertPool(); err == nil && pool.AppendCertsFromPEM(d.Authorities) {
 		own.TLSClientConfig = &tls.Config{RootCAs: pool}
@@ -39,7 +39,7 @@ func (d Detour) Transport() http.RoundTripper {
 	proxy, second := parseProxy(d.Proxy), own.Clone()
 	second.Proxy = http.ProxyURL(proxy)
 	own.DialContext = (&net.Dialer{Timeout: connectTimeout}).DialContext
-	return &twoWays{first: own, second: second, proxy: proxy.Host}
+	return &fallbackTransport{first: own, second: second, proxy: proxy.Host}
 }
 
 // parseProxy accepts what the download does: the quotes and the end of line of a file, and a password in which nothing is escaped.
@@ -64,8 +64,8 @@ func unescape(text string) string {
 	return text
 }
 
-// twoWays takes the second way from the first request that the first way fails.
-type twoWays struct {
+// fallbackTransport takes the second way from the first request that the first way fails.
+type fallbackTransport struct {
 	first, second http.RoundTripper
 	// proxy is the host of the second way.
 	proxy     string
@@ -73,7 +73,7 @@ type twoWays struct {
 }
 
 // RoundTrip implements http.RoundTripper.
-func (w *twoWays) RoundTrip(r *http.Request) (*http.Response, error) {
+func (w *fallbackTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if !w.hasFailed.Load() {
 		response, err := w.first.RoundTrip(r)
 		if err == nil || r.Context().Err() != nil {

@@ -94,16 +94,16 @@ func (h *Hub) Credentials() map[string][]byte {
 	return data
 }
 
-// refusal is an answer with another status than 200.
-type refusal struct {
+// statusError is an answer with another status than 200.
+type statusError struct {
 	status int
 	// code is the hub's name for the error. It is compared, and never shown.
 	code string
 }
 
-func (r refusal) Error() string { return fmt.Sprintf("it returned status %d", r.status) }
+func (r statusError) Error() string { return fmt.Sprintf("it returned status %d", r.status) }
 
-func (r refusal) isDenial() bool {
+func (r statusError) isDenial() bool {
 	return r.status == http.StatusUnauthorized || r.status == http.StatusForbidden
 }
 
@@ -125,7 +125,7 @@ func (h *Hub) get(ctx context.Context, path, query string) (body []byte, nextQue
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return nil, "", refusal{response.StatusCode, response.Header.Get("X-Error-Code")}
+		return nil, "", statusError{response.StatusCode, response.Header.Get("X-Error-Code")}
 	}
 	body, err = io.ReadAll(io.LimitReader(response.Body, maxBytes+1))
 	switch {

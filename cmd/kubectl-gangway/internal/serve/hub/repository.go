@@ -86,7 +86,7 @@ func (h *Hub) Read(ctx context.Context, name Name) (*Repository, error) {
 	r := &Repository{Name: name, Files: map[string]int64{}}
 	for _, read := range []func(context.Context, *Repository) error{h.readInfo, h.readSizes, h.readConfig, h.readTemplate} {
 		err := read(ctx, r)
-		refused, _ := errors.AsType[refusal](err)
+		refused, _ := errors.AsType[statusError](err)
 		if refused.isDenial() && r.Commit != "" && h.Credentials() == nil {
 			r.NeedsToken, r.IsLocked = true, true
 		} else if err != nil {
@@ -121,7 +121,7 @@ func (h *Hub) readSizes(ctx context.Context, r *Repository) error {
 	query := ""
 	for range maxPages {
 		page, next, err := h.getJSON(ctx, "/api/models/"+r.Model+"/tree/"+r.Commit, query)
-		if refused, _ := errors.AsType[refusal](err); refused.status == http.StatusNotFound && len(r.Files) > 0 {
+		if refused, _ := errors.AsType[statusError](err); refused.status == http.StatusNotFound && len(r.Files) > 0 {
 			return nil // The summary also counts the parameters.
 		}
 		if err != nil {
@@ -147,7 +147,7 @@ func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
 			// The summary of this mirror does not say whether the download needs the token, so only a try can tell.
 			anonymous := &Hub{Timeout: h.Timeout, Transport: h.Transport, endpoint: h.endpoint}
 			r.Config, _, err = anonymous.getJSON(ctx, r.pathOf(file), "")
-			if refused, _ := errors.AsType[refusal](err); !refused.isDenial() {
+			if refused, _ := errors.AsType[statusError](err); !refused.isDenial() {
 				return inFile(file, err)
 			}
 			r.NeedsToken = true
@@ -207,7 +207,7 @@ var ErrNoModel = errors.New("no model")
 
 // explain returns an error with the way out.
 func (h *Hub) explain(r *Repository, err error) error {
-	refused, _ := errors.AsType[refusal](err)
+	refused, _ := errors.AsType[statusError](err)
 	isFound, what := r.Commit != "", r.Model
 	failed, isOfFile := errors.AsType[fileError](err)
 	if isOfFile {

@@ -41,8 +41,8 @@ type Cluster struct {
 	Models []route.Input
 }
 
-// Wish is what the user has fixed.
-type Wish struct {
+// Options is what the user has fixed.
+type Options struct {
 	// Gateway is NAME or NAMESPACE/NAME.
 	Gateway, Listener, Host string
 	AllowUnauthenticated    bool
@@ -55,12 +55,12 @@ type Choice struct {
 	Host     string
 	// IsHostInUse says that other models of the namespace have the Host.
 	IsHostInUse bool
-	// Guard is the policy that asks for API keys, or nil.
-	Guard *gangwayv1alpha1.TokenPolicy
+	// AccessPolicy is the policy that asks for API keys, or nil.
+	AccessPolicy *gangwayv1alpha1.TokenPolicy
 }
 
 // Choose returns the place for the model with a name.
-func Choose(c Cluster, name string, wish Wish) (Choice, error) {
+func Choose(c Cluster, name string, wish Options) (Choice, error) {
 	choices, err := c.candidates(name, wish)
 	if err != nil {
 		return Choice{}, err
@@ -70,7 +70,7 @@ func Choose(c Cluster, name string, wish Wish) (Choice, error) {
 		return Choice{}, err
 	}
 	best := slices.MaxFunc(choices, func(a, b Choice) int { return cmp.Compare(a.rank(), b.rank()) })
-	if exposure := best.Gateway.exposure(); best.Guard == nil && exposure != "" && !wish.AllowUnauthenticated {
+	if exposure := best.Gateway.exposure(); best.AccessPolicy == nil && exposure != "" && !wish.AllowUnauthenticated {
 		return Choice{}, fmt.Errorf("anyone who can reach Gateway %s could use the model, because %s, and %s: require API keys, or add --allow-unauthenticated",
 			best.Gateway.key(), exposure, best.lackOfKeys())
 	}
@@ -79,7 +79,7 @@ func Choose(c Cluster, name string, wish Wish) (Choice, error) {
 
 // rank orders the listeners of a Gateway: first by keys, then by the other models, then by encryption.
 func (c Choice) rank() (rank int) {
-	for _, has := range []bool{c.Guard != nil, c.IsHostInUse, c.Listener.Protocol == gatewayv1.HTTPSProtocolType} {
+	for _, has := range []bool{c.AccessPolicy != nil, c.IsHostInUse, c.Listener.Protocol == gatewayv1.HTTPSProtocolType} {
 		rank *= 2
 		if has {
 			rank++
@@ -89,7 +89,7 @@ func (c Choice) rank() (rank int) {
 }
 
 // candidates returns all listeners that would accept the route.
-func (c Cluster) candidates(name string, wish Wish) (choices []Choice, _ error) {
+func (c Cluster) candidates(name string, wish Options) (choices []Choice, _ error) {
 	var existing []string
 	var refusal string
 	for i := range c.Gateways {

@@ -42,17 +42,17 @@ func TestChoose(t *testing.T) {
 
 	for name, tt := range map[string]struct {
 		Cluster
-		wish Wish
+		wish Options
 		want string
 	}{
 		"no Gateway":               {want: "there is no Gateway that you can read: create one"},
-		"an unreadable Gateway":    {wish: Wish{Gateway: "other/llm"}, want: "ask an administrator for permission to read it"},
+		"an unreadable Gateway":    {wish: Options{Gateway: "other/llm"}, want: "ask an administrator for permission to read it"},
 		"encryption":               {Cluster: Cluster{Gateways: []Gateway{internal}}, want: "llm https llm.example.com"},
-		"a host that HTTPS lacks":  {Cluster{Gateways: []Gateway{internal}}, Wish{Host: "a.example.org"}, "llm http a.example.org"},
-		"a new host":               {Cluster{Gateways: []Gateway{internal}}, Wish{Listener: "http"}, "llm http llm.team.internal"},
+		"a host that HTTPS lacks":  {Cluster{Gateways: []Gateway{internal}}, Options{Host: "a.example.org"}, "llm http a.example.org"},
+		"a new host":               {Cluster{Gateways: []Gateway{internal}}, Options{Listener: "http"}, "llm http llm.team.internal"},
 		"the host of other models": {Cluster: Cluster{Gateways: []Gateway{second, internal}, Models: neighbour}, want: "llm http ai.example.org"},
 		"two Gateways":             {Cluster: Cluster{Gateways: []Gateway{internal, second}}, want: "--gateway=team/llm"},
-		"one of two":               {Cluster{Gateways: []Gateway{internal, second}}, Wish{Gateway: "second"}, "second https"},
+		"one of two":               {Cluster{Gateways: []Gateway{internal, second}}, Options{Gateway: "second"}, "second https"},
 		"a Gateway of others":      {Cluster: Cluster{Gateways: []Gateway{gateway("other", "llm", "")}}, want: `does not include namespace "team"`},
 		"an unknown Service":       {Cluster: Cluster{Gateways: []Gateway{gateway("team", "llm", "")}}, want: "--allow-unauthenticated"},
 		"keys before other models": {
@@ -61,14 +61,14 @@ func TestChoose(t *testing.T) {
 		},
 		"keys on another listener": {
 			Cluster{Gateways: []Gateway{public}, Policies: policy("kind: Gateway, name: llm, sectionName: https", keys)},
-			Wish{Listener: "http"},
+			Options{Listener: "http"},
 			"--allow-unauthenticated",
 		},
 		"keys on the route":      {Cluster: Cluster{Gateways: []Gateway{public}, Policies: policy("kind: HTTPRoute, name: qwen", keys)}, want: "llm https"},
 		"keys on another route":  {Cluster: Cluster{Gateways: []Gateway{public}, Policies: policy("kind: HTTPRoute, name: b", keys)}, want: "--allow-unauth"},
 		"limits without keys":    {Cluster: Cluster{Gateways: []Gateway{public}, Policies: policy("kind: Gateway, name: llm", "burst: 1")}, want: "--allow-unauth"},
 		"keys that nobody asks":  {Cluster: Cluster{Gateways: []Gateway{foreign}, Policies: policy("kind: Gateway, name: llm", keys)}, want: "--allow-unauth"},
-		"no routing by the body": {Cluster{Gateways: []Gateway{foreign}, Models: neighbour}, Wish{AllowUnauthenticated: true}, "llm https qwen.example.com"},
+		"no routing by the body": {Cluster{Gateways: []Gateway{foreign}, Models: neighbour}, Options{AllowUnauthenticated: true}, "llm https qwen.example.com"},
 	} {
 		tt.Namespace = "team"
 		c, err := Choose(tt.Cluster, "qwen", tt.wish)

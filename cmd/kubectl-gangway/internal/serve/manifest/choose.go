@@ -27,8 +27,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/poduser"
 )
 
-// Wish has the user's flags. What is zero is chosen.
-type Wish struct {
+// Options has the user's flags. What is zero is chosen.
+type Options struct {
 	Name, ServedName string
 	Replicas         *int32
 	Engine, Image    string
@@ -40,7 +40,7 @@ type Wish struct {
 	ToolParser, ReasoningParser string
 
 	CPU                     bool
-	Size                    sizing.Wish
+	Size                    sizing.Constraints
 	Hardware                sizing.Hardware
 	Requests                map[string]string
 	Limits                  map[string]string
@@ -63,11 +63,11 @@ type Wish struct {
 	Endpoint string
 	Network  Network
 
-	Route listener.Wish
+	Route listener.Options
 }
 
 // EngineFlags returns the EngineArgs as the engine reads them.
-func (w *Wish) EngineFlags(m *model.Model) *engine.Server {
+func (w *Options) EngineFlags(m *model.Model) *engine.Server {
 	return engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
 		Name: w.Engine, Command: []string{w.Engine, "serve", m.Model}, Args: w.EngineArgs,
 	}}})
@@ -96,9 +96,9 @@ type Cluster struct {
 	IsVolcanoCertain bool
 }
 
-// Choices are the Wish with all gaps filled.
+// Choices are the Options with all gaps filled.
 type Choices struct {
-	Wish
+	Options
 	Model     *model.Model
 	Namespace string
 	Listener  listener.Choice
@@ -143,7 +143,7 @@ type Choices struct {
 }
 
 // Choose returns the choices, or why the model cannot be served.
-func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
+func Choose(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
 	c, err := chooseHardware(m, cluster, wish)
 	if err != nil {
 		return nil, err
@@ -155,8 +155,8 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 }
 
 // chooseHardware makes the first part of the choices, which ends with the model's size and nodes.
-func chooseHardware(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
-	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
+func chooseHardware(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
+	c := &Choices{Options: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
 	c.Env = slices.Clone(c.Env)
 	if c.Endpoint != "" {
 		c.setEnv("HF_ENDPOINT", c.Endpoint, "Also used to download the weights.")
@@ -184,7 +184,7 @@ func chooseHardware(m *model.Model, cluster Cluster, wish Wish) (*Choices, error
 func (c *Choices) complete(cluster Cluster) error {
 	c.noteRisks(cluster)
 	if p := c.Layout.Pool; p.UsesDRA() && !p.IsAssumed {
-		cluster.Nodes = p.Members()
+		cluster.Nodes = p.MatchingNodes()
 	}
 	if err := c.chooseImage(); err != nil {
 		return err

@@ -25,13 +25,13 @@ func (c *Choices) bytesOnDisk(imageBytes int64) float64 {
 	return float64(imageBytes)
 }
 
-func (c *Choices) exceedsEphemeralStorage(s site) bool {
+func (c *Choices) exceedsEphemeralStorage(s candidateNode) bool {
 	offered := s.Status.Allocatable.StorageEphemeral().AsApproximateFloat64()
 	return c.downloadsIntoPods() && offered > 0 && offered < c.Model.FileBytes
 }
 
-func (c *Choices) smallDisk(s site) string {
-	room, image := images.RoomOn(s.Node), float64(s.image.DiskBytes)
+func (c *Choices) smallDisk(s candidateNode) string {
+	room, image := images.DiskCapacity(s.Node), float64(s.image.DiskBytes)
 	needed := c.bytesOnDisk(s.image.DiskBytes)
 	way := "store the weights on a volume with --claim=NAME, or use nodes with a larger disk; if the nodes have a second disk, point --host-path to it"
 	if c.Source.IsOwn() {
@@ -52,7 +52,7 @@ func (c *Choices) smallDisk(s site) string {
 	return ""
 }
 
-func (c *Choices) readOnlyFolder(s site) string {
+func (c *Choices) readOnlyFolder(s candidateNode) string {
 	system := platform.Of(s.Node)
 	if c.HostPath == "" || system.CanKeep(c.HostPath) {
 		return ""
@@ -67,7 +67,7 @@ func (c *Choices) readOnlyFolder(s site) string {
 
 // placeCompiledCode keeps what the engine compiles in its Pod, if a node would not let the engine load that code from --host-path.
 func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
-	forbidsCode := func(s site) bool { return !platform.Of(s.Node).CanExecute(c.HostPath) }
+	forbidsCode := func(s candidateNode) bool { return !platform.Of(s.Node).CanExecute(c.HostPath) }
 	if c.HostPath == "" || !slices.ContainsFunc(c.sites(nodes), forbidsCode) {
 		return
 	}
@@ -77,7 +77,7 @@ func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
 }
 
 // smallFolder notes that --host-path may lack room. That is not certain, since the folder can be on a second disk.
-func (c *Choices) smallFolder(s site) string {
+func (c *Choices) smallFolder(s candidateNode) string {
 	switch {
 	case c.HostPath == "", c.readOnlyFolder(s) != "", c.smallDisk(s) != "":
 	case platform.Of(s.Node).MayBeInMemory(c.HostPath):
@@ -93,15 +93,15 @@ func (c *Choices) smallFolder(s site) string {
 }
 
 // overfillsDisk reports whether the image and the weights together are known to be too large for a node's disk.
-func (c *Choices) overfillsDisk(s site) bool {
-	room := images.RoomOn(s.Node)
+func (c *Choices) overfillsDisk(s candidateNode) bool {
+	room := images.DiskCapacity(s.Node)
 	return room > 0 && room < float64(s.image.DiskBytes)+c.Model.FileBytes
 }
 
-func (c *Choices) describeDisk(s site) string {
+func (c *Choices) describeDisk(s candidateNode) string {
 	needs := "the weights need " + sizing.Size(c.Model.FileBytes)
 	if s.image.DiskBytes > 0 {
 		needs += " in addition to about " + sizing.Size(float64(s.image.DiskBytes)) + " for the image"
 	}
-	return fmt.Sprintf("%s, but the disk of node %s has space for only %s", needs, s.Name, sizing.Size(images.RoomOn(s.Node)))
+	return fmt.Sprintf("%s, but the disk of node %s has space for only %s", needs, s.Name, sizing.Size(images.DiskCapacity(s.Node)))
 }

@@ -56,7 +56,7 @@ func (c *Choices) existingMechanism() sizing.Mechanism {
 
 // suggestOtherMechanism replaces a sizing error with advice if an existing model would fit after a switch
 // between the device plugin and DRA.
-func (c *Choices) suggestOtherMechanism(err error, m *model.Model, cluster Cluster, wish Wish) error {
+func (c *Choices) suggestOtherMechanism(err error, m *model.Model, cluster Cluster, wish Options) error {
 	current := c.existingMechanism()
 	if current == "" || wish.Hardware.Mechanism != "" {
 		return err

@@ -41,8 +41,8 @@ type Existing struct {
 }
 
 // FindExisting returns the model that a manifest would replace, if it has GPUs and the single role that serve writes.
-func FindExisting(m *model.Model, cluster Cluster, wish Wish) (_ Existing, found bool) {
-	ms := cluster.modelServing((&Choices{Wish: wish, Model: m}).resourceName())
+func FindExisting(m *model.Model, cluster Cluster, wish Options) (_ Existing, found bool) {
+	ms := cluster.modelServing((&Choices{Options: wish, Model: m}).resourceName())
 	return Existing{ModelServing: ms}, ms != nil && !wish.CPU && len(ms.Spec.Template.Roles) == 1
 }
 
@@ -97,7 +97,7 @@ func affinityOf(pod *corev1.PodSpec) (terms []gpulabels.Term) {
 }
 
 // Repeat returns the choices that the command could have made when it wrote an existing model. The caller must compare them with the model.
-func Repeat(m *model.Model, cluster Cluster, wish Wish, e Existing) iter.Seq[*Choices] {
+func Repeat(m *model.Model, cluster Cluster, wish Options, e Existing) iter.Seq[*Choices] {
 	hardware, mib := wish.Hardware, e.sizedFor()
 	hardware.Devices, hardware.Mechanism = cluster.Devices, (&Choices{existing: e.ModelServing}).existingMechanism()
 	isOldRelease := e.Annotations[AnnotationSizedFor] == ""

@@ -47,7 +47,7 @@ func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
 	case p.IsAssumed:
 		return n
 	case p.UsesDRA():
-		nodes = p.Members()
+		nodes = p.MatchingNodes()
 	}
 	for _, s := range c.sites(nodes) {
 		memory, gpus := s.Status.Allocatable.Memory().AsApproximateFloat64(), c.gpusOn(s)
@@ -62,7 +62,7 @@ func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
 }
 
 // gpusOn also counts GPUs and slices of other types, because their Pods need memory too.
-func (c *Choices) gpusOn(s site) (gpus int) {
+func (c *Choices) gpusOn(s candidateNode) (gpus int) {
 	for name, units := range s.Status.Allocatable {
 		if sizing.VendorOf(name) != "" {
 			gpus += int(units.Value())

@@ -8,7 +8,7 @@ import (
 
 const enforcedLevel = "pod-security.kubernetes.io/enforce"
 
-func allowsHost(cluster Cluster, wish Wish) bool {
+func allowsHost(cluster Cluster, wish Options) bool {
 	level := cluster.NamespaceLabels[enforcedLevel]
 	return !wish.Restricted && level != "restricted" && level != "baseline"
 }

@@ -15,12 +15,12 @@ import (
 )
 
 // chooseNodes returns the best layout that the nodes allow.
-func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layout, err error) {
+func (c *Choices) chooseNodes(cluster Cluster, size sizing.Constraints) (l sizing.Layout, err error) {
 	hardware := c.Hardware
 	hardware.HasOwnShare, size.Replicas = size.Settings.Share > 0 && c.isVLLM(), c.replicas()
 	hardware.Obstacles = c.obstacles()
 	c.HasObstacles = hardware.FindsObstacle(cluster.Nodes)
-	l, c.terms, err = sizing.Place(c.Model, cluster.Nodes, hardware, size)
+	l, c.terms, err = sizing.FitNodes(c.Model, cluster.Nodes, hardware, size)
 	if err != nil {
 		return l, c.explainQueue(c.explainFailure(err, cluster))
 	}
@@ -29,7 +29,7 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Wish) (l sizing.Layou
 		return l, err
 	}
 	c.noteHiddenDevices(l.Pool, cluster)
-	c.HasSurge = l.HasRoomForSurge(c.replicas())
+	c.HasSurge = l.HasCapacityForSurge(c.replicas())
 	c.explainNodes(l, cluster)
 	c.explainGeneration(l.Pool)
 	c.explainMemory(l)
@@ -49,7 +49,7 @@ func (c *Choices) explainNodes(l sizing.Layout, cluster Cluster) {
 		c.note("no nodes with such GPUs were found, so serve assumes that an autoscaler adds nodes with up to %d x %s; "+
 			"to change that, use --node-selector, --gpu-vendor, --gpus and --nodes", p.GPUsPerNode, p.Resource)
 		c.noteNeedsOfImage(images.Find(c.imageFor(p.Vendor())))
-	case p.IsClosed:
+	case p.NeedsUnavailableNodes:
 		c.note("the model must wait because nodes that it needs are cordoned or not Ready")
 	case l.Replicas() < c.replicas():
 		c.note("the nodes have capacity for only %d of the %s, so the others must wait until you or an autoscaler add nodes",
@@ -73,7 +73,7 @@ func (c *Choices) explainGeneration(p sizing.Pool) {
 	case p.LacksKernels:
 		c.note("the model will probably not start: the engine's kernels for %s require compute capability %.1f or higher, but the GPUs have %.1f; use newer GPUs",
 			needs.For, needs.Capability, p.GPU.Capability)
-	case p.IsDoubtful:
+	case p.MayLackKernels:
 		c.note("the engine's kernels for %s require compute capability %.1f or higher, and the nodes do not report theirs; "+
 			"if some have older GPUs, select the others with --node-selector", needs.For, needs.Capability)
 	}

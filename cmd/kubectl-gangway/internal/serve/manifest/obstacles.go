@@ -13,25 +13,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/images"
 )
 
-// site is a node, with the resource and the image that a Pod would have there.
-type site struct {
+// candidateNode is a node, with the resource and the image that a Pod would have there.
+type candidateNode struct {
 	*corev1.Node
 	resource corev1.ResourceName
 	image    images.Image
 }
 
-// siteCheck returns a note with the way out, or "".
-type siteCheck func(*Choices, site) string
+// nodeCheck returns a note with the way out, or "".
+type nodeCheck func(*Choices, candidateNode) string
 
 var (
 	// obstacles keep a Pod from starting although its GPUs fit. Nodes with an obstacle are chosen only if the others hold no replica.
-	obstacles = []siteCheck{(*Choices).oldDriver, (*Choices).smallDisk, (*Choices).readOnlyFolder, (*Choices).unreachableMPS}
+	obstacles = []nodeCheck{(*Choices).oldDriver, (*Choices).smallDisk, (*Choices).readOnlyFolder, (*Choices).unreachableMPS}
 	// doubts may keep a Pod from starting, but a Node does not tell. So they get a note, and do not affect the choice of nodes.
-	doubts = []siteCheck{(*Choices).driverCheck, (*Choices).smallFolder, (*Choices).missingRuntime}
+	doubts = []nodeCheck{(*Choices).driverCheck, (*Choices).smallFolder, (*Choices).missingRuntime}
 )
 
-func (c *Choices) siteOf(resource corev1.ResourceName, node *corev1.Node) site {
-	return site{Node: node, resource: resource, image: images.Find(c.imageFor(sizing.VendorOf(resource)))}
+func (c *Choices) siteOf(resource corev1.ResourceName, node *corev1.Node) candidateNode {
+	return candidateNode{Node: node, resource: resource, image: images.Find(c.imageFor(sizing.VendorOf(resource)))}
 }
 
 func (c *Choices) obstacles() (all []sizing.Obstacle) {
@@ -48,7 +48,7 @@ func (c *Choices) noteObstacles(nodes []corev1.Node) {
 	checks := slices.Concat(obstacles, doubts)
 	if c.Layout.Pool.IsAssumed {
 		// Future nodes probably have the system of the present ones, but other disks and drivers.
-		checks = []siteCheck{(*Choices).readOnlyFolder, (*Choices).missingRuntime}
+		checks = []nodeCheck{(*Choices).readOnlyFolder, (*Choices).missingRuntime}
 	}
 	sites := c.sites(nodes)
 	for _, check := range checks {
@@ -62,7 +62,7 @@ func (c *Choices) noteObstacles(nodes []corev1.Node) {
 }
 
 // sites returns the nodes on which a Pod can land. For a pool at zero, it returns all nodes as examples of the future nodes.
-func (c *Choices) sites(nodes []corev1.Node) (sites []site) {
+func (c *Choices) sites(nodes []corev1.Node) (sites []candidateNode) {
 	for i := range nodes {
 		if c.Layout.Pool.IsAssumed || c.admits(&nodes[i]) {
 			sites = append(sites, c.siteOf(c.Layout.Pool.Resource, &nodes[i]))
@@ -84,7 +84,7 @@ func (c *Choices) admits(node *corev1.Node) bool {
 	return c.Hardware.Allows(node) && isSelected && gpus.Value() >= int64(c.GPUsOfPod())
 }
 
-func (c *Choices) oldDriver(s site) string {
+func (c *Choices) oldDriver(s candidateNode) string {
 	driver := gpulabels.Driver(s.Node)
 	usesCompatibility, _ := strconv.ParseBool(c.envValue(images.CompatibilityVariable))
 	hasCompatibility := s.image.HasCompatibilityWith(driver) && !s.isGeForce()
@@ -114,7 +114,7 @@ func (c *Choices) oldDriver(s site) string {
 
 // driverCheck warns that the container toolkit may reject a GeForce driver. It does not affect the choice of nodes, because a Node
 // does not show the toolkit's mode.
-func (c *Choices) driverCheck(s site) string {
+func (c *Choices) driverCheck(s candidateNode) string {
 	if c.CPU || c.oldDriver(s) != "" || !c.mayFailDriverCheck(s, s.image) {
 		return ""
 	}
@@ -124,15 +124,15 @@ func (c *Choices) driverCheck(s site) string {
 }
 
 // mayFailDriverCheck reports whether the legacy mode of NVIDIA's container toolkit would refuse an image on a GeForce GPU.
-func (c *Choices) mayFailDriverCheck(s site, image images.Image) bool {
+func (c *Choices) mayFailDriverCheck(s candidateNode, image images.Image) bool {
 	driver := gpulabels.Driver(s.Node)
 	skipsCheck, _ := strconv.ParseBool(c.envValue(images.SkipCheckVariable))
 	return s.isGeForce() && driver > 0 && driver < image.GeForceDriver && !skipsCheck
 }
 
-func (s site) isGeForce() bool { return gpulabels.OfNode(s.resource, s.Node).IsGeForce() }
+func (s candidateNode) isGeForce() bool { return gpulabels.OfNode(s.resource, s.Node).IsGeForce() }
 
-func (c *Choices) unreachableMPS(s site) string {
+func (c *Choices) unreachableMPS(s candidateNode) string {
 	if c.allowsHost || c.CPU || gpulabels.OfNode(s.resource, s.Node).Sharing != gpulabels.MPS {
 		return ""
 	}
@@ -140,7 +140,7 @@ func (c *Choices) unreachableMPS(s site) string {
 		"but Pod Security forbids hostIPC; use a namespace with the privileged level and omit --restricted, or use GPUs without MPS", s.Name)
 }
 
-func (c *Choices) missingRuntime(s site) string {
+func (c *Choices) missingRuntime(s candidateNode) string {
 	system := platform.Of(s.Node)
 	// A DRA driver injects the devices through CDI, which needs no RuntimeClass.
 	if !system.NeedsRuntimeClass || c.RuntimeClass != "" || c.Layout.Pool.UsesDRA() || sizing.VendorOf(s.resource) != sizing.NVIDIA {

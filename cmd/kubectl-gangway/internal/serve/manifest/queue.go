@@ -23,12 +23,12 @@ import (
 
 // QueueName returns the LocalQueue that Choose will submit a model to, or "". An existing model stays in its queue unless --queue is set,
 // so that omitting the flag does not silently remove the model from its quota.
-func QueueName(m *model.Model, cluster Cluster, wish Wish) string {
+func QueueName(m *model.Model, cluster Cluster, wish Options) string {
 	if wish.Queue != nil {
 		return *wish.Queue
 	}
 	// Kueue does not admit a model that Volcano schedules, so such a model's queue label has no effect.
-	existing := cluster.modelServing((&Choices{Wish: wish, Model: m}).resourceName())
+	existing := cluster.modelServing((&Choices{Options: wish, Model: m}).resourceName())
 	if existing == nil || existing.Spec.SchedulerName == naming.SchedulerVolcano {
 		return ""
 	}
@@ -44,7 +44,7 @@ func (c Cluster) modelServing(name string) *workloadv1alpha1.ModelServing {
 }
 
 func (c *Choices) chooseQueue(cluster Cluster) error {
-	c.QueueName, c.Hardware.Queue = QueueName(c.Model, cluster, c.Wish), cluster.Queue
+	c.QueueName, c.Hardware.Queue = QueueName(c.Model, cluster, c.Options), cluster.Queue
 	if c.QueueName != "" && c.Scheduler == naming.SchedulerVolcano {
 		return fmt.Errorf(`--scheduler=volcano cannot be used, because the model is in the Kueue queue %s: remove --scheduler, or add --queue="" to leave the queue`, c.QueueName)
 	}
@@ -169,7 +169,7 @@ func (c *Choices) noteSlowStartup() {
 	at := func(rate float64) time.Duration { return time.Duration(c.Model.FileBytes/rate) * time.Second }
 	cached := startupOverhead + at(loadRate)
 	total, work := cached, "load"
-	if c.Claim == "" && c.Source.Scheme != source.Claim {
+	if c.Claim == "" && c.Source.Scheme != source.PVC {
 		total, work = cached+at(downloadRate), "download and load"
 	}
 	if c.QueueName == "" || total <= podsReadyTimeout {

@@ -63,7 +63,7 @@ func (c *Choices) pipelineRefusal() string {
 	return ""
 }
 
-func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Wish) error {
+func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Constraints) error {
 	if sizes := c.written.Layout().Sizes; len(sizes) > 0 {
 		ranks, _ := sizes.Product()
 		size.GPUs = cmp.Or(size.GPUs, ranks)
@@ -88,7 +88,7 @@ func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Wish) error {
 }
 
 // chooseLayout takes a pipeline for an architecture that vLLM does not list only as the last resort, and with a note.
-func (c *Choices) chooseLayout(cluster Cluster, size sizing.Wish) (sizing.Layout, error) {
+func (c *Choices) chooseLayout(cluster Cluster, size sizing.Constraints) (sizing.Layout, error) {
 	m := c.Model
 	if m.Shape.Support.IsListed || m.Architecture == "" || !c.isVLLM() {
 		return c.chooseNodes(cluster, size)
@@ -105,7 +105,7 @@ func (c *Choices) chooseLayout(cluster Cluster, size sizing.Wish) (sizing.Layout
 }
 
 // explainEstimate has a note for what the estimate does not know, and one for what has no room.
-func (c *Choices) explainEstimate(size sizing.Wish) {
+func (c *Choices) explainEstimate(size sizing.Constraints) {
 	m, l, wanted := c.Model, c.Layout, size.Settings.Sequences
 	if m.Shape.IsGuess {
 		c.note("the memory that this model's layers need per request is unknown, so the KV cache size is a generous guess; to change the number of GPUs, set --gpus")
@@ -115,7 +115,7 @@ func (c *Choices) explainEstimate(size sizing.Wish) {
 			"to run more, propose fewer tokens, or raise --gpus", m.Speculation.ExtraStates, words.Count(c.sequences, "request"))
 	}
 	switch tokens := l.Context(m); {
-	case !l.Holds(m, cmp.Or(size.Context, 1)):
+	case !l.FitsRequest(m, cmp.Or(size.Context, 1)):
 		c.note("the model will probably not start: %s", l.Arithmetic(m, size.Context))
 	case m.IsLocked:
 		c.note("without a token, only the file sizes are known, so the number of GPUs is a guess; set HF_TOKEN or --gpus")
@@ -130,7 +130,7 @@ func (c *Choices) explainEstimate(size sizing.Wish) {
 	}
 }
 
-func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
+func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Constraints) error {
 	if own := c.envValue(cpuCacheVariable); own != "" && engine.IsReadable(own) {
 		gib, err := strconv.ParseUint(strings.TrimSpace(own), 10, 20)
 		if err != nil || gib == 0 {

@@ -22,7 +22,7 @@ const (
 )
 
 // IsModelItself reports whether the draft model in the engine's flags is the served model.
-func (w *Wish) IsModelItself(draft string, m *model.Model) bool {
+func (w *Options) IsModelItself(draft string, m *model.Model) bool {
 	isVariable := !engine.IsReadable(draft) && !strings.Contains(draft, "/")
 	usesModelPath := strings.Contains(strings.Join(w.EngineArgs, " "), engine.Reference(weightsmount.EnvModelPath))
 	return isVariable && usesModelPath || strings.EqualFold(draft, m.Model)

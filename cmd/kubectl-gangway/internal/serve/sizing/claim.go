@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/devices"
 )
 
-// Claim selects the GPUs of a Pool through DRA. It is zero for a device plugin.
-type Claim struct {
+// DeviceClaim selects the GPUs of a Pool through DRA. It is zero for a device plugin.
+type DeviceClaim struct {
 	// Class is the name of a DeviceClass.
 	Class string
 	// Selector is a CEL expression. Its lines consist of printable ASCII characters.
@@ -31,8 +31,8 @@ const (
 // UsesDRA reports whether the Pods request their GPUs with a resource claim.
 func (p Pool) UsesDRA() bool { return p.Claim.Class != "" }
 
-// Members returns the nodes of the pool. If the pool uses DRA, they are copies that list their devices as allocatable GPUs.
-func (p Pool) Members() (nodes []corev1.Node) {
+// MatchingNodes returns the nodes of the pool. If the pool uses DRA, they are copies that list their devices as allocatable GPUs.
+func (p Pool) MatchingNodes() (nodes []corev1.Node) {
 	for _, k := range p.kinds {
 		for _, node := range k.nodes {
 			nodes = append(nodes, *node)
@@ -61,8 +61,8 @@ func (p Pool) DevicesInUse(node string) int {
 }
 
 // claim returns a claim that selects a pool's devices, and a node affinity term that excludes unsuitable nodes with such devices.
-func (s survey) claim(p Pool) (Claim, gpulabels.Term) {
-	c := Claim{Class: p.Claim.Class, HasSeveralProducts: slices.ContainsFunc(p.kinds, func(k *kind) bool { return k.product != p.kinds[0].product })}
+func (s nodeFinder) claim(p Pool) (DeviceClaim, gpulabels.Term) {
+	c := DeviceClaim{Class: p.Claim.Class, HasSeveralProducts: slices.ContainsFunc(p.kinds, func(k *nodeKind) bool { return k.product != p.kinds[0].product })}
 	inClass, _ := s.Devices.Select(c.Class, nil) // For nodes that do not exist yet, the class may be unknown.
 	if p.IsAssumed {
 		c.Selector = strings.Join(s.assumedConditions(p, inClass), and)
@@ -92,7 +92,7 @@ func (s survey) claim(p Pool) (Claim, gpulabels.Term) {
 
 // conditions returns the CEL conditions that select this kind of GPU. Text from ResourceSlices is quoted
 // with %+q, whose escapes mean the same in CEL.
-func (k *kind) conditions(inClass []*devices.Device, leastMiB int) []string {
+func (k *nodeKind) conditions(inClass []*devices.Device, leastMiB int) []string {
 	hasProduct := guard(inClass, attributes, "productName", func(d *devices.Device) bool { return d.Product() == "" })
 	all := []string{fmt.Sprintf("%s%s.productName == %+q", hasProduct, attributes, k.product)}
 	if k.profile != "" {
@@ -107,14 +107,14 @@ func (k *kind) conditions(inClass []*devices.Device, leastMiB int) []string {
 
 // IsNamedIn reports whether a CEL selector that serve generated refers to the pool's product and MIG profile.
 func (p Pool) IsNamedIn(selector string) bool {
-	conditions := (&kind{deviceType: p.kinds[0].deviceType}).conditions(nil, 0)
+	conditions := (&nodeKind{deviceType: p.kinds[0].deviceType}).conditions(nil, 0)
 	return !slices.ContainsFunc(conditions, func(text string) bool { return !strings.Contains(selector, text) })
 }
 
 // matchedOffers returns all offers that match the pool's CEL conditions, including offers that do not belong to the pool.
-func (s survey) matchedOffers(p Pool) []offer {
+func (s nodeFinder) matchedOffers(p Pool) []offer {
 	return slices.DeleteFunc(s.deviceOffers(s.nodes), func(o offer) bool {
-		return !slices.ContainsFunc(p.kinds, func(k *kind) bool {
+		return !slices.ContainsFunc(p.kinds, func(k *nodeKind) bool {
 			return k.class == o.class && k.product == o.product && k.profile == o.profile && (k.gpu.MiB == 0 || p.LeastMiB <= o.gpu.MiB)
 		})
 	})
@@ -122,7 +122,7 @@ func (s survey) matchedOffers(p Pool) []offer {
 
 // exclusions returns CEL conditions that exclude the matched devices that are shared or in MIG mode. A node can have such devices next
 // to suitable ones, so a node affinity is not enough.
-func (s survey) exclusions(p Pool, matched []offer, inClass []*devices.Device) (all []string) {
+func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*devices.Device) (all []string) {
 	// The API server rejects this field unless consumable capacity is enabled. A shared device is the only evidence that it is
 	// enabled.
 	if !p.kinds[0].isShared && slices.ContainsFunc(matched, func(o offer) bool { return o.isShared }) {
@@ -146,7 +146,7 @@ func (s survey) exclusions(p Pool, matched []offer, inClass []*devices.Device) (
 }
 
 // assumedConditions selects GPUs by memory and compute capability, because their product is not known.
-func (s survey) assumedConditions(p Pool, inClass []*devices.Device) []string {
+func (s nodeFinder) assumedConditions(p Pool, inClass []*devices.Device) []string {
 	all := []string{memoryCondition(inClass, p.LeastMiB)}
 	if s.needs.Capability > leastCapability && !p.LacksKernels {
 		hasCapability := guard(inClass, attributes, "cudaComputeCapability", func(d *devices.Device) bool { return d.ComputeCapability() == "" })
@@ -172,8 +172,8 @@ func guard(inClass []*devices.Device, parent, field string, lacksField func(*dev
 // withoutObstacles excludes the matched nodes that have an Obstacle, also run a device plugin, or are in MIG mode. It prefers the
 // driver version to labels, because the selector then also covers nodes that are added later. oldDriver is the newest major version to
 // exclude, or 0.
-func (s survey) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {
-	pool := &kind{}
+func (s nodeFinder) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {
+	pool := &nodeKind{}
 	for _, k := range p.kinds {
 		pool.nodes = append(pool.nodes, k.nodes...)
 	}

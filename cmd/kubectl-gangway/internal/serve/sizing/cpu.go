@@ -33,7 +33,7 @@ type CPU struct {
 }
 
 // FitCPU refuses a model for which no node has the memory. Without any nodes, it cannot tell.
-func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (CPU, error) {
+func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints) (CPU, error) {
 	l := Layout{Tensor: 1, Settings: wish.Settings}
 	c, tokens := l.Cache(m), limited(m, cmp.Or(wish.Context, cpuContext))
 	bytes := c.RequestBytes(tokens, cpuTokensInFlight) + l.draftCache(m, tokens) + l.stateBytes(m) + c.BlockBytes()

@@ -44,7 +44,7 @@ func (l Layout) draftCache(m *model.Model, tokens int) float64 {
 
 // withoutAddedStages returns a layout in which speculative decoding adds no nodes or pipeline stages, even if that layout holds
 // less than best. The purpose of speculative decoding is a lower latency, which a pipeline would undo.
-func (w Wish) withoutAddedStages(m *model.Model, candidates []Layout, best Layout) Layout {
+func (w Constraints) withoutAddedStages(m *model.Model, candidates []Layout, best Layout) Layout {
 	plain, fits := w.firstFit(m.WithoutSpeculation(), candidates)
 	addsStages := func(l Layout) bool { return l.Nodes > plain.Nodes || l.Pipeline > plain.Pipeline }
 	if !fits || !addsStages(best) {

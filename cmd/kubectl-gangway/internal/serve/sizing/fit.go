@@ -40,8 +40,8 @@ type Layout struct {
 	hasFewSequences bool
 }
 
-// Wish has what the user has fixed. A field is 0 if the choice is free.
-type Wish struct {
+// Constraints has what the user has fixed. A field is 0 if the choice is free.
+type Constraints struct {
 	Settings Settings
 	// NoPipeline says why the engine cannot divide the layers of the model among stages. It is empty if the engine can.
 	NoPipeline string
@@ -54,7 +54,7 @@ type Wish struct {
 
 // Fit returns the smallest layout that fits. If the user has fixed the GPUs, it returns one also if it does not fit, because
 // flags of the engine can save memory.
-func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
+func Fit(m *model.Model, pools []Pool, wish Constraints) (Layout, error) {
 	candidates := layouts(m, pools, wish)
 	if len(candidates) == 0 && wish.ExpertParallel {
 		return Layout{}, fmt.Errorf("the nodes cannot provide multiple GPUs for one replica that evenly divide its %s, because %s: "+
@@ -92,7 +92,7 @@ func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
 
 // firstFit returns the first candidate that holds a useful context window, or else the smallest acceptable one. Speculative tokens
 // multiply the state of each request, so a model with them may run fewer requests at once rather than be refused.
-func (w Wish) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool) {
+func (w Constraints) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool) {
 	contexts, fewSequences := []int{usefulContext, leastContext}, []bool{false}
 	if w.Context > 0 {
 		contexts = []int{w.Context}
@@ -104,7 +104,7 @@ func (w Wish) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool
 		for _, tokens := range contexts {
 			for _, l := range candidates {
 				l.hasFewSequences = hasFewSequences
-				if l.Holds(m, tokens) {
+				if l.FitsRequest(m, tokens) {
 					return l, true
 				}
 			}
@@ -114,7 +114,7 @@ func (w Wish) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool
 }
 
 // layouts returns those that the nodes and the user allow, the smallest first.
-func layouts(m *model.Model, pools []Pool, wish Wish) (all []Layout) {
+func layouts(m *model.Model, pools []Pool, wish Constraints) (all []Layout) {
 	for _, pool := range pools {
 		for nodes := 1; nodes <= pool.Nodes; nodes++ {
 			for each := 1; each <= pool.GPUsPerNode; each++ {
@@ -136,7 +136,7 @@ func layouts(m *model.Model, pools []Pool, wish Wish) (all []Layout) {
 }
 
 // divide keeps tensor parallelism within a node, where the links are fast. A pipeline takes the rest.
-func (w Wish) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
+func (w Constraints) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
 	l := Layout{Pool: pool, Nodes: nodes, GPUs: nodes * gpusOfNode, Tensor: 1, Pipeline: 1, Data: 1, Settings: w.Settings}
 	switch {
 	case w.Settings.Tensor > 0:
@@ -166,7 +166,7 @@ func (l Layout) isAccepted(m *model.Model) bool {
 	return m.Divides(l.Tensor) && (!m.Shape.IsKnown() || l.Pipeline <= m.Shape.Layers)
 }
 
-func (w Wish) String() string {
+func (w Constraints) String() string {
 	switch {
 	case w.Nodes == 0:
 		return words.Count(w.GPUs, "GPU")

@@ -103,7 +103,7 @@ func (h Hardware) selects(node *corev1.Node) bool {
 // untolerated returns the key of a taint that reserves a node for others.
 func (h Hardware) untolerated(node *corev1.Node) string {
 	for _, taint := range node.Spec.Taints {
-		passes := taint.Effect == corev1.TaintEffectPreferNoSchedule || capacity.IsPassingTaint(taint.Key)
+		passes := taint.Effect == corev1.TaintEffectPreferNoSchedule || capacity.IsTransientTaint(taint.Key)
 		if !isForGPUs(taint) && !passes && !slices.Contains(h.Tolerated, taint.Key) {
 			return taint.Key
 		}
@@ -117,7 +117,7 @@ func isForGPUs(taint corev1.Taint) bool { return VendorOf(corev1.ResourceName(ta
 func isOpen(node *corev1.Node) bool {
 	isClosing := func(taint corev1.Taint) bool {
 		// The taint for a node that is not Ready only follows its condition.
-		return capacity.IsPassingTaint(taint.Key) && taint.Key != corev1.TaintNodeNotReady && taint.Effect != corev1.TaintEffectPreferNoSchedule
+		return capacity.IsTransientTaint(taint.Key) && taint.Key != corev1.TaintNodeNotReady && taint.Effect != corev1.TaintEffectPreferNoSchedule
 	}
 	return (&capacity.Node{Node: node}).IsUsable() && !slices.ContainsFunc(node.Spec.Taints, isClosing)
 }

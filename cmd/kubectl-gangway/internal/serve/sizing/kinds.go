@@ -24,8 +24,8 @@ const (
 	largestOutdated = 48 * GiB
 )
 
-// kind is the nodes that have the same GPUs, as far as their labels or ResourceSlices tell.
-type kind struct {
+// nodeKind is the nodes that have the same GPUs, as far as their labels or ResourceSlices tell.
+type nodeKind struct {
 	resource corev1.ResourceName
 	gpu      gpulabels.GPU
 	// example is the node with the smallest GPUs, and like selects the nodes with similar GPUs. Both are nil for DRA, and for nodes
@@ -43,15 +43,15 @@ type kind struct {
 	deviceType
 }
 
-// survey finds the nodes that a model can use.
-type survey struct {
+// nodeFinder finds the nodes that a model can use.
+type nodeFinder struct {
 	Hardware
 	nodes []corev1.Node
 	needs model.Needs
 }
 
-func newSurvey(m *model.Model, nodes []corev1.Node, h Hardware) survey {
-	return survey{Hardware: h, nodes: nodes, needs: NeedsOf(m)}
+func newNodeFinder(m *model.Model, nodes []corev1.Node, h Hardware) nodeFinder {
+	return nodeFinder{Hardware: h, nodes: nodes, needs: NeedsOf(m)}
 }
 
 // NeedsOf returns the oldest generation of NVIDIA's GPUs on which a model starts.
@@ -63,14 +63,14 @@ func NeedsOf(m *model.Model) model.Needs {
 }
 
 // kinds returns those that the user's flags allow, the smallest GPUs first. If a flag could add further nodes, hint says so.
-func (s survey) kinds() (kinds []*kind, hint error) {
-	byKey := map[string][]*kind{}
+func (s nodeFinder) kinds() (kinds []*nodeKind, hint error) {
+	byKey := map[string][]*nodeKind{}
 	offers := s.Earlier.restore(s.offers(s.nodes))
 	slices.SortStableFunc(offers, func(a, b offer) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
 	for _, o := range offers {
 		k := kindOf(o)
 		switch isOffered, taint := s.offeredByQueue(o); {
-		case !isOffered, k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < gpulabels.LeastShare*s.GPUMemory, s.avoids(o.resource, o.node):
+		case !isOffered, k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < gpulabels.MinReportedMemoryFraction*s.GPUMemory, s.avoids(o.resource, o.node):
 		case taint != "":
 			hint = fmt.Errorf("the GPU nodes have taints, such as %s on %s: add --tolerate=%[1]s if you are allowed to use these nodes", taint, o.node.Name)
 		case o.isInMIGMode:
@@ -83,7 +83,7 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 			hint = cmp.Or(hint, fmt.Errorf("the %s of %s do not specify its GPU memory: specify the memory per GPU, as in --gpu-memory=80Gi", source, o.node.Name))
 		default:
 			key := k.key()
-			i := slices.IndexFunc(byKey[key], func(known *kind) bool { return known.includes(k) })
+			i := slices.IndexFunc(byKey[key], func(known *nodeKind) bool { return known.includes(k) })
 			if i < 0 {
 				i, byKey[key] = len(byKey[key]), append(byKey[key], k)
 			}
@@ -93,34 +93,34 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 	for _, key := range slices.Sorted(maps.Keys(byKey)) {
 		kinds = append(kinds, byKey[key]...)
 	}
-	slices.SortStableFunc(kinds, func(a, b *kind) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
+	slices.SortStableFunc(kinds, func(a, b *nodeKind) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
 	return kinds, hint
 }
 
 // MIGModeFix is the advice for a node that offers whole GPUs in MIG mode.
 const MIGModeFix = "disable MIG on the node, or make it offer its MIG slices by setting a MIG strategy for the device plugin or restarting the DRA driver"
 
-func kindOf(o offer) *kind {
-	k := &kind{resource: o.resource, gpu: o.gpu, deviceType: o.deviceType, devices: map[string][]*devices.Device{}}
+func kindOf(o offer) *nodeKind {
+	k := &nodeKind{resource: o.resource, gpu: o.gpu, deviceType: o.deviceType, devices: map[string][]*devices.Device{}}
 	if k.gpu.MiB > 0 && k.class == "" {
 		k.selectLike(o.node)
 	}
 	return k
 }
 
-func (k *kind) add(o offer) {
+func (k *nodeKind) add(o offer) {
 	k.nodes, k.devices[o.node.Name] = append(k.nodes, o.node), o.devices
 	if o.isShared && slices.ContainsFunc(o.devices, func(d *devices.Device) bool { return !d.ReservesMemory() }) {
 		k.sharesMemory = true
 	}
 }
 
-func (k *kind) selectLike(node *corev1.Node) {
+func (k *nodeKind) selectLike(node *corev1.Node) {
 	k.example, k.like = node, gpulabels.Like(k.resource, node, 0)
 }
 
 // includes reports whether another kind with the same key has the same GPUs, or slightly larger ones.
-func (k *kind) includes(other *kind) bool {
+func (k *nodeKind) includes(other *nodeKind) bool {
 	if k.example == nil {
 		return hasSameMemory(k.gpu, other.gpu)
 	}
@@ -128,7 +128,7 @@ func (k *kind) includes(other *kind) bool {
 }
 
 // key is equal for kinds that differ only in their memory. The keys of device plugins sort first, so a device plugin wins a tie with DRA.
-func (k *kind) key() string {
+func (k *nodeKind) key() string {
 	if k.class != "" {
 		return fmt.Sprintf("~%q %q %q %t", k.class, k.product, k.profile, k.isShared)
 	}
@@ -142,7 +142,7 @@ func (k *kind) key() string {
 }
 
 // memoryOf returns what an engine has of one GPU, by the labels or else by the user's word.
-func (s survey) memoryOf(k *kind) float64 {
+func (s nodeFinder) memoryOf(k *nodeKind) float64 {
 	memory := cmp.Or(float64(k.gpu.MiB)*mib, s.GPUMemory)
 	if k.gpu.Sharing == gpulabels.MPS && !s.HasOwnShare {
 		return memory / float64(max(1, k.gpu.Shares))
@@ -151,12 +151,12 @@ func (s survey) memoryOf(k *kind) float64 {
 }
 
 // lacksKernels is false for a GPU that does not state its generation.
-func (s survey) lacksKernels(gpu gpulabels.GPU) bool {
+func (s nodeFinder) lacksKernels(gpu gpulabels.GPU) bool {
 	return gpu.Capability > 0 && gpu.Capability < s.needs.Capability
 }
 
 // isDoubtful reports whether a GPU does not state its generation, and may be too old for the model.
-func (s survey) isDoubtful(resource corev1.ResourceName, gpu gpulabels.GPU) bool {
+func (s nodeFinder) isDoubtful(resource corev1.ResourceName, gpu gpulabels.GPU) bool {
 	certain := leastCapability
 	if cmp.Or(float64(gpu.MiB)*mib, s.GPUMemory) > largestOutdated {
 		certain = modernCapability
@@ -169,7 +169,7 @@ func isOutdated(gpu gpulabels.GPU) bool {
 }
 
 // canStandIn reports whether a Pod that was sized for a kind runs as well on another GPU, if that has the memory.
-func (s survey) canStandIn(other gpulabels.GPU, k *kind) bool {
+func (s nodeFinder) canStandIn(other gpulabels.GPU, k *nodeKind) bool {
 	for _, hasFlaw := range []func(gpulabels.GPU) bool{
 		s.lacksKernels, isOutdated,
 		func(gpu gpulabels.GPU) bool { return s.isDoubtful(k.resource, gpu) },
@@ -183,7 +183,7 @@ func (s survey) canStandIn(other gpulabels.GPU, k *kind) bool {
 }
 
 // gpusOf returns how many GPUs or slices of a node can each hold an engine. Time slices of one GPU have the same memory.
-func (k *kind) gpusOf(node *corev1.Node) int {
+func (k *nodeKind) gpusOf(node *corev1.Node) int {
 	units := node.Status.Allocatable[k.resource]
 	gpus := int(min(units.Value(), 1024))
 	if k.gpu.Sharing == gpulabels.TimeSlicing {

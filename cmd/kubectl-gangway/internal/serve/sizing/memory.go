@@ -70,8 +70,8 @@ type memory struct{ weights, cache, engine float64 }
 
 func (n memory) total() float64 { return n.weights + n.cache + n.engine }
 
-// Holds reports whether the layout has room for a request of that many tokens, or for the longest that the model takes.
-func (l Layout) Holds(m *model.Model, tokens int) bool {
+// FitsRequest reports whether the layout has room for a request of that many tokens, or for the longest that the model takes.
+func (l Layout) FitsRequest(m *model.Model, tokens int) bool {
 	return l.needs(m, tokens).cache <= l.room(m)
 }
 
@@ -80,7 +80,7 @@ func (l Layout) Context(m *model.Model) int {
 	if !m.Shape.IsKnown() {
 		return 0
 	}
-	return sort.Search(m.Shape.Context, func(tokens int) bool { return !l.Holds(m, tokens+1) })
+	return sort.Search(m.Shape.Context, func(tokens int) bool { return !l.FitsRequest(m, tokens+1) })
 }
 
 // Sequences returns how many requests of a model with a state have room at once, up to vLLM's default for such GPUs. It is 0

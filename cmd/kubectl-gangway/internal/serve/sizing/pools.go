@@ -24,16 +24,16 @@ type Pool struct {
 	GPUsPerNode, Nodes int
 	// GPU is what the labels say of the smallest GPUs.
 	GPU gpulabels.GPU
-	// LeastMiB is the minimum GPU memory that the Pods' selectors accept. Only Place sets it.
+	// LeastMiB is the minimum GPU memory that the Pods' selectors accept. Only FitNodes sets it.
 	LeastMiB int
 	// Claim selects the GPUs if they are allocated through DRA. Resource then only names their vendor.
-	Claim Claim
-	// IsAssumed says that no such node is known, and IsClosed that the pool counts on nodes that are cordoned or not Ready.
-	IsAssumed, IsClosed bool
-	// LacksKernels says that the GPUs are too old for the model, and IsDoubtful that they may be.
-	LacksKernels, IsDoubtful bool
+	Claim DeviceClaim
+	// IsAssumed says that no such node is known, and NeedsUnavailableNodes that the pool counts on nodes that are cordoned or not Ready.
+	IsAssumed, NeedsUnavailableNodes bool
+	// LacksKernels says that the GPUs are too old for the model, and MayLackKernels that they may be.
+	LacksKernels, MayLackKernels bool
 
-	kinds    []*kind
+	kinds    []*nodeKind
 	hardware *Hardware
 	// open has the number of GPUs of each node that takes new Pods.
 	open []int
@@ -49,7 +49,7 @@ func (p Pool) ShareUnderMPS() float64 {
 
 // SharesMemory reports whether other Pods can use the memory of a GPU that is allocated to a Pod.
 func (p Pool) SharesMemory() bool {
-	return p.GPU.Sharing == gpulabels.TimeSlicing || slices.ContainsFunc(p.kinds, func(k *kind) bool { return k.sharesMemory })
+	return p.GPU.Sharing == gpulabels.TimeSlicing || slices.ContainsFunc(p.kinds, func(k *nodeKind) bool { return k.sharesMemory })
 }
 
 // Taints returns the keys of the taints with which the nodes are kept for Pods with GPUs. Nodes that do not exist yet may
@@ -70,13 +70,13 @@ func (p Pool) Taints() (keys []string) {
 	return keys
 }
 
-// Place returns the best layout that the nodes allow, and terms that select its nodes beside the user's NodeSelector. It
+// FitNodes returns the best layout that the nodes allow, and terms that select its nodes beside the user's NodeSelector. It
 // looks at what the nodes have, and not at what is free, so that the choice is the same tomorrow. Nodes with an obstacle
 // count only if the other nodes cannot run the model, and the nodes with the easiest obstacle count first.
-func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, []gpulabels.Term, error) {
+func FitNodes(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints) (Layout, []gpulabels.Term, error) {
 	for {
-		l, terms, err := newSurvey(m, nodes, h).placeInQueue(m, wish)
-		canRun := err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.Holds(m, cmp.Or(wish.Context, leastContext))
+		l, terms, err := newNodeFinder(m, nodes, h).placeInQueue(m, wish)
+		canRun := err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.FitsRequest(m, cmp.Or(wish.Context, leastContext))
 		if canRun || !h.FindsObstacle(nodes) {
 			return l, terms, err
 		}
@@ -84,7 +84,7 @@ func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, 
 	}
 }
 
-func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, error) {
+func (s nodeFinder) place(m *model.Model, wish Constraints) (Layout, []gpulabels.Term, error) {
 	kinds, hint := s.kinds()
 	kinds = s.withoutSmallShares(m, kinds, wish)
 	if len(kinds) == 0 && hint != nil {
@@ -94,11 +94,11 @@ func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, erro
 	if err != nil {
 		return Layout{}, nil, err
 	}
-	capable := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return s.lacksKernels(k.gpu) })
+	capable := slices.DeleteFunc(slices.Clone(kinds), func(k *nodeKind) bool { return s.lacksKernels(k.gpu) })
 	if len(capable) > 0 && len(capable) < len(kinds) {
 		kinds, hint = capable, fmt.Errorf("GPUs below compute capability %.1f are excluded because they cannot run the kernels for %s", s.needs.Capability, s.needs.For)
 	}
-	if slices.ContainsFunc(kinds, func(k *kind) bool { return k.gpu.IsPart() }) {
+	if slices.ContainsFunc(kinds, func(k *nodeKind) bool { return k.gpu.IsPart() }) {
 		hint = cmp.Or(hint, errors.New("GPU slices and shared GPUs cannot be combined"))
 	}
 	l, err := Fit(m, s.pools(kinds), wish)
@@ -119,19 +119,21 @@ func (s survey) place(m *model.Model, wish Wish) (Layout, []gpulabels.Term, erro
 
 // withoutSmallShares is for GPUs that have the GPUMemory, but of which MPS gives an engine less. They count only if no GPU gives
 // it all, and a share holds the model. Otherwise the user means whole GPUs, which an autoscaler may add.
-func (s survey) withoutSmallShares(m *model.Model, kinds []*kind, wish Wish) []*kind {
-	large := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return k.gpu.MiB > 0 && s.memoryOf(k) < gpulabels.LeastShare*s.GPUMemory })
+func (s nodeFinder) withoutSmallShares(m *model.Model, kinds []*nodeKind, wish Constraints) []*nodeKind {
+	large := slices.DeleteFunc(slices.Clone(kinds), func(k *nodeKind) bool {
+		return k.gpu.MiB > 0 && s.memoryOf(k) < gpulabels.MinReportedMemoryFraction*s.GPUMemory
+	})
 	if len(large) > 0 || len(kinds) == 0 {
 		return large
 	}
-	if l, err := Fit(m, s.pools(kinds), wish); err != nil || !l.Holds(m, cmp.Or(wish.Context, leastContext)) {
+	if l, err := Fit(m, s.pools(kinds), wish); err != nil || !l.FitsRequest(m, cmp.Or(wish.Context, leastContext)) {
 		return nil
 	}
 	return kinds
 }
 
 // withAssumed adds the kinds of nodes that an autoscaler would create, if kinds is empty or a flavor has no nodes.
-func (s survey) withAssumed(kinds []*kind) ([]*kind, error) {
+func (s nodeFinder) withAssumed(kinds []*nodeKind) ([]*nodeKind, error) {
 	switch {
 	case s.Queue != nil:
 		assumed, whyNone := s.assumeInQueue(len(kinds) > 0)
@@ -146,11 +148,11 @@ func (s survey) withAssumed(kinds []*kind) ([]*kind, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []*kind{assumed}, nil
+	return []*nodeKind{assumed}, nil
 }
 
 // assumedClass returns the DeviceClass of nodes that do not exist yet, or "" if they would use a device plugin.
-func (s survey) assumedClass() string {
+func (s nodeFinder) assumedClass() string {
 	if s.assumesDRA(s.nodes) {
 		return devices.ClassGPU
 	}
@@ -158,14 +160,14 @@ func (s survey) assumedClass() string {
 }
 
 // assume returns nodes that an autoscaler would add. GPUMemory or the NodeSelector must say which GPUs they have.
-func (s survey) assume() (*kind, error) {
+func (s nodeFinder) assume() (*nodeKind, error) {
 	resource, selector := cmp.Or(s.Resource, NVIDIA), labels.Set(s.NodeSelector)
 	gpu := gpulabels.Read(resource, selector)
 	switch stated := float64(gpu.MiB) * mib; {
-	case stated > 0 && stated < gpulabels.LeastShare*s.GPUMemory:
+	case stated > 0 && stated < gpulabels.MinReportedMemoryFraction*s.GPUMemory:
 		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
 	case stated > 0 || s.GPUMemory > 0:
-		return &kind{resource: resource, gpu: gpu, deviceType: deviceType{class: s.assumedClass()}}, nil
+		return &nodeKind{resource: resource, gpu: gpu, deviceType: deviceType{class: s.assumedClass()}}, nil
 	}
 	which := "no node"
 	if len(selector) > 0 {
@@ -181,7 +183,7 @@ func (s survey) assume() (*kind, error) {
 var ErrNoGPUs = errors.New("add --cpu to run a small model without a GPU, or --gpu-memory if an autoscaler adds such nodes")
 
 // pools returns those of each kind alone, and those in which larger kinds help a kind to hold many replicas.
-func (s survey) pools(kinds []*kind) (pools []Pool) {
+func (s nodeFinder) pools(kinds []*nodeKind) (pools []Pool) {
 	for i, k := range kinds {
 		pool := s.poolOf(k)
 		if len(k.nodes) == 0 {
@@ -192,7 +194,7 @@ func (s survey) pools(kinds []*kind) (pools []Pool) {
 		pools = append(pools, pool.byGPUsPerNode(pool.open)...)
 		if len(pool.open) < len(k.nodes) {
 			closed := pool
-			closed.IsClosed = true
+			closed.NeedsUnavailableNodes = true
 			pools = append(pools, closed.byGPUsPerNode(k.gpusOfNodes(func(*corev1.Node) bool { return true }))...)
 		}
 		if len(pool.open) > 0 && k.gpu.MiB > 0 {
@@ -203,17 +205,17 @@ func (s survey) pools(kinds []*kind) (pools []Pool) {
 }
 
 // poolOf leaves GPUsPerNode and Nodes to the caller.
-func (s survey) poolOf(k *kind) Pool {
+func (s nodeFinder) poolOf(k *nodeKind) Pool {
 	memory := s.memoryOf(k)
 	selectsGeneration := k.class != "" && len(k.nodes) == 0 // See assumedConditions.
 	return Pool{
-		Resource: k.resource, Memory: min(memory, cmp.Or(s.GPUMemory, memory)), GPU: k.gpu, kinds: []*kind{k}, open: k.gpusOfNodes(isOpen),
-		LacksKernels: s.lacksKernels(k.gpu), IsDoubtful: s.isDoubtful(k.resource, k.gpu) && !selectsGeneration, Claim: Claim{Class: k.class},
+		Resource: k.resource, Memory: min(memory, cmp.Or(s.GPUMemory, memory)), GPU: k.gpu, kinds: []*nodeKind{k}, open: k.gpusOfNodes(isOpen),
+		LacksKernels: s.lacksKernels(k.gpu), MayLackKernels: s.isDoubtful(k.resource, k.gpu) && !selectsGeneration, Claim: DeviceClaim{Class: k.class},
 		hardware: &s.Hardware,
 	}
 }
 
-func (k *kind) gpusOfNodes(counts func(*corev1.Node) bool) (gpus []int) {
+func (k *nodeKind) gpusOfNodes(counts func(*corev1.Node) bool) (gpus []int) {
 	for _, node := range k.nodes {
 		if counts(node) {
 			gpus = append(gpus, k.gpusOf(node))
@@ -243,7 +245,7 @@ func (p Pool) unjoined() Pool {
 }
 
 // widened adds one other kind after the other to a pool. A replica stays on one node, so that all of its GPUs are equal.
-func (s survey) widened(p Pool, others []*kind) (pools []Pool) {
+func (s nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
 	first, taken := p.kinds[0], map[string][]*devices.Device{}
 	s.take(first, taken)
 	for _, k := range others {
@@ -261,7 +263,7 @@ func (s survey) widened(p Pool, others []*kind) (pools []Pool) {
 
 // take returns how many GPUs of a kind each schedulable node can provide in addition to the devices in taken, and adds those GPUs to
 // taken. This avoids counting memory twice with dynamic MIG, where slices of different kinds overlap.
-func (s survey) take(k *kind, taken map[string][]*devices.Device) (open []int) {
+func (s nodeFinder) take(k *nodeKind, taken map[string][]*devices.Device) (open []int) {
 	if k.class == "" {
 		return k.gpusOfNodes(isOpen)
 	}

@@ -155,7 +155,7 @@ func TestPlace(t *testing.T) {
 		"the large GPUs are at zero":     {nodes: of{"L4", "GKE L4", "EKS L4 as a sum", "H100 MPS"}, gib: 60, memory: 80, want: "1 on []"},
 	} {
 		nodes := nodesOf(t, tt.nodes...)
-		l, terms, err := Place(weighing(tt.gib, tt.needs), nodes, Hardware{GPUMemory: tt.memory * GiB}, Wish{Replicas: tt.replicas})
+		l, terms, err := FitNodes(weighing(tt.gib, tt.needs), nodes, Hardware{GPUMemory: tt.memory * GiB}, Constraints{Replicas: tt.replicas})
 		var admitted []string
 		for i := range nodes {
 			if admits(l, terms, &nodes[i]) {
@@ -175,7 +175,7 @@ func TestSelectorLetsAnAutoscalerAddNodes(t *testing.T) {
 		running, added := &nodes[1], &nodes[2]
 		running.Labels["nvidia.com/gpu.memory"], running.Labels["nvidia.com/gpu.replicas"] = "81559", "1"
 		for count, h := range map[int]Hardware{1: {GPUMemory: 80 * GiB}, 2: {}} {
-			l, terms, err := Place(weighing(60, 0), nodes[:count], h, Wish{})
+			l, terms, err := FitNodes(weighing(60, 0), nodes[:count], h, Constraints{})
 			if err != nil || !admits(l, terms, added) || admits(l, terms, &nodes[0]) {
 				t.Errorf("with %d nodes, %v must admit %s and not %s; the error is %v", count, terms, later, name, err)
 			}
@@ -190,7 +190,7 @@ type trial struct {
 	nodes    []corev1.Node
 	m        *model.Model
 	hardware Hardware
-	wish     Wish
+	wish     Constraints
 	layout   Layout
 	terms    []gpulabels.Term
 }
@@ -204,7 +204,7 @@ func TestSelectorKeepsItsPromises(t *testing.T) {
 		pick := func(values ...float64) float64 { return values[random.IntN(len(values))] }
 		tr := trial{
 			T: t, m: weighing(pick(2, 8, 17, 30, 60, 66, 130, 400), pick(0, 0, 9)),
-			hardware: Hardware{GPUMemory: pick(0, 0, 0, 24, 80) * GiB}, wish: Wish{Replicas: int(pick(1, 1, 3, 9))},
+			hardware: Hardware{GPUMemory: pick(0, 0, 0, 24, 80) * GiB}, wish: Constraints{Replicas: int(pick(1, 1, 3, 9))},
 		}
 		names := all
 		if tr.hardware.GPUMemory > 0 { // The flag would vouch for the silent machines.
@@ -217,7 +217,7 @@ func TestSelectorKeepsItsPromises(t *testing.T) {
 		tr.about = fmt.Sprintf("seed %d, %s for %d x %s on %q", seed, Size(tr.hardware.GPUMemory), tr.wish.Replicas, Size(tr.m.MemoryBytes), descriptions)
 		tr.nodes = nodesOf(t, descriptions...)
 		var err error
-		tr.layout, tr.terms, err = Place(tr.m, tr.nodes, tr.hardware, tr.wish)
+		tr.layout, tr.terms, err = FitNodes(tr.m, tr.nodes, tr.hardware, tr.wish)
 		if err != nil {
 			continue
 		}
@@ -235,7 +235,7 @@ func TestSelectorKeepsItsPromises(t *testing.T) {
 // holds reports whether the model starts with a layout on a machine.
 func (tr trial) holds(l Layout, on machine) bool {
 	l.Pool.Memory = (on.gib + 0.01) * GiB // The table is rounded down.
-	return l.Holds(tr.m, leastContext) && (!on.isPart || l.GPUs == 1)
+	return l.FitsRequest(tr.m, leastContext) && (!on.isPart || l.GPUs == 1)
 }
 
 func (tr trial) lacksKernels(on machine) bool {

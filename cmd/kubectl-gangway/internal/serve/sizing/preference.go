@@ -3,12 +3,12 @@ package sizing
 import "cmp"
 
 // prefer orders layouts, the best first. Size decides only among layouts with the same flaws.
-func (w Wish) prefer(a, b Layout) int {
+func (w Constraints) prefer(a, b Layout) int {
 	return cmp.Or(w.compareFlaws(a, b), cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs),
 		cmp.Compare(len(a.Pool.kinds), len(b.Pool.kinds)), cmp.Compare(a.Pool.Memory, b.Pool.Memory))
 }
 
-func (w Wish) compareFlaws(a, b Layout) int {
+func (w Constraints) compareFlaws(a, b Layout) int {
 	flawsOfB := w.flaws(b)
 	for i, hasFlaw := range w.flaws(a) {
 		switch {
@@ -23,13 +23,13 @@ func (w Wish) compareFlaws(a, b Layout) int {
 }
 
 // flaws has the gravest first.
-func (w Wish) flaws(l Layout) [9]bool {
+func (w Constraints) flaws(l Layout) [9]bool {
 	p := l.Pool
 	return [...]bool{
-		l.isUncovered, // Kueue probably does not admit the model.
-		p.IsAssumed,   // The nodes may never exist.
-		p.IsClosed,    // The model does not start now.
-		p.IsDoubtful,  // It may never start.
+		l.isUncovered,           // Kueue probably does not admit the model.
+		p.IsAssumed,             // The nodes may never exist.
+		p.NeedsUnavailableNodes, // The model does not start now.
+		p.MayLackKernels,        // It may never start.
 		!p.IsAssumed && l.Replicas() < w.Replicas,
 		len(l.Assignments) > 0 && l.quotaReplicas < w.Replicas,
 		p.GPU.MiB == 0,    // Only the user says how large the GPUs are.
@@ -47,8 +47,8 @@ func (l Layout) Replicas() int {
 	return pods / l.Nodes
 }
 
-// HasRoomForSurge reports whether the nodes could run one more than the given number of replicas. It returns false for shared GPUs,
+// HasCapacityForSurge reports whether the nodes could run one more than the given number of replicas. It returns false for shared GPUs,
 // because the new replica could get the GPU whose memory the old replica still uses.
-func (l Layout) HasRoomForSurge(replicas int) bool {
+func (l Layout) HasCapacityForSurge(replicas int) bool {
 	return l.Replicas() > replicas && !l.Pool.SharesMemory()
 }

@@ -23,7 +23,7 @@ import (
 // of the flavor's own nodeLabels.
 
 // placeInQueue prefers the queue's own quota to borrowed quota. If neither is enough, it returns the layout that more quota would allow.
-func (s survey) placeInQueue(m *model.Model, wish Wish) (l Layout, terms []gpulabels.Term, err error) {
+func (s nodeFinder) placeInQueue(m *model.Model, wish Constraints) (l Layout, terms []gpulabels.Term, err error) {
 	if s.Queue == nil {
 		return s.place(m, wish)
 	}
@@ -41,7 +41,7 @@ func (s survey) placeInQueue(m *model.Model, wish Wish) (l Layout, terms []gpula
 	if err != nil {
 		return Layout{}, nil, err
 	}
-	return l, s.withoutOtherFlavors(terms, l.Assignments, l.Pool.Members()), nil
+	return l, s.withoutOtherFlavors(terms, l.Assignments, l.Pool.MatchingNodes()), nil
 }
 
 // placeCPUInQueue returns the assignments whose nodes can run a model without GPUs, and terms that exclude the other flavors.
@@ -149,7 +149,7 @@ func (h Hardware) reaches(a flavors.Assignment, node *corev1.Node) bool {
 
 // assumeInQueue returns the kinds of nodes that an autoscaler would add for flavors without nodes. For a flavor without labels, it assumes
 // new nodes only if no existing nodes qualify. whyNone is the error to report if the caller ends up with no kinds.
-func (s survey) assumeInQueue(hasCandidates bool) (kinds []*kind, whyNone error) {
+func (s nodeFinder) assumeInQueue(hasCandidates bool) (kinds []*nodeKind, whyNone error) {
 	resource, class := cmp.Or(s.Resource, NVIDIA), s.assumedClass()
 	for _, a := range s.assignments(s.quotaName(resource, class)) {
 		ofFlavors := s

@@ -15,7 +15,7 @@ import (
 
 // selector returns terms that admit all nodes of a pool, and no GPU that is known to be worse. There are terms also
 // if all nodes are equal now, since other nodes can be added later.
-func (s survey) selector(p Pool) (terms []gpulabels.Term) {
+func (s nodeFinder) selector(p Pool) (terms []gpulabels.Term) {
 	for _, k := range p.kinds {
 		ofKind := []gpulabels.Term{nil}
 		switch {
@@ -36,32 +36,32 @@ func (s survey) selector(p Pool) (terms []gpulabels.Term) {
 }
 
 // leastMiB returns the memory that a GPU must report for the engine to start with the layout's flags.
-func (s survey) leastMiB(m *model.Model, l Layout, wish Wish) int {
+func (s nodeFinder) leastMiB(m *model.Model, l Layout, wish Constraints) int {
 	stated, memory := cmp.Or(l.Pool.GPU.MiB, int(s.GPUMemory/mib)), l.Pool.Memory
 	tokens, sequences := cmp.Or(wish.Context, leastContext), 0
 	if l.Settings.Sequences == 0 {
 		sequences = l.Sequences(m)
 	}
-	from := int(gpulabels.LeastShare * float64(stated))
-	if !l.Holds(m, tokens) {
+	from := int(gpulabels.MinReportedMemoryFraction * float64(stated))
+	if !l.FitsRequest(m, tokens) {
 		return from // The user insists, and a note says so.
 	}
 	// A claim also names the product, so its memory condition only has to rule out GPUs that are too small for the model. Accepting
 	// less memory is safe only if the estimate is reliable and the flags do not depend on the memory.
 	if l.Pool.UsesDRA() && !l.Pool.IsAssumed && l.Pool.GPU.MiB > 0 && m.Shape.IsKnown() && !m.Shape.IsGuess && sequences == 0 {
-		from = min(from, int(gpulabels.LeastShare*s.GPUMemory/mib))
+		from = min(from, int(gpulabels.MinReportedMemoryFraction*s.GPUMemory/mib))
 	}
 	full := s.memoryOf(l.Pool.kinds[0])
 	l.Settings.BatchTokens = l.BatchTokens() // Hold the batch size constant, so that the binary search is monotonic.
 	return from + sort.Search(stated-from, func(more int) bool {
 		l.Pool.Memory = min(memory, full*float64(from+more)/float64(stated))
-		return l.Holds(m, tokens) && l.startsWith(m, sequences)
+		return l.FitsRequest(m, tokens) && l.startsWith(m, sequences)
 	})
 }
 
 // withoutWorse narrows the term of a kind until it admits no node with a worse GPU or an obstacle. Nodes that are cordoned or
 // tainted count too, as do those whose device plugin is down, since all that can end.
-func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabels.GPU) bool) gpulabels.Term {
+func (s nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(gpulabels.GPU) bool) gpulabels.Term {
 	for i := range s.nodes {
 		node := &s.nodes[i]
 		_, offers := node.Status.Allocatable[k.resource]
@@ -89,7 +89,7 @@ func (s survey) withoutWorse(term gpulabels.Term, k *kind, isWorse func(gpulabel
 
 // traitsOf returns the labels that a term can use to exclude another node. It omits the memory labels if that node's GPU memory is so
 // similar that this kind's own GPUs could report the same amount later.
-func (k *kind) traitsOf(other *corev1.Node) []string {
+func (k *nodeKind) traitsOf(other *corev1.Node) []string {
 	traits := gpulabels.Traits(k.resource)
 	if k.gpu.MiB == 0 || !gpulabels.IsSimilar(gpulabels.OfNode(k.resource, other).MiB, k.gpu.MiB) {
 		return traits
@@ -100,7 +100,7 @@ func (k *kind) traitsOf(other *corev1.Node) []string {
 
 // excluding adds a requirement that all nodes of the kind meet, and another node does not. It uses the first of the keys
 // that tells the nodes apart.
-func (k *kind) excluding(other *corev1.Node, term gpulabels.Term, keys []string) gpulabels.Term {
+func (k *nodeKind) excluding(other *corev1.Node, term gpulabels.Term, keys []string) gpulabels.Term {
 	for _, key := range keys {
 		narrower := term.With(key, corev1.NodeSelectorOpExists)
 		if value, has := other.Labels[key]; has {

@@ -26,7 +26,7 @@ const (
 	S3     Scheme = "s3"
 	Google Scheme = "gs"
 	Azure  Scheme = "az"
-	Claim  Scheme = "pvc"
+	PVC    Scheme = "pvc"
 	Image  Scheme = "oci"
 )
 
@@ -104,7 +104,7 @@ func Parse(text string) (Source, error) {
 		return Source{}, errors.New("the URL contains quotes that the shell did not remove: enter it without them")
 	case slices.Contains(hubSchemes, s.Scheme):
 		return Source{}, nil
-	case !s.IsBucket() && s.Scheme != Claim && s.Scheme != Image:
+	case !s.IsBucket() && s.Scheme != PVC && s.Scheme != Image:
 		return Source{}, fmt.Errorf("the scheme %s:// is unknown: use %s, or the name of a model on Hugging Face", s.Scheme, Forms)
 	case start[2] != "//":
 		return Source{}, fmt.Errorf("the URL needs two slashes after %s: use %s", start[1]+":", Forms)
@@ -139,7 +139,7 @@ func checkCharacters(rest string) error {
 
 func (s Source) checkHolder() error {
 	switch s.Scheme {
-	case Claim:
+	case PVC:
 		if len(validation.IsDNS1123Subdomain(s.Holder)) > 0 {
 			return errors.New("the URL does not start with the name of a PersistentVolumeClaim: use a claim in the model's namespace, as in pvc://models/support-8b")
 		}

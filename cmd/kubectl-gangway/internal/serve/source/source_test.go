@@ -16,7 +16,7 @@ func TestURLs(t *testing.T) {
 		" S3://models/support@2/\r\n":            {Source{S3, "models", "support@2"}, "support@2"},
 		"gs://my_models":                         {Source{Google, "my_models", ""}, "my_models"},
 		"az://models/2026-01-01T10:00/Qwen2.5":   {Source{Azure, "models", "2026-01-01T10:00/Qwen2.5"}, "Qwen2.5"},
-		"pvc://models/my model":                  {Source{Claim, "models", "my model"}, "my-model"},
+		"pvc://models/my model":                  {Source{PVC, "models", "my model"}, "my-model"},
 		"oci://registry.example:5000/a/b:3":      {Source{Image, "registry.example:5000/a/b:3", ""}, "b"},
 		"oci://b:3" + sum:                        {Source{Image, "b:3" + sum, ""}, "b"},
 		"oci://registry.example/b" + sum + "//m": {Source{Image, "registry.example/b" + sum, "m"}, "b"},

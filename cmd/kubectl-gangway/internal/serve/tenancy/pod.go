@@ -21,8 +21,8 @@ import (
 func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) (corev1.Pod, error) {
 	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, GenerateName: "serve-"}, Spec: *podOf(ms).DeepCopy()}
 	if ms.Spec.Weights != nil {
-		weightsfetch.Give(&pod.Spec, weightsmount.Files{Spec: ms.Spec.Weights, Namespace: ms.Namespace}, "")
-		weightsfetch.RequestExpectedRoom(&pod.Spec, ms)
+		weightsfetch.AddWeights(&pod.Spec, weightsmount.Files{Spec: ms.Spec.Weights, Namespace: ms.Namespace}, "")
+		weightsfetch.RequestExpectedDiskSpace(&pod.Spec, ms)
 	}
 	var ranges corev1.LimitRangeList
 	err := c.List(ctx, &ranges, client.InNamespace(ms.Namespace))

@@ -52,7 +52,7 @@ func tryModel(ctx context.Context, c client.Client, change Change) error {
 
 // mayPass reports whether the cause can be a quota that other Pods are about to release. Quotas.check judges those.
 func mayPass(why string, change Change) bool {
-	return (change.Exists || TakesTurns(change.Model)) && (capacity.IsQuotaRefusal(why) || poddryrun.IsHidden(why))
+	return (change.Exists || UsesSwapping(change.Model)) && (capacity.IsQuotaRefusal(why) || poddryrun.IsHidden(why))
 }
 
 // wayPast returns advice for the words of the API server.

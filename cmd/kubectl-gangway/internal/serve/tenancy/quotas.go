@@ -41,7 +41,7 @@ func (q Quotas) check(change Change) error {
 	self := modelinfo.Of(ms).ID
 	q.limits = q.limits.Without(func(pod *corev1.Pod) bool { return change.Exists && capacity.OwnerOf(pod) == self })
 	// A model that takes turns sleeps until there is room, and Pods that the user cannot see may be the model's own.
-	mayGetAll := TakesTurns(ms) || change.Exists && !q.knowsPods
+	mayGetAll := UsesSwapping(ms) || change.Exists && !q.knowsPods
 	count := room.CountPods(ms)
 	for _, e := range q.exceeded(count) {
 		if mayGetAll {

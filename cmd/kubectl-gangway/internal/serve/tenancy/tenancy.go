@@ -28,10 +28,10 @@ type Change struct {
 }
 
 // Refusal says why the Pods would not be created, and what the user can do.
-type Refusal struct{ Namespace, Why, Way string }
+type Refusal struct{ Namespace, Why, Remedy string }
 
 func (r *Refusal) Error() string {
-	return fmt.Sprintf("namespace %s would reject the model's Pods: %s; %s", r.Namespace, r.Why, r.Way)
+	return fmt.Sprintf("namespace %s would reject the model's Pods: %s; %s", r.Namespace, r.Why, r.Remedy)
 }
 
 // Check returns a Refusal, or another error if the cluster cannot be asked. If admission could not try a Pod, unchecked says
@@ -59,8 +59,8 @@ func podOf(ms *workloadv1alpha1.ModelServing) *corev1.PodSpec {
 	return &ms.Spec.Template.Roles[0].EntryTemplate.Spec
 }
 
-// TakesTurns reports whether the model can wait for the room of another one.
-func TakesTurns(ms *workloadv1alpha1.ModelServing) bool {
+// UsesSwapping reports whether the model can wait for the room of another one.
+func UsesSwapping(ms *workloadv1alpha1.ModelServing) bool {
 	ref := ms.Spec.GatewayRef
-	return ref != nil && modelinfo.TakesTurns(ref.ScaleToZero)
+	return ref != nil && modelinfo.UsesSwapping(ref.ScaleToZero)
 }

@@ -57,8 +57,8 @@ func (c Change) Surge() []*corev1.Pod {
 	return c.Demands.AtFirst.Pods
 }
 
-// Judge returns notes, or a Refusal.
-func Judge(c Change, view capacity.View) (notes []string, refusal error) {
+// Analyze returns notes, or a Refusal.
+func Analyze(c Change, view capacity.View) (notes []string, refusal error) {
 	atEnd, atFirst := c.Demands.AtEnd, c.Demands.AtFirst
 	if len(atEnd.Pods) == 0 {
 		return nil, nil
@@ -66,7 +66,7 @@ func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 	if c.QuotaForReplica != "" && !c.AllowsDowntime {
 		return nil, c.refuse("for its quota: "+c.QuotaForReplica, "to stop the old Pods anyway", []string{"ask for a higher quota"})
 	}
-	if tenancy.TakesTurns(c.Model) { // Other models give way to only one replica.
+	if tenancy.UsesSwapping(c.Model) { // Other models give way to only one replica.
 		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(modelinfo.PodsPerGroup(&c.Model.Spec)))], room.Demand{}
 	}
 	explain := c.explainer(view)
@@ -130,12 +130,12 @@ func (c Change) selected(nodes []capacity.Node) []capacity.Node {
 
 // givesWay reports whether a Pod belongs to a model that takes turns with this model.
 func (c Change) givesWay(pod *corev1.Pod) bool {
-	if pod.Namespace != c.Model.Namespace || !tenancy.TakesTurns(c.Model) {
+	if pod.Namespace != c.Model.Namespace || !tenancy.UsesSwapping(c.Model) {
 		return false
 	}
 	return slices.ContainsFunc(c.Neighbours, func(m route.Input) bool {
 		id := modelinfo.NewID(m.Owner.Kind, m.Owner.Namespace, m.Owner.Name)
-		return pod.Labels[id.PodLabel()] == id.Name && modelinfo.TakesTurns(m.ScaleToZero)
+		return pod.Labels[id.PodLabel()] == id.Name && modelinfo.UsesSwapping(m.ScaleToZero)
 	})
 }
 

@@ -69,8 +69,8 @@ func TestChangeOfARunningModel(t *testing.T) {
 			view.Cluster = capacity.New(nodes, view.Pods)
 			view.Cluster.IsPartial = tt.hidden
 
-			notes, err := Judge(change, view)
-			refusal, _ := err.(Refusal) //nolint:errorlint // Judge wraps nothing.
+			notes, err := Analyze(change, view)
+			refusal, _ := err.(Refusal) //nolint:errorlint // Analyze wraps nothing.
 			for _, text := range [][2]string{{strings.Join(notes, ""), tt.note}, {string(refusal), tt.refusal}} {
 				if got, want := text[0], text[1]; !strings.Contains(got, want) || want == "" && got != "" {
 					t.Errorf("got %q, want %q", got, want)
@@ -93,12 +93,12 @@ func TestNewModelBesideAModelThatFillsALimit(t *testing.T) {
 	} {
 		view := capacity.View{Limits: capacity.NewLimits(rules, []corev1.Pod{*old})}
 		change := Change{Model: ms, Demands: OfNewModel(ms)}
-		notes, err := Judge(change, view)
+		notes, err := Analyze(change, view)
 		if text := strings.Join(notes, ""); err != nil || !strings.Contains(text, "must wait for its "+kind) || !strings.HasSuffix(text, ", or scale down ms/old") {
 			t.Errorf("beside a model that keeps the %s: %q, %v", kind, notes, err)
 		}
 		change.Neighbours = []route.Input{{Owner: route.Owner{Kind: workloadv1alpha1.ModelServingKind, Name: "old"}, ScaleToZero: turns}}
-		notes, err = Judge(change, view)
+		notes, err = Analyze(change, view)
 		if err != nil || len(notes) > 0 {
 			t.Errorf("beside a model that shares the %s: %q, %v", kind, notes, err)
 		}

@@ -41,7 +41,7 @@ const (
 )
 
 // decide has the rules for one targetRef, in their order.
-func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, result *policy.Result) decision {
+func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, result *policy.Result) decision {
 	ref := p.refs[index]
 	problem := func(reason gatewayv1.PolicyConditionReason, format string, args ...any) report.Problem {
 		return report.Newf(reason, format, args...).At(fmt.Sprintf("spec.targetRefs[%d]", index))
@@ -58,7 +58,7 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 	if what, exists := j.findSection(ref.target); !exists {
 		missing := problem(gatewayv1.PolicyReasonTargetNotFound,
 			"%s %s has no %s with the name %q; correct or remove sectionName", ref.Kind, ref.Name, what, ref.section)
-		if result.IsGuard {
+		if result.IsAccessPolicy {
 			return j.guardWithoutSection(p, ref.target, missing)
 		}
 		return decision{action: skip, problem: missing}
@@ -75,7 +75,7 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 		return decision{action: skip, problem: conflict}
 	}
 
-	if result.Invalid.Found() && result.IsGuard {
+	if result.Invalid.Found() && result.IsAccessPolicy {
 		return decision{action: closeRoutes, on: ref.target, problem: result.Invalid}
 	}
 	if result.IsPrivate {
@@ -90,18 +90,18 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 
 // displacedBy returns the policy that applies to a target in the place of p: the oldest one of its kind, even if that is invalid.
 // WasmPlugins displace nothing, so all of them apply.
-func (j *judge) displacedBy(p *subject, t target) (winner cluster.Ref, loses bool) {
+func (j *analyzer) displacedBy(p *subject, t target) (winner cluster.Ref, loses bool) {
 	oldest := j.oldestOn(p, t)
 	return cluster.Ref{Kind: p.name.Kind, NamespacedName: cluster.NameOf(oldest)}, policies.Displaces(oldest, p.Object)
 }
 
-func (j *judge) oldestOn(p *subject, t target) metav1.Object {
+func (j *analyzer) oldestOn(p *subject, t target) metav1.Object {
 	return j.contenders.Get(kindOnTarget{p.name.Kind, t})[0]
 }
 
 // guardWithoutSection decides about a guard whose rule or listener does not exist. It may have been renamed, and must then not
 // be served without the guard.
-func (j *judge) guardWithoutSection(p *subject, t target, missing report.Problem) decision {
+func (j *analyzer) guardWithoutSection(p *subject, t target, missing report.Problem) decision {
 	if !hasListeners(t.Ref) {
 		// Any rule of the route can be meant, so all are closed: an older CRD drops the names of rules.
 		return decision{action: closeRoutes, on: t.wholeObject(), problem: missing}

@@ -32,7 +32,7 @@ type Failure struct {
 // ForRule returns the policies of a rule of a route, which has a name or "". Policies conflict only on the same target, which
 // decide has settled. Those that are left apply on all levels, the widest first, so that a route cannot loosen those of its
 // Gateway. One that names several of the levels applies once.
-func (p *Policies) ForRule(l *listeners.Point, route cluster.Ref, rule string) (result OnRule) {
+func (p *Policies) ForRule(l *listeners.AttachPoint, route cluster.Ref, rule string) (result OnRule) {
 	if !l.IsHTTP() {
 		return OnRule{} // These policies handle requests. Connections get only those of their backends.
 	}
@@ -55,7 +55,7 @@ func (p *Policies) ForRule(l *listeners.Point, route cluster.Ref, rule string) (
 }
 
 // levelsOf returns the targets that the requests of a rule pass, the widest first.
-func levelsOf(l *listeners.Point, route cluster.Ref, rule string) []target {
+func levelsOf(l *listeners.AttachPoint, route cluster.Ref, rule string) []target {
 	levels := policies.Levels(l.Gateway, target{l.Parent, l.Name}.level(), target{route, rule}.level())
 	all := make([]target, len(levels))
 	for i, level := range levels {

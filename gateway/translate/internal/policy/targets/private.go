@@ -13,14 +13,14 @@ import (
 // reasonNoAuthentication is the reason of the condition Accepted of a private policy whose clients no policy finds.
 const reasonNoAuthentication = "NoAuthentication"
 
-func describeNoAuthentication(l *listeners.Point) string {
+func describeNoAuthentication(l *listeners.AttachPoint) string {
 	return fmt.Sprintf("allowedClients requires a policy that identifies the client, but on the listener %q of %s %s, neither this policy nor a higher-level one has apiKeys or jwt; "+
 		"add one of them to this policy or to the Gateway's TokenPolicy", l.Name, l.Parent.Kind, l.Parent.NamespacedName)
 }
 
 // listenerWithoutAuthentication returns a listener on which requests reach a target before any policy has found their client, or
 // nil. It is for the status, which cannot read the effects of other policies. ForRule closes the rules on such listeners.
-func (j *judge) listenerWithoutAuthentication(kind string, t target, gateway types.NamespacedName) *listeners.Point {
+func (j *analyzer) listenerWithoutAuthentication(kind string, t target, gateway types.NamespacedName) *listeners.AttachPoint {
 	authenticates := func(level target) bool {
 		contenders := j.contenders.Get(kindOnTarget{kind, level})
 		if len(contenders) == 0 {
@@ -40,16 +40,16 @@ func (j *judge) listenerWithoutAuthentication(kind string, t target, gateway typ
 }
 
 // listenersOf returns the listeners through which requests reach a target.
-func (j *judge) listenersOf(t target) (all []*listeners.Point) {
+func (j *analyzer) listenersOf(t target) (all []*listeners.AttachPoint) {
 	if a := j.Attachments.Routes.Get(t.Ref); a != nil {
-		for _, place := range a.Places {
-			all = append(all, place.Point)
+		for _, place := range a.Bindings {
+			all = append(all, place.AttachPoint)
 		}
 	}
 	if parent := j.parentNamed(t.Ref); parent != nil {
 		for _, l := range parent.Listeners {
 			if t.section == "" || t.section == l.Name {
-				all = append(all, l.Point)
+				all = append(all, l.AttachPoint)
 			}
 		}
 	}

@@ -44,7 +44,7 @@ var Groups = map[string]gatewayv1.Group{
 	cluster.ModelServing: workloadv1alpha1.GroupName, cluster.VLLMService: aiinfrav1alpha1.GroupName,
 }
 
-func (j *judge) kindNamed(name string) *policy.Kind {
+func (j *analyzer) kindNamed(name string) *policy.Kind {
 	i := slices.IndexFunc(j.Kinds, func(k policy.Kind) bool { return k.Name == name })
 	if i < 0 {
 		panic("the translator does not list the kind " + name)
@@ -52,7 +52,7 @@ func (j *judge) kindNamed(name string) *policy.Kind {
 	return &j.Kinds[i]
 }
 
-func (j *judge) read(name cluster.Ref, o metav1.Object) *subject {
+func (j *analyzer) read(name cluster.Ref, o metav1.Object) *subject {
 	_, fields := policies.Read(o)
 	p := &subject{Object: o, name: name, kind: j.kindNamed(name.Kind), isOwnTarget: fields.Self}
 	if p.isOwnTarget {
@@ -71,7 +71,7 @@ func (p *subject) names(t target) bool {
 }
 
 // gatewaysOf returns the Gateways that serve an object.
-func (j *judge) gatewaysOf(object cluster.Ref) []types.NamespacedName {
+func (j *analyzer) gatewaysOf(object cluster.Ref) []types.NamespacedName {
 	if a := j.Attachments.Routes.Get(object); a != nil {
 		return a.Gateways
 	}
@@ -86,7 +86,7 @@ func hasListeners(object cluster.Ref) bool {
 }
 
 // parentNamed returns nil if an object is not one of our Gateways or ListenerSets.
-func (j *judge) parentNamed(object cluster.Ref) *listeners.Parent {
+func (j *analyzer) parentNamed(object cluster.Ref) *listeners.Parent {
 	if !hasListeners(object) {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (j *judge) parentNamed(object cluster.Ref) *listeners.Parent {
 }
 
 // findSection returns what the section of a target should name, and whether that exists. A target without one does.
-func (j *judge) findSection(t target) (what string, exists bool) {
+func (j *analyzer) findSection(t target) (what string, exists bool) {
 	if t.section == "" {
 		return "", true
 	}

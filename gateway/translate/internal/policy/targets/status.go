@@ -17,8 +17,8 @@ import (
 const reasonPolicyNotEnforced = "PolicyNotEnforced"
 
 // ancestor returns an entry of the status of a policy. problem is that of one of its targets.
-func (j *judge) ancestor(p *subject, ref gatewayv1.ParentReference, gateway types.NamespacedName, problem report.Problem) gatewayv1.PolicyAncestorStatus {
-	verdict, generation := j.resultOf(objectOnGateway{gateway, p.name}).Verdict, p.GetGeneration()
+func (j *analyzer) ancestor(p *subject, ref gatewayv1.ParentReference, gateway types.NamespacedName, problem report.Problem) gatewayv1.PolicyAncestorStatus {
+	verdict, generation := j.resultOf(objectOnGateway{gateway, p.name}).StatusDetails, p.GetGeneration()
 	var accepted metav1.Condition
 	if refusal := cmp.Or(problem, verdict.Invalid); refusal.Found() {
 		accepted = report.False(gatewayv1.PolicyConditionAccepted, refusal, generation)
@@ -36,7 +36,7 @@ func (j *judge) ancestor(p *subject, ref gatewayv1.ParentReference, gateway type
 }
 
 // notServed returns the problem of a target without a Gateway.
-func (j *judge) notServed(p *subject, index int) report.Problem {
+func (j *analyzer) notServed(p *subject, index int) report.Problem {
 	if p.isOwnTarget {
 		return report.Newf(gatewayv1.PolicyReasonTargetNotFound, "No route of a Gateway refers to the %s; add it to a route's backendRefs", p.name.Kind)
 	}
@@ -86,10 +86,10 @@ func (p *Policies) ModelConditions(a *attachment.Attachment) []metav1.Condition 
 // failureOfModel relies on that the route of a model has one listener, and its rules the same policies and the same backend.
 func (p *Policies) failureOfModel(a *attachment.Attachment) *Failure {
 	r := a.Route
-	if len(a.Places) == 0 || len(r.Rules) == 0 {
+	if len(a.Bindings) == 0 || len(r.Rules) == 0 {
 		return nil
 	}
-	l := a.Places[0].Point
+	l := a.Bindings[0].AttachPoint
 	if failure := p.ForRule(l, r.Ref, r.Rules[0].Section).Failure; failure != nil || len(r.Backends) == 0 {
 		return failure
 	}

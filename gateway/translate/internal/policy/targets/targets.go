@@ -39,7 +39,7 @@ type Policies struct {
 	// effects have those on an object and its sections, the oldest policy first.
 	effects *memo.Table[objectOnGateway, []effect]
 	// detached are the guards of each Gateway whose listener does not exist, the oldest first.
-	detached *memo.Table[types.NamespacedName, []detachedGuard]
+	detached *memo.Table[types.NamespacedName, []detachedAccessPolicy]
 }
 
 // Outcome is all that follows from one policy.
@@ -52,7 +52,7 @@ type Outcome struct {
 	effects []effect
 	// known are the Filters that each Gateway gets. They apply only where an effect refers to them.
 	known    map[types.NamespacedName][]ir.Filter
-	detached []detachedGuard
+	detached []detachedAccessPolicy
 }
 
 // target is an object, or one of its listeners, rules or ports.
@@ -94,8 +94,8 @@ type effect struct {
 	authenticates, isPrivate bool
 }
 
-// detachedGuard is a guard that names a listener which does not exist.
-type detachedGuard struct {
+// detachedAccessPolicy is a guard that names a listener which does not exist.
+type detachedAccessPolicy struct {
 	origin
 	gateway types.NamespacedName
 	message string
@@ -110,8 +110,8 @@ type Input struct {
 	Controller  gatewayv1.GatewayController
 }
 
-// judge decides about policies. It only reads.
-type judge struct {
+// analyzer decides about policies. It only reads.
+type analyzer struct {
 	Input
 	// contenders have the policies of one kind that name a target, the oldest first.
 	contenders *memo.Table[kindOnTarget, []metav1.Object]
@@ -125,7 +125,7 @@ type kindOnTarget struct {
 
 // New adds the step.
 func New(in Input) *Policies {
-	j := &judge{Input: in}
+	j := &analyzer{Input: in}
 	j.contenders = memo.Group(in.Cluster.Policies, policies.CompareAge, func(name cluster.Ref, o metav1.Object, put func(kindOnTarget, metav1.Object)) {
 		for _, ref := range j.read(name, o).refs {
 			if ref.isSupported {
@@ -149,8 +149,8 @@ func New(in Input) *Policies {
 			}
 		}
 	})
-	p.detached = memo.Group(p.Outcomes, func(a, b detachedGuard) int { return a.compare(b.origin) },
-		func(_ cluster.Ref, o *Outcome, put func(types.NamespacedName, detachedGuard)) {
+	p.detached = memo.Group(p.Outcomes, func(a, b detachedAccessPolicy) int { return a.compare(b.origin) },
+		func(_ cluster.Ref, o *Outcome, put func(types.NamespacedName, detachedAccessPolicy)) {
 			for _, d := range o.detached {
 				put(d.gateway, d)
 			}
@@ -164,7 +164,7 @@ func CompareFilters(a, b ir.Filter) int {
 }
 
 // translate returns what a policy becomes on a Gateway, or nil if it is gone.
-func (j *judge) translate(of objectOnGateway) *policy.Result {
+func (j *analyzer) translate(of objectOnGateway) *policy.Result {
 	o, kind := j.Cluster.Policies.Get(of.object), j.kindNamed(of.object.Kind)
 	if o == nil {
 		return nil
@@ -184,7 +184,7 @@ func (j *judge) translate(of objectOnGateway) *policy.Result {
 }
 
 // outcomeOf decides about each target of a policy, on each Gateway that serves it. It returns nil if the policy is not for us.
-func (j *judge) outcomeOf(p *subject) *Outcome {
+func (j *analyzer) outcomeOf(p *subject) *Outcome {
 	outcome := &Outcome{Issuers: map[types.NamespacedName][]policies.Issuer{}, known: map[types.NamespacedName][]ir.Filter{}}
 	// These have the first problem on each Gateway that serves a target, and on each that has served one.
 	serving, former := map[types.NamespacedName]report.Problem{}, map[types.NamespacedName]report.Problem{}
@@ -226,7 +226,7 @@ func (o *Outcome) add(d decision, from origin, gateway types.NamespacedName, res
 	switch d.action {
 	case apply:
 		for _, f := range result.Filters {
-			e.filters = append(e.filters, ir.FilterRef{Name: f.Name, Policy: f.Policy, Optional: !result.IsGuard})
+			e.filters = append(e.filters, ir.FilterRef{Name: f.Name, Policy: f.Policy, Optional: !result.IsAccessPolicy})
 		}
 		e.onBackend, e.authenticates, e.isPrivate = result.OnBackend, result.Authenticates, result.IsPrivate
 		if result.RemovesServers {
@@ -245,6 +245,6 @@ func (o *Outcome) add(d decision, from origin, gateway types.NamespacedName, res
 		o.known[gateway] = result.Filters
 	}
 	if d.isDetached {
-		o.detached = append(o.detached, detachedGuard{from, gateway, d.reported().Message})
+		o.detached = append(o.detached, detachedAccessPolicy{from, gateway, d.reported().Message})
 	}
 }

@@ -25,7 +25,7 @@ import (
 func byName(name string, kinds ...string) policy.Kind {
 	return policy.Kind{Name: name, Targets: kinds, Translate: func(_ *cluster.Cluster, p metav1.Object, _ types.NamespacedName) (result policy.Result) {
 		has := func(word string) bool { return strings.Contains(p.GetName(), word) }
-		result.Filters, result.IsGuard, result.Authenticates = []ir.Filter{{Name: "test"}}, has("guard") || has("keys"), has("keys")
+		result.Filters, result.IsAccessPolicy, result.Authenticates = []ir.Filter{{Name: "test"}}, has("guard") || has("keys"), has("keys")
 		result.IsPrivate = has("private")
 		if has("invalid") {
 			result.Invalid = report.New("Invalid", "it is invalid")
@@ -74,7 +74,7 @@ func TestPoliciesOfARule(t *testing.T) {
 		"a guard without its listener":  {[]string{token("guard", gateway+"/gone")}, "closed by guard"},
 	} {
 		p, a := attach(t, tc.policies...)
-		applying := p.ForRule(a.Places[0].Point, a.Route.Ref, "main")
+		applying := p.ForRule(a.Bindings[0].AttachPoint, a.Route.Ref, "main")
 		var got []string
 		for _, f := range applying.Filters {
 			got = append(got, path.Base(f.Policy))
@@ -119,7 +119,7 @@ func TestTheStatusOfAPrivatePolicySaysWhyItsRuleIsClosed(t *testing.T) {
 				}
 				p, a := attach(t, on("TokenPolicy", "keys", ofKeys), on("TokenPolicy", name, ofPrivate))
 				accepted := p.Outcomes.Get(cluster.NewRef("TokenPolicy", "demo", name)).Status[0].Conditions[0]
-				isClosed := p.ForRule(a.Places[0].Point, a.Route.Ref, "main").Failure != nil
+				isClosed := p.ForRule(a.Bindings[0].AttachPoint, a.Route.Ref, "main").Failure != nil
 				if accepted.Reason != want || isClosed != (want != "Accepted") || isClosed != strings.Contains(accepted.Message, "503") {
 					t.Errorf("keys on %s, %s on %s: closed is %t with %s (%s), want %s", ofKeys, name, ofPrivate, isClosed, accepted.Reason, accepted.Message, want)
 				}

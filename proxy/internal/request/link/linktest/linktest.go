@@ -44,7 +44,7 @@ func New(t testing.TB, settings ...string) *Bed {
 		Route:   compileRoute(t, settings),
 		Cluster: &routing.Cluster{Name: Cluster, Model: true},
 		Budget:  &body.Budget{Each: 1 << 20, Total: 16 << 20},
-		Next:    Answer(http.StatusOK, nil, ""),
+		Next:    Respond(http.StatusOK, nil, ""),
 		t:       t,
 	}
 	b.Table = &routing.Table{Clusters: map[string]*routing.Cluster{Cluster: b.Cluster}, Filters: map[string]*routing.Filter{}}
@@ -130,7 +130,7 @@ func (b *Bed) Send(l link.Func, r *http.Request) Result {
 		result.Sent = append(result.Sent, sent)
 		return b.Next(req, attempt, r)
 	}
-	chain := link.Chain{{Link: l, For: link.All}}
+	chain := link.Chain{{Middleware: l, For: link.All}}
 	result.Response, result.Err = chain.Configure(req.Config, record).Handle(req, r)
 	req.Body.Release() // As in a data plane, the body of the request is gone before that of the response is read.
 	if result.Err != nil {

@@ -20,8 +20,8 @@ func Post(target, text string) *http.Request {
 // Chat returns a request for a test to which the path and the body do not matter.
 func Chat() *http.Request { return Post("/v1/chat/completions", `{"model":"llama","messages":[]}`) }
 
-// Answer returns a server that always gives the same response. The header can be nil.
-func Answer(status int, header http.Header, text string) link.Handler {
+// Respond returns a server that always gives the same response. The header can be nil.
+func Respond(status int, header http.Header, text string) link.Handler {
 	if header == nil {
 		header = http.Header{}
 	}

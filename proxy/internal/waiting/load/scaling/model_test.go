@@ -90,7 +90,7 @@ func (m *model) control() {
 	for _, r := range m.roles {
 		wanted := r.rule(autoscale.Observation{
 			Time: time.Now(), Requests: total.InSequences()[r.name], Complete: total.Missing == "",
-			Replicas: r.replicas, Serving: len(r.serving(m.now)), NoRoom: r.replicas > m.gpus, Asleep: len(r.servers) == 0,
+			Replicas: r.replicas, Serving: len(r.serving(m.now)), LacksCapacity: r.replicas > m.gpus, ScaledToZero: len(r.servers) == 0,
 		}, m.exact)
 		r.replicas = min(max(1, wanted), m.maxReplicas)
 		servers := min(r.replicas, m.gpus)
@@ -192,7 +192,7 @@ func (m *model) compute(a *attempt, s *server, d time.Duration, then func()) {
 }
 
 func (m *model) finish(a *attempt) {
-	a.work.MeasureAnswer()
+	a.work.MeasureResponseTime()
 	a.work.EndCall(true)
 	m.open--
 	m.lastOpen = m.now

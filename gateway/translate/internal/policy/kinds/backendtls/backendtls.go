@@ -52,16 +52,16 @@ func translate(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, gateway types.
 	if len(p.Spec.Options) > 0 {
 		verdict.Ignored.Add("spec.options is not supported; remove it")
 	}
-	return policy.Result{Verdict: verdict, Effects: policy.Effects{OnBackend: change, RemovesServers: change.settings == nil}}
+	return policy.Result{StatusDetails: verdict, Effects: policy.Effects{OnBackend: change, RemovesServers: change.settings == nil}}
 }
 
-func readValidation(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, envoy bool) (encryption, policy.Verdict) {
+func readValidation(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, envoy bool) (encryption, policy.StatusDetails) {
 	v := &p.Spec.Validation
 	settings := &ir.BackendTLS{ServerName: string(v.Hostname)}
 	for _, name := range v.SubjectAltNames {
 		settings.SubjectAltNames = append(settings.SubjectAltNames, ir.SubjectAltName{Hostname: string(name.Hostname), URI: string(name.URI)})
 	}
-	var verdict policy.Verdict
+	var verdict policy.StatusDetails
 	if len(v.CACertificateRefs) == 0 {
 		if known := ptr.Deref(v.WellKnownCACertificates, ""); known != gatewayv1.WellKnownCACertificatesSystem {
 			verdict.Invalid = report.Newf(gatewayv1.PolicyReasonInvalid, "spec.validation.wellKnownCACertificates: %q is not supported; use System", known)

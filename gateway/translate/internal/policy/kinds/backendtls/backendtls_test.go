@@ -30,7 +30,7 @@ func TestABackendIsNeverReachedWithoutItsTLS(t *testing.T) {
 		result := Kind.Translate(cluster.New(), clustertest.Parse(t, clustertest.GatewayAPI("BackendTLSPolicy", "a", spec)).BackendTLSPolicies[0], types.NamespacedName{})
 		got := result.OnBackend.Apply(policy.Backend{Backend: ir.Backend{Protocol: tc.protocol}, Addresses: make([]ir.Endpoint, 1), FollowsTLSListener: tc.followsTLSListener})
 		if (got.TLS != nil) != tc.hasTLS || (got.Addresses != nil) != tc.hasServers || result.Invalid.Found() != (tc.validation == invalid) {
-			t.Errorf("%+v: got %+v with the verdict %+v", tc, got, result.Verdict)
+			t.Errorf("%+v: got %+v with the verdict %+v", tc, got, result.StatusDetails)
 		}
 	}
 }

@@ -64,7 +64,7 @@ func translate(c *cluster.Cluster, s *gangwayv1alpha1.AIService, gateway types.N
 }
 
 func unresolved(reason, message string) policy.Result {
-	return policy.Result{Verdict: policy.Verdict{Unresolved: report.New(reason, message), Invalid: report.New(gatewayv1.PolicyReasonInvalid, message)}}
+	return policy.Result{StatusDetails: policy.StatusDetails{Unresolved: report.New(reason, message), Invalid: report.New(gatewayv1.PolicyReasonInvalid, message)}}
 }
 
 // endpointOf returns a URL, or the rule that it breaks. Only data planes can check the addresses of a name.

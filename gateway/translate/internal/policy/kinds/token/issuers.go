@@ -26,8 +26,8 @@ const (
 	reasonUnknownIssuer     = "UnknownIssuer"
 )
 
-// signIn is what becomes of spec.jwt.
-type signIn struct {
+// oidcConfig is what becomes of spec.jwt.
+type oidcConfig struct {
 	// issuers are for the data planes, and toFetch for the control plane.
 	issuers []tokenpolicy.Issuer
 	toFetch []policies.Issuer
@@ -35,7 +35,7 @@ type signIn struct {
 	problem report.Problem
 }
 
-func signInOf(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (s signIn) {
+func oidcConfigOf(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (s oidcConfig) {
 	listed, unknownIssuer := listedClients(&p.Spec)
 	for i := range p.Spec.JWT {
 		spec, path := &p.Spec.JWT[i], fmt.Sprintf("spec.jwt[%d]", i)
@@ -148,7 +148,7 @@ func withConsequence(problem report.Problem, fetched policies.KeySet) report.Pro
 
 // problemBeside returns the one problem that the status has room for, given the problem of the API keys. Either problem can
 // last, so the message has both.
-func (s signIn) problemBeside(ofKeys report.Problem) report.Problem {
+func (s oidcConfig) problemBeside(ofKeys report.Problem) report.Problem {
 	first, second := s.problem, ofKeys
 	if !first.Found() || !second.Found() {
 		return cmp.Or(first, second)

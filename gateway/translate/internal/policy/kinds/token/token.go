@@ -40,9 +40,9 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 	refuses := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
 	isolation, withoutKey := isolationFilters(c, &p.Spec, gateway)
 	guards := append(guardFilters(&p.Spec), isolation...)
-	result := policy.Result{Effects: policy.Effects{IsGuard: config.APIKeys || refuses || len(guards) > 0, Authenticates: config.APIKeys}}
+	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: config.APIKeys || refuses || len(guards) > 0, Authenticates: config.APIKeys}}
 	if withoutKey.Found() {
-		result.IsGuard, result.Invalid = true, withoutKey
+		result.IsAccessPolicy, result.Invalid = true, withoutKey
 	}
 	result.IsPrivate = config.AllowedClients != nil
 	var hashes []byte
@@ -63,7 +63,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 	case len(p.Spec.JWT) > 0:
 		result.Unresolved = unknownClient(p, nil)
 	}
-	tokens := signInOf(c, p)
+	tokens := oidcConfigOf(c, p)
 	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, tokens.problemBeside(result.Unresolved)
 	if result.IsPrivate {
 		config, hashes = tokenpolicy.CloseForEarlierReleases(config, hashes)
@@ -134,7 +134,7 @@ func apiKeys(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Ke
 
 // unknownClient checks the names of a policy that has its own clients. The step crosscheck does that for the others.
 func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) report.Problem {
-	if mistakes := tokenrules.UnknownClients(p, tokenrules.NewFinder(p, keys)); len(mistakes) > 0 {
+	if mistakes := tokenrules.UnknownClients(p, tokenrules.NewAuthenticator(p, keys)); len(mistakes) > 0 {
 		return report.New(conditions.ReasonUnknownClient, tokenrules.Message(mistakes))
 	}
 	return report.Problem{}

@@ -31,7 +31,7 @@ func TestOnlyAPolicyThatRefusesIsAGuard(t *testing.T) {
 		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", spec), clustertest.Manifest("v1", "Secret", "empty", "data: {}"))
 		c.Update(objects)
 		r := Kind.Translate(c, objects.Policies[0], types.NamespacedName{})
-		if got := (outcome{r.IsGuard, r.Authenticates, r.Invalid.Reason, r.Unresolved.Reason}); got != want {
+		if got := (outcome{r.IsAccessPolicy, r.Authenticates, r.Invalid.Reason, r.Unresolved.Reason}); got != want {
 			t.Errorf("%s: got %+v, want %+v", spec, got, want)
 		}
 	}
@@ -58,8 +58,8 @@ func TestANewGuardHasAFilterThatEarlierDataPlanesLack(t *testing.T) {
 		for _, f := range r.Filters[1:] {
 			got = append(got, f.Name)
 		}
-		if !slices.Equal(got, want) || r.IsGuard != (want != nil) {
-			t.Errorf("%s: got the filters %q and IsGuard %t, want %q", spec, got, r.IsGuard, want)
+		if !slices.Equal(got, want) || r.IsAccessPolicy != (want != nil) {
+			t.Errorf("%s: got the filters %q and IsGuard %t, want %q", spec, got, r.IsAccessPolicy, want)
 		}
 	}
 }

@@ -32,5 +32,5 @@ func usageAtRisk(c *tokenpolicy.Config, hasStore bool) report.Problem {
 		return report.Problem{}
 	}
 	return report.New(conditions.ReasonNoStore, "The Gateway has no rateLimitStore, so each proxy Pod grants each client the full budget "+
-		"and resets the amount spent when it restarts; "+conditions.StoreAdvice)
+		"and resets the amount spent when it restarts; "+conditions.ValkeyAdvice)
 }

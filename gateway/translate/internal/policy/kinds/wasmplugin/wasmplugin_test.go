@@ -37,7 +37,7 @@ func TestWasmPlugin(t *testing.T) {
 			Parameters: map[types.NamespacedName]map[string]string{gateway: {policies.PluginNamespaces: tc.namespaces, "proxy": tc.proxy}},
 			Plugins:    map[types.NamespacedName]*policies.Plugin{cluster.NameOf(p): &tc.loaded},
 		})
-		if got := translate(c, p, gateway); got.Invalid.Reason != string(tc.want) || got.IsGuard == tc.spec.FailOpen || tc.want == "" && len(got.Filters) != 1 {
+		if got := translate(c, p, gateway); got.Invalid.Reason != string(tc.want) || got.IsAccessPolicy == tc.spec.FailOpen || tc.want == "" && len(got.Filters) != 1 {
 			t.Errorf("%s: got %+v, want %q", name, got, tc.want)
 		}
 	}
