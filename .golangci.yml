@@ -69,7 +69,7 @@ linters:
             - github.com/gangway-serving/gangway/internal/
             - github.com/gangway-serving/gangway/plan
             - github.com/gangway-serving/gangway/webhooks/internal/firstpod
-            - github.com/gangway-serving/gangway/webhooks/internal/modelsize
+            - github.com/gangway-serving/gangway/webhooks/internal/maxsequences
             - golang.org/x/net/http/httpguts
             - gomodules.xyz/jsonpatch/v2
             - k8s.io/api/
@@ -86,7 +86,7 @@ linters:
             - "${base-path}/proxy/**"
             - "${base-path}/internal/{egress,gang,inference,wasm,wire}/**"
             - "${base-path}/gateway/{discovery,features,ir,store,translate,xds}/**"
-            - "${base-path}/gateway/internal/models/**"
+            - "${base-path}/gateway/internal/modelbackends/**"
             - "${base-path}/webhooks/{mutating,validating}/**"
             - "!$test"
           deny:
@@ -95,7 +95,7 @@ linters:
             - {pkg: github.com/gangway-serving/gangway/internal/kube, desc: no client of the Kubernetes API here}
             - {pkg: github.com/gangway-serving/gangway/internal/pki, desc: no client of the Kubernetes API here}
             - {pkg: github.com/gangway-serving/gangway/internal/command, desc: no client of the Kubernetes API here}
-            - {pkg: github.com/gangway-serving/gangway/internal/spec/adapters, desc: no client of the Kubernetes API here}
+            - {pkg: github.com/gangway-serving/gangway/internal/kube/scalingadapters, desc: no client of the Kubernetes API here}
         webhooks:
           files: ["${base-path}/webhooks/**"]
           deny:
@@ -133,7 +133,7 @@ linters:
         # A step of the translator imports only earlier ones. Each rule lists those that come before its step.
         translate-cluster:
           files: ["${base-path}/gateway/translate/internal/{memo,report}/**"]
-          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/cluster, desc: it is a later step}]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/objectindex, desc: it is a later step}]
         translate-listeners:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/listeners, desc: it is a later step}]
@@ -142,7 +142,7 @@ linters:
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/backends, desc: it is a later step}]
         translate-servers:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends}/**"]
-          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/servers, desc: it is a later step}]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/backendservers, desc: it is a later step}]
         translate-routes:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/routes, desc: it is a later step}]
@@ -160,7 +160,7 @@ linters:
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/crosscheck, desc: it is a later step}]
         translate-aliasguards:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
-          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/aliasguards, desc: it is a later step}]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/aliaspolicycheck, desc: it is a later step}]
         translate-hosts:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/hosts, desc: it is a later step}]
@@ -196,14 +196,14 @@ linters:
             - {pkg: github.com/gangway-serving/gangway/gateway, desc: data planes know only xDS}
             - {pkg: github.com/gangway-serving/gangway/plan, desc: data planes know only xDS}
         proxy-links:
-          files: ["${base-path}/proxy/internal/links/**", "!$test"]
+          files: ["${base-path}/proxy/internal/middleware/**", "!$test"]
           deny:
-            - {pkg: github.com/gangway-serving/gangway/proxy/internal/links/, desc: a link knows the request and no other link}
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/middleware/, desc: a link knows the request and no other link}
         # health, picking and waiting decide, each on the results of those before it. upstream connects them.
         proxy-health:
           files: ["${base-path}/proxy/internal/health/**"]
           deny:
-            - {pkg: github.com/gangway-serving/gangway/proxy/internal/picking, desc: health knows no balancer}
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/balancer, desc: health knows no balancer}
         proxy-picking:
           files: ["${base-path}/proxy/internal/{health,picking}/**"]
           deny:

@@ -7,7 +7,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/lru"
 
-	"github.com/gangway-serving/gangway/controllers/internal/share"
+	"github.com/gangway-serving/gangway/controllers/internal/intern"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -32,7 +32,7 @@ func shareMemory() toolscache.TransformFunc {
 		if labels := obj.GetLabels(); labels[names.LabelGroup] != "" {
 			key := template{reflect.TypeOf(in), obj.GetNamespace(), labels[names.LabelModelServing], labels[names.LabelRole], labels[names.LabelEntry]}
 			if similar, found := last.Get(key); found {
-				share.With(in, similar)
+				intern.With(in, similar)
 			}
 			last.Add(key, in)
 		}

@@ -28,7 +28,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/internal/claimtemplates"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceclaimtemplates,verbs=list;watch;patch;delete
@@ -50,7 +50,7 @@ type claimTemplateReconciler struct {
 
 func setupClaimTemplates(mgr ctrl.Manager, opts Options) error {
 	templates, err := addCache(mgr, opts.Namespaces, cache.Options{
-		DefaultLabelSelector: gather.HasLabel(naming.LabelClaimTemplateFor), DefaultTransform: cache.TransformStripManagedFields(),
+		DefaultLabelSelector: gather.HasLabel(podmeta.LabelClaimTemplateFor), DefaultTransform: cache.TransformStripManagedFields(),
 	})
 	if err != nil {
 		return err
@@ -159,7 +159,7 @@ func (r *claimTemplateReconciler) decide(ctx context.Context, namespace string, 
 		models    workloadv1alpha1.ModelServingList
 	)
 	all := []client.ListOption{client.InNamespace(namespace), client.UnsafeDisableDeepCopy}
-	ofModels := append(slices.Clone(all), client.HasLabels{naming.LabelModelServing})
+	ofModels := append(slices.Clone(all), client.HasLabels{podmeta.LabelModelServing})
 	// The models are read last, which leaves a rollback the least time to go unnoticed.
 	err := errors.Join(r.client.List(ctx, &pods, ofModels...), from.List(ctx, &revisions, ofModels...), from.List(ctx, &models, all...))
 	if err != nil {

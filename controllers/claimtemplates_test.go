@@ -18,17 +18,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/devices"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
 func claimTemplate(name, model string) *resourcev1.ResourceClaimTemplate {
-	template := nvidia.Template("", name, nvidia.ClaimSpec(devices.ClassGPU, 1))
+	template := nvidia.Template("", name, nvidia.ClaimSpec(dra.ClassGPU, 1))
 	if model != "" {
-		template.Labels = map[string]string{naming.LabelClaimTemplateFor: model}
+		template.Labels = map[string]string{podmeta.LabelClaimTemplateFor: model}
 	}
 	return template
 }

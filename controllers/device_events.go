@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
 // deviceEventsLifetime is how long Events are cached. It is shorter than the planners' polling interval, so that each poll sees new

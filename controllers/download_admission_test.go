@@ -16,9 +16,9 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -138,8 +138,8 @@ func TestWhatGangwayAddsIsAdmittedWhereTheEngineIs(t *testing.T) {
 					r.create(model)
 					r.endDownload(model, resolvedReport) // This creates the Job's Pod.
 					pod := r.admittedServer(model)
-					r.must(gangwaytesting.Equal(2, len(slices.DeleteFunc(slices.Clone(pod.InitContainers), func(c corev1.Container) bool { return !weightsfetch.IsAdded(c) }))))
-					if fetch := weightsfetch.Of(pod); fetch != nil {
+					r.must(gangwaytesting.Equal(2, len(slices.DeleteFunc(slices.Clone(pod.InitContainers), func(c corev1.Container) bool { return !initcontainer.IsAdded(c) }))))
+					if fetch := initcontainer.Of(pod); fetch != nil {
 						// The scheduler must know of the files, and the kubelet must not evict the Pod for them.
 						request, limit := fetch.Resources.Requests.StorageEphemeral().Value(), fetch.Resources.Limits.StorageEphemeral().Value()
 						r.must(gangwaytesting.Equal(true, request >= 16<<30 && (limit == 0 || limit > 16<<30)))

@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // +kubebuilder:rbac:groups=batch,resources=jobs,verbs=get;list;watch;create;update;delete
@@ -114,8 +114,8 @@ func (d *downloads) List(ctx context.Context, list client.ObjectList, opts ...cl
 func (d *downloads) LogTail(ctx context.Context, pod *corev1.Pod) string {
 	isRunning := func(c corev1.ContainerStatus) bool { return c.Name == weightsjob.Container && c.State.Running != nil }
 	container := weightsjob.Container
-	if weightsfetch.IsRunning(pod) {
-		container = weightsfetch.Container
+	if initcontainer.IsRunning(pod) {
+		container = initcontainer.Container
 	} else if !slices.ContainsFunc(pod.Status.ContainerStatuses, isRunning) {
 		return ""
 	}

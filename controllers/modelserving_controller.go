@@ -21,8 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/internal/disruptionmetrics"
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/admitted"
-	"github.com/gangway-serving/gangway/internal/spec/memory"
+	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/managermemory"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -46,8 +46,8 @@ type ModelServingReconciler struct {
 	own      *ownWrites
 	pace     *pace
 	memos    *memos
-	admitted *admitted.Tracker
-	memory   memory.Limit
+	admitted *admissionchanges.Tracker
+	memory   managermemory.Limit
 	reported *cache.Expiring
 	// hashes is Options.RevisionHashes.
 	hashes bool

@@ -23,16 +23,16 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/admissionchanges"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
+	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
+	"github.com/gangway-serving/gangway/internal/managermemory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -40,9 +40,9 @@ import (
 // +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceslices;deviceclasses;devicetaintrules;resourceclaims;resourceclaimtemplates,verbs=list
 
 // newMoveGate returns a gate that logs failed capacity checks. The gate caches a failure, so it is logged once for all models.
-func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
-	return &moveroom.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {
-		view, err := inventory.ReadSummary(ctx, mgr.GetAPIReader())
+func newMoveGate(mgr ctrl.Manager, opts Options) *movecheck.Gate {
+	return &movecheck.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {
+		view, err := nodeinventory.ReadSummary(ctx, mgr.GetAPIReader())
 		if err != nil {
 			mgr.GetLogger().Error(err, "Cannot check the cluster's capacity, so failing replicas restart in place until the next check")
 		}
@@ -50,7 +50,7 @@ func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
 	}}
 }
 
-func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admitted.Tracker, gangScheduler *schedulerObjects) error {
+func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admissionchanges.Tracker, gangScheduler *schedulerObjects) error {
 	indexer := mgr.GetFieldIndexer()
 	if err := gather.Index(context.Background(), indexer); err != nil {
 		return err
@@ -84,7 +84,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		own:      newOwnWrites(),
 		pace:     &pace{},
 		memos:    plans,
-		memory:   memory.Limit(opts.MemoryLimit),
+		memory:   managermemory.Limit(opts.MemoryLimit),
 		reported: utilcache.NewExpiring(),
 		hashes:   opts.RevisionHashes,
 	}

@@ -25,7 +25,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/internal/kube/scalingadapters"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
@@ -51,7 +51,7 @@ func (r *RoleScalingReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	if served, err := r.served(ctx); !served || err != nil {
 		return ctrl.Result{}, err
 	}
-	all, err := adapters.Of(ctx, r.client, req.NamespacedName)
+	all, err := scalingadapters.Of(ctx, r.client, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
@@ -125,7 +125,7 @@ func (r *RoleScalingReconciler) scale(ctx context.Context, ms *workloadv1alpha1.
 		return err
 	}
 	write := action.Action{Verb: action.Update, Object: ms, Reason: workloadv1alpha1.EventRoleScaled}
-	if err := r.client.Patch(ctx, ms, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(adapters.FieldManager)); err != nil {
+	if err := r.client.Patch(ctx, ms, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(scalingadapters.FieldManager)); err != nil {
 		return err
 	}
 	if ptr.Deref(ms.Spec.Template.Roles[c.Index].Replicas, 1) != c.To {

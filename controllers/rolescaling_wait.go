@@ -10,7 +10,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/internal/kube/scalingadapters"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
@@ -22,7 +22,7 @@ func (r *ModelServingReconciler) awaitsAdapter(ctx context.Context, ms *workload
 		return false
 	}
 	// Specs change rarely, and the cache of adapters may still be empty after a start.
-	all, err := adapters.Of(ctx, r.writer.Live, client.ObjectKeyFromObject(ms))
+	all, err := scalingadapters.Of(ctx, r.writer.Live, client.ObjectKeyFromObject(ms))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Roles are scaled without regard to RoleScalingAdapters")
 	}

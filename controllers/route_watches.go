@@ -24,7 +24,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/kube/claimants"
+	"github.com/gangway-serving/gangway/internal/kube/hostindex"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -199,7 +199,7 @@ func (r *routes) claimants(ctx context.Context, kind routed, obj client.Object) 
 	if ref == nil {
 		return nil
 	}
-	found, err := claimants.List(ctx, r.cache, gather.IndexClaim, ref.ClaimKey())
+	found, err := hostindex.List(ctx, r.cache, gather.IndexClaim, ref.ClaimKey())
 	if err != nil {
 		// A list from the cache fails only for an index that is not registered.
 		ctrl.LoggerFrom(ctx).Error(err, "list the objects on the host of a changed object")

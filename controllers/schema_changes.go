@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/gangway-serving/gangway/internal/admitted"
-	"github.com/gangway-serving/gangway/internal/kube/served"
+	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
 // writtenKinds are the kinds of other projects' CRDs that Gangway writes.
@@ -29,11 +29,11 @@ type schemaChange struct {
 
 // setupSchemaChanges has objects written once more after an upgrade of their CRD. A field that the old CRD has dropped looks
 // like one that an admission policy removes, so it would otherwise never be sent again.
-func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *admitted.Tracker) error {
+func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *admissionchanges.Tracker) error {
 	enqueue := func(_ context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[schemaChange]) {
 		change := schemaChange{Capability(e.ObjectNew.GetName()), e.ObjectNew.GetGeneration()}
 		if writtenKinds[change.of] != "" && change.generation != e.ObjectOld.GetGeneration() {
-			q.AddAfter(change, served.SchemaDelay) // Until then, API servers still drop the new fields.
+			q.AddAfter(change, crdwatch.SchemaDelay) // Until then, API servers still drop the new fields.
 		}
 	}
 	writeAgain := func(_ context.Context, change schemaChange) (ctrl.Result, error) {

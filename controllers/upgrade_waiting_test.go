@@ -18,7 +18,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // The models are those of TestRecordModelsThatWait in e2e. The new manager must keep their status and write no other
@@ -95,7 +95,7 @@ func (env *testEnv) endRequests(ms *workloadv1alpha1.ModelServing) {
 	route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: ms.Name}}
 	env.get(route)
 	env.get(ms)
-	report := servers.Read(route, ms.UID)
+	report := podreport.Read(route, ms.UID)
 	if report == nil || len(report.Draining) == 0 {
 		env.Fatalf("the route reports no drain: %v", route.Status)
 	}

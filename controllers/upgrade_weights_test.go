@@ -14,10 +14,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -72,7 +72,7 @@ func (env *testEnv) expectSamePodsAfterLoss(ms *workloadv1alpha1.ModelServing) {
 // whatRuns leaves out the token of the service account, which only a whole cluster mounts, and the script of a download.
 func whatRuns(pod *corev1.Pod) []any {
 	isToken := func(name string) bool { return strings.HasPrefix(name, "kube-api-access-") }
-	spec := weightsfetch.WithoutScript(*pod.Spec.DeepCopy())
+	spec := initcontainer.WithoutScript(*pod.Spec.DeepCopy())
 	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v corev1.Volume) bool { return isToken(v.Name) })
 	containers := slices.Concat(spec.InitContainers, spec.Containers)
 	for i := range containers {

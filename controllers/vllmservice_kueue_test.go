@@ -19,8 +19,8 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -90,7 +90,7 @@ func TestVLLMServiceJoinsAKueueQueue(t *testing.T) {
 	}
 
 	change(r, d, func(d *appsv1.Deployment) {
-		metav1.SetMetaDataAnnotation(&d.Spec.Template.ObjectMeta, naming.AnnotationRestartedAt, "now")
+		metav1.SetMetaDataAnnotation(&d.Spec.Template.ObjectMeta, podmeta.AnnotationRestartedAt, "now")
 	})
 	r.waitForTemplateQueue(d, "serving")
 	r.delete(old, client.GracePeriodSeconds(0))

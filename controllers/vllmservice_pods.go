@@ -15,8 +15,8 @@ import (
 
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
+	"github.com/gangway-serving/gangway/internal/pod/deletioncost"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -45,8 +45,8 @@ func keepSpecAndStatus(obj any) (any, error) {
 			kept.Labels[key] = value
 		}
 	}
-	if at, isSet := pod.Annotations[naming.AnnotationRestartedAt]; isSet { // A restart lets the Deployment change its queue.
-		kept.Annotations = map[string]string{naming.AnnotationRestartedAt: at}
+	if at, isSet := pod.Annotations[podmeta.AnnotationRestartedAt]; isSet { // A restart lets the Deployment change its queue.
+		kept.Annotations = map[string]string{podmeta.AnnotationRestartedAt: at}
 	}
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	kept.DeletionGracePeriodSeconds = pod.DeletionGracePeriodSeconds

@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/gangway-serving/gangway/internal/testing/manual"
+	"github.com/gangway-serving/gangway/internal/testing/docpages"
 )
 
 var (
@@ -121,7 +121,7 @@ func TestAllPagesAreListedOnce(t *testing.T) {
 		times[page]++
 	}
 	pages, _ := filepath.Glob("*/README.md") // The pattern is valid.
-	for _, page := range manual.Pages(t) {
+	for _, page := range docpages.Pages(t) {
 		pages = append(pages, page.Path)
 	}
 	for _, page := range pages {

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/gangway-serving/gangway/internal/testing/manual"
+	"github.com/gangway-serving/gangway/internal/testing/docpages"
 )
 
 // snippet is an object, or a part of one, that a page shows.
@@ -27,7 +27,7 @@ var manifestBlock = regexp.MustCompile("(?s)(?:```yaml|apply -f - <<'END')\n(.*?
 
 func readSnippets(t *testing.T) (all []snippet) {
 	t.Helper()
-	for _, page := range manual.Pages(t) {
+	for _, page := range docpages.Pages(t) {
 		for _, block := range manifestBlock.FindAllStringSubmatch(page.Text, -1) {
 			for document := range strings.SplitSeq(block[1], "\n---\n") {
 				s := snippet{page: page.Path}

@@ -17,7 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
@@ -136,7 +136,7 @@ func TestDRAModelLeavesABrokenGPUOnlyForAFreeDevice(t *testing.T) {
 		t.Run(reason, func(t *testing.T) {
 			p := newDRAPool(t)
 			p.addGPUNode(nvidia.L4, 1)
-			create(t, nvidia.Template(p.namespace, "gpu", nvidia.ClaimSpec(devices.ClassGPU, 1)))
+			create(t, nvidia.Template(p.namespace, "gpu", nvidia.ClaimSpec(dra.ClassGPU, 1)))
 			m := serveFragileModelIn(t, p.pool, corev1.DefaultSchedulerName, 1, p.specWithClaim())
 			p.addGPUNode(nvidia.L4, gpus)
 			if reason == workloadv1alpha1.ReasonNoCapacity {
@@ -166,7 +166,7 @@ func TestDRAModelLeavesAGPUThatCannotBePrepared(t *testing.T) {
 	const message = "Failed to prepare dynamic resources: DRA driver gpu.nvidia.com is not registered"
 	p := newDRAPool(t)
 	p.addGPUNode(nvidia.L4, 1)
-	create(t, nvidia.Template(p.namespace, "gpu", nvidia.ClaimSpec(devices.ClassGPU, 1)))
+	create(t, nvidia.Template(p.namespace, "gpu", nvidia.ClaimSpec(dra.ClassGPU, 1)))
 	m := serveFragileModelIn(t, p.pool, corev1.DefaultSchedulerName, 1, p.specWithClaim())
 	pod := &mustPods(t, m.ms, nil)[0]
 	create(t, &corev1.Event{

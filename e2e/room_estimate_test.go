@@ -18,7 +18,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -63,7 +63,7 @@ func judgeEstimate(p *pool, scheduler string, r *rand.Rand) (verdict capacity.Ve
 		ms.Spec.Template.Roles = append(ms.Spec.Template.Roles, roleOf(fmt.Sprint("role", i), int32(size), spec))
 		gang = append(gang, slices.Repeat([]*corev1.Pod{{Spec: spec}}, size)...)
 	}
-	found, err := inventory.Read(p.Context(), k8s, "")
+	found, err := nodeinventory.Read(p.Context(), k8s, "")
 	if err != nil {
 		p.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/manual"
+	"github.com/gangway-serving/gangway/internal/testing/docpages"
 )
 
 // Each sample becomes Ready without changes to the manifest. A VLLMService is only Available, because the cluster
@@ -114,7 +114,7 @@ func TestDocumentedManifestsAreAccepted(t *testing.T) {
 	}
 	fence := regexp.MustCompile("(?s)(?:```yaml|kubectl create -f - <<'END')\n(.*?)(?:END\n)?```")
 	found := 0
-	for _, page := range manual.Pages(t) {
+	for _, page := range docpages.Pages(t) {
 		switch page.Path {
 		case "gitops.md", "envoy.md", "flags.md":
 			continue // Their YAML is for Argo CD and Flux (tested in hack/chart), and for gangway-gateway.

@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/cluster"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // TestRecordModelsThatWait leaves models that wait for others: for a Pod to stop, for a new engine to load, for an
@@ -97,15 +97,15 @@ func stopForRequests(t *testing.T, ms *workloadv1alpha1.ModelServing) {
 		changeSpec(ms, "route 0")
 		ms.Spec.GatewayRef.MaxDrainSeconds = new(int32(600))
 	})
-	reportOnRoute(t, ms.Namespace, ms.Name, (&servers.Report{}).Condition())
+	reportOnRoute(t, ms.Namespace, ms.Name, (&podreport.Report{}).Condition())
 	waitReady(t, ms)
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { changeSpec(ms, "replicas 1") })
 	var drain string
 	waitPod(t, ms, "that is drained", func(p *corev1.Pod) bool {
-		drain = servers.DrainKey(p)
+		drain = podreport.DrainKey(p)
 		return drain != ""
 	})
-	report := &servers.Report{Draining: map[string]int{drain: 2}, Time: time.Now().UTC().Truncate(time.Second)}
+	report := &podreport.Report{Draining: map[string]int{drain: 2}, Time: time.Now().UTC().Truncate(time.Second)}
 	reportOnRoute(t, ms.Namespace, ms.Name, report.Condition())
 	waitStatus(t, ms, "the requests are awaited", func(s *workloadv1alpha1.ModelServingStatus) bool { return len(s.OpenRequests) == 1 })
 	waitUnchanged(t, ms)

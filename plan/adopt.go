@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -47,7 +47,7 @@ func expectedLabels(modelServing string, obj action.Object) (map[string]string, 
 		group, role, replica, _, ok := names.ParsePod(modelServing, name)
 		return map[string]string{names.LabelGroup: names.Group(modelServing, group), names.LabelRoleID: names.RoleReplica(role, replica)}, ok
 	default:
-		group, ok := naming.GroupOfGang(modelServing, name)
+		group, ok := podmeta.GroupOfGang(modelServing, name)
 		isMain := name == names.Group(modelServing, group)
 		return map[string]string{names.LabelGroup: names.Group(modelServing, group)}, ok && (isMain || !volcano.API.IsGang(obj))
 	}

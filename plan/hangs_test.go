@@ -11,18 +11,18 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/explain"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/hungengines"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 func (f *fixture) reportHung(pods ...string) {
-	r := servers.Report{Time: f.now}
+	r := podreport.Report{Time: f.now}
 	for _, name := range pods {
-		r.Hung = append(r.Hung, servers.Key(&f.pod(name).Pod))
+		r.Hung = append(r.Hung, podreport.Key(&f.pod(name).Pod))
 	}
 	f.report(r)
 }
@@ -119,7 +119,7 @@ func TestAHungEngineDoesNotGetItsOwnGracePeriod(t *testing.T) {
 
 func TestOnlyARecentReportOfThisEngineCounts(t *testing.T) {
 	for name, change := range map[string]func(*fixture){
-		"an old report": func(f *fixture) { f.now = f.now.Add(3 * servers.Renewal) },
+		"an old report": func(f *fixture) { f.now = f.now.Add(3 * podreport.Renewal) },
 		"another Pod":   func(f *fixture) { f.pod(drainedEntry).SetUID("new") },
 		"Ready again":   func(f *fixture) { f.pod(drainedEntry).NotReady(f.now).Ready(f.now.Add(time.Second)) },
 		"it loads again": func(f *fixture) {
@@ -265,7 +265,7 @@ func TestAReplacementThatHangsDoesNotWaitForItself(t *testing.T) {
 			hung := map[string][]string{"a-0": {drainedEntry}, "": {"ms-0-a-0-0", drainedEntry}}[c.unit]
 			for _, name := range hung {
 				f.pod(name).NotReady(f.now)
-				record := workloadv1alpha1.RecoveryStatus{Group: name[:len("ms-0")], RoleID: c.unit, Count: 1, LastExit: hang.Cause(name)}
+				record := workloadv1alpha1.RecoveryStatus{Group: name[:len("ms-0")], RoleID: c.unit, Count: 1, LastExit: hungengines.Cause(name)}
 				record.LastRecoveryTime.Time = f.now.Add(-5 * time.Minute)
 				f.ModelServing.Status.Recoveries = append(f.ModelServing.Status.Recoveries, record)
 			}

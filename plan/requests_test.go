@@ -13,7 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -32,18 +32,18 @@ func newReportedFixture(t *testing.T, changes ...specChange) *fixture {
 	t.Helper()
 	f := newRoutedFixture(t, changes...)
 	f.now = f.now.Truncate(time.Second).Add(time.Hour)
-	f.report(servers.Report{})
+	f.report(podreport.Report{})
 	return f
 }
 
-func (f *fixture) report(r servers.Report) {
+func (f *fixture) report(r podreport.Report) {
 	f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &r)
 }
 
 // reportAfter lets time pass, and reports the open requests of drainedEntry.
 func (f *fixture) reportAfter(d time.Duration, open int) {
 	f.now = f.now.Add(d)
-	f.report(servers.Report{Time: f.now, Draining: map[string]int{servers.DrainKey(&f.pod(drainedEntry).Pod): open}})
+	f.report(podreport.Report{Time: f.now, Draining: map[string]int{podreport.DrainKey(&f.pod(drainedEntry).Pod): open}})
 }
 
 func (f *fixture) startScaleDown() {
@@ -123,9 +123,9 @@ func TestDrainOutlastsOnlyAShortGapInTheReports(t *testing.T) {
 		"a data plane goes": {func(f *fixture) {
 			f.reportAfter(time.Minute, 1)
 			f.carryOut()
-			f.report(servers.Report{Time: f.now, Missing: "proxy-0", MissingSince: f.now})
+			f.report(podreport.Report{Time: f.now, Missing: "proxy-0", MissingSince: f.now})
 		}, 45 * time.Second},
-		"a data plane cannot report": {func(f *fixture) { f.report(servers.Report{Time: f.now, Missing: "proxy-0"}) }, 5 * time.Second},
+		"a data plane cannot report": {func(f *fixture) { f.report(podreport.Report{Time: f.now, Missing: "proxy-0"}) }, 5 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newReportedFixture(t)
@@ -147,7 +147,7 @@ func TestRequestsOfOneDataPlaneCountWhileAnotherIsMissing(t *testing.T) {
 	f := newReportedFixture(t)
 	f.startScaleDown()
 	f.now = f.now.Add(5 * time.Minute)
-	f.report(servers.Report{Time: f.now, Missing: "proxy-0", Draining: map[string]int{servers.DrainKey(&f.pod(drainedEntry).Pod): 1}})
+	f.report(podreport.Report{Time: f.now, Missing: "proxy-0", Draining: map[string]int{podreport.DrainKey(&f.pod(drainedEntry).Pod): 1}})
 	f.carryOut()
 }
 
@@ -241,7 +241,7 @@ func TestHangEndsTheWaitForRequests(t *testing.T) {
 	f := newReportedFixture(t)
 	f.startScaleDown()
 	entry := &f.pod(drainedEntry).Pod
-	f.report(servers.Report{Time: f.now, Draining: map[string]int{servers.DrainKey(entry): 1}, Hung: []string{servers.Key(entry)}})
+	f.report(podreport.Report{Time: f.now, Draining: map[string]int{podreport.DrainKey(entry): 1}, Hung: []string{podreport.Key(entry)}})
 	if got := writes(f.compute()); !slices.Contains(got, deleteEntry) {
 		t.Errorf("writes: %q", got)
 	}
@@ -322,12 +322,12 @@ func TestScalingUpTakesBackAUnitThatWaitsForRequests(t *testing.T) {
 			f := newReportedFixture(t, tc.change)
 			tc.scale(f, 1)
 			f.carryOut(writes(f.compute())...)
-			f.report(servers.Report{Time: f.now, Draining: map[string]int{servers.DrainKey(&f.pod(tc.entry).Pod): 1}})
+			f.report(podreport.Report{Time: f.now, Draining: map[string]int{podreport.DrainKey(&f.pod(tc.entry).Pod): 1}})
 			f.storeStatus(f.compute())
 			tc.scale(f, 2)
 			f.storeStatus(f.compute())
 			p := f.carryOut(writes(f.compute())...)
-			if st := p.Status; servers.DrainKey(&f.pod(tc.entry).Pod) != "" || st.Roles[0].ReadyReplicas != 2 || len(st.Removals)+len(st.OpenRequests)+len(st.Recoveries) > 0 {
+			if st := p.Status; podreport.DrainKey(&f.pod(tc.entry).Pod) != "" || st.Roles[0].ReadyReplicas != 2 || len(st.Removals)+len(st.OpenRequests)+len(st.Recoveries) > 0 {
 				t.Errorf("after %q, the status is %+v", writes(p), st)
 			}
 		})

@@ -9,9 +9,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
-	"github.com/gangway-serving/gangway/plan/internal/survey"
+	"github.com/gangway-serving/gangway/plan/internal/loadquery"
 )
 
 // serverStates are by the names of Pods.
@@ -20,15 +20,15 @@ type serverStates = map[string]demand.ServerState
 // answerSurvey answers the question of the next plan, if that asks one.
 func (f *fixture) answerSurvey(states serverStates) {
 	p := f.compute()
-	answer := &demand.Survey{Asked: servers.LoadQueryTime(p.Status.Conditions)}
+	answer := &demand.Survey{Asked: podreport.LoadQueryTime(p.Status.Conditions)}
 	if answer.Asked.IsZero() {
 		return
 	}
 	f.storeStatus(p)
 	for name, state := range states {
-		answer.Add(servers.Key(&f.pod(name).Pod), state)
+		answer.Add(podreport.Key(&f.pod(name).Pod), state)
 	}
-	report := servers.Read(f.Route.HTTPRoute, f.ModelServing.UID)
+	report := podreport.Read(f.Route.HTTPRoute, f.ModelServing.UID)
 	report.LoadQueryResult = answer
 	f.report(*report)
 }
@@ -89,11 +89,11 @@ func TestScaleDownUsesWhatTheGatewayKnows(t *testing.T) {
 			// The choice must last when the answer is gone.
 			for i := range 2 {
 				p := f.compute()
-				if got, asked := scaledDown(p), servers.LoadQueryTime(p.Status.Conditions); got != tc.want || !asked.IsZero() {
+				if got, asked := scaledDown(p), podreport.LoadQueryTime(p.Status.Conditions); got != tc.want || !asked.IsZero() {
 					t.Fatalf("plan %d removes %q and asks at %v, want %q and no question", i, got, asked, tc.want)
 				}
 				f.storeStatus(p)
-				f.report(servers.Report{})
+				f.report(podreport.Report{})
 			}
 		})
 	}
@@ -112,33 +112,33 @@ func TestScaleDownKeepsTheSurgeIfAnUpdatedGroupIsUnresponsive(t *testing.T) {
 	})
 	f.setImage(0, "v2")
 	f.Snapshot, f.now = reconcileUntilStable(t, f.Snapshot)
-	f.report(servers.Report{})
+	f.report(podreport.Report{})
 
 	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { setPartition(&ms.Spec, 0) })
 	f.setReplicas(2)
 	f.answerSurvey(serverStates{"ms-3-a-0-0": {Unresponsive: true}})
 	for i := range 2 {
 		p := f.compute()
-		got, asked := scaledDown(p), servers.LoadQueryTime(p.Status.Conditions)
+		got, asked := scaledDown(p), podreport.LoadQueryTime(p.Status.Conditions)
 		if got != "ms-3" || p.Status.SurgeReplicas != 1 || !asked.IsZero() {
 			t.Fatalf("plan %d removes %q with a surge of %d and asks at %v, want ms-3, a surge of 1 and no question", i, got, p.Status.SurgeReplicas, asked)
 		}
 		f.storeStatus(p)
-		f.report(servers.Report{})
+		f.report(podreport.Report{})
 	}
 }
 
 func TestScaleDownGoesOnWithoutAnAnswer(t *testing.T) {
 	f := newReportedFixture(t)
 	earlier := &demand.Survey{Asked: f.now.Add(-time.Minute)}
-	earlier.Add(servers.Key(&f.pod(drainedEntry).Pod), demand.ServerState{Work: 1})
-	f.report(servers.Report{LoadQueryResult: earlier})
+	earlier.Add(podreport.Key(&f.pod(drainedEntry).Pod), demand.ServerState{Work: 1})
+	f.report(podreport.Report{LoadQueryResult: earlier})
 	f.setReplicas(1)
-	for left := survey.Timeout; left > 0; left -= survey.Timeout / 2 {
+	for left := loadquery.Timeout; left > 0; left -= loadquery.Timeout / 2 {
 		if p := f.carryOut(); p.RequeueAfter != left {
 			t.Errorf("the next plan is in %s, want %s", p.RequeueAfter, left)
 		}
-		f.now = f.now.Add(survey.Timeout / 2)
+		f.now = f.now.Add(loadquery.Timeout / 2)
 	}
 	f.carryOut(unselect)
 }
@@ -147,7 +147,7 @@ func TestTheGatewayIsAskedOnlyIfThereIsAChoice(t *testing.T) {
 	for replicas, want := range []bool{false, true, false, false} {
 		f := newReportedFixture(t)
 		f.setReplicas(int32(replicas))
-		if asks := !servers.LoadQueryTime(f.compute().Status.Conditions).IsZero(); asks != want {
+		if asks := !podreport.LoadQueryTime(f.compute().Status.Conditions).IsZero(); asks != want {
 			t.Errorf("from 2 to %d replicas: asks is %t", replicas, asks)
 		}
 	}

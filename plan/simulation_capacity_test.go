@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -109,7 +109,7 @@ func (sim *simulation) expect(f []string) {
 	got := 0
 	for _, p := range sim.ownedPods() {
 		is := map[string]bool{"ready": isReady(p), "pods": p.DeletionTimestamp == nil, "requests": sim.getsRequests(p)}
-		is["standby"] = p.Annotations[servers.AnnotationStandby] != ""
+		is["standby"] = p.Annotations[podreport.AnnotationStandby] != ""
 		is["restarted"] = isReady(p) && p.Status.ContainerStatuses[0].RestartCount > 0
 		if is[f[0]] && strings.Contains(p.Name+" "+p.Spec.Containers[0].Image+" "+weightsOf(p), strings.Join(f[2:], " ")) {
 			got++

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -18,126 +18,126 @@ import (
 var (
 	// After an edit or an undo, a rollout replaces the Pods that fail requests within maxUnavailable, because they may still serve
 	// most requests. Only if the rollout stalls does Gangway ignore the budget, one unit at a time (docs/held-rollouts.md).
-	exceptUnblocking     = exceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
-	exceptCrashed        = exceptions.New("budget: the unit has crashed, so the rollout takes the place of its recovery")
-	exceptDoomedSurplus  = exceptions.New("budget: a group or its replacement has lost a Pod, so ServingGroupRecreate would delete it anyway")
-	exceptHung           = exceptions.New("budget: the unit's engine hangs")
-	exceptStranded       = exceptions.New("budget: the prefill or decode replica has no partner with its weights")
-	exceptStrandedLater  = exceptions.New("budget: a later step took the partner of another replica, which still counts")
-	exceptUpdating       = exceptions.New("budget: the unit has not been Ready since its in-place update began")
-	exceptScaledToZero   = exceptions.New("budget: the user has scaled all of the group's roles to zero")
-	exceptRepair         = exceptions.New("budget: the model was down when the rollout chose the unit")
-	exceptWasUnavailable = exceptions.New("budget: the unit was unavailable when an earlier pass chose it")
-	exceptLimitsChanged  = exceptions.New("budget: the size or limits of the unit's pool changed while the unit drained")
-	exceptUnseenFault    = exceptions.New("budget: another unit failed too late for the deciding pass to see it, and still counts")
-	exceptNoCapacity     = exceptions.New("budget: replicas of the role have no node or quota, and lower its minimum")
-	exceptFreshPair      = exceptions.New("budget: the group keeps only a pair that is too new or being evicted, so the budget for groups applies")
-	exceptOnlyPartner    = exceptions.New("budget: the role loses its only partner with the new weights, which is outdated too")
-	exceptOptionalRole   = exceptions.New("budget: minRoleReplicas is 0 for the role, so Gangway keeps no partners for it")
-	exceptDependency     = exceptions.New("budget: the role waits for an updated replica of its partners, so the budget for groups applies")
-	exceptThreeWeights   = exceptions.New("budget: the group has three sets of weights, so the budget for groups applies")
+	exceptUnblocking     = invariantexceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
+	exceptCrashed        = invariantexceptions.New("budget: the unit has crashed, so the rollout takes the place of its recovery")
+	exceptDoomedSurplus  = invariantexceptions.New("budget: a group or its replacement has lost a Pod, so ServingGroupRecreate would delete it anyway")
+	exceptHung           = invariantexceptions.New("budget: the unit's engine hangs")
+	exceptStranded       = invariantexceptions.New("budget: the prefill or decode replica has no partner with its weights")
+	exceptStrandedLater  = invariantexceptions.New("budget: a later step took the partner of another replica, which still counts")
+	exceptUpdating       = invariantexceptions.New("budget: the unit has not been Ready since its in-place update began")
+	exceptScaledToZero   = invariantexceptions.New("budget: the user has scaled all of the group's roles to zero")
+	exceptRepair         = invariantexceptions.New("budget: the model was down when the rollout chose the unit")
+	exceptWasUnavailable = invariantexceptions.New("budget: the unit was unavailable when an earlier pass chose it")
+	exceptLimitsChanged  = invariantexceptions.New("budget: the size or limits of the unit's pool changed while the unit drained")
+	exceptUnseenFault    = invariantexceptions.New("budget: another unit failed too late for the deciding pass to see it, and still counts")
+	exceptNoCapacity     = invariantexceptions.New("budget: replicas of the role have no node or quota, and lower its minimum")
+	exceptFreshPair      = invariantexceptions.New("budget: the group keeps only a pair that is too new or being evicted, so the budget for groups applies")
+	exceptOnlyPartner    = invariantexceptions.New("budget: the role loses its only partner with the new weights, which is outdated too")
+	exceptOptionalRole   = invariantexceptions.New("budget: minRoleReplicas is 0 for the role, so Gangway keeps no partners for it")
+	exceptDependency     = invariantexceptions.New("budget: the role waits for an updated replica of its partners, so the budget for groups applies")
+	exceptThreeWeights   = invariantexceptions.New("budget: the group has three sets of weights, so the budget for groups applies")
 )
 
 // Exceptions to the rule that no deletion or update cuts a request.
 var (
-	exceptBrokenReplica = exceptions.New("drain: the role replica has failed, so its requests may be lost anyway")
-	exceptRecovery      = exceptions.New("drain: a recovery does not wait for the Gateway's open requests")
-	exceptSilentGateway = exceptions.New("drain: the control plane has been silent for more than 40 seconds")
-	exceptDrainLimit    = exceptions.New("drain: the Pod has reached maxDrainSeconds")
-	exceptUpdateTimeout = exceptions.New("drain: the in-place update has missed its deadline")
+	exceptBrokenReplica = invariantexceptions.New("drain: the role replica has failed, so its requests may be lost anyway")
+	exceptRecovery      = invariantexceptions.New("drain: a recovery does not wait for the Gateway's open requests")
+	exceptSilentGateway = invariantexceptions.New("drain: the control plane has been silent for more than 40 seconds")
+	exceptDrainLimit    = invariantexceptions.New("drain: the Pod has reached maxDrainSeconds")
+	exceptUpdateTimeout = invariantexceptions.New("drain: the in-place update has missed its deadline")
 )
 
 // Exceptions to the order of a scale-down.
 var (
-	exceptUnresponsive = exceptions.New("scale-down: the unit hangs, fails requests or does not respond to the Gateway")
-	exceptDegraded     = exceptions.New("scale-down: the updated group has an unresponsive replica, and the outdated group is healthier")
-	exceptUnhealthy    = exceptions.New("scale-down: the unit has crashed, or is being updated in place")
-	exceptDoomed       = exceptions.New("scale-down: the group has lost a Pod, so ServingGroupRecreate would delete it anyway")
-	exceptUnpaired     = exceptions.New("scale-down: the prefill or decode replica has no working partner with its weights")
-	exceptKeptName     = exceptions.New("scale-down: a unit that has just become Ready stays, because no stable unit serves its name")
-	exceptDeletionCost = exceptions.New("scale-down: a deletion cost ranks the outdated unit above the updated one")
-	exceptRoleAtZero   = exceptions.New("scale-down: a role is at zero, so the updated unit does not prove the revision")
-	exceptKeptPartner  = exceptions.New("scale-down: the group has two sets of weights, and keeps old replicas as partners")
+	exceptUnresponsive = invariantexceptions.New("scale-down: the unit hangs, fails requests or does not respond to the Gateway")
+	exceptDegraded     = invariantexceptions.New("scale-down: the updated group has an unresponsive replica, and the outdated group is healthier")
+	exceptUnhealthy    = invariantexceptions.New("scale-down: the unit has crashed, or is being updated in place")
+	exceptDoomed       = invariantexceptions.New("scale-down: the group has lost a Pod, so ServingGroupRecreate would delete it anyway")
+	exceptUnpaired     = invariantexceptions.New("scale-down: the prefill or decode replica has no working partner with its weights")
+	exceptKeptName     = invariantexceptions.New("scale-down: a unit that has just become Ready stays, because no stable unit serves its name")
+	exceptDeletionCost = invariantexceptions.New("scale-down: a deletion cost ranks the outdated unit above the updated one")
+	exceptRoleAtZero   = invariantexceptions.New("scale-down: a role is at zero, so the updated unit does not prove the revision")
+	exceptKeptPartner  = invariantexceptions.New("scale-down: the group has two sets of weights, and keeps old replicas as partners")
 )
 
 // Exceptions to the limits on how far a version spreads.
 var (
-	exceptNoAlternative     = exceptions.New("spread: no other revision exists and has its weights")
-	exceptEmptyVersion      = exceptions.New("spread: the group would have no Pods on an earlier revision")
-	exceptHeldPair          = exceptions.New("spread: the rollout is held, but all of the replica's partners already have the new weights")
-	exceptComesBack         = exceptions.New("spread: the unit already had the version")
-	exceptStandIn           = exceptions.New("spread: the unit is a replacement replica, and has the version of its original")
-	exceptRoleHasNoNodes    = exceptions.New("spread: no replica of the role has a node")
-	exceptPendingInDownRole = exceptions.New("spread: the role is down, and only replicas that cannot be scheduled exceed the limit")
-	exceptFallbackLost      = exceptions.New("spread: another client has deleted the revisions that serve")
-	exceptRevisionUnknown   = exceptions.New("spread: no object shows the revision of the group below the partition")
-	exceptRepairedGroup     = exceptions.New("spread: no group with another version works, and the rollout replaces this group to repair it")
-	exceptAbandonedUpdate   = exceptions.New("spread: the group is replaced because its in-place update has another revision")
+	exceptNoAlternative     = invariantexceptions.New("spread: no other revision exists and has its weights")
+	exceptEmptyVersion      = invariantexceptions.New("spread: the group would have no Pods on an earlier revision")
+	exceptHeldPair          = invariantexceptions.New("spread: the rollout is held, but all of the replica's partners already have the new weights")
+	exceptComesBack         = invariantexceptions.New("spread: the unit already had the version")
+	exceptStandIn           = invariantexceptions.New("spread: the unit is a replacement replica, and has the version of its original")
+	exceptRoleHasNoNodes    = invariantexceptions.New("spread: no replica of the role has a node")
+	exceptPendingInDownRole = invariantexceptions.New("spread: the role is down, and only replicas that cannot be scheduled exceed the limit")
+	exceptFallbackLost      = invariantexceptions.New("spread: another client has deleted the revisions that serve")
+	exceptRevisionUnknown   = invariantexceptions.New("spread: no object shows the revision of the group below the partition")
+	exceptRepairedGroup     = invariantexceptions.New("spread: no group with another version works, and the rollout replaces this group to repair it")
+	exceptAbandonedUpdate   = invariantexceptions.New("spread: the group is replaced because its in-place update has another revision")
 )
 
 // Exceptions to the rules for evictions and recoveries.
 var (
-	exceptEvictsFailed = exceptions.New("eviction: the group serves only with replicas that have crashed or are being updated")
-	exceptLookalike    = exceptions.New("recovery: another replica of the role lost a Pod unobserved, and the two look alike")
-	exceptHiddenLoss   = exceptions.New("recovery: the deleted Pod is already stuck, and a new replica or an eviction hides the loss")
-	exceptMove         = exceptions.New("recovery: the replica keeps failing to start, and moves to another node")
-	exceptEscalation   = exceptions.New("recovery: the group has missed the deadline of an earlier recovery")
+	exceptEvictsFailed = invariantexceptions.New("eviction: the group serves only with replicas that have crashed or are being updated")
+	exceptLookalike    = invariantexceptions.New("recovery: another replica of the role lost a Pod unobserved, and the two look alike")
+	exceptHiddenLoss   = invariantexceptions.New("recovery: the deleted Pod is already stuck, and a new replica or an eviction hides the loss")
+	exceptMove         = invariantexceptions.New("recovery: the replica keeps failing to start, and moves to another node")
+	exceptEscalation   = invariantexceptions.New("recovery: the group has missed the deadline of an earlier recovery")
 )
 
 // Exceptions to the rules for creating Pods and PodGroups.
 var (
-	exceptPodGroupLost  = exceptions.New("create: another client deleted the PodGroup after the pass saw it")
-	exceptStaleGroup    = exceptions.New("create: the pass had not yet seen that the group's last Pods are terminating")
-	exceptStuckRevision = exceptions.New("create: the group's Pod with another revision is stuck in Terminating, and belongs to another replica")
-	exceptOnlyEvidence  = exceptions.New("create: only one Pod's label shows the revision of an incomplete group, so no client changes it")
-	exceptStuckPod      = exceptions.New("create: a replica that cannot terminate does not count toward maxSurge")
+	exceptPodGroupLost  = invariantexceptions.New("create: another client deleted the PodGroup after the pass saw it")
+	exceptStaleGroup    = invariantexceptions.New("create: the pass had not yet seen that the group's last Pods are terminating")
+	exceptStuckRevision = invariantexceptions.New("create: the group's Pod with another revision is stuck in Terminating, and belongs to another replica")
+	exceptOnlyEvidence  = invariantexceptions.New("create: only one Pod's label shows the revision of an incomplete group, so no client changes it")
+	exceptStuckPod      = invariantexceptions.New("create: a replica that cannot terminate does not count toward maxSurge")
 )
 
 // Exceptions to the checks at rest.
 var (
-	exceptSurveyPending     = exceptions.New("at rest: the status counts wait for a scale-down to choose its units")
-	exceptColdStart         = exceptions.New("at rest: no group serves, and the Gateway buffers requests instead of sending them to a new Pod")
-	exceptRoleSurge         = exceptions.New("at rest: an autoscaler misses a group whose first role has a surge")
-	exceptNameNeverRouted   = exceptions.New("at rest: the HTTPRoute has never had the Pod's name")
-	exceptOldNameAtZero     = exceptions.New("at rest: a model without Pods keeps its old name for a hold, a pause or a partition")
-	exceptNameAwaitsWeights = exceptions.New("at rest: an old name stays while the new weights download")
-	exceptHangUnreported    = exceptions.New("at rest: the engine hangs, but the control plane is silent")
-	exceptUnlabeledRevision = exceptions.New("at rest: an unused revision that lost its label is not deleted")
-	exceptProtectedGroup    = exceptions.New("progress: a pause or a partition keeps the group outdated")
-	exceptRoleRollout       = exceptions.New("progress: the rollout of the group's roles waits for a replica that has no node")
-	exceptQuotaAndGPUs      = exceptions.New("quota: GPUs are scarce too, so the quota alone does not decide what fits")
-	exceptQuotaInRollout    = exceptions.New("quota: groups of several revisions share it, and may differ in size")
-	exceptQuotaInPartition  = exceptions.New("quota: a group could come back with another revision, so it keeps its quota")
-	exceptQuotaKept         = exceptions.New("quota: the incomplete group has been Ready, so it keeps its quota")
+	exceptSurveyPending     = invariantexceptions.New("at rest: the status counts wait for a scale-down to choose its units")
+	exceptColdStart         = invariantexceptions.New("at rest: no group serves, and the Gateway buffers requests instead of sending them to a new Pod")
+	exceptRoleSurge         = invariantexceptions.New("at rest: an autoscaler misses a group whose first role has a surge")
+	exceptNameNeverRouted   = invariantexceptions.New("at rest: the HTTPRoute has never had the Pod's name")
+	exceptOldNameAtZero     = invariantexceptions.New("at rest: a model without Pods keeps its old name for a hold, a pause or a partition")
+	exceptNameAwaitsWeights = invariantexceptions.New("at rest: an old name stays while the new weights download")
+	exceptHangUnreported    = invariantexceptions.New("at rest: the engine hangs, but the control plane is silent")
+	exceptUnlabeledRevision = invariantexceptions.New("at rest: an unused revision that lost its label is not deleted")
+	exceptProtectedGroup    = invariantexceptions.New("progress: a pause or a partition keeps the group outdated")
+	exceptRoleRollout       = invariantexceptions.New("progress: the rollout of the group's roles waits for a replica that has no node")
+	exceptQuotaAndGPUs      = invariantexceptions.New("quota: GPUs are scarce too, so the quota alone does not decide what fits")
+	exceptQuotaInRollout    = invariantexceptions.New("quota: groups of several revisions share it, and may differ in size")
+	exceptQuotaInPartition  = invariantexceptions.New("quota: a group could come back with another revision, so it keeps its quota")
+	exceptQuotaKept         = invariantexceptions.New("quota: the incomplete group has been Ready, so it keeps its quota")
 )
 
 // Exceptions to the rules for Kueue.
 var (
-	exceptOldReplica = exceptions.New("Kueue: the Pod completes a running replica that was created before the queue label changed")
+	exceptOldReplica = invariantexceptions.New("Kueue: the Pod completes a running replica that was created before the queue label changed")
 	// The manager finds a new Workload only through its Pods. The garbage collector deletes it soon after those are gone.
-	exceptLeftoverWorkload = exceptions.New("Kueue: new Pods meet a Workload whose own Pods were deleted before the manager could adopt it")
-	exceptGroupTerminates  = exceptions.New("Kueue: the evicted Workload keeps its quota until the last Pod of its deleted group has stopped")
-	exceptAwaitsProof      = exceptions.New("Kueue: the Pods have a broken image, and are not replaced before the new revision has served")
-	exceptReservedNodes    = exceptions.New("Kueue: the Workload keeps the places of removed replicas, because their nodes stay reserved")
+	exceptLeftoverWorkload = invariantexceptions.New("Kueue: new Pods meet a Workload whose own Pods were deleted before the manager could adopt it")
+	exceptGroupTerminates  = invariantexceptions.New("Kueue: the evicted Workload keeps its quota until the last Pod of its deleted group has stopped")
+	exceptAwaitsProof      = invariantexceptions.New("Kueue: the Pods have a broken image, and are not replaced before the new revision has served")
+	exceptReservedNodes    = invariantexceptions.New("Kueue: the Workload keeps the places of removed replicas, because their nodes stay reserved")
 	// Kueue finishes an eviction only when it sees a Pod, and the group that has precedence may need that quota.
-	exceptUnfinishedEviction = exceptions.New("Kueue: the backoff ends with a Workload that still has its quota but gets no Pods")
-	exceptUnseenEviction     = exceptions.New("Kueue: the evicted Pod is gone or stuck, and the cached Workload does not show the eviction")
+	exceptUnfinishedEviction = invariantexceptions.New("Kueue: the backoff ends with a Workload that still has its quota but gets no Pods")
+	exceptUnseenEviction     = invariantexceptions.New("Kueue: the evicted Pod is gone or stuck, and the cached Workload does not show the eviction")
 )
 
 // Exceptions to the checks that only one generator makes.
 var (
-	exceptBrokenImage     = exceptions.New("forecast: it cannot know that an image is broken")
-	exceptAddedGroups     = exceptions.New("forecast: groups that are added during a rollout of roles serve before they are available")
-	exceptUnscheduledPods = exceptions.New("forecast: a surge group serves while its other Pods wait for nodes, which the forecast does not expect")
-	exceptGrowingGroups   = exceptions.New("forecast: the order of a rollout of roles depends on which group's added replicas start first")
-	exceptEmptyGroups     = exceptions.New("forecast: the change scales all running roles to zero, so no budget limits the rollout")
-	exceptRetainedReplica = exceptions.New("coordination: the other role keeps its last old replica for its callers")
-	exceptDrainInRollout  = exceptions.New("node drain: a rollout of groups may leave fewer complete groups")
+	exceptBrokenImage     = invariantexceptions.New("forecast: it cannot know that an image is broken")
+	exceptAddedGroups     = invariantexceptions.New("forecast: groups that are added during a rollout of roles serve before they are available")
+	exceptUnscheduledPods = invariantexceptions.New("forecast: a surge group serves while its other Pods wait for nodes, which the forecast does not expect")
+	exceptGrowingGroups   = invariantexceptions.New("forecast: the order of a rollout of roles depends on which group's added replicas start first")
+	exceptEmptyGroups     = invariantexceptions.New("forecast: the change scales all running roles to zero, so no budget limits the rollout")
+	exceptRetainedReplica = invariantexceptions.New("coordination: the other role keeps its last old replica for its callers")
+	exceptDrainInRollout  = invariantexceptions.New("node drain: a rollout of groups may leave fewer complete groups")
 )
 
 // podException is an exception together with the Pods that it covers in one check.
 type podException struct {
-	*exceptions.Exception
+	*invariantexceptions.Exception
 	covers func(*corev1.Pod) bool
 }
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 )
 
 var (
@@ -158,7 +158,7 @@ const maxSoakFailures = 10
 //
 //	go test ./plan -run TestSoak -soak=10m -timeout=0 -v
 func TestSoak(t *testing.T) {
-	exceptions.Report(t)
+	invariantexceptions.Report(t)
 	began, round, total, failures := time.Now(), *soakRound, uint64(0), 0
 	spent := make([]time.Duration, len(generators))
 	for ; (time.Since(began) < *soak || total < *soakSeeds) && failures < maxSoakFailures; round++ {

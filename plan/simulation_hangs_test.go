@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // freeze makes the engine of a Pod hang until it restarts. The Pod stays Ready, and its requests are lost.
@@ -38,7 +38,7 @@ func (sim *simulation) isReplicaFrozen(all []*corev1.Pod, member *corev1.Pod) bo
 func (sim *simulation) hungEngines() (keys []string) {
 	for _, p := range sim.ownedPods() {
 		if sim.isFrozen(p) && sim.getsRequests(p) {
-			keys = append(keys, servers.Key(p))
+			keys = append(keys, podreport.Key(p))
 		}
 	}
 	return keys

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -21,7 +21,7 @@ import (
 func (sim *simulation) contradict() {
 	// The second in which a drain began identifies it. A drain, a hold and a new edit cannot all happen within that second.
 	beganJustNow := func(p *corev1.Pod) bool {
-		return servers.DrainKey(p) != "" && sim.drainBegan(p).Equal(sim.timestamp().Time)
+		return podreport.DrainKey(p) != "" && sim.drainBegan(p).Equal(sim.timestamp().Time)
 	}
 	if slices.ContainsFunc(sim.ownedPods(), beganJustNow) {
 		sim.now = sim.now.Add(time.Second)
@@ -29,7 +29,7 @@ func (sim *simulation) contradict() {
 	for _, e := range sim.modelServing().Status.JudgedRevisions {
 		if e.Failure == nil {
 			evidence := workloadv1alpha1.RevisionFailure{Time: sim.timestamp(), Requests: 8, Contradictions: 5, Statuses: []int32{500}}
-			sim.gateway.failure = &servers.Failure{Comparison: servers.ComparisonKey(&e), Evidence: evidence}
+			sim.gateway.failure = &podreport.Failure{Comparison: podreport.ComparisonKey(&e), Evidence: evidence}
 		}
 	}
 	sim.reportRequests()

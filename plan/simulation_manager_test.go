@@ -12,10 +12,10 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/internal/pod/nodestate"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -68,7 +68,7 @@ type pass struct {
 	createdPodGroups map[string]bool
 	createdPods      []*corev1.Pod
 	// report is that of the Gateway in the snapshot; nil for none.
-	report *servers.Report
+	report *podreport.Report
 }
 
 type sequenceState struct {
@@ -155,7 +155,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
 	}
 	for _, name := range s.MissingRevisions() {
-		if rev, _ := naming.FindRevision(ms, name, m.sim.getRevision); rev != nil {
+		if rev, _ := podmeta.FindRevision(ms, name, m.sim.getRevision); rev != nil {
 			s.Revisions = append(s.Revisions, rev)
 		}
 	}

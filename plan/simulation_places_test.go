@@ -12,10 +12,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -40,11 +40,11 @@ func hasHostPath(p *corev1.Pod) bool {
 
 // startFetch runs the init container of a Pod that has got its node, and reports whether the other containers wait for it.
 func (sim *simulation) startFetch(p *gangwaytesting.PodWrapper) (waits bool) {
-	if weightsfetch.Of(&p.Spec) == nil {
+	if initcontainer.Of(&p.Spec) == nil {
 		return false
 	}
 	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: sim.timestamp()}}
-	p.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: weightsfetch.Container, State: running}}
+	p.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: initcontainer.Container, State: running}}
 	nodeHasFiles := hasHostPath(&p.Pod) && slices.Contains(sim.disks.folders, folderOn(&p.Pod))
 	if sim.disks.areSlow && !nodeHasFiles {
 		return true
@@ -64,13 +64,13 @@ func (sim *simulation) endFetch(p *gangwaytesting.PodWrapper, succeed bool) {
 	} else if hasHostPath(&p.Pod) {
 		sim.disks.folders = append(sim.disks.folders, folderOn(&p.Pod))
 	}
-	p.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: weightsfetch.Container, State: corev1.ContainerState{Terminated: end}, Ready: succeed}}
+	p.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: initcontainer.Container, State: corev1.ContainerState{Terminated: end}, Ready: succeed}}
 }
 
 // endFetches ends the downloads of Pods. Those that have failed are tried again.
 func (sim *simulation) endFetches(succeed bool) {
 	for _, pod := range sim.ownedPods() {
-		if weightsfetch.Status(pod) == nil || weightsfetch.HasFiles(pod) {
+		if initcontainer.Status(pod) == nil || initcontainer.HasFiles(pod) {
 			continue
 		}
 		sim.changeStatus(pod, func(p *gangwaytesting.PodWrapper) {
@@ -84,7 +84,7 @@ func (sim *simulation) endFetches(succeed bool) {
 
 // checkPlace checks that a new Pod requests its room, and prefers only nodes that have its files.
 func (sim *simulation) checkPlace(pod *corev1.Pod, w *workloadv1alpha1.WeightsSpec) {
-	fetch := weightsfetch.Of(&pod.Spec)
+	fetch := initcontainer.Of(&pod.Spec)
 	if (fetch == nil) != (w.ClaimName != "") {
 		sim.violate("wrong place: Pod %s has the init containers %v for %+v", pod.Name, pod.Spec.InitContainers, w)
 		return

@@ -12,11 +12,11 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/survey"
+	"github.com/gangway-serving/gangway/plan/internal/loadquery"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -266,7 +266,7 @@ func (sim *simulation) checkAtRest() {
 	sim.checkPrefillAtRest()
 	sim.checkStandbyAtRest()
 	sim.checkNamesAtRest()
-	if exceptSurveyPending.Applies(sim.now.Before(servers.LoadQueryTime(ms.Status.Conditions).Add(survey.Timeout))) {
+	if exceptSurveyPending.Applies(sim.now.Before(podreport.LoadQueryTime(ms.Status.Conditions).Add(loadquery.Timeout))) {
 		return
 	}
 	if reached := sim.reachedGroups(c); int(ms.Status.ServingReplicas) != reached {

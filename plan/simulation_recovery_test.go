@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -70,7 +70,7 @@ func (sim *simulation) observeFailures(p *pass) {
 	if !semanticallyEqual(p.observed.Status, p.plan.Status) {
 		return // The pass may fail to record what it has seen.
 	}
-	if !servers.LoadQueryTime(p.plan.Status.Conditions).IsZero() {
+	if !podreport.LoadQueryTime(p.plan.Status.Conditions).IsZero() {
 		return // The pass decides nothing, and the scale-down that it waits for may remove the failed replica.
 	}
 	for _, failed := range p.snapshot.Pods {

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -26,14 +26,14 @@ const (
 
 // ownGateway is the zero value until the step "gateway".
 type ownGateway struct {
-	report *servers.Report
+	report *podreport.Report
 	silent bool
 	// streams has the end of the last request of each Pod.
 	streams map[types.UID]time.Time
 	// frozen has the Pods whose engines hang, with the count of their restarts then.
 	frozen map[types.UID]int32
 	// failure is what the step "contradict" has shown.
-	failure *servers.Failure
+	failure *podreport.Failure
 }
 
 // withOwnGateway adds the steps of a Gateway to those of a cluster.
@@ -67,7 +67,7 @@ func (sim *simulation) gatewayStep(f []string) bool {
 		if sim.manager.pass != nil {
 			sim.finishPass()
 		}
-		*g = ownGateway{report: &servers.Report{}, streams: map[types.UID]time.Time{}, frozen: map[types.UID]int32{}}
+		*g = ownGateway{report: &podreport.Report{}, streams: map[types.UID]time.Time{}, frozen: map[types.UID]int32{}}
 	case "streams":
 		sim.openStreams(f[1])
 	case "report":
@@ -95,7 +95,7 @@ func (sim *simulation) openStreams(duration string) {
 	g := &sim.gateway
 	for _, p := range sim.ownedPods() {
 		_, confirmed := g.report.Left(p)
-		lags := isReady(p) && servers.DrainKey(p) != "" && !confirmed
+		lags := isReady(p) && podreport.DrainKey(p) != "" && !confirmed
 		if g.report != nil && (sim.getsRequests(p) || getsPrompts(p) || lags) && sim.now.Add(d).After(g.streams[p.UID]) {
 			g.streams[p.UID] = sim.now.Add(d)
 		}
@@ -108,9 +108,9 @@ func (sim *simulation) reportRequests() {
 	if g.report == nil || g.silent {
 		return
 	}
-	report := &servers.Report{Draining: map[string]int{}, Time: sim.now, Failure: g.failure}
+	report := &podreport.Report{Draining: map[string]int{}, Time: sim.now, Failure: g.failure}
 	for _, p := range sim.ownedPods() {
-		if key := servers.DrainKey(p); key != "" {
+		if key := podreport.DrainKey(p); key != "" {
 			report.Draining[key] = 0
 			if sim.now.Before(g.streams[p.UID]) {
 				report.Draining[key] = 1

@@ -8,15 +8,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/spec/nodestate"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/pod/nodestate"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // isOnStandby reports whether the Gateway has a Pod as a draining server. value is the serving label of the Pod's role.
 func isOnStandby(p *corev1.Pod, value string) bool {
-	return isReady(p) && p.Annotations[servers.AnnotationStandby] == value
+	return isReady(p) && p.Annotations[podreport.AnnotationStandby] == value
 }
 
 func (sim *simulation) isOnTerminatingNode(p *corev1.Pod) bool {

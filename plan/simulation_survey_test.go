@@ -8,13 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // survey answers the question of a scale-down. The servers have arbitrary work, and a third of them fail their requests just
 // then. Both follow from the question, so that a script needs no further step.
 func (sim *simulation) survey() *demand.Survey {
-	asked := servers.LoadQueryTime(sim.modelServing().Status.Conditions)
+	asked := podreport.LoadQueryTime(sim.modelServing().Status.Conditions)
 	if asked.IsZero() {
 		return nil
 	}
@@ -25,7 +25,7 @@ func (sim *simulation) survey() *demand.Survey {
 	for _, p := range sim.ownedPods() {
 		if sim.getsRequests(p) || getsPrompts(p) {
 			n := int(crc32.ChecksumIEEE([]byte(p.Name+asked.String())) % 30)
-			survey.Add(servers.Key(p), demand.ServerState{Work: n / 3, Unresponsive: n%3 == 0 || sim.isFrozen(p)})
+			survey.Add(podreport.Key(p), demand.ServerState{Work: n / 3, Unresponsive: n%3 == 0 || sim.isFrozen(p)})
 		}
 	}
 	return survey
@@ -34,9 +34,9 @@ func (sim *simulation) survey() *demand.Survey {
 // surveyed returns what a pass has heard of the server of a Pod.
 func (p *pass) surveyed(pod *corev1.Pod) demand.ServerState {
 	// A second scale-down within the same second uses the first one's response.
-	asked := cmp.Or(servers.LoadQueryTime(p.snapshot.ModelServing.Status.Conditions), p.startedAt.Truncate(time.Second))
+	asked := cmp.Or(podreport.LoadQueryTime(p.snapshot.ModelServing.Status.Conditions), p.startedAt.Truncate(time.Second))
 	if p.report == nil || !p.report.LoadQueryResult.Answers(asked) {
 		return demand.ServerState{}
 	}
-	return p.report.LoadQueryResult.Servers[servers.Key(pod)]
+	return p.report.LoadQueryResult.Servers[podreport.Key(pod)]
 }

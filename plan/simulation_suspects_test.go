@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // suspect reports enough evidence against one Pod of the revision that the Gateway is judging. Other Pods, and nil, are ignored.
@@ -15,20 +15,20 @@ func (sim *simulation) suspect(pod *corev1.Pod) {
 		return
 	}
 	sim.contradict()
-	sim.gateway.failure.Suspects = []servers.Suspect{{Pod: servers.Key(pod), Requests: 5, NewPodFailures: 5}}
+	sim.gateway.failure.Suspects = []podreport.Suspect{{Pod: podreport.Key(pod), Requests: 5, NewPodFailures: 5}}
 	sim.reportRequests()
 }
 
 func (sim *simulation) canBeSuspect(pod *corev1.Pod) bool {
 	judged := sim.modelServing().Status.JudgedRevisions
-	return servers.OpenComparison(judged) != "" && servers.PodsOf(judged[len(judged)-1]).Include(pod.Labels) &&
-		isEntry(pod) && pod.Spec.NodeName != "" && !servers.IsSuspect(judged, pod)
+	return podreport.OpenComparison(judged) != "" && podreport.PodsOf(judged[len(judged)-1]).Include(pod.Labels) &&
+		isEntry(pod) && pod.Spec.NodeName != "" && !podreport.IsSuspect(judged, pod)
 }
 
 // isSuspect reports whether a pass blames the role replica of a Pod.
 func (p *pass) isSuspect(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(p.snapshot.Pods, func(entry *corev1.Pod) bool {
-		return servers.IsSuspect(p.plan.Status.JudgedRevisions, entry) && entry.DeletionTimestamp == nil && unitOf(entry) == unitOf(pod)
+		return podreport.IsSuspect(p.plan.Status.JudgedRevisions, entry) && entry.DeletionTimestamp == nil && unitOf(entry) == unitOf(pod)
 	})
 }
 

@@ -16,7 +16,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -37,9 +37,9 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	case "sleep":
 		said[0].Status = metav1.ConditionTrue
 	case "withhold":
-		said = append(said, *turn.State{Withholds: true}.Condition())
+		said = append(said, *swapstate.State{Withholds: true}.Condition())
 	case "release":
-		said = append(said, *turn.State{StandbyNeeded: time.Unix(1, 0)}.Condition())
+		said = append(said, *swapstate.State{StandbyNeeded: time.Unix(1, 0)}.Condition())
 	}
 	r := s.Route.HTTPRoute.DeepCopy()
 	if r == nil {

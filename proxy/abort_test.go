@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 const (
@@ -63,7 +63,7 @@ func TestAnAnswerThatItsClientAbortsBlamesNoServer(t *testing.T) {
 	ejectsAtOnce := func(s *ir.Snapshot) { s.Backends[0].Balancing.Outliers.Failures = 1 }
 	opensOperatorPaths := func(s *ir.Snapshot) {
 		route := s.Tables[0].Hosts[0].Routes[0]
-		route.Filters = append(route.Filters, ir.FilterRef{Name: reach.Filter, Policy: reach.Rules{Open: reach.AllPaths}.Encode(), Optional: true})
+		route.Filters = append(route.Filters, ir.FilterRef{Name: routerules.Filter, Policy: routerules.Rules{Open: routerules.AllPaths}.Encode(), Optional: true})
 	}
 	t.Run("by an ID from the answer", func(t *testing.T) {
 		asked := make(chan struct{})

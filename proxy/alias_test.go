@@ -11,7 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -20,7 +20,7 @@ const withAliasChat = "models: [org/qwen, sql], aliases: [chat]"
 
 // addAlias adds a route for an alias before the others. Its backend must exist.
 func addAlias(s *ir.Snapshot, name, model, backend string) {
-	addModel(s, exactly(name), backend).Filters = []ir.FilterRef{{Name: reach.Filter, Policy: reach.Rules{Alias: name, Model: model}.Encode(), Optional: true}}
+	addModel(s, exactly(name), backend).Filters = []ir.FilterRef{{Name: routerules.Filter, Policy: routerules.Rules{Alias: name, Model: model}.Encode(), Optional: true}}
 }
 
 func TestServersGetTheModelOfAnAlias(t *testing.T) {

@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 const (
@@ -323,7 +323,7 @@ func TestAWebSocketToAModelIsAuditedWhenItOpens(t *testing.T) {
 
 func TestRejectDoesNotForwardAFormThatItHasNoMemoryToRead(t *testing.T) {
 	b := newAudited(t, snapshot(backend(t, http.HandlerFunc(replyAtNoon))), auditlog.Settings{OnFailure: auditlog.Reject})
-	others := b.limits.bodies.Pool().NewReservation(pool.Owner{}, nil)
+	others := b.limits.bodies.Pool().NewReservation(fairshare.Owner{}, nil)
 	defer others.Shrink(b.limits.bodies.Total)
 	for others.TryGrow(16 << 10) {
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
 // ServeBacklogs answers with what prefix-aware picking knows of the servers of the backend in the query parameter "backend".
@@ -30,7 +30,7 @@ func (p *Proxy) ServeBacklogs(w http.ResponseWriter, r *http.Request) {
 		writeList(w, config.Clusters[name].Loads())
 		return
 	}
-	asked := naming.Name{Model: r.URL.Query().Get("model"), Alias: r.URL.Query().Get("alias")}
+	asked := modelrenames.Name{Model: r.URL.Query().Get("model"), Alias: r.URL.Query().Get("alias")}
 	var servers []adminapi.Backlog
 	for _, e := range config.Clusters[name].Picker().Explain(asked) {
 		servers = append(servers, adminapi.Backlog{

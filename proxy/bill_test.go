@@ -15,7 +15,7 @@ import (
 	sdk "github.com/openai/openai-go/v3/responses"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
@@ -241,9 +241,9 @@ func TestTheRunningUsageIsAskedForOnlyWhereItCanMatter(t *testing.T) {
 
 func TestNoClientSeesTheRunningUsageOfAnEngine(t *testing.T) {
 	const options = `,"stream_options":{"continuous_usage_stats":true,"include_usage":true}`
-	for _, e := range []recorded.Engine{recorded.VLLM, recorded.SGLang, recorded.LlamaCpp} {
+	for _, e := range []enginerecordings.Engine{enginerecordings.VLLM, enginerecordings.SGLang, enginerecordings.LlamaCpp} {
 		calls := recordedCalls(t, e)
-		c := calls[slices.IndexFunc(calls, func(c recorded.Call) bool {
+		c := calls[slices.IndexFunc(calls, func(c enginerecordings.Call) bool {
 			return c.Path == "/v1/chat/completions" && strings.Contains(c.Request, options)
 		})]
 		b := newObserved(t, addTokenPolicy(snapshot(backend(t, c.Response)), keeping(t, chatPrices), "alice"))

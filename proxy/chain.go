@@ -3,104 +3,104 @@ package proxy
 import (
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/links/alias"
-	"github.com/gangway-serving/gangway/proxy/internal/links/allowed"
-	"github.com/gangway-serving/gangway/proxy/internal/links/auditing"
-	"github.com/gangway-serving/gangway/proxy/internal/links/auth"
-	"github.com/gangway-serving/gangway/proxy/internal/links/batch"
-	"github.com/gangway-serving/gangway/proxy/internal/links/budget"
-	"github.com/gangway-serving/gangway/proxy/internal/links/cachesalt"
-	"github.com/gangway-serving/gangway/proxy/internal/links/cors"
-	"github.com/gangway-serving/gangway/proxy/internal/links/fallback"
-	"github.com/gangway-serving/gangway/proxy/internal/links/gate"
-	"github.com/gangway-serving/gangway/proxy/internal/links/hashkey"
-	"github.com/gangway-serving/gangway/proxy/internal/links/hosted"
-	"github.com/gangway-serving/gangway/proxy/internal/links/keepalive"
-	"github.com/gangway-serving/gangway/proxy/internal/links/metering"
-	"github.com/gangway-serving/gangway/proxy/internal/links/mirror"
-	"github.com/gangway-serving/gangway/proxy/internal/links/openlimit"
-	"github.com/gangway-serving/gangway/proxy/internal/links/picker"
-	"github.com/gangway-serving/gangway/proxy/internal/links/plugins"
-	"github.com/gangway-serving/gangway/proxy/internal/links/policycheck"
-	"github.com/gangway-serving/gangway/proxy/internal/links/prefill"
-	"github.com/gangway-serving/gangway/proxy/internal/links/prompt"
-	"github.com/gangway-serving/gangway/proxy/internal/links/queueing"
-	"github.com/gangway-serving/gangway/proxy/internal/links/rank"
-	"github.com/gangway-serving/gangway/proxy/internal/links/requestid"
-	"github.com/gangway-serving/gangway/proxy/internal/links/resumable"
-	"github.com/gangway-serving/gangway/proxy/internal/links/retry"
-	"github.com/gangway-serving/gangway/proxy/internal/links/rewrite"
-	"github.com/gangway-serving/gangway/proxy/internal/links/session"
-	"github.com/gangway-serving/gangway/proxy/internal/links/share"
-	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
-	"github.com/gangway-serving/gangway/proxy/internal/links/timeout"
-	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
-	"github.com/gangway-serving/gangway/proxy/internal/links/usageoption"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/auditing"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/auth"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/budget"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/cachesalt"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/concurrencylimit"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/cors"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/dataparallelrank"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/endpointpicker"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/fallback"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/hashkey"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/keepalive"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/memoryaccount"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/metering"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/mirror"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/modelaccess"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/modelalias"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/pathfilter"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/policycheck"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/prefill"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/promptbatch"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/providerdispatch"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/queueing"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/readprompt"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/requestid"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/responseaffinity"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/retry"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/rewrite"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/session"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/streamisolation"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/streamusage"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/timeout"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/tokenlimit"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/wasmplugins"
+	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/request/link"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
 )
 
 // newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.
-func (p *Proxy) newChain() link.Chain {
+func (p *Proxy) newChain() middleware.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
 	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
-	return link.Chain{
+	return middleware.Chain{
 		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
-		{Middleware: link.Func(cors.Middleware), For: link.All, Filter: filter.CORS},
-		{Middleware: link.Func(policycheck.Middleware), For: link.All},
-		{Middleware: auth.New(p.policies), For: link.All, Filter: filter.TokenPolicy},
-		{Middleware: auditing.New(p.audit), For: link.All}, // It keeps the prompt as it was before any plugin.
-		{Middleware: allowed.New(p.policies, p.catalog), For: link.Forwarded | link.Local},
-		{Middleware: link.Func(share.Middleware), For: link.All},
-		{Middleware: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},
+		{Middleware: middleware.Func(cors.Middleware), For: middleware.All, Filter: knownfilters.CORS},
+		{Middleware: middleware.Func(policycheck.Middleware), For: middleware.All},
+		{Middleware: auth.New(p.policies), For: middleware.All, Filter: knownfilters.TokenPolicy},
+		{Middleware: auditing.New(p.audit), For: middleware.All}, // It keeps the prompt as it was before any plugin.
+		{Middleware: modelaccess.New(p.policies, p.catalog), For: middleware.Forwarded | middleware.Local},
+		{Middleware: middleware.Func(memoryaccount.Middleware), For: middleware.All},
+		{Middleware: wasmplugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: middleware.All, Filter: knownfilters.Wasm},
 
 		// Which model answers? A request that goes to another model begins again with the first link, under that model's route.
-		{Middleware: link.Func(alias.Restore), For: link.Balanced},
-		{Middleware: fallback.ToModels(func() *modelhost.Chooser { return p.chooser }), For: link.Balanced},
+		{Middleware: middleware.Func(modelalias.Restore), For: middleware.Balanced},
+		{Middleware: fallback.ToModels(func() *modelrouter.Chooser { return p.chooser }), For: middleware.Balanced},
 
 		// What is asked for? The gate follows the plugins, which can change the path. An alias is resolved before anything
 		// counts, so that a model has the same limits and prefix caches under all its names.
-		{Middleware: stored.New(p.providers), For: link.Balanced, Filter: filter.StoredResponses},
-		{Middleware: link.Func(gate.Middleware), For: link.Forwarded | link.Local},
-		{Middleware: link.Func(alias.Resolve), For: link.Forwarded},
+		{Middleware: responseaffinity.New(p.providers), For: middleware.Balanced, Filter: knownfilters.StoredResponses},
+		{Middleware: middleware.Func(pathfilter.Middleware), For: middleware.Forwarded | middleware.Local},
+		{Middleware: middleware.Func(modelalias.Resolve), For: middleware.Forwarded},
 
 		// What does it cost, and has the client room for it?
-		{Middleware: metering.New(models, p.quarantine, p.ledger), For: link.Forwarded},
-		{Middleware: metering.Fetches(p.ledger), For: link.Forwarded},
-		{Middleware: budget.New(p.policies, p.ledger, o.Registry), For: link.Forwarded},
-		{Middleware: link.Func(keepalive.Middleware), For: link.Forwarded}, // Any later link can make the request wait.
-		{Middleware: openlimit.New(queues), For: link.Forwarded},
-		{Middleware: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: link.Forwarded},
-		{Middleware: queueing.ActivateAliasMembers(p.sleepers), For: link.Balanced}, // A request that is refused wakes no model.
-		{Middleware: link.Func(timeout.Middleware), For: link.Forwarded, Filter: filter.Timeout},
-		{Middleware: fallback.ToServices(p.providers), For: link.Balanced},
+		{Middleware: metering.New(models, p.quarantine, p.ledger), For: middleware.Forwarded},
+		{Middleware: metering.Fetches(p.ledger), For: middleware.Forwarded},
+		{Middleware: budget.New(p.policies, p.ledger, o.Registry), For: middleware.Forwarded},
+		{Middleware: middleware.Func(keepalive.Middleware), For: middleware.Forwarded}, // Any later link can make the request wait.
+		{Middleware: concurrencylimit.New(queues), For: middleware.Forwarded},
+		{Middleware: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: middleware.Forwarded},
+		{Middleware: queueing.ActivateAliasMembers(p.sleepers), For: middleware.Balanced}, // A request that is refused wakes no model.
+		{Middleware: middleware.Func(timeout.Middleware), For: middleware.Forwarded, Filter: knownfilters.Timeout},
+		{Middleware: fallback.ToServices(p.providers), For: middleware.Balanced},
 
 		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
-		{Middleware: link.Func(fallback.SkipIfDown), For: link.Balanced},
-		{Middleware: fallback.Count(o.Registry), For: link.Balanced | link.Fallback},
-		{Middleware: usageoption.Final(), For: link.Forwarded | link.Fallback},
-		{Middleware: usageoption.Running(p.policies, p.providers), For: link.Forwarded | link.Fallback},
-		{Middleware: cachesalt.Middleware{}, For: link.Forwarded},
-		{Middleware: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
-		{Middleware: link.Func(session.Middleware), For: link.Balanced},
-		{Middleware: link.Func(hashkey.Middleware), For: link.Forwarded},
-		{Middleware: requestid.New(), For: link.Forwarded},
-		{Middleware: link.Func(rewrite.Middleware), For: link.Forwarded | link.Fallback},
-		{Middleware: link.Func(resumable.Middleware), For: link.Forwarded},
-		{Middleware: picker.New(o.PickerTimeout, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
+		{Middleware: middleware.Func(fallback.SkipIfDown), For: middleware.Balanced},
+		{Middleware: fallback.Count(o.Registry), For: middleware.Balanced | middleware.Fallback},
+		{Middleware: streamusage.Final(), For: middleware.Forwarded | middleware.Fallback},
+		{Middleware: streamusage.Running(p.policies, p.providers), For: middleware.Forwarded | middleware.Fallback},
+		{Middleware: cachesalt.Middleware{}, For: middleware.Forwarded},
+		{Middleware: promptbatch.New(queues), For: middleware.Balanced}, // Each part of a list of prompts passes the rest alone.
+		{Middleware: middleware.Func(session.Middleware), For: middleware.Balanced},
+		{Middleware: middleware.Func(hashkey.Middleware), For: middleware.Forwarded},
+		{Middleware: requestid.New(), For: middleware.Forwarded},
+		{Middleware: middleware.Func(rewrite.Middleware), For: middleware.Forwarded | middleware.Fallback},
+		{Middleware: middleware.Func(streamisolation.Middleware), For: middleware.Forwarded},
+		{Middleware: endpointpicker.New(o.PickerTimeout, o.Registry), For: middleware.Balanced | middleware.Continued, Filter: knownfilters.EndpointPicker},
 
 		// Which server, and when? The body is final from here on.
-		{Middleware: prompt.New(p.policies), For: link.Forwarded},
-		{Middleware: link.Func(rank.Middleware), For: link.Forwarded},
-		{Middleware: link.Func(prefill.Middleware), For: link.Forwarded},
-		{Middleware: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},
-		{Middleware: auditing.Admit(p.audit), For: link.Forwarded | link.Fallback}, // No backend gets a request before this.
-		{Middleware: mirror.New(models), For: link.Balanced, Filter: filter.Mirror},
-		{Middleware: link.Func(retry.Middleware), For: link.Forwarded, Filter: filter.Retry},
+		{Middleware: readprompt.New(p.policies), For: middleware.Forwarded},
+		{Middleware: middleware.Func(dataparallelrank.Middleware), For: middleware.Forwarded},
+		{Middleware: middleware.Func(prefill.Middleware), For: middleware.Forwarded},
+		{Middleware: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: middleware.Forwarded},
+		{Middleware: auditing.Admit(p.audit), For: middleware.Forwarded | middleware.Fallback}, // No backend gets a request before this.
+		{Middleware: mirror.New(models), For: middleware.Balanced, Filter: knownfilters.Mirror},
+		{Middleware: middleware.Func(retry.Middleware), For: middleware.Forwarded, Filter: knownfilters.Retry},
 		// An AIService is last, so that no mirror gets its credential.
-		{Middleware: hosted.New(p.providers), For: link.Forwarded | link.Fallback, Filter: filter.Provider},
+		{Middleware: providerdispatch.New(p.providers), For: middleware.Forwarded | middleware.Fallback, Filter: knownfilters.Provider},
 	}
 }
 

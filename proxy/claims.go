@@ -5,17 +5,17 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // pooledResources is what a request has of the pools: its connection, a place among the open requests, and memory for its body.
-// It implements request.PooledResources and pool.Holder.
+// It implements request.PooledResources and fairshare.Holder.
 type pooledResources struct {
 	limits *limits
 	conn   *clientConn
 	bodies *body.Budget
-	place  pool.Reservation
+	place  fairshare.Reservation
 	// hasPlace is false while the request is past the limit, and is only read to find its owner.
 	hasPlace bool
 
@@ -47,7 +47,7 @@ func (c *pooledResources) open(req *request.Request) error {
 }
 
 // Assign implements request.PooledResources.
-func (c *pooledResources) Assign(owner pool.Owner) error {
+func (c *pooledResources) Assign(owner fairshare.Owner) error {
 	if fits := c.bodies.Reservation().MoveTo(owner); !fits {
 		return request.ErrNoMemory
 	}
@@ -59,7 +59,7 @@ func (c *pooledResources) Assign(owner pool.Owner) error {
 }
 
 // takePlaces counts the connection and the request for their owner.
-func (c *pooledResources) takePlaces(owner pool.Owner) error {
+func (c *pooledResources) takePlaces(owner fairshare.Owner) error {
 	if fits := c.conn.assign(owner); !fits {
 		c.conn.closing.Store(true)
 		return c.limits.tooManyConns
@@ -75,7 +75,7 @@ func (c *pooledResources) takePlaces(owner pool.Owner) error {
 
 // responseBegins protects the request from an eviction for the sake of memory. What is left of its body belongs to others,
 // such as a mirror, so cutting the response would free nothing.
-func (c *pooledResources) responseBegins() { c.bodies.Reservation().SetState(pool.Protected) }
+func (c *pooledResources) responseBegins() { c.bodies.Reservation().SetState(fairshare.Protected) }
 
 func (c *pooledResources) close() {
 	if c.hasPlace {
@@ -85,7 +85,7 @@ func (c *pooledResources) close() {
 }
 
 // Evict ends the request with the error that it would have got if the pool had been full when it came.
-func (c *pooledResources) Evict(from *pool.Pool) {
+func (c *pooledResources) Evict(from *fairshare.Pool) {
 	switch from {
 	case c.limits.places:
 		c.cancel(c.limits.tooManyRequests)
@@ -98,20 +98,20 @@ func (c *pooledResources) Evict(from *pool.Pool) {
 }
 
 // ownerByHeaders returns the owner of a request, unless its body can select one of several.
-func ownerByHeaders(req *request.Request) (owner pool.Owner, isKnown bool) {
+func ownerByHeaders(req *request.Request) (owner fairshare.Owner, isKnown bool) {
 	if !req.Model.SelectsRoute {
-		return pool.OwnerOf(req.Attempt.Backend()), true
+		return fairshare.OwnerOf(req.Attempt.Backend()), true
 	}
 	backend := onlyBackend(req.Model.Offered[0].Route)
 	if backend == "" || req.Route != nil && onlyBackend(req.Route) != backend {
-		return pool.Owner{}, false
+		return fairshare.Owner{}, false
 	}
 	for _, model := range req.Model.Offered[1:] {
 		if onlyBackend(model.Route) != backend {
-			return pool.Owner{}, false
+			return fairshare.Owner{}, false
 		}
 	}
-	return pool.OwnerOf(backend), true
+	return fairshare.OwnerOf(backend), true
 }
 
 // onlyBackend returns the cluster of a route that has exactly one, or else "".

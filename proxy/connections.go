@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -51,7 +51,7 @@ func (s *server) accept(conn *clientConn, c *config) {
 	conn.endHeaders()
 	l.Cluster = chain.Connections.Cluster()
 	s.limits.conns.setIdle(conn, false)
-	if fits := conn.assign(pool.OwnerOf(l.Cluster)); !fits {
+	if fits := conn.assign(fairshare.OwnerOf(l.Cluster)); !fits {
 		s.ended(l, s.limits.tooManyConns)
 		return
 	}

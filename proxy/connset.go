@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
@@ -25,7 +25,7 @@ var surplusTime = 2 * time.Second
 // connSet counts the connections of clients. A connection counts for the owner of its latest request.
 type connSet struct {
 	limit   int
-	pool    *pool.Pool
+	pool    *fairshare.Pool
 	minIdle time.Duration
 	headers *headerBudget
 	surplus atomic.Int64
@@ -38,7 +38,7 @@ type connSet struct {
 // connSetEntry is the state of a connection in its connSet.
 type connSetEntry struct {
 	set   *connSet
-	claim pool.Reservation
+	claim fairshare.Reservation
 	// surplus says that it came past the limit and has got no place since. countsAsSurplus also ends when it is closed.
 	surplus, countsAsSurplus atomic.Bool
 	// closing says that it must be closed after its response.
@@ -49,7 +49,7 @@ type connSetEntry struct {
 	// The mutex of the set guards the other fields.
 	idle      *list.Element
 	idleSince time.Time
-	owner     pool.Owner
+	owner     fairshare.Owner
 	// shared says that it has HTTP/2 and has served several owners, as that of a load balancer does.
 	shared bool
 }
@@ -62,9 +62,9 @@ func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 	}
 	c = &clientConn{Conn: conn, direct: tcp.Direct(conn)}
 	c.setPeer(conn.RemoteAddr())
-	c.set, c.claim = s, s.pool.NewReservation(pool.Owner{}, c)
+	c.set, c.claim = s, s.pool.NewReservation(fairshare.Owner{}, c)
 	// Before its first request it could not be told why it is closed. The timeout for headers limits that time.
-	c.claim.SetState(pool.Protected)
+	c.claim.SetState(fairshare.Protected)
 	if fits := c.claim.TryGrow(1); fits {
 		return c, true
 	}
@@ -103,11 +103,11 @@ func (s *connSet) setIdle(c *clientConn, idle bool) {
 	switch {
 	case idle && !c.surplus.Load() && !c.closed.Load():
 		c.idle, c.idleSince = s.idle.PushBack(c), time.Now()
-		c.claim.SetState(pool.Idle)
+		c.claim.SetState(fairshare.Idle)
 	case c.shared:
-		c.claim.SetState(pool.Protected)
+		c.claim.SetState(fairshare.Protected)
 	default:
-		c.claim.SetState(pool.Busy)
+		c.claim.SetState(fairshare.Busy)
 	}
 }
 
@@ -127,17 +127,17 @@ func (s *connSet) endSurplus(c *clientConn) {
 func (s *connSet) count() int { return int(s.pool.Used()) }
 
 // setOwner reports whether the pool lets the connection keep its place under an owner.
-func (s *connSet) setOwner(c *clientConn, owner pool.Owner) bool {
+func (s *connSet) setOwner(c *clientConn, owner fairshare.Owner) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	var nobody pool.Owner
+	var nobody fairshare.Owner
 	if owner == c.owner || owner == nobody || c.shared {
 		return true
 	}
 	if c.http2.Load() && c.owner != nobody {
 		// Closing it would end the streams of other teams. The pool of open requests still limits each team.
 		c.shared = true
-		c.claim.SetState(pool.Protected)
+		c.claim.SetState(fairshare.Protected)
 		return true
 	}
 	c.owner = owner
@@ -152,7 +152,7 @@ func (c *clientConn) serves(request *pooledResources) {
 }
 
 // assign counts the connection for an owner, and reports whether the pool has a place for it.
-func (c *clientConn) assign(owner pool.Owner) bool {
+func (c *clientConn) assign(owner fairshare.Owner) bool {
 	fits := c.set.setOwner(c, owner)
 	if !fits || !c.surplus.Load() {
 		return fits
@@ -168,8 +168,8 @@ func (c *clientConn) assign(owner pool.Owner) bool {
 	return true
 }
 
-// Evict implements pool.Holder. An open request with HTTP/1.1 first gets its refusal.
-func (c *clientConn) Evict(from *pool.Pool) {
+// Evict implements fairshare.Holder. An open request with HTTP/1.1 first gets its refusal.
+func (c *clientConn) Evict(from *fairshare.Pool) {
 	c.closing.Store(true)
 	request := c.request.Load()
 	if request == nil {

@@ -17,7 +17,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // openEngine allows the pages of an origin, or with * all, as engines do by default. Like vLLM, it selects no subprotocol.
@@ -117,7 +117,7 @@ func TestPagesOnAHostOfModels(t *testing.T) {
 		}
 	}
 	// These stand for requests that have all places, and for those past the limit whose bodies are being read.
-	others := b.limits.places.NewReservation(pool.Owner{}, nil)
+	others := b.limits.places.NewReservation(fairshare.Owner{}, nil)
 	gangwaytesting.Eventually(t, "the places are taken", func(context.Context) error {
 		return gangwaytesting.Equal(true, others.Grow(int64(b.limits.conns.limit*15/16)))
 	})

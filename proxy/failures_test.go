@@ -14,7 +14,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -32,13 +32,13 @@ var (
 )
 
 // verdicts hold for each engine and API, streamed or not, unless there is an exception.
-var verdicts = map[recorded.Situation]verdict{
-	recorded.BadRequest: passes,
-	recorded.LongPrompt: passes,
-	recorded.FullQueue:  moves,
-	recorded.Dead:       movesAndBlames,
-	recorded.Stopping:   movesAndBlames,
-	recorded.Frozen:     blames, // Only timeouts.firstToken moves a request.
+var verdicts = map[enginerecordings.Situation]verdict{
+	enginerecordings.BadRequest: passes,
+	enginerecordings.LongPrompt: passes,
+	enginerecordings.FullQueue:  moves,
+	enginerecordings.Dead:       movesAndBlames,
+	enginerecordings.Stopping:   movesAndBlames,
+	enginerecordings.Frozen:     blames, // Only timeouts.firstToken moves a request.
 }
 
 // exceptions are for the cells whose names, ENGINE/SITUATION/REQUEST, begin so.
@@ -50,7 +50,7 @@ var exceptions = map[string]verdict{
 	"vllm-0.10.2/frozen/messages": passes,
 }
 
-func verdictOf(cell string, situation recorded.Situation) verdict {
+func verdictOf(cell string, situation enginerecordings.Situation) verdict {
 	for prefix, v := range exceptions {
 		if strings.HasPrefix(cell, prefix) {
 			return v
@@ -62,17 +62,17 @@ func verdictOf(cell string, situation recorded.Situation) verdict {
 // TestRecordedFailures gives the data plane what the real engines have answered in TestFailures of e2e/engines.
 func TestRecordedFailures(t *testing.T) {
 	t.Parallel()
-	for _, engine := range []recorded.Engine{recorded.VLLM, recorded.OldVLLM, recorded.SGLang, recorded.LlamaCpp} {
+	for _, engine := range []enginerecordings.Engine{enginerecordings.VLLM, enginerecordings.OldVLLM, enginerecordings.SGLang, enginerecordings.LlamaCpp} {
 		failures, err := engine.Failures()
 		if err != nil || len(failures) == 0 {
 			t.Fatalf("%s has no recorded failures: %v", engine, err)
 		}
 		for situation, answers := range failures {
-			for _, request := range recorded.Requests() {
+			for _, request := range enginerecordings.Requests() {
 				cell, answer := fmt.Sprintf("%s/%s/%s", engine, situation, request.Name()), answers[request.Name()]
 				t.Run(cell, func(t *testing.T) {
 					judge := judgeAnswer
-					if answer.End == recorded.Hangs {
+					if answer.End == enginerecordings.Hangs {
 						t.Parallel()
 						judge = judgeSilence
 					}
@@ -86,7 +86,7 @@ func TestRecordedFailures(t *testing.T) {
 }
 
 // newRecordedFleet has two servers, and sends all requests to one of them first. That one gives the answer.
-func newRecordedFleet(t *testing.T, answer recorded.Response) *fleet {
+func newRecordedFleet(t *testing.T, answer enginerecordings.Response) *fleet {
 	var home atomic.Pointer[replica]
 	b := newFleet(t, 2, func(w http.ResponseWriter, c fleetCall) {
 		isFirst := home.CompareAndSwap(nil, c.replica)
@@ -99,13 +99,13 @@ func newRecordedFleet(t *testing.T, answer recorded.Response) *fleet {
 	}, func(s *ir.Snapshot) { s.Backends[0].Balancing.Type = balancing.ConsistentHash })
 	b.ask(t, "alice", "", streamedChat)
 	b.takeReached()
-	if answer.End == recorded.Refused {
+	if answer.End == enginerecordings.Refused {
 		home.Load().exit()
 	}
 	return b
 }
 
-func judgeAnswer(t *testing.T, request recorded.Request, answer recorded.Response) verdict {
+func judgeAnswer(t *testing.T, request enginerecordings.Request, answer enginerecordings.Response) verdict {
 	b := newRecordedFleet(t, answer)
 	r, got := b.ask(t, "alice", request.Path(), request.Body("hello", 1, nil))
 	v := verdict{moves: got == answered}
@@ -123,7 +123,7 @@ func judgeAnswer(t *testing.T, request recorded.Request, answer recorded.Respons
 }
 
 // judgeSilence is for an answer that never ends, so that its client gives up.
-func judgeSilence(t *testing.T, request recorded.Request, answer recorded.Response) verdict {
+func judgeSilence(t *testing.T, request enginerecordings.Request, answer enginerecordings.Response) verdict {
 	b := newRecordedFleet(t, answer)
 	var v verdict
 	err := gangwaytesting.Await(t.Context(), waitLimit, func(ctx context.Context) error {

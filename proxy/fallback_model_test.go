@@ -14,7 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -234,7 +234,7 @@ func TestATrailerNamesTheFallbackAfterKeepAlives(t *testing.T) {
 	r := b.startChat(t, `{"model":"big","stream":true,"max_tokens":1}`)
 	close(p)
 	text, err := io.ReadAll(r.Body)
-	if err != nil || !strings.Contains(string(text), doneEvent) || r.Header[bymodel.RespondingModelHeader] != nil || r.Trailer.Get(bymodel.RespondingModelHeader) != "small" {
+	if err != nil || !strings.Contains(string(text), doneEvent) || r.Header[modelrouting.RespondingModelHeader] != nil || r.Trailer.Get(modelrouting.RespondingModelHeader) != "small" {
 		t.Errorf("got %v, %q and the trailers %v: %v", r.Header, text, r.Trailer, err)
 	}
 }
@@ -245,7 +245,7 @@ func TestEarlyHeadersNameNoModelOfASharedAlias(t *testing.T) {
 	r := b.startChat(t, `{"model":"chat","stream":true,"max_tokens":1}`)
 	close(p)
 	_, err := io.ReadAll(r.Body)
-	if err != nil || r.Header[bymodel.RespondingModelHeader] != nil || r.Trailer.Get(bymodel.RespondingModelHeader) != "new" {
+	if err != nil || r.Header[modelrouting.RespondingModelHeader] != nil || r.Trailer.Get(modelrouting.RespondingModelHeader) != "new" {
 		t.Errorf("got %v and the trailers %v: %v", r.Header, r.Trailer, err)
 	}
 }

@@ -6,8 +6,8 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
+	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/clientstream"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
@@ -117,9 +117,9 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	// as the refusal.
 	var preflightAnswer http.Header
 	if routing.IsPreflight(r) {
-		preflightAnswer = modelhost.AllowedByFilters(req, routes, r)
+		preflightAnswer = modelrouter.AllowedByFilters(req, routes, r)
 	}
-	if modelhost.IsFinal(req, preflightAnswer) {
+	if modelrouter.IsFinal(req, preflightAnswer) {
 		return req.Reply(http.StatusOK, preflightAnswer, ""), nil
 	}
 
@@ -137,10 +137,10 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	case err != nil && preflightAnswer != nil:
 		return req.Reply(http.StatusOK, preflightAnswer, ""), nil
 	case err != nil:
-		modelhost.AllowPage(req, routes, r)
+		modelrouter.AllowPage(req, routes, r)
 		return nil, err
 	case unmatched != nil && !req.Model.SelectsRoute:
-		modelhost.AllowPage(req, routes, r)
+		modelrouter.AllowPage(req, routes, r)
 		return req.ReplyError(unmatched), nil
 	}
 	return e.passLinks(c, routes, r)
@@ -197,7 +197,7 @@ func (e *exchange) match(c *config, r *http.Request) (*routing.Routes, *request.
 		return chain.Routes, request.ErrNoPath
 	}
 	req.SetRoute(chain.Routes.Match(r, path), r)
-	req.Model = modelhost.Find(req, chain.Routes, r)
+	req.Model = modelrouter.Find(req, chain.Routes, r)
 	if req.Route == nil {
 		return chain.Routes, request.ErrNoRoute
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 func TestClientsGetWhatTheyAskedForAndPayTheUsage(t *testing.T) {

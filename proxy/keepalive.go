@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
@@ -79,9 +79,9 @@ func (e *exchange) respondWithKeepAlives(r *http.Response) error {
 	if inTime := e.keepAlives.SendHeader(r); inTime {
 		return e.endBody(e.copyBody(r))
 	}
-	if name := r.Header[bymodel.RespondingModelHeader]; name != nil {
+	if name := r.Header[modelrouting.RespondingModelHeader]; name != nil {
 		// The early headers could not know which model would answer. The end of the body replaces the trailers.
-		defer func() { r.Trailer = http.Header{bymodel.RespondingModelHeader: name} }()
+		defer func() { r.Trailer = http.Header{modelrouting.RespondingModelHeader: name} }()
 	}
 	if failure := e.lateFailure(r); failure != nil {
 		e.stopKeepAlives()

@@ -6,9 +6,9 @@ import (
 	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
+	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/readahead"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
@@ -30,7 +30,7 @@ type limits struct {
 	// answers has memory of its own, so that slow readers cannot make requests fail.
 	answers *readahead.Watcher
 	// places is the pool of open requests. It has the same limit as connections, of which each can have many with HTTP/2.
-	places *pool.Pool
+	places *fairshare.Pool
 	// requests counts the open ones, also those without a place.
 	requests atomic.Int64
 
@@ -44,7 +44,7 @@ func newLimits(o *Options) *limits {
 	}
 	headers := fmt.Sprintf("the request headers are larger than %d bytes; send smaller ones", o.MaxHeaderSize)
 	queues := queue.New(o.BodyBufferBudget / 2)
-	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, twin.Of(o).LacksRules
+	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, testhooks.Of(o).LacksRules
 	return &limits{
 		maxHeader: o.MaxHeaderSize,
 		maxBody:   o.MaxBodySize,
@@ -62,8 +62,8 @@ func newLimits(o *Options) *limits {
 }
 
 // newPlaces returns a pool of connections or requests. Its last sixteenth is for those who do not hold the most.
-func newPlaces(limit int) *pool.Pool {
-	return pool.New(int64(limit), func(int64) int64 { return int64(limit / 16) })
+func newPlaces(limit int) *fairshare.Pool {
+	return fairshare.New(int64(limit), func(int64) int64 { return int64(limit / 16) })
 }
 
 // admit returns the limit of size that a request exceeds, or nil.

@@ -10,8 +10,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/modelmetrics"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 const requestsHelp = "Number of finished requests, by HTTPRoute (`NAMESPACE/NAME`) and status code class. " +

@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/links/auditing"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/auditing"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
+	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
 )
 
@@ -76,11 +76,11 @@ type Options struct {
 	listTrialTime time.Duration
 	// minWatchPeriod lets a test replace health.MinWatchPeriod.
 	minWatchPeriod  time.Duration
-	testHooksOption //nolint:unused // Package twin calls its method through an interface.
+	testHooksOption //nolint:unused // Package testhooks calls its method through an interface.
 }
 
 // testHooksOption keeps the name of the embedded field unexported.
-type testHooksOption = twin.Option //nolint:unused // Options embeds it.
+type testHooksOption = testhooks.Option //nolint:unused // Options embeds it.
 
 // WithDefaults returns the Options with the default in each limit that is not set.
 func (o Options) WithDefaults() Options {

@@ -17,7 +17,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/occupancy"
+	"github.com/gangway-serving/gangway/internal/inference/loadmetrics"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
@@ -122,7 +122,7 @@ func (b *roles) handler(engine roleEngine, name string, server balancing.Server)
 
 // asksForState reports whether a request is the data plane's own question about the size or the cache of an engine.
 func asksForState(r *http.Request) bool {
-	return r.UserAgent() == "gangway-health-check" && slices.ContainsFunc(occupancy.Signals, func(s occupancy.Signal) bool { return s.Path == r.URL.Path })
+	return r.UserAgent() == "gangway-health-check" && slices.ContainsFunc(loadmetrics.Signals, func(s loadmetrics.Signal) bool { return s.Path == r.URL.Path })
 }
 
 func (b *roles) intercept(f func(w http.ResponseWriter, c *roleCall) bool) {

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	xdsstore "github.com/gangway-serving/gangway/gateway/store"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
 
@@ -47,7 +47,7 @@ func sharePrompts(t *testing.T, planes ...*bed) {
 func (b *bed) awaitServersWithPrompts(t *testing.T, want int) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the prompts ahead", func(context.Context) error {
-		got, estimates := 0, b.latest.Load().Clusters["llm"].Picker().Explain(naming.Name{})
+		got, estimates := 0, b.latest.Load().Clusters["llm"].Picker().Explain(modelrenames.Name{})
 		for _, e := range estimates {
 			got += min(1, e.Ahead)
 		}

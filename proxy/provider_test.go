@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
-	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/providers/providerclient"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
@@ -149,7 +149,7 @@ func TestProviderFailures(t *testing.T) {
 		status, attempts int
 		answer, log      string
 	}{
-		"credential":  {answerWith(401, "private"), retries, 502, 1, "provider_credential_refused", provider.ErrCredential.Error()},
+		"credential":  {answerWith(401, "private"), retries, 502, 1, "provider_credential_refused", providerclient.ErrCredential.Error()},
 		"quoted key":  {answerWith(403, "not sk-provider", "Set-Cookie", "private"), retries, 403, 1, "not REDACTED", ""},
 		"redirect":    {answerWith(307, "", "Location", "/private"), retries, 502, 1, "provider_failed", noValidResponse + ": status 307"},
 		"down":        {answerWith(500, "down"), retries, 500, 3, "down", ""},

@@ -18,23 +18,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	loadexchange "github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/statement"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
-	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usageapi"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/tokenlimit"
+	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/providers/providerclient"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/request/responseid"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
-	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/hold"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/coldstart"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -46,21 +46,21 @@ type Proxy struct {
 	upstream *upstream.Metrics
 	tracer   *spans.Tracer
 	audit    *audit.Log
-	chain    link.Chain
-	catalog  *modelhost.Catalog
+	chain    middleware.Chain
+	catalog  *modelrouter.Catalog
 
 	// Several links use these, or a link and the Proxy.
 	policies   *account.Policies
-	providers  *provider.Clients
-	sleepers   *hold.Models
+	providers  *providerclient.Clients
+	sleepers   *coldstart.Models
 	ledger     *ledger.Ledger
-	statements *statement.Reader
+	statements *usageapi.Reader
 	quarantine *quarantine.Records
 
 	mu sync.Mutex
 	// config is in force. Each server has a copy with its own listener.
 	config  config
-	chooser *modelhost.Chooser
+	chooser *modelrouter.Chooser
 	servers map[string]socket
 	// failures are the reasons why Listeners are not open, by name.
 	failures map[string]string
@@ -108,10 +108,10 @@ func New(o Options) *Proxy {
 		metrics:   newMetrics(o.Registry, l),
 		upstream:  upstream.NewMetrics(o.Registry),
 		tracer:    spans.NewTracer(),
-		catalog:   modelhost.NewCatalog(),
+		catalog:   modelrouter.NewCatalog(),
 		policies:  account.NewPolicies(o.Registry),
-		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, o.Registry),
-		sleepers:  hold.New(),
+		providers: providerclient.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, o.Registry),
+		sleepers:  coldstart.New(),
 		ledger:    ledger.New(o.RateLimitStore, o.RateLimitStoreCredentials, o.Log),
 		config:    config{Config: &request.Config{}},
 		servers:   map[string]socket{},
@@ -123,15 +123,15 @@ func New(o Options) *Proxy {
 		}
 	}
 	if o.AuditLog != nil {
-		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, twin.Of(&o).DialAuditLog, twin.Of(&o).Seed)
+		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, testhooks.Of(&o).DialAuditLog, testhooks.Of(&o).Seed)
 	}
-	if !twin.Of(&o).LacksRules {
+	if !testhooks.Of(&o).LacksRules {
 		p.quarantine = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.IsolationTime))
 	}
-	p.statements = statement.NewReader(p.ledger)
+	p.statements = usageapi.NewReader(p.ledger)
 	p.chain = p.newChain()
 	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
-	p.upstream.TestHooks = *twin.Of(&o)
+	p.upstream.TestHooks = *testhooks.Of(&o)
 	return p
 }
 
@@ -184,13 +184,13 @@ func (p *Proxy) renewServers(cluster, address string) {
 // use gives new requests the routes and servers of a Table. The caller holds the mutex.
 func (p *Proxy) use(table *routing.Table) {
 	clusters := upstream.Clusters(table, p.config.Clusters, p.upstream)
-	c := &request.Config{Table: table, Clusters: clusters, Latest: p.latest.Load, Seed: twin.Of(&p.options).Seed, ResponseKey: responseid.KeyOf(table)}
+	c := &request.Config{Table: table, Clusters: clusters, Latest: p.latest.Load, Seed: testhooks.Of(&p.options).Seed, ResponseKey: responseid.KeyOf(table)}
 	// This comes before the links, because the requests that a queue then lets go need the new servers.
 	p.latest.Store(c)
 	p.catalog.Configure(c)
-	p.chooser = modelhost.NewChooser(c, p.policies)
+	p.chooser = modelrouter.NewChooser(c, p.policies)
 	handlers := p.chain.Configure(c, endOfChain)
-	p.config = config{Config: c, handlers: handlers, models: modelhost.NewRouter(p.chooser, handlers, p.catalog, p.statements)}
+	p.config = config{Config: c, handlers: handlers, models: modelrouter.NewRouter(p.chooser, handlers, p.catalog, p.statements)}
 	p.open()
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {
@@ -275,7 +275,7 @@ func (p *Proxy) SharePrompts(ctx context.Context, connect func() (*grpc.ClientCo
 func (p *Proxy) InheritPrompts(ctx context.Context) { p.upstream.Handoff.Inherit(ctx, p.options.Log) }
 
 // storeFailure returns why the store of rate limits cannot be used, for the status of TokenPolicies.
-func (p *Proxy) storeFailure() storefailure.Reason {
+func (p *Proxy) storeFailure() valkeyerror.Reason {
 	for _, step := range p.chain {
 		if limits, ok := step.Middleware.(*tokenlimit.Middleware); ok {
 			return limits.ValkeyFailure()

@@ -15,7 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
 const (
@@ -263,7 +263,7 @@ func testFailedResponsesAtPair(t *testing.T, engine roleEngine, failing string, 
 			t.Fatalf("the client got %q", got)
 		}
 	}
-	b.awaitEvidence(t, func(e *contradiction.Evidence) bool { return e.New.Contradictions > 0 })
+	b.awaitEvidence(t, func(e *revisionerrors.Evidence) bool { return e.New.Contradictions > 0 })
 }
 
 func TestASecondProviderDoesNotRepeatSideEffects(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
 )
 
 func TestMatchingAndForwardingAgreeOnThePath(t *testing.T) {
@@ -88,7 +88,7 @@ func TestTheAnnouncedFiltersAreThoseOfTheChain(t *testing.T) {
 			names = append(names, step.Filter)
 		}
 	}
-	if !slices.Equal(names, filter.Known) {
-		t.Errorf("the chain has %v, and the control plane is told %v", names, filter.Known)
+	if !slices.Equal(names, knownfilters.Known) {
+		t.Errorf("the chain has %v, and the control plane is told %v", names, knownfilters.Known)
 	}
 }

@@ -13,16 +13,16 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
 // recordedTasks has the recordings of calls that e2e/engines makes for each engine.
-var recordedTasks = map[recorded.Engine][]string{
-	recorded.VLLM:     {recorded.Generation, recorded.Embedding, recorded.Classification},
-	recorded.SGLang:   {recorded.Generation, recorded.Embedding},
-	recorded.LlamaCpp: {recorded.Generation, recorded.Embedding, recorded.Classification},
+var recordedTasks = map[enginerecordings.Engine][]string{
+	enginerecordings.VLLM:     {enginerecordings.Generation, enginerecordings.Embedding, enginerecordings.Classification},
+	enginerecordings.SGLang:   {enginerecordings.Generation, enginerecordings.Embedding},
+	enginerecordings.LlamaCpp: {enginerecordings.Generation, enginerecordings.Embedding, enginerecordings.Classification},
 }
 
 // harmlessPages are the paths that a client may GET because they only describe the model, its API or its health. The data
@@ -38,17 +38,17 @@ var harmlessPages = []string{
 const uncountedSocket = "WEBSOCKET /v1/realtime"
 
 // uncalledPaths are counted, but the engines of the tests cannot answer them.
-var uncalledPaths = map[recorded.Engine][]string{
-	recorded.VLLM: {
+var uncalledPaths = map[enginerecordings.Engine][]string{
+	enginerecordings.VLLM: {
 		"/v1/audio/transcriptions", "/v1/audio/translations", // They need a real model, which TestVLLMGuideToSpeech downloads.
 		"/v1/decisions", "/v1/systemone", // They need other architectures.
 		"/cohere/v2/chat", // It needs Cohere's SDK.
 	},
-	recorded.SGLang: {
+	enginerecordings.SGLang: {
 		"/v1/audio/transcriptions",
 		"/v1/classify", // It needs a model with labels.
 	},
-	recorded.LlamaCpp: {
+	enginerecordings.LlamaCpp: {
 		"/v1/audio/transcriptions", "/audio/transcriptions",
 		"/infill", // It needs special tokens.
 	},
@@ -56,7 +56,7 @@ var uncalledPaths = map[recorded.Engine][]string{
 
 var pathParameter = regexp.MustCompile(`\{[^}]*\}|:\w+$`)
 
-func readRecording[T any](t *testing.T, e recorded.Engine, name string) (items []T) {
+func readRecording[T any](t *testing.T, e enginerecordings.Engine, name string) (items []T) {
 	t.Helper()
 	if err := e.Read(name, &items); err != nil || len(items) == 0 {
 		t.Fatalf("%s of %s has %d items: %v", name, e, len(items), err)
@@ -64,18 +64,18 @@ func readRecording[T any](t *testing.T, e recorded.Engine, name string) (items [
 	return items
 }
 
-func recordedCalls(t *testing.T, e recorded.Engine) (calls []recorded.Call) {
+func recordedCalls(t *testing.T, e enginerecordings.Engine) (calls []enginerecordings.Call) {
 	t.Helper()
 	for _, task := range recordedTasks[e] {
-		calls = append(calls, readRecording[recorded.Call](t, e, task)...)
+		calls = append(calls, readRecording[enginerecordings.Call](t, e, task)...)
 	}
 	return calls
 }
 
 func TestEachRouteOfAnEngineIsClosedFreeOrCounted(t *testing.T) {
-	for _, e := range []recorded.Engine{recorded.VLLM, recorded.SGLang, recorded.LlamaCpp, recorded.OldVLLM} {
+	for _, e := range []enginerecordings.Engine{enginerecordings.VLLM, enginerecordings.SGLang, enginerecordings.LlamaCpp, enginerecordings.OldVLLM} {
 		calls := recordedCalls(t, e)
-		for _, route := range readRecording[string](t, e, recorded.Routes) {
+		for _, route := range readRecording[string](t, e, enginerecordings.Routes) {
 			method, pattern, _ := strings.Cut(route, " ")
 			if method == "MOUNT" || method == "WEBSOCKET" {
 				method = http.MethodGet
@@ -83,7 +83,7 @@ func TestEachRouteOfAnEngineIsClosedFreeOrCounted(t *testing.T) {
 			path := pathParameter.ReplaceAllString(pattern, "a")
 			operation := inference.Of(method, path)
 			isPage := (method == http.MethodGet || method == http.MethodHead) && slices.Contains(harmlessPages, pattern)
-			isCalled := slices.ContainsFunc(calls, func(c recorded.Call) bool { return c.Path == path })
+			isCalled := slices.ContainsFunc(calls, func(c enginerecordings.Call) bool { return c.Path == path })
 			switch {
 			case inference.OperatorPath(method, path) != "":
 				if isPage || isCalled {
@@ -92,7 +92,7 @@ func TestEachRouteOfAnEngineIsClosedFreeOrCounted(t *testing.T) {
 			case isPage, route == uncountedSocket:
 			case !operation.Known():
 				t.Errorf("%s: %s is unknown; add it to operator.go or operations.go in internal/inference, or to harmlessPages", e, route)
-			case operation.Work != inference.NoWork && !isCalled && e != recorded.OldVLLM && !slices.Contains(uncalledPaths[e], path):
+			case operation.Work != inference.NoWork && !isCalled && e != enginerecordings.OldVLLM && !slices.Contains(uncalledPaths[e], path):
 				t.Errorf("%s: %s is counted, but no recording shows its charge; add a call to e2e/engines/calls_test.go", e, route)
 			}
 		}
@@ -101,11 +101,11 @@ func TestEachRouteOfAnEngineIsClosedFreeOrCounted(t *testing.T) {
 
 // replay sends a request through a data plane with a limit of tokens. The engine has the recorded answer to the request that it
 // gets, so a request that the data plane changes needs a recording of its own. It returns the client's answer and the charge.
-func replay(t *testing.T, calls []recorded.Call, path, request string) (string, accesslog.Record) {
+func replay(t *testing.T, calls []enginerecordings.Call, path, request string) (string, accesslog.Record) {
 	t.Helper()
 	engine := backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		got, _ := io.ReadAll(r.Body) // A part matches no recording.
-		i := slices.IndexFunc(calls, func(c recorded.Call) bool { return c.Path == r.URL.Path && c.Request == string(got) })
+		i := slices.IndexFunc(calls, func(c enginerecordings.Call) bool { return c.Path == r.URL.Path && c.Request == string(got) })
 		if i < 0 {
 			t.Errorf("no recording has %s %s", r.URL.Path, got)
 			return
@@ -140,7 +140,7 @@ func TestACallIsChargedWhatTheEngineHasDone(t *testing.T) {
 				charged := charge.InputTokens + charge.OutputTokens
 				answers, reads := repetitions(e, c.Request)
 				prompts := c.Work.Input / reads
-				if e == recorded.LlamaCpp && c.Work.Input > 0 && !reportsInput.MatchString(c.Response.Body) {
+				if e == enginerecordings.LlamaCpp && c.Work.Input > 0 && !reportsInput.MatchString(c.Response.Body) {
 					// Only an estimate is possible, and this model has a token for each byte instead of the usual four.
 					prompts = estimatedInput(c.Request)
 				}
@@ -168,13 +168,13 @@ func estimatedInput(request string) int64 {
 }
 
 // repetitions returns how many answers a request wants for each prompt, and how often the engine counts each prompt.
-func repetitions(e recorded.Engine, request string) (answers, reads int64) {
+func repetitions(e enginerecordings.Engine, request string) (answers, reads int64) {
 	match := numberOfAnswers.FindStringSubmatch(request)
 	if match == nil {
 		return 1, 1
 	}
 	answers = gjson.Parse(match[1]).Int()
-	if e == recorded.SGLang {
+	if e == enginerecordings.SGLang {
 		return answers, answers + 1 // Before it starts the answers, it puts the prompt into its cache.
 	}
 	return answers, answers

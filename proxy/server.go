@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/request/link"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -59,8 +59,8 @@ type server struct {
 type config struct {
 	*request.Config
 	listener *routing.Listener
-	handlers *link.Handlers
-	models   *modelhost.Router
+	handlers *middleware.Handlers
+	models   *modelrouter.Router
 }
 
 func newServer(l net.Listener, p *Proxy) *server {

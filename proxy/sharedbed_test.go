@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
 )
 
@@ -87,7 +87,7 @@ func (b *bed) whoAnswers(t *testing.T, text string, headers ...string) string {
 	if _, err := io.Copy(io.Discard, r.Body); err != nil {
 		t.Fatal(err)
 	}
-	return strings.TrimSpace(fmt.Sprint(r.StatusCode, " ", r.Header.Get(bymodel.RespondingModelHeader)))
+	return strings.TrimSpace(fmt.Sprint(r.StatusCode, " ", r.Header.Get(modelrouting.RespondingModelHeader)))
 }
 
 func (b *bed) expectAnswerer(t *testing.T, model, want string, headers ...string) {

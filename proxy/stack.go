@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/stack"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/smallstack"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -21,7 +21,7 @@ func (e *exchange) passLinks(c *config, routes *routing.Routes, r *http.Request)
 		response *http.Response
 		err      error
 	}
-	stack.Borrow(func() { result.response, result.err = c.handle(&e.req, routes, r) })
+	smallstack.Borrow(func() { result.response, result.err = c.handle(&e.req, routes, r) })
 	return result.response, result.err
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 	"github.com/gangway-serving/gangway/proxy"
 )
 
@@ -44,7 +44,7 @@ func TestIdleDataPlaneReportsWhileItsStoreFails(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer connection.Close()
-	expect := func(want storefailure.Reason) {
+	expect := func(want valkeyerror.Reason) {
 		t.Helper()
 		gangwaytesting.Eventually(t, "the report", func(context.Context) error { return gangwaytesting.Equal[any](want, reported.Load()) })
 	}
@@ -55,7 +55,7 @@ func TestIdleDataPlaneReportsWhileItsStoreFails(t *testing.T) {
 	go p.ReportLoad(t.Context(), connection, "ai/llm/a")
 	expect("")
 	store.Kill()
-	expect(storefailure.Unreachable)
+	expect(valkeyerror.Unreachable)
 	store.Restart(t)
 	expect("")
 }

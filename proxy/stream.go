@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/clientstream"
 )
@@ -36,7 +36,7 @@ func (e *exchange) endBody(err error) error {
 	if err == nil || !e.stream.Follows() {
 		return err
 	}
-	if ended, ok := errors.AsType[*engine.StreamError](err); ok {
+	if ended, ok := errors.AsType[*responsewatch.StreamError](err); ok {
 		return e.sendFailure(ended.Failure)
 	}
 	failure := e.req.FailStream(err)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
 )
 
@@ -28,7 +28,7 @@ func (p *Proxy) ServeUsage(w http.ResponseWriter, r *http.Request) {
 	default:
 		usage := adminapi.Usage{Report: report}
 		if failure := p.ledger.ValkeyState().Failure; failure != "" {
-			usage.Problems = []string{"recent usage is missing, because it cannot be written to Valkey: " + storefailure.ExplainUsage(failure)}
+			usage.Problems = []string{"recent usage is missing, because it cannot be written to Valkey: " + valkeyerror.ExplainUsage(failure)}
 		}
 		writeReport(w, usage)
 	}

@@ -22,8 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 // keeping returns a policy with prices and budgets, which are given as JSON.
@@ -270,7 +270,7 @@ func TestAReportSaysThatAFullStoreLacksUsage(t *testing.T) {
 	store.Do(t, "CONFIG", "SET", "maxmemory", "1")
 	b.expectChat(t, http.StatusOK, `{}`, asAlice)
 	gangwaytesting.Eventually(t, "the report says what it lacks", func(context.Context) error {
-		return gangwaytesting.Equal("1 [recent usage is missing, because it cannot be written to Valkey: "+storefailure.Explain(storefailure.OutOfMemory)+"]", read())
+		return gangwaytesting.Equal("1 [recent usage is missing, because it cannot be written to Valkey: "+valkeyerror.Explain(valkeyerror.OutOfMemory)+"]", read())
 	})
 	store.Do(t, "CONFIG", "SET", "maxmemory", "0")
 	gangwaytesting.Eventually(t, "the report is complete", func(context.Context) error { return gangwaytesting.Equal("2 []", read()) })

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
 func sortedAddresses(servers ...ir.Endpoint) (addresses []string) {
@@ -69,9 +69,9 @@ func always(h http.HandlerFunc) func(http.ResponseWriter, fleetCall) {
 }
 
 // evidence returns what the data plane would report now, or nil.
-func (b *bed) evidence() *contradiction.Evidence { return b.upstream.Load().Sample()["llm"].Evidence }
+func (b *bed) evidence() *revisionerrors.Evidence { return b.upstream.Load().Sample()["llm"].Evidence }
 
-func (b *bed) awaitEvidence(t *testing.T, isComplete func(*contradiction.Evidence) bool) (e *contradiction.Evidence) {
+func (b *bed) awaitEvidence(t *testing.T, isComplete func(*revisionerrors.Evidence) bool) (e *revisionerrors.Evidence) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the data plane reports its evidence", func(context.Context) error {
 		e = b.evidence()
@@ -95,7 +95,7 @@ func (b *fleet) expectContradictions(t *testing.T, want int) {
 			break
 		}
 	}
-	e := b.awaitEvidence(t, func(e *contradiction.Evidence) bool {
+	e := b.awaitEvidence(t, func(e *revisionerrors.Evidence) bool {
 		return slices.Contains(e.Clients, "bob") && e.New.Contradictions > want
 	})
 	if e.New.Contradictions != want+1 {

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
 // withoutEjections keeps a failing server in the rotation, so that a test decides how many requests it gets.
@@ -44,7 +44,7 @@ func TestOneServerIsSuspectOnlyIfAnotherServesTheSameKindOfRequest(t *testing.T)
 					<-b.records
 				}
 			}
-			e := b.awaitEvidence(t, func(e *contradiction.Evidence) bool { return e.IsEnough() && (len(e.Suspects()) == 1) == tc.isSuspect })
+			e := b.awaitEvidence(t, func(e *revisionerrors.Evidence) bool { return e.IsEnough() && (len(e.Suspects()) == 1) == tc.isSuspect })
 			if tc.isSuspect && e.Suspects()[0].Address != sortedAddresses(servers[firstNew])[0] || !tc.isSuspect && len(e.Servers) != 1 {
 				t.Errorf("the evidence is %+v", e)
 			}
@@ -81,7 +81,7 @@ func TestAPinnedUserWhoseRequestsFailAnywhereIsNoEvidence(t *testing.T) {
 		switch e := b.evidence(); {
 		case e.IsEnough():
 			t.Fatalf("the evidence holds the rollout: %+v", e)
-		case e != nil && (&contradiction.Evidence{New: e.New, Old: e.Old}).IsEnough():
+		case e != nil && (&revisionerrors.Evidence{New: e.New, Old: e.Old}).IsEnough():
 			return
 		}
 	}
@@ -193,7 +193,7 @@ func TestInvalidRequestsDoNotDiluteTheEvidence(t *testing.T) {
 		b.expectContradictions(t, 0)
 		e := b.evidence()
 		// The only other requests are those with which expectContradictions causes its contradiction.
-		if i := slices.IndexFunc(e.Senders, func(s contradiction.Sender) bool { return s.Conversation == 0 }); e.New != e.Senders[i].New {
+		if i := slices.IndexFunc(e.Senders, func(s revisionerrors.Sender) bool { return s.Conversation == 0 }); e.New != e.Senders[i].New {
 			t.Errorf("with AllErrors=%t, the evidence is %+v", allErrors, e)
 		}
 	}

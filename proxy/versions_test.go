@@ -14,7 +14,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
 func TestWhatIsEvidenceAgainstANewVersion(t *testing.T) {
@@ -272,7 +272,7 @@ func testEvidenceAgainstPair(t *testing.T, engine roleEngine, failing, kind stri
 		}
 		b.logged(t, http.StatusOK, "")
 	}
-	b.awaitEvidence(t, func(e *contradiction.Evidence) bool { return e.New.Contradictions > 0 })
+	b.awaitEvidence(t, func(e *revisionerrors.Evidence) bool { return e.New.Contradictions > 0 })
 
 	settings.Versions = &balancing.Versions{AllErrors: true, Failed: group}
 	b.apply(t, b.snapshot)

@@ -10,7 +10,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/kube/claimants"
+	"github.com/gangway-serving/gangway/internal/kube/hostindex"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -25,7 +25,7 @@ func indexClaims(ctx context.Context, indexer client.FieldIndexer) error {
 			if !ok || in.Ref == nil {
 				return nil
 			}
-			return claimants.IndexValues(in.Ref.ClaimKey())
+			return hostindex.IndexValues(in.Ref.ClaimKey())
 		})
 		if err != nil {
 			return fmt.Errorf("index the hosts of %T: %w", obj, err)
@@ -39,7 +39,7 @@ func (c *clusterReader) claims(ctx context.Context, in route.Input) ([]route.Cla
 	if in.Ref.Host == "" {
 		return nil, nil
 	}
-	objects, err := claimants.List(ctx, c.cached, claimIndex, in.Ref.ClaimKey())
+	objects, err := hostindex.List(ctx, c.cached, claimIndex, in.Ref.ClaimKey())
 	var claims []route.Claim
 	for _, obj := range objects {
 		other, _ := route.For(obj)

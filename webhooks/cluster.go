@@ -18,7 +18,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/kube/objectkey"
+	"github.com/gangway-serving/gangway/internal/kube/namecheck"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -56,7 +56,7 @@ func (c *clusterReader) state(ctx context.Context, in route.Input) validating.Cl
 		return s
 	}
 	s.GatewayAPI = c.presence(ctx, crdGateways)
-	if s.GatewayAPI != validating.Present || !objectkey.CanExist(client.ObjectKey{Namespace: in.Ref.Namespace, Name: in.Ref.Name}) {
+	if s.GatewayAPI != validating.Present || !namecheck.CanExist(client.ObjectKey{Namespace: in.Ref.Namespace, Name: in.Ref.Name}) {
 		return s
 	}
 	claims, err := c.claims(ctx, in)
@@ -154,7 +154,7 @@ var errNotFound = errors.New("the ModelServing does not exist")
 // the cache first, then from the API server. If both do not have the ModelServing, it returns errNotFound.
 // The result must not be changed.
 func (c *clusterReader) modelServing(ctx context.Context, key client.ObjectKey, uid types.UID) (*workloadv1alpha1.ModelServing, error) {
-	if !objectkey.CanExist(key) {
+	if !namecheck.CanExist(key) {
 		return nil, errNotFound
 	}
 	for _, from := range []struct {

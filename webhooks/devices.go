@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/kube/objectkey"
+	"github.com/gangway-serving/gangway/internal/kube/namecheck"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -79,7 +79,7 @@ func (c *clusterReader) readClaimSpec(ctx context.Context, specs map[string]*res
 		return
 	}
 	key := client.ObjectKey{Namespace: namespace, Name: *name}
-	if _, isRead := specs[*name]; isRead || !objectkey.CanExist(key) {
+	if _, isRead := specs[*name]; isRead || !namecheck.CanExist(key) {
 		return
 	}
 	specs[*name] = nil

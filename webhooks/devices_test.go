@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
@@ -50,7 +50,7 @@ func (c *testCluster) expectDeviceWarning(t *testing.T, namespace, scheduler str
 func TestClaimedGPUsAreReadFromTheCluster(t *testing.T) {
 	c := sharedCluster(t)
 	kubetest.NeedsKubernetes(t, c.Config, "1.34")
-	ns, twoGPUs := c.Namespace(t, nil), nvidia.ClaimSpec(devices.ClassGPU, 2)
+	ns, twoGPUs := c.Namespace(t, nil), nvidia.ClaimSpec(dra.ClassGPU, 2)
 	resources := corev1.ResourceRequirements{Claims: []corev1.ResourceClaim{{Name: "gpu"}}}
 	for source, claim := range map[client.Object]corev1.PodResourceClaim{
 		nvidia.Template(ns, "gpus", twoGPUs): {Name: "gpu", ResourceClaimTemplateName: new("gpus")},
@@ -84,7 +84,7 @@ func TestVolcanoWarnsAboutAnExtendedResourceOfDRA(t *testing.T) {
 		return &resourcev1.DeviceClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: resourcev1.DeviceClassSpec{ExtendedResourceName: &resource}}
 	}
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "device-plugin"}, Status: corev1.NodeStatus{Capacity: four("amd.com/gpu").Limits}}
-	for _, obj := range []client.Object{class(devices.ClassGPU, "nvidia.com/gpu"), class("gpu.amd.com", "amd.com/gpu"), node} {
+	for _, obj := range []client.Object{class(dra.ClassGPU, "nvidia.com/gpu"), class("gpu.amd.com", "amd.com/gpu"), node} {
 		if err := c.Client.Create(t.Context(), obj); err != nil {
 			t.Fatal(err)
 		}

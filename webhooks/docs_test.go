@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/webhooks/internal/guards"
+	"github.com/gangway-serving/gangway/webhooks/internal/authwarnings"
 	"github.com/gangway-serving/gangway/webhooks/mutating"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -39,7 +39,7 @@ func TestDocs(t *testing.T) {
 func writeRules(b *bytes.Buffer) {
 	table := func(title string, effect validating.Effect) {
 		fmt.Fprintf(b, "\n### %s\n\n| rule | field | description | example violation |\n|---|---|---|---|\n", title)
-		for _, r := range append(validating.Rules(), guards.Rules()...) {
+		for _, r := range append(validating.Rules(), authwarnings.Rules()...) {
 			if r.Effect == effect {
 				row(b, r.ID, r.Field, r.Requirement, r.Example)
 			}

@@ -23,7 +23,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -158,7 +158,7 @@ func TestEvictionsDoNotCountOnAHungEngine(t *testing.T) {
 	m := runModel(t, 2, 1, `{"minAvailable": 1}`)
 	st, hung := m.status(), m.pod("m-0-r-0-0")
 	m.must(m.cluster.Client.Get(t.Context(), client.ObjectKeyFromObject(hung), hung))
-	route := gangwaytesting.ReportedRoute(m.ms, &servers.Report{Time: time.Now(), Hung: []string{servers.Key(hung)}})
+	route := gangwaytesting.ReportedRoute(m.ms, &podreport.Report{Time: time.Now(), Hung: []string{podreport.Key(hung)}})
 	parents := route.Status.Parents
 	m.must(m.cluster.Client.Create(t.Context(), route))
 	parents[0].ControllerName, parents[0].Conditions[0].LastTransitionTime = names.GatewayController, metav1.Now()

@@ -14,14 +14,14 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/webhooks/internal/guards"
+	"github.com/gangway-serving/gangway/webhooks/internal/authwarnings"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 // pathGuards is the path of the authWarningsHandler.
 const pathGuards = "/validate-guards"
 
-// authWarningsHandler gives the warnings of package guards, and allows every request.
+// authWarningsHandler gives the warnings of package authwarnings, and allows every request.
 type authWarningsHandler struct{ cluster *clusterReader }
 
 // Handle implements admission.Handler.
@@ -44,7 +44,7 @@ func (h *authWarningsHandler) Handle(ctx context.Context, req admission.Request)
 	}
 	warnings := append(aliases.Warnings(applied), ofGateways...)
 	if route, isRoute := applied.(*gatewayv1.HTTPRoute); isRoute {
-		warnings = append(warnings, guards.CORSWarnings(route)...)
+		warnings = append(warnings, authwarnings.CORSWarnings(route)...)
 	}
 	return allowed.WithWarnings(warningTexts(warnings)...)
 }
@@ -54,8 +54,8 @@ func newGuardsObject(kind string) metav1.Object {
 	return map[string]metav1.Object{
 		"Gateway":       &gatewayv1.Gateway{},
 		"HTTPRoute":     &gatewayv1.HTTPRoute{},
-		"Issuer":        &guards.Issuer{},
-		"ClusterIssuer": &guards.Issuer{},
+		"Issuer":        &authwarnings.Issuer{},
+		"ClusterIssuer": &authwarnings.Issuer{},
 
 		gangwayv1alpha1.TokenPolicyKind:   &gangwayv1alpha1.TokenPolicy{},
 		workloadv1alpha1.ModelServingKind: &workloadv1alpha1.ModelServing{},
@@ -64,7 +64,7 @@ func newGuardsObject(kind string) metav1.Object {
 }
 
 // gatewayWarnings says nothing of a Gateway that the requester may not get.
-func gatewayWarnings(ctx context.Context, reader guards.Reader, applied metav1.Object) (warnings []validating.Warning, _ error) {
+func gatewayWarnings(ctx context.Context, reader authwarnings.Reader, applied metav1.Object) (warnings []validating.Warning, _ error) {
 	gateways, err := reader.Gateways(ctx, applied)
 	if err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func gatewayWarnings(ctx context.Context, reader guards.Reader, applied metav1.O
 		if err != nil {
 			return warnings, err
 		}
-		found := guards.Warnings(applied, state)
+		found := authwarnings.Warnings(applied, state)
 		if len(found) > 0 && reader.MayGet("gateways", client.ObjectKeyFromObject(g)) {
 			warnings = append(warnings, found...)
 		}
@@ -93,8 +93,8 @@ func gatewayWarnings(ctx context.Context, reader guards.Reader, applied metav1.O
 	return append(warnings, around.Warnings()...), nil
 }
 
-func (h *authWarningsHandler) readerFor(ctx context.Context, applied metav1.Object) guards.Reader {
-	return guards.Reader{
+func (h *authWarningsHandler) readerFor(ctx context.Context, applied metav1.Object) authwarnings.Reader {
+	return authwarnings.Reader{
 		Live: h.cluster.live, Cached: h.cluster.cached,
 		MayGet: func(resource string, name client.ObjectKey) bool {
 			return name.Namespace == applied.GetNamespace() ||

@@ -14,7 +14,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/testing/manual"
+	"github.com/gangway-serving/gangway/internal/testing/docpages"
 )
 
 // TestGuidesCauseNoWarnings creates Gangway's own objects in the guide and the recipes. TestDocumentedManifestsAreAccepted
@@ -36,7 +36,7 @@ func TestGuidesCauseNoWarnings(t *testing.T) {
 		"recipes/gb200.md": {"Volcano before 1.15 does not allocate resource claims"},
 	}
 	block := regexp.MustCompile("(?s)(?:\n```yaml|(?:apply|create) -f - <<'END')\n(.*?\n)(?:```|END\n)")
-	for _, page := range slices.DeleteFunc(manual.Pages(t), manual.Page.IsReference) {
+	for _, page := range slices.DeleteFunc(docpages.Pages(t), docpages.Page.IsReference) {
 		for _, match := range block.FindAllStringSubmatch(page.Text, -1) {
 			for document := range strings.SplitSeq(match[1], "\n---\n") {
 				object := &unstructured.Unstructured{}

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/yaml"
 
-	"github.com/gangway-serving/gangway/internal/injection"
+	"github.com/gangway-serving/gangway/internal/pod/ganginjection"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/internal/eviction"
 )
@@ -63,7 +63,7 @@ func TestManifests(t *testing.T) {
 	for _, w := range m.Webhooks {
 		called.Insert(*w.ClientConfig.Service.Path)
 		expectSettings(t, w.Name, w.FailurePolicy, w.MatchPolicy, w.SideEffects, w.TimeoutSeconds, w.NamespaceSelector)
-		if w.Name != injection.Webhook {
+		if w.Name != ganginjection.Webhook {
 			continue
 		}
 		if *w.ReinvocationPolicy != admissionregistrationv1.IfNeededReinvocationPolicy {
@@ -111,7 +111,7 @@ func expectSettings(t *testing.T, name string, failure *admissionregistrationv1.
 	t.Helper()
 	wantFailure, wantTimeout := admissionregistrationv1.Fail, responseTimeout+time.Second
 	switch name {
-	case injection.Webhook:
+	case ganginjection.Webhook:
 		wantTimeout = 2 * time.Second
 	case "role-replicas.gangway.dev", "replicas.gangway.dev", "policy.gangway.dev", "guards.gangway.dev":
 		wantFailure = admissionregistrationv1.Ignore

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/memory"
+	"github.com/gangway-serving/gangway/internal/managermemory"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -17,14 +17,14 @@ import (
 // checkMemory rejects a ModelServing that does not fit into the memory of the manager, alone or beside the others. A change
 // that adds no Pods and keeps the size of the templates roughly is not held against the others. old is nil for a new one.
 func (c *clusterReader) checkMemory(ctx context.Context, ms, old *workloadv1alpha1.ModelServing) field.ErrorList {
-	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), memory.Limit(c.memoryLimit)
+	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), managermemory.Limit(c.memoryLimit)
 	pods := names.TotalPods(&ms.Spec, replicas)
 	if errs := validating.Memory(ms, old, c.memoryLimit); len(errs) > 0 || limit == 0 || pods > names.MaxPods {
 		return errs
 	}
 	if old != nil {
 		had := min(names.TotalPods(&old.Spec, ptr.Deref(old.Spec.Replicas, 1)), names.MaxPods)
-		if pods <= had && memory.Need(&ms.Spec, pods) <= memory.Need(&old.Spec, had)*3/2 {
+		if pods <= had && managermemory.Need(&ms.Spec, pods) <= managermemory.Need(&old.Spec, had)*3/2 {
 			return nil
 		}
 	}

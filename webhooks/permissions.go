@@ -15,13 +15,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/kube/access"
+	"github.com/gangway-serving/gangway/internal/kube/accessreview"
 )
 
 // permissions checks with SubjectAccessReviews what a requester is allowed to read, and caches the
 // results for a short time.
 type permissions struct {
-	reviews *access.Reviews
+	reviews *accessreview.Reviews
 }
 
 const (
@@ -30,7 +30,7 @@ const (
 )
 
 func newPermissions(config *rest.Config, httpClient *http.Client) (*permissions, error) {
-	reviews, err := access.NewReviews(config, httpClient, access.TTL{Allowed: allowedTTL, Denied: deniedTTL})
+	reviews, err := accessreview.NewReviews(config, httpClient, accessreview.TTL{Allowed: allowedTTL, Denied: deniedTTL})
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (p *permissions) isAllowed(ctx context.Context, verb string, resource schem
 }
 
 func (p *permissions) check(ctx context.Context, requester *authenticationv1.UserInfo, verb string, resource schema.GroupVersionResource, namespace, name string) (bool, error) {
-	review := access.About(requester)
+	review := accessreview.About(requester)
 	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
 		Verb: verb, Namespace: namespace, Group: resource.Group, Version: resource.Version, Resource: resource.Resource, Name: name,
 	}

@@ -20,7 +20,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/internal/wire/poddryrun"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -125,7 +125,7 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 		sent := t.pod()
 		var stored *corev1.Pod
 		// As the manager would, so that no warning is about what Gangway's own init containers can concede.
-		err := weightsfetch.UntilAdmitted(sent, func(pod *corev1.Pod) (err error) {
+		err := initcontainer.UntilAdmitted(sent, func(pod *corev1.Pod) (err error) {
 			stored, err = d.core.Pods(namespace).Create(warnings.context(ctx), pod, dryRunOptions)
 			return err
 		})

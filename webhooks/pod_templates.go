@@ -11,8 +11,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/vllm"
 	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
@@ -71,7 +71,7 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, template *workloadv1alp
 
 func modelServingPod(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, index int) *corev1.Pod {
 	pod := firstpod.OfRole(ms, role, index)
-	weightsfetch.RequestExpectedDiskSpace(&pod.Spec, ms)
+	initcontainer.RequestExpectedDiskSpace(&pod.Spec, ms)
 	// Without these fields, the Pod is not a member of a gang, and the API server does not call the Pod
 	// webhook of Gangway. A new ModelServing has no UID for an owner reference yet.
 	delete(pod.Labels, names.LabelGroup)

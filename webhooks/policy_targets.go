@@ -15,8 +15,8 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/kube/objectkey"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/namecheck"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -91,11 +91,11 @@ func (r targetReader) modelOf(ctx context.Context, name string, isService bool) 
 // get returns nil if the object or its kind does not exist.
 func (r targetReader) get(ctx context.Context, name string, into client.Object) (metav1.Object, error) {
 	key := client.ObjectKey{Namespace: r.namespace, Name: name}
-	if !objectkey.CanExist(key) {
+	if !namecheck.CanExist(key) {
 		return nil, nil
 	}
 	switch err := r.from.Get(ctx, key, into); {
-	case autoscalers.IsAbsent(err):
+	case modelautoscalers.IsAbsent(err):
 		return nil, nil
 	case err != nil:
 		return nil, err

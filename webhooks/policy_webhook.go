@@ -15,7 +15,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -105,7 +105,7 @@ func (h *policyHandler) otherPolicies(ctx context.Context, policy client.Object)
 }
 
 func (h *policyHandler) otherAutoscalers(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler) (rival string, displaced []metav1.Object, _ error) {
-	all, err := autoscalers.Read(ctx, h.live, a.Namespace, *a)
+	all, err := modelautoscalers.Read(ctx, h.live, a.Namespace, *a)
 	if err != nil {
 		return "", nil, err
 	}

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 )
 
 // +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers,verbs=list
@@ -34,9 +34,9 @@ func (h *replicasHandler) Handle(ctx context.Context, req admission.Request) adm
 		return admission.Allowed("")
 	}
 	if req.SubResource != "" {
-		return admission.Patched("", disown(updated.GetManagedFields(), autoscalers.FieldManager, req.SubResource)...)
+		return admission.Patched("", disown(updated.GetManagedFields(), modelautoscalers.FieldManager, req.SubResource)...)
 	}
-	all, err := autoscalers.Read(ctx, h.live, req.Namespace)
+	all, err := modelautoscalers.Read(ctx, h.live, req.Namespace)
 	if err != nil {
 		return admission.Allowed("").WithWarnings("spec.replicas: changed without checking for ModelAutoscalers: " + err.Error())
 	}

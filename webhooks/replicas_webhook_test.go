@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 )
 
 func TestManifestKeepsTheReplicasOfAnAutoscaler(t *testing.T) {
@@ -60,7 +60,7 @@ func TestManifestKeepsTheReplicasOfAnAutoscaler(t *testing.T) {
 			scales, scale := user.SubResource("scale"), &autoscalingv1.Scale{}
 			must(scales.Get(t.Context(), target, scale))
 			scale.Spec.Replicas = 5
-			must(scales.Update(t.Context(), target, client.WithSubResourceBody(scale), client.FieldOwner(autoscalers.FieldManager)))
+			must(scales.Update(t.Context(), target, client.WithSubResourceBody(scale), client.FieldOwner(modelautoscalers.FieldManager)))
 			for _, replicas := range []any{int64(1), nil, int64(0), int64(7)} {
 				warnings.take()
 				apply(replicas, 5)

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/internal/kube/scalingadapters"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
@@ -34,7 +34,7 @@ func (h *roleReplicasHandler) Handle(ctx context.Context, req admission.Request)
 	if errors.Join(h.decoder.Decode(req, ms), h.decoder.DecodeRaw(req.OldObject, old)) != nil {
 		return admission.Allowed("") // The schema and the validating webhook come next, and name the field.
 	}
-	all, err := adapters.Of(ctx, h.live, client.ObjectKey{Namespace: req.Namespace, Name: req.Name})
+	all, err := scalingadapters.Of(ctx, h.live, client.ObjectKey{Namespace: req.Namespace, Name: req.Name})
 	if err != nil {
 		return admission.Allowed("").WithWarnings("spec.template.roles: replicas changed without checking for RoleScalingAdapters: " + err.Error())
 	}
@@ -43,6 +43,6 @@ func (h *roleReplicasHandler) Handle(ctx context.Context, req admission.Request)
 	for _, c := range changes {
 		patch = append(patch, jsonpatch.NewOperation("add", fmt.Sprintf("/spec/template/roles/%d/replicas", c.Index), c.To))
 	}
-	patch = append(patch, disown(ms.ManagedFields, adapters.FieldManager, "")...)
+	patch = append(patch, disown(ms.ManagedFields, scalingadapters.FieldManager, "")...)
 	return admission.Patched("", patch...).WithWarnings(warnings...)
 }

@@ -13,9 +13,9 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
-	"github.com/gangway-serving/gangway/webhooks/internal/modelsize"
+	"github.com/gangway-serving/gangway/webhooks/internal/maxsequences"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -25,13 +25,13 @@ const sizeTimeout = time.Second
 // checkSize compares a new or changed size of a model's engines with its queue and its autoscalers. Their own webhook does
 // not see that change, nor a model that is applied after them. old is nil for a new model.
 func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object) []validating.Warning {
-	if now, before := modelsize.Of(model), modelsize.Of(old); maps.Equal(now.ByRole, before.ByRole) && maps.Equal(now.Ports, before.Ports) {
+	if now, before := maxsequences.Of(model), maxsequences.Of(old); maps.Equal(now.ByRole, before.ByRole) && maps.Equal(now.Ports, before.Ports) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, sizeTimeout)
 	defer cancel()
 	balancing, balancingErr := balancingOf(ctx, c.live, model)
-	all, scalersErr := autoscalers.Read(ctx, c.live, model.GetNamespace())
+	all, scalersErr := modelautoscalers.Read(ctx, c.live, model.GetNamespace())
 	if err := errors.Join(balancingErr, scalersErr); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Size of the engines not checked")
 	}
@@ -48,7 +48,7 @@ func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object)
 // balancingOf returns the BackendLBPolicy that applies to a model, or nil.
 func balancingOf(ctx context.Context, from client.Reader, model metav1.Object) (*gangwayv1alpha1.BackendLBPolicy, error) {
 	list := &gangwayv1alpha1.BackendLBPolicyList{}
-	if err := from.List(ctx, list, client.InNamespace(model.GetNamespace())); err != nil && !autoscalers.IsAbsent(err) {
+	if err := from.List(ctx, list, client.InNamespace(model.GetNamespace())); err != nil && !modelautoscalers.IsAbsent(err) {
 		return nil, fmt.Errorf("list the BackendLBPolicies: %w", err)
 	}
 	targets := policies.BackendTargets(modelinfo.Of(model).ID)

@@ -12,8 +12,8 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -60,7 +60,7 @@ func readWeightsClaim(ctx context.Context, live client.Reader, model metav1.Obje
 	if len(claims.Items) == 0 {
 		return &weightsClaim{model: model, name: name}
 	}
-	autoscaler, err := autoscalers.FindGrowing(ctx, live, view.ID, pending...)
+	autoscaler, err := modelautoscalers.FindGrowing(ctx, live, view.ID, pending...)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Autoscalers not compared with the claim of the weights")
 	}

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/cmd/internal/freshness"
+	"github.com/gangway-serving/gangway/cmd/internal/cachefreshness"
 	"github.com/gangway-serving/gangway/gateway/adminserver"
 	"github.com/gangway-serving/gangway/gateway/autoscaler"
 	"github.com/gangway-serving/gangway/gateway/discovery"
@@ -28,7 +28,7 @@ import (
 )
 
 // addComponents adds everything that the manager runs.
-func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *identity.Identity, monitor *freshness.Monitor) error {
+func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *identity.Identity, monitor *cachefreshness.Monitor) error {
 	controllerName := gatewayv1.GatewayController(o.ControllerName)
 	pod := os.Getenv("POD_NAME")
 	if err := mgr.Add(healthServer(o.HealthBindAddress, gate)); err != nil {

@@ -21,13 +21,13 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/internal/freshness"
+	"github.com/gangway-serving/gangway/cmd/internal/cachefreshness"
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/source"
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/kube/access"
+	"github.com/gangway-serving/gangway/internal/kube/accessreview"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
-	"github.com/gangway-serving/gangway/internal/kube/served"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
 // newScheme returns a scheme with all types that the control plane reads or writes.
@@ -97,13 +97,13 @@ func newManager(cfg *rest.Config, o options, gate *startGate) (ctrl.Manager, err
 		cfg = cluster.GuardLease(cfg, o.LeaderElection.ID, o.LeaderElection.LeaseDuration.Duration)
 	}
 	cfg = rest.CopyConfig(cfg)
-	cfg.Wrap(served.Transport)
-	monitor := freshness.New(ctrl.Log.WithName("freshness"))
+	cfg.Wrap(crdwatch.Transport)
+	monitor := cachefreshness.New(ctrl.Log.WithName("freshness"))
 	cfg.Wrap(monitor.Transport)
 	certificates := identity.New(identity.Options{Namespace: o.namespace, Hosts: append([]string{o.host()}, o.XDS.Hosts...)})
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:         scheme,
-		MapperProvider: served.Mapper,
+		MapperProvider: crdwatch.Mapper,
 		Cache:          source.CacheOptions(),
 		Client: client.Options{
 			FieldOwner: name,
@@ -138,6 +138,6 @@ func metricsOptions(o options, certificates *identity.Identity) metricsserver.Op
 		BindAddress:    o.MetricsBindAddress,
 		SecureServing:  true,
 		TLSOpts:        []func(*tls.Config){func(c *tls.Config) { c.GetCertificate = certificates.GetCertificate }},
-		FilterProvider: access.MetricsFilter,
+		FilterProvider: accessreview.MetricsFilter,
 	}
 }

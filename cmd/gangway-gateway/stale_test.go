@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/gangway-serving/gangway/cmd/internal/outage"
+	"github.com/gangway-serving/gangway/cmd/internal/outagetest"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -30,12 +30,12 @@ func TestReplicaWithoutAPIServerHandsOverItsDataPlanes(t *testing.T) {
 	for _, tc := range []struct {
 		name           string
 		leads, variant bool
-		fault          func(*outage.Access)
+		fault          func(*outagetest.Access)
 	}{
-		{name: "follower, cut network", fault: (*outage.Access).Cut},
-		{name: "follower, invalid token", variant: true, fault: (*outage.Access).RevokeToken},
-		{name: "leader, cut network", leads: true, variant: true, fault: (*outage.Access).Cut},
-		{name: "leader, invalid token", leads: true, variant: true, fault: (*outage.Access).RevokeToken},
+		{name: "follower, cut network", fault: (*outagetest.Access).Cut},
+		{name: "follower, invalid token", variant: true, fault: (*outagetest.Access).RevokeToken},
+		{name: "leader, cut network", leads: true, variant: true, fault: (*outagetest.Access).Cut},
+		{name: "leader, invalid token", leads: true, variant: true, fault: (*outagetest.Access).RevokeToken},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			if tc.variant {
@@ -49,7 +49,7 @@ func TestReplicaWithoutAPIServerHandsOverItsDataPlanes(t *testing.T) {
 			if tc.leads {
 				healthy, faulty = faulty, healthy
 			}
-			service := outage.StartNetwork(t, faulty.xds)
+			service := outagetest.StartNetwork(t, faulty.xds)
 			plane := g.startDataPlane(service.Address)
 			service.SetEndpoints(faulty.xds, healthy.xds)
 			gangwaytesting.Eventually(t, "the first key is in force", plane.admitsOnly(firstKey))
@@ -71,14 +71,14 @@ func TestReplicaWithoutAPIServerHandsOverItsDataPlanes(t *testing.T) {
 
 func TestDataPlanesKeepTheirConfigurationWhileNoReplicaIsFresh(t *testing.T) {
 	t.Parallel()
-	for name, fault := range map[string]func(*outage.Access){"refused connections": (*outage.Access).Refuse, "cut network": (*outage.Access).Cut} {
+	for name, fault := range map[string]func(*outagetest.Access){"refused connections": (*outagetest.Access).Refuse, "cut network": (*outagetest.Access).Cut} {
 		t.Run(name, func(t *testing.T) {
 			gangwaytesting.Variant(t)
 			t.Parallel()
 			g := newGuardedGateway(t)
 			newer, older := g.startReplica(""), g.startReplica("leaderElection: {enabled: false}")
 			stateFile := filepath.Join(t.TempDir(), "state")
-			service := outage.StartNetwork(t, newer.xds)
+			service := outagetest.StartNetwork(t, newer.xds)
 			plane := g.startDataPlane(service.Address, "--state-file="+stateFile)
 			service.SetEndpoints(older.xds)
 			fault(older.access)
@@ -180,11 +180,11 @@ func (g *guardedGateway) setKey(key string) {
 // replica is a control plane that can lose the API server.
 type replica struct {
 	*program
-	access *outage.Access
+	access *outagetest.Access
 }
 
 func (g *guardedGateway) startReplica(configuration string) replica {
-	access := outage.NewAccess(g.t, server)
+	access := outagetest.NewAccess(g.t, server)
 	configuration += "\nadmin: {enabled: false}\ncontrollerName: example.com/" + g.namespace
 	p := start(g.t, access.KubeConfig, g.namespace, configuration, "--insecure")
 	gangwaytesting.Eventually(g.t, "the replica is ready", p.ready)

@@ -16,8 +16,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/devices"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
@@ -48,8 +48,8 @@ func TestRecordClaimTemplates(t *testing.T) {
 	c := startReleasedCluster(t)
 	c.storeNode(t, "node", "0")
 	for _, name := range []string{"earlier", "current", "upcoming"} {
-		template := nvidia.Template("default", name, nvidia.ClaimSpec(devices.ClassGPU, 1))
-		template.Labels = map[string]string{naming.LabelClaimTemplateFor: "claiming"}
+		template := nvidia.Template("default", name, nvidia.ClaimSpec(dra.ClassGPU, 1))
+		template.Labels = map[string]string{podmeta.LabelClaimTemplateFor: "claiming"}
 		noError(t, c.Client.Create(t.Context(), template))
 	}
 	add := func(model, template, address string) {

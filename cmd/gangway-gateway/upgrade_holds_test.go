@@ -25,7 +25,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 const (
@@ -137,15 +137,15 @@ func (c modelCluster) checkReported(model string) func(context.Context) error {
 		if err := c.Client.Get(ctx, client.ObjectKeyFromObject(route), route); err != nil {
 			return err
 		}
-		return gangwaytesting.Equal(true, servers.Read(route, route.OwnerReferences[0].UID).Failure != nil)
+		return gangwaytesting.Equal(true, podreport.Read(route, route.OwnerReferences[0].UID).Failure != nil)
 	}
 }
 
 // recordedVerdict returns the verdict in the recorded route of a model.
-func (c upgradedCluster) recordedVerdict(t *testing.T, model string) *servers.Failure {
+func (c upgradedCluster) recordedVerdict(t *testing.T, model string) *podreport.Failure {
 	t.Helper()
 	route := recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", model)
-	report := servers.Read(route, route.OwnerReferences[0].UID)
+	report := podreport.Read(route, route.OwnerReferences[0].UID)
 	if report == nil || report.Failure == nil {
 		t.Fatalf("the recorded route has no verdict: %v", route.Annotations)
 	}

@@ -25,11 +25,11 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -85,7 +85,7 @@ func storeWithoutLoad(t *testing.T, api *kubetest.APIServer, objects []*unstruct
 			noError(t, unstructured.SetNestedField(o.Object, int64(0), "status", "requests"))
 		case "HTTPRoute":
 			for _, c := range conditionsOf(o) {
-				if c["type"] == servers.ConditionType {
+				if c["type"] == podreport.ConditionType {
 					c["message"] = "{}"
 				}
 			}
@@ -104,13 +104,13 @@ func reportsLoad(ctx context.Context, api *kubetest.APIServer) error {
 	if err != nil {
 		return err
 	}
-	left, _ := servers.Read(queued, model.UID).Left(drainedPod())
+	left, _ := podreport.Read(queued, model.UID).Left(drainedPod())
 	type load struct {
 		Requests, Replicas, LeftOnDrainedPod int
 		IsHung                               bool
 	}
 	return gangwaytesting.Equal(load{heldRequests, 3, 1, true},
-		load{int(autoscaler.Status.Requests), int(*model.Spec.Replicas), left, servers.Read(frozen, "frozen").IsHung(frozenPod())})
+		load{int(autoscaler.Status.Requests), int(*model.Spec.Replicas), left, podreport.Read(frozen, "frozen").IsHung(frozenPod())})
 }
 
 // reportsWithoutMessages checks that the manager needs no message to learn of the hung Pod.
@@ -124,7 +124,7 @@ func reportsWithoutMessages(ctx context.Context, api *kubetest.APIServer) error 
 			parent.Conditions[i].Message = "noise"
 		}
 	}
-	return gangwaytesting.Equal(true, servers.Read(route, "frozen").IsHung(frozenPod()))
+	return gangwaytesting.Equal(true, podreport.Read(route, "frozen").IsHung(frozenPod()))
 }
 
 func checkModels(t *testing.T, responses []recordedResponse) {
@@ -186,7 +186,7 @@ func frozenPod() *corev1.Pod { return entryPod("frozen", 0, "server", frozenAddr
 func drainedPod() *corev1.Pod {
 	pod := entryPod("queued", 2, "server", serviceAddresses[2])
 	delete(pod.Labels, names.LabelServing)
-	pod.Annotations = map[string]string{servers.AnnotationServedUntil: "2026-01-01T00:00:00Z"}
+	pod.Annotations = map[string]string{podreport.AnnotationServedUntil: "2026-01-01T00:00:00Z"}
 	return pod
 }
 

@@ -22,7 +22,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 const pausesFile = "pauses.yaml"
@@ -40,8 +40,8 @@ func TestUpgradeKeepsPausesAndReservations(t *testing.T) {
 		c = c.upgrade(t, manager)
 		c.awaitSwapDecision(t, "large")
 
-		recordedTurn := func(model string) turn.State {
-			return turn.Of(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", model))
+		recordedTurn := func(model string) swapstate.State {
+			return swapstate.Of(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", model))
 		}
 		if !isBuffering(recordedTurn("paused")) || !wasIdle(recordedTurn("busy")) || !backsOff(recordedTurn("blocking")) {
 			t.Fatal("the recorded pause, idleness or back-off period cannot be read")
@@ -56,7 +56,7 @@ func TestUpgradeKeepsPausesAndReservations(t *testing.T) {
 
 		// No request for the large model waits at the new proxy, so the reservation ends without a cold start.
 		c.startTodaysDataPlane(t, dataPlane)
-		c.awaitTurn(t, "paused", "resumes", func(state turn.State) bool { return state.Phase == turn.None })
+		c.awaitTurn(t, "paused", "resumes", func(state swapstate.State) bool { return state.Phase == swapstate.None })
 		r, err := askModel(t.Context(), "", "paused", "Hello")
 		noError(t, errors.Join(err, gangwaytesting.Equal(pausedAddress, r.server)))
 		c.expectRecordedPods(t)
@@ -83,12 +83,12 @@ func (c upgradedCluster) awaitSwapDecision(t *testing.T, waiting string) {
 	gangwaytesting.Eventually(t, "the cause is removed", func(ctx context.Context) error {
 		route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(waiting)}
 		noError(t, c.Client.Get(ctx, client.ObjectKeyFromObject(route), route))
-		state := turn.Of(route)
-		state.Cause = turn.Cause{}
+		state := swapstate.Of(route)
+		state.Cause = swapstate.Cause{}
 		meta.SetStatusCondition(&route.Status.Parents[0].Conditions, *state.Condition())
 		return c.Client.Status().Update(ctx, route)
 	})
-	c.awaitTurn(t, waiting, "has a cause again", func(state turn.State) bool { return state.Cause.Text != "" })
+	c.awaitTurn(t, waiting, "has a cause again", func(state swapstate.State) bool { return state.Cause.Text != "" })
 }
 
 // reserve makes two small models idle one after the other while a large model waits, and then sends a request to the paused one.
@@ -112,17 +112,17 @@ func (c releasedCluster) reserve(t *testing.T, node, paused, busy, large string,
 	// The longest yieldSeconds limits the pause, which must outlast the test of an upgrade.
 	c.patchModel(t, busy, `[{"op": "replace", "path": "/spec/gatewayRef/scaleToZero/yieldSeconds", "value": 3600}]`)
 	endRequest()
-	c.awaitTurn(t, paused, "is paused", func(state turn.State) bool { return state.Pause.IsConfirmed })
+	c.awaitTurn(t, paused, "is paused", func(state swapstate.State) bool { return state.Pause.IsConfirmed })
 	keepRequestOpen(t, paused)
 }
 
-func isBuffering(state turn.State) bool {
-	return state.Phase == turn.Asked && state.Pause.IsConfirmed && !state.Pause.BufferedSince.IsZero()
+func isBuffering(state swapstate.State) bool {
+	return state.Phase == swapstate.Asked && state.Pause.IsConfirmed && !state.Pause.BufferedSince.IsZero()
 }
 
-func wasIdle(state turn.State) bool { return !state.Idleness.At.IsZero() }
+func wasIdle(state swapstate.State) bool { return !state.Idleness.At.IsZero() }
 
-func backsOff(state turn.State) bool { return !state.Idleness.IgnoredUntil.IsZero() }
+func backsOff(state swapstate.State) bool { return !state.Idleness.IgnoredUntil.IsZero() }
 
 // keepRequestOpen sends a request that lasts until end is called or the test ends.
 func keepRequestOpen(t *testing.T, model string) (end func()) {

@@ -15,7 +15,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -78,7 +78,7 @@ func (c modelCluster) awaitStandby(t *testing.T, want bool) {
 	gangwaytesting.Eventually(t, "the standby state of the replica", func(ctx context.Context) error {
 		pod := podOf(leavingModel)
 		err := c.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod)
-		isStandby, isSelected := pod.Annotations[servers.AnnotationStandby] != "", pod.Labels[names.LabelServing] != ""
+		isStandby, isSelected := pod.Annotations[podreport.AnnotationStandby] != "", pod.Labels[names.LabelServing] != ""
 		return errors.Join(err, gangwaytesting.Equal(want, isStandby), gangwaytesting.Equal(!want, isSelected))
 	})
 }

@@ -22,7 +22,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 const swapsFile = "swaps.yaml"
@@ -48,7 +48,7 @@ func TestUpgradeKeepsFailedStartupsAndWithheldReplicas(t *testing.T) {
 		c.awaitReplica(t, "wide", 1)
 
 		// The back-off period is unchanged. It would have ended if today's code hashed the Pod template differently.
-		want := turn.Of(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", "broken")).Failure
+		want := swapstate.Of(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", "broken")).Failure
 		if want.Until.IsZero() {
 			t.Fatalf("the recorded route has no back-off period: %+v", want)
 		}
@@ -89,24 +89,24 @@ func TestRecordSwaps(t *testing.T) {
 
 	var clients sync.WaitGroup
 	t.Cleanup(clients.Wait)
-	request := func(model string, want turn.Phase) {
+	request := func(model string, want swapstate.Phase) {
 		clients.Go(func() { _, _ = askModel(t.Context(), "", model, "Hello") }) // The request is buffered until the model serves.
 		c.awaitPhase(t, model, want)
 	}
 	c.crashPod(t, "broken")
-	request("successor", turn.Next)
+	request("successor", swapstate.Next)
 	c.awaitTermination(t, "broken")
 	c.endPod(t, "broken")
 	c.runPod(t, "successor", serviceAddresses[2])
 	c.awaitReport(t, "successor", demand.Busy)
 
-	request("queued", turn.Waiting)
+	request("queued", swapstate.Waiting)
 	c.awaitCondition(t, "queued", workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonWaitingForTurn)
 
 	c.patchModel(t, "wide", `[{"op": "add", "path": "/spec/replicas", "value": 2}]`)
 	c.markUnschedulable(t, c.awaitReplica(t, "wide", 1))
 	c.awaitReport(t, "idle", demand.Spare)
-	request("urgent", turn.Next)
+	request("urgent", swapstate.Next)
 	c.awaitTermination(t, "idle")
 	c.awaitModel(t, "wide", "withholds a replica", func(ms *workloadv1alpha1.ModelServing) bool {
 		return ms.Status.Turn != nil && len(ms.Status.Turn.Withheld) == 1 && ms.Status.Replicas == 1

@@ -23,7 +23,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 const (
@@ -96,21 +96,21 @@ func TestRecordTurns(t *testing.T) {
 
 	var clients sync.WaitGroup
 	t.Cleanup(clients.Wait)
-	request := func(model string, want turn.Phase) {
+	request := func(model string, want swapstate.Phase) {
 		clients.Go(func() { _, _ = askModel(t.Context(), "", model, "Hello") }) // The request waits until the test ends.
 		c.awaitPhase(t, model, want)
 	}
-	request("early", turn.Waiting)
-	request("delayed", turn.Waiting)
-	request("woken", turn.Activated)
-	request("next", turn.Next)
+	request("early", swapstate.Waiting)
+	request("delayed", swapstate.Waiting)
+	request("woken", swapstate.Activated)
+	request("next", swapstate.Next)
 	c.awaitTermination(t, "gave-way")
 	c.awaitReport(t, "asked", demand.Spare)
 	c.addSlowDataPlane(t)
-	request("asking", turn.Waiting)
+	request("asking", swapstate.Waiting)
 	c.awaitReport(t, "asked", demand.Released)
 
-	for model, phase := range map[string]turn.Phase{"busy": turn.None, "unneeded": turn.Unneeded, "gave-way": turn.Yielded, "asked": turn.Asked} {
+	for model, phase := range map[string]swapstate.Phase{"busy": swapstate.None, "unneeded": swapstate.Unneeded, "gave-way": swapstate.Yielded, "asked": swapstate.Asked} {
 		c.awaitPhase(t, model, phase)
 	}
 	c.awaitCondition(t, "asking", workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonWaitingForTurn)
@@ -130,14 +130,14 @@ func (c modelCluster) addUnneededModel(t *testing.T, ms *workloadv1alpha1.ModelS
 	c.awaitCondition(t, ms.Name, workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonIdle)
 }
 
-func (c modelCluster) turnOf(t *testing.T, model string) turn.State {
+func (c modelCluster) turnOf(t *testing.T, model string) swapstate.State {
 	t.Helper()
 	route := &gatewayv1.HTTPRoute{ObjectMeta: inDefault(model)}
 	noError(t, c.Client.Get(t.Context(), client.ObjectKeyFromObject(route), route))
-	return turn.Of(route)
+	return swapstate.Of(route)
 }
 
-func (c modelCluster) awaitTurn(t *testing.T, model, what string, reached func(turn.State) bool) {
+func (c modelCluster) awaitTurn(t *testing.T, model, what string, reached func(swapstate.State) bool) {
 	t.Helper()
 	gangwaytesting.Eventually(t, model+" "+what, func(context.Context) error {
 		if state := c.turnOf(t, model); !reached(state) {
@@ -147,9 +147,9 @@ func (c modelCluster) awaitTurn(t *testing.T, model, what string, reached func(t
 	})
 }
 
-func (c modelCluster) awaitPhase(t *testing.T, model string, want turn.Phase) {
+func (c modelCluster) awaitPhase(t *testing.T, model string, want swapstate.Phase) {
 	t.Helper()
-	c.awaitTurn(t, model, fmt.Sprintf("has the phase %q", want), func(state turn.State) bool { return state.Phase == want })
+	c.awaitTurn(t, model, fmt.Sprintf("has the phase %q", want), func(state swapstate.State) bool { return state.Phase == want })
 }
 
 func (c releasedCluster) awaitReport(t *testing.T, model string, want demand.Use) {

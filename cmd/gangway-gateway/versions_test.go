@@ -97,7 +97,7 @@ func namesRemovedFields(o *unstructured.Unstructured) error {
 }
 
 // isQuiet checks that the program sends no request to the API server for some seconds. The metric does not count
-// the probes of package freshness.
+// the probes of package cachefreshness.
 func (p *program) isQuiet(ctx context.Context) error {
 	before, err := gangwaytesting.Get(ctx, "http://"+p.metrics+"/metrics")
 	counters := regexp.MustCompile(`rest_client_requests_total\{.*`)

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 // withAlias makes the model of the chats an alias, with a route for each of the rules.
-func withAlias(models ...reach.Rules) func(*ir.Snapshot) {
+func withAlias(models ...routerules.Rules) func(*ir.Snapshot) {
 	return func(s *ir.Snapshot) {
 		host := &s.Tables[0].Hosts[0]
 		original := host.Routes[0]
@@ -18,15 +18,15 @@ func withAlias(models ...reach.Rules) func(*ir.Snapshot) {
 			route := *original
 			route.Name, rules.Alias = "ai/"+rules.Model+"/0/0", "llm"
 			route.Match.Headers = []ir.NamedValue{{Name: "x-gateway-model-name", Value: ir.Value{Kind: ir.Exact, Value: rules.Alias}}}
-			route.Filters = []ir.FilterRef{{Name: reach.Filter, Policy: rules.Encode(), Optional: true}}
+			route.Filters = []ir.FilterRef{{Name: routerules.Filter, Policy: rules.Encode(), Optional: true}}
 			host.Routes = append([]*ir.Route{&route}, host.Routes...)
 		}
 	}
 }
 
 var (
-	plainAlias        = withAlias(reach.Rules{Model: "old"})
-	aliasWithFallback = withAlias(reach.Rules{Model: "old", Fallback: "small"})
+	plainAlias        = withAlias(routerules.Rules{Model: "old"})
+	aliasWithFallback = withAlias(routerules.Rules{Model: "old", Fallback: "small"})
 )
 
 // BenchmarkSharedAlias compares the CPU time for an alias that two models share, and for one with a fallback, with that for a plain alias.
@@ -36,7 +36,7 @@ func BenchmarkSharedAlias(b *testing.B) {
 	program := buildWithCheckout(b, baselineCommit(b))[1]
 	for _, load := range workloads[:3] {
 		for name, change := range map[string]func(*ir.Snapshot){
-			"weight":   withAlias(reach.Rules{Model: "old", SharesAlias: true, Weight: 90}, reach.Rules{Model: "new", SharesAlias: true, Weight: 10}),
+			"weight":   withAlias(routerules.Rules{Model: "old", SharesAlias: true, Weight: 90}, routerules.Rules{Model: "new", SharesAlias: true, Weight: 10}),
 			"fallback": aliasWithFallback,
 		} {
 			b.Run(load.name+"/"+name, func(b *testing.B) {

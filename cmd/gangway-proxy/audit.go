@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
 // auditFlags contains the values of the flags for the audit log.
@@ -57,7 +57,7 @@ func (a *auditFlags) parse() (*auditlog.Settings, field.ErrorList) {
 	s := &auditlog.Settings{HeadersDir: a.headersDir}
 	var err error
 	s.Endpoint, err = otlp.ParseEndpoint(a.endpoint)
-	check("audit-log-endpoint", storeurl.Redact(a.endpoint), err)
+	check("audit-log-endpoint", valkeyurl.Redact(a.endpoint), err)
 	s.OnFailure, err = auditlog.ParseOnFailure(a.onFailure)
 	check("audit-log-on-failure", a.onFailure, err)
 	s.ExcludedModels, err = auditlog.ParseNames(a.excludeModels)

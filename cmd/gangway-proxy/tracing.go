@@ -20,7 +20,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
 // lastExport is how long a collector can delay the end of the process.
@@ -38,7 +38,7 @@ func (t *tracing) addFlags(fs *pflag.FlagSet) {
 
 func (t *tracing) validate() (errs field.ErrorList) {
 	if _, err := otlp.ParseEndpoint(t.endpoint); err != nil && t.endpoint != "" {
-		errs = append(errs, command.Invalid("tracing-endpoint", storeurl.Redact(t.endpoint), err.Error()))
+		errs = append(errs, command.Invalid("tracing-endpoint", valkeyurl.Redact(t.endpoint), err.Error()))
 	}
 	if _, err := otlp.ParseRatio(t.ratio); err != nil {
 		errs = append(errs, command.Invalid("tracing-sample-ratio", t.ratio, err.Error()))

@@ -12,7 +12,7 @@ import (
 	cliflag "k8s.io/component-base/cli/flag"
 
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 	"github.com/gangway-serving/gangway/proxy"
 )
 
@@ -102,8 +102,8 @@ func (t *traffic) parse() (proxy.Options, field.ErrorList) {
 		return prefixes
 	}
 	o.TrustedRanges, o.AllowedPrivateRanges = ranges("trusted-ranges", t.trustedRanges), ranges("allowed-private-ranges", t.privateRanges)
-	if _, err := storeurl.Parse(t.rateLimitStore); err != nil {
-		check(t.rateLimitStore == "", "rate-limit-store", storeurl.Redact(t.rateLimitStore), err.Error())
+	if _, err := valkeyurl.Parse(t.rateLimitStore); err != nil {
+		check(t.rateLimitStore == "", "rate-limit-store", valkeyurl.Redact(t.rateLimitStore), err.Error())
 	}
 	check(t.trustedHops >= 0, "trusted-hops", t.trustedHops, "must not be negative; use 1 behind one load balancer")
 	check(t.maxConnections >= 0, "max-connections", t.maxConnections, "must be positive; omit it for the default")

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/permit"
+	"github.com/gangway-serving/gangway/internal/wire/admintoken"
 )
 
 // guardUsage lets only the control plane read usage, only that of this Gateway, and one report at a time, since each takes
@@ -52,5 +52,5 @@ func (o *options) mayReadUsage(r *http.Request) error {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(bundle)
 	controlPlane, _, _ := net.SplitHostPort(o.controlPlane) // It was validated.
-	return permit.Verify(r.Header.Get(permit.Header), roots, controlPlane, gateway, time.Now())
+	return admintoken.Verify(r.Header.Get(admintoken.Header), roots, controlPlane, gateway, time.Now())
 }

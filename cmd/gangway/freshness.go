@@ -8,11 +8,11 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/gangway-serving/gangway/cmd/internal/freshness"
+	"github.com/gangway-serving/gangway/cmd/internal/cachefreshness"
 )
 
 // measured is the Monitor whose state the metric shows. Like all metrics of the manager, that exists before the manager.
-var measured atomic.Pointer[freshness.Monitor]
+var measured atomic.Pointer[cachefreshness.Monitor]
 
 func init() {
 	metrics.Registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
@@ -27,7 +27,7 @@ func init() {
 }
 
 // addFreshness makes a replica that has lost the API server unready, because its webhooks would judge by old caches.
-func addFreshness(mgr ctrl.Manager, monitor *freshness.Monitor) error {
+func addFreshness(mgr ctrl.Manager, monitor *cachefreshness.Monitor) error {
 	measured.Store(monitor)
 	if err := monitor.SetupWithManager(mgr); err != nil {
 		return err

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/certs"
-	"github.com/gangway-serving/gangway/cmd/internal/outage"
+	"github.com/gangway-serving/gangway/cmd/internal/outagetest"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/webhooks"
 )
@@ -23,7 +23,7 @@ func TestReplicaWithoutAPIServerLeavesAdmissionToAnother(t *testing.T) {
 	t.Parallel()
 	t.Run("cut network", func(t *testing.T) {
 		t.Parallel()
-		access := outage.NewAccess(t, server)
+		access := outagetest.NewAccess(t, server)
 		p := handsOverAdmission(t, access, access.Cut)
 		access.Restore()
 		gangwaytesting.Eventually(t, "it is ready again", p.ready)
@@ -32,7 +32,7 @@ func TestReplicaWithoutAPIServerLeavesAdmissionToAnother(t *testing.T) {
 	t.Run("invalid token", func(t *testing.T) {
 		gangwaytesting.Variant(t)
 		t.Parallel()
-		access := outage.NewAccess(t, server)
+		access := outagetest.NewAccess(t, server)
 		handsOverAdmission(t, access, access.RevokeToken)
 	})
 }
@@ -40,7 +40,7 @@ func TestReplicaWithoutAPIServerLeavesAdmissionToAnother(t *testing.T) {
 const isFresh = "gangway_stale_seconds 0\n"
 
 // handsOverAdmission returns a replica that the fault has made stale.
-func handsOverAdmission(t *testing.T, access *outage.Access, fault func()) *program {
+func handsOverAdmission(t *testing.T, access *outagetest.Access, fault func()) *program {
 	file, own := filepath.Join(t.TempDir(), "kubeconfig"), server.Namespace(t, nil)
 	if err := os.WriteFile(file, access.KubeConfig, 0o600); err != nil {
 		t.Fatal(err)
@@ -54,7 +54,7 @@ func handsOverAdmission(t *testing.T, access *outage.Access, fault func()) *prog
 	certificate := newTestCertificate(t)
 	other := startReplica(t, certificate, signAs("other"))
 	certificate.ca = append(certificate.ca, secret.Data["ca.crt"]...)
-	service := outage.StartNetwork(t, p.webhook)
+	service := outagetest.StartNetwork(t, p.webhook)
 	admit := configureWebhook(t, service.Address+webhooks.PathPod, certificate)
 	// Its webhook for Pods refuses a ConfigMap, or leaves it unsigned.
 	gangwaytesting.Eventually(t, "the API server calls it", func(ctx context.Context) error {

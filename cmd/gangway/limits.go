@@ -67,7 +67,7 @@ type requestLimit struct {
 }
 
 // urgentPath matches the Lease, the certificate of the webhooks, discovery, which the webhooks wait for, and the probes
-// of package freshness.
+// of package cachefreshness.
 var urgentPath = regexp.MustCompile(`/apis/(coordination|admissionregistration)\.k8s\.io/|/api/v1/namespaces/[^/]+/secrets|/api/v1/namespaces$|^/api(/v1)?$|^/apis(/[^/]+){0,2}$`)
 
 func (l *requestLimit) wait(r *http.Request) error {

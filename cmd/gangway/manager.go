@@ -16,12 +16,12 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/gangway-serving/gangway/certs"
-	"github.com/gangway-serving/gangway/cmd/internal/freshness"
+	"github.com/gangway-serving/gangway/cmd/internal/cachefreshness"
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/kube/access"
+	"github.com/gangway-serving/gangway/internal/kube/accessreview"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/webhooks"
 	"github.com/gangway-serving/gangway/webhooks/installed"
@@ -108,7 +108,7 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 		cfg = cluster.GuardLease(cfg, leaseName, o.leaseDuration)
 	}
 	cfg = limitRequests(cfg, o.kubeAPIQPS, o.kubeAPIBurst)
-	monitor := freshness.New(ctrl.Log.WithName("freshness"))
+	monitor := cachefreshness.New(ctrl.Log.WithName("freshness"))
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(monitor.Transport)
 	memory := limitMemory()
@@ -177,7 +177,7 @@ func metricsOptions(o options, certificates *certs.Certificates) metricsserver.O
 	if o.metricsSecure {
 		opts.SecureServing = true
 		opts.TLSOpts = []func(*tls.Config){certificates.TLS}
-		opts.FilterProvider = access.MetricsFilter
+		opts.FilterProvider = accessreview.MetricsFilter
 	}
 	return opts
 }

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
+	"github.com/gangway-serving/gangway/internal/pod/deletioncost"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 

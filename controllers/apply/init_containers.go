@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // fitTemplate gives a new template of a Deployment the init containers that its namespace admits, because the controller of
@@ -29,7 +29,7 @@ func (r *run) fitTemplate(ctx context.Context, d *appsv1.Deployment) {
 // hasNewInitContainers reports whether Gangway's init containers were just built by the planner, rather than copied from the stored
 // template. Changing the stored ones would restart the Pods. They have a terminationMessagePath, which only the API server sets.
 func hasNewInitContainers(template *corev1.PodTemplateSpec) bool {
-	i := slices.IndexFunc(template.Spec.InitContainers, weightsfetch.IsAdded)
+	i := slices.IndexFunc(template.Spec.InitContainers, initcontainer.IsAdded)
 	return i >= 0 && template.Spec.InitContainers[i].TerminationMessagePath == ""
 }
 
@@ -47,15 +47,15 @@ func (r *run) refitTemplate(ctx context.Context, d *appsv1.Deployment) error {
 		return err
 	}
 	plain := stored.Spec.Template.DeepCopy()
-	weightsfetch.RemoveConcessions(&plain.Spec)
-	weightsfetch.RemoveConcessions(&admitted.Spec.Template.Spec)
+	initcontainer.RemoveConcessions(&plain.Spec)
+	initcontainer.RemoveConcessions(&admitted.Spec.Template.Spec)
 	if !equality.Semantic.DeepEqual(*plain, admitted.Spec.Template) {
 		r.fitTemplate(ctx, d)
 		return nil
 	}
 	for _, before := range stored.Spec.Template.Spec.InitContainers {
 		for i := range d.Spec.Template.Spec.InitContainers {
-			if c := &d.Spec.Template.Spec.InitContainers[i]; c.Name == before.Name && weightsfetch.IsAdded(before) {
+			if c := &d.Spec.Template.Spec.InitContainers[i]; c.Name == before.Name && initcontainer.IsAdded(before) {
 				c.Resources = before.Resources
 			}
 		}
@@ -65,8 +65,8 @@ func (r *run) refitTemplate(ctx context.Context, d *appsv1.Deployment) error {
 
 // fitPod calls create until the namespace admits Gangway's init containers, which take as few devices as the namespace allows.
 func (r *run) fitPod(ctx context.Context, pod *corev1.Pod, create func(*corev1.Pod) error) error {
-	return weightsfetch.UntilAdmitted(pod, func(pod *corev1.Pod) error {
-		if slices.ContainsFunc(pod.Spec.InitContainers, weightsfetch.IsAdded) {
+	return initcontainer.UntilAdmitted(pod, func(pod *corev1.Pod) error {
+		if slices.ContainsFunc(pod.Spec.InitContainers, initcontainer.IsAdded) {
 			r.declineDevices(ctx, pod, &pod.Spec)
 		}
 		return create(pod)
@@ -77,5 +77,5 @@ func (r *run) fitPod(ctx context.Context, pod *corev1.Pod, create func(*corev1.P
 // a Pod spec that has the engine's devices.
 func (r *run) declineDevices(ctx context.Context, pod *corev1.Pod, server *corev1.PodSpec) bool {
 	devices := engine.Devices(engine.Read(server).Container())
-	return weightsfetch.DeclineDevices(pod, devices, func(pod *corev1.Pod) error { return r.Client.Create(ctx, pod, client.DryRunAll) })
+	return initcontainer.DeclineDevices(pod, devices, func(pod *corev1.Pod) error { return r.Client.Create(ctx, pod, client.DryRunAll) })
 }

@@ -12,8 +12,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -31,7 +31,7 @@ func TestALimitRangeChangesATemplateOnlyWithARollout(t *testing.T) {
 	}
 	v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "qwen", UID: "qwen"}}
 	v.Spec.Image, v.Spec.Resources.Limits = "vllm:1", corev1.ResourceList{gpu: resource.MustParse("1")}
-	v.Spec.InitContainers = []corev1.Container{{Name: weightsfetch.Container, Image: "vllm:1"}}
+	v.Spec.InitContainers = []corev1.Container{{Name: initcontainer.Container, Image: "vllm:1"}}
 	d := vllm.Deployment(v)
 	must(c.Create(t.Context(), d))
 	maximum := corev1.LimitRangeItem{Type: corev1.LimitTypeContainer, Max: corev1.ResourceList{gpu: resource.MustParse("4")}}

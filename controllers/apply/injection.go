@@ -17,9 +17,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/admissionchanges"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
-	"github.com/gangway-serving/gangway/internal/injection"
+	"github.com/gangway-serving/gangway/internal/pod/ganginjection"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -68,7 +68,7 @@ func (r *run) sendPod(ctx context.Context, pod *corev1.Pod) error {
 			return r.sendComplete(ctx, pod, reason.(skip))
 		}
 	}
-	gated := injection.Gate(pod)
+	gated := ganginjection.Gate(pod)
 	if gated == nil {
 		return r.Client.Create(ctx, pod)
 	}
@@ -81,12 +81,12 @@ func (r *run) sendPod(ctx context.Context, pod *corev1.Pod) error {
 		return nil
 	case !mayBeCausedByGate(err):
 		return err
-	case apierrors.IsInvalid(err) && strings.Contains(err.Error(), injection.Prefix):
+	case apierrors.IsInvalid(err) && strings.Contains(err.Error(), ganginjection.Prefix):
 		return r.sendComplete(ctx, pod, skip{resultNotCalled, "the namespace is exempt from the webhook, the " +
 			"MutatingWebhookConfiguration gangway-mutating is missing or changed, or an older version of Gangway handled the request"})
 	}
 	reason := skip{resultFailed, err.Error()}
-	if time.Since(began) >= slowFailure && strings.Contains(err.Error(), "failed calling webhook "+strconv.Quote(injection.Webhook)) {
+	if time.Since(began) >= slowFailure && strings.Contains(err.Error(), "failed calling webhook "+strconv.Quote(ganginjection.Webhook)) {
 		r.skips.Set(allOwners, reason, skipPeriod)
 	}
 	return r.sendComplete(ctx, pod, reason)
@@ -128,6 +128,6 @@ func (r *run) reportLostGang(planned, stored action.Object) {
 	if !isPod || pod.Spec.SchedulingGroup == nil || kubernetes.API.GangOf(pod) == kubernetes.API.GangOf(stored.(*corev1.Pod)) {
 		return
 	}
-	defeat := &admitted.HarmfulChange{Kind: "Pod", Name: pod.Name, Field: "spec.schedulingGroup"}
+	defeat := &admissionchanges.HarmfulChange{Kind: "Pod", Name: pod.Name, Field: "spec.schedulingGroup"}
 	r.Emit(r.owner, string(action.Create), action.Event{Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonOverwritten, Message: defeat.Error()})
 }

@@ -15,13 +15,13 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
+	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -34,7 +34,7 @@ type ModelServings struct {
 	// Live reads from the API server. It is used for a Node that is not in the cache, for Events, and to find capacity for a move.
 	Live client.Reader
 	// Moves confirms that the cluster has capacity for a move. If it is nil, each Snapshot that needs to know reads the cluster from Live.
-	Moves *moveroom.Gate
+	Moves *movecheck.Gate
 	// Gang returns which gang schedulers are installed, with their features. When their PodGroups are
 	// served, their index is registered.
 	Gang func(context.Context) (state.GangSupport, error)
@@ -121,8 +121,8 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 		g.Moves.Confirm(ctx, s.ModelServing, s.Pods, s.Nodes)
 		return nil
 	}
-	return moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
-		found, err := inventory.Read(ctx, g.Live, s.ModelServing.Namespace)
+	return movecheck.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
+		found, err := nodeinventory.Read(ctx, g.Live, s.ModelServing.Namespace)
 		return found.View, err
 	})
 }
@@ -140,7 +140,7 @@ func (g *ModelServings) addMissingRevisions(ctx context.Context, s *state.Snapsh
 		return rev, nil
 	}
 	for _, name := range missing {
-		rev, err := naming.FindRevision(s.ModelServing, name, get)
+		rev, err := podmeta.FindRevision(s.ModelServing, name, get)
 		if err != nil {
 			return fmt.Errorf("get ControllerRevision %q: %w", name, err)
 		}

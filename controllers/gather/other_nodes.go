@@ -11,9 +11,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -69,7 +69,7 @@ func findOtherNode(ctx context.Context, live client.Reader, pod *corev1.Pod) (*c
 	var dra *capacity.DRA
 	if podstate.UsesClaims(pod) {
 		var err error
-		if dra, err = inventory.ReadDevices(ctx, live, pod.Namespace, *pod); err != nil {
+		if dra, err = nodeinventory.ReadDevices(ctx, live, pod.Namespace, *pod); err != nil {
 			return nil, err
 		}
 	}

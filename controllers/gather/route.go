@@ -12,8 +12,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/kube/claimants"
-	"github.com/gangway-serving/gangway/internal/kube/objectkey"
+	"github.com/gangway-serving/gangway/internal/kube/hostindex"
+	"github.com/gangway-serving/gangway/internal/kube/namecheck"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -98,7 +98,7 @@ func (g *Routes) liveIf(wanted bool) client.Reader {
 // is none.
 func observed[T client.Object](ctx context.Context, cache, live client.Reader, key client.ObjectKey, into T) (T, error) {
 	var none T
-	if !objectkey.CanExist(key) {
+	if !namecheck.CanExist(key) {
 		return none, nil
 	}
 	err := cache.Get(ctx, key, into)
@@ -136,7 +136,7 @@ func (g *Routes) controllerName(ctx context.Context, gateway *gatewayv1.Gateway)
 // claims returns the claims of other objects to hosts that overlap on the same listener. Terminating objects claim
 // nothing.
 func (g *Routes) claims(ctx context.Context, in route.Input) ([]route.Claim, error) {
-	objects, err := claimants.List(ctx, g.Cache, IndexClaim, in.Ref.ClaimKey())
+	objects, err := hostindex.List(ctx, g.Cache, IndexClaim, in.Ref.ClaimKey())
 	if err != nil {
 		return nil, err
 	}

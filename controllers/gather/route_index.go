@@ -8,7 +8,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/kube/claimants"
+	"github.com/gangway-serving/gangway/internal/kube/hostindex"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -32,7 +32,7 @@ func IndexRoutes(ctx context.Context, indexer client.FieldIndexer) error {
 	for _, obj := range []client.Object{&workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}} {
 		for name, keys := range map[string]func(route.Ref) []string{
 			IndexGateway: func(r route.Ref) []string { return []string{GatewayKey(r.Namespace, r.Name)} },
-			IndexClaim:   func(r route.Ref) []string { return claimants.IndexValues(r.ClaimKey()) },
+			IndexClaim:   func(r route.Ref) []string { return hostindex.IndexValues(r.ClaimKey()) },
 		} {
 			index := func(obj client.Object) []string {
 				if ref := Ref(obj); ref != nil {

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // logReader is a reader of downloads that also knows their progress.
@@ -119,7 +119,7 @@ func readLogs(ctx context.Context, logs logReader, o *weightsjob.Observed, pods 
 	if i := slices.IndexFunc(o.NodeJobs(), isRunning); i >= 0 {
 		o.NodeJobs()[i].Log = logs.LogTail(ctx, o.NodeJobs()[i].JobPod)
 	}
-	if pod := weightsfetch.FirstRunning(pods); pod != nil {
+	if pod := initcontainer.FirstRunning(pods); pod != nil {
 		o.PodLog = logs.LogTail(ctx, pod)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -57,7 +57,7 @@ func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spe
 	default:
 		return
 	}
-	dra, err := inventory.ReadDevices(ctx, r.live, namespace)
+	dra, err := nodeinventory.ReadDevices(ctx, r.live, namespace)
 	if err != nil {
 		log.FromContext(ctx).V(1).Info("The DRA devices for a download cannot be read", "error", err)
 	}

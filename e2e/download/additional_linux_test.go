@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 const draft = "org/draft"

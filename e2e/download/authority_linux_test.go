@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // sign returns a certificate without keyUsage. Without a parent, it signs itself.

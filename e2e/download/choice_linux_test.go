@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // filesNamed returns files of one size. Only those with "small" in their names, and JSON, are much smaller.

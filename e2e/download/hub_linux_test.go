@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 func TestRefusalsNameTheirCause(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 	"github.com/gangway-serving/gangway/internal/testing/squid"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // hubName is known only to squid, so a download has no other way to the hub.

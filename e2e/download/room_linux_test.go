@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // mountVolume gives the job and its copies one volume of a fixed size.

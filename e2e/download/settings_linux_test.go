@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 func TestATokenFromAFileAndTheSettingsOfAnImage(t *testing.T) {

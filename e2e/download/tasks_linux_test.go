@@ -3,8 +3,8 @@ package download
 import (
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 func TestResolveChecksTheAccessAndWritesNothing(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 var record = flag.String("record", "", "write the volume of a release to a `directory`, see hack/record-release.sh")

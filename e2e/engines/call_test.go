@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 // call is a request whose answer can be looked at while it arrives, and need not be complete.
@@ -19,33 +19,33 @@ type call struct {
 	leave context.CancelFunc
 
 	mu     sync.Mutex
-	answer recorded.Response
+	answer enginerecordings.Response
 }
 
-func (s *server) begin(t *testing.T, r recorded.Request, body string) *call {
+func (s *server) begin(t *testing.T, r enginerecordings.Request, body string) *call {
 	ctx, cancel := context.WithCancel(t.Context())
-	c := &call{leave: cancel, answer: recorded.Response{End: recorded.Hangs}}
+	c := &call{leave: cancel, answer: enginerecordings.Response{End: enginerecordings.Hangs}}
 	go func() {
 		response, err := s.open(ctx, http.MethodPost, r.Path(), body)
 		if err == nil {
 			defer response.Body.Close()
-			c.change(func(a *recorded.Response) {
+			c.change(func(a *enginerecordings.Response) {
 				a.Status, a.ContentType = response.StatusCode, response.Header.Get("Content-Type")
 			})
 			_, err = io.Copy(c, response.Body)
 		}
-		var end recorded.End
+		var end enginerecordings.End
 		if errors.Is(err, syscall.ECONNREFUSED) {
-			end = recorded.Refused
+			end = enginerecordings.Refused
 		} else if err != nil {
-			end = recorded.Closed
+			end = enginerecordings.Closed
 		}
-		c.change(func(a *recorded.Response) { a.End = end })
+		c.change(func(a *enginerecordings.Response) { a.End = end })
 	}()
 	return c
 }
 
-func (c *call) change(f func(*recorded.Response)) {
+func (c *call) change(f func(*enginerecordings.Response)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	f(&c.answer)
@@ -53,7 +53,7 @@ func (c *call) change(f func(*recorded.Response)) {
 
 // Write takes the body of the response.
 func (c *call) Write(p []byte) (int, error) {
-	c.change(func(a *recorded.Response) { a.Body += string(p) })
+	c.change(func(a *enginerecordings.Response) { a.Body += string(p) })
 	return len(p), nil
 }
 
@@ -65,7 +65,7 @@ var (
 )
 
 // soFar returns the answer without what differs between two runs.
-func (c *call) soFar() recorded.Response {
+func (c *call) soFar() enginerecordings.Response {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	a := c.answer
@@ -78,10 +78,10 @@ func (c *call) soFar() recorded.Response {
 // withoutClone makes the paths of an engine's files relative.
 func withoutClone(body string) string { return engineFile.ReplaceAllString(body, `"$1`) }
 
-func (c *call) hasEnded() bool { return c.soFar().End != recorded.Hangs }
+func (c *call) hasEnded() bool { return c.soFar().End != enginerecordings.Hangs }
 
 // end waits for the end of the answer, and returns it.
-func (c *call) end(t *testing.T) recorded.Response {
+func (c *call) end(t *testing.T) enginerecordings.Response {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the answer ends", func(context.Context) error { return gangwaytesting.Equal(true, c.hasEnded()) })
 	return c.soFar()

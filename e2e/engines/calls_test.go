@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 // parts are the repeated parts of the calls. Each answer is as long as its limit, because the random models never end one.
@@ -20,7 +20,7 @@ var parts = strings.NewReplacer(
 )
 
 // callsFor returns the paths and bodies of the calls to an engine whose model has a task.
-func callsFor(e recorded.Engine, task string) (all []string) {
+func callsFor(e enginerecordings.Engine, task string) (all []string) {
 	for _, text := range calls[task][e] {
 		all = append(all, parts.Replace(text))
 	}
@@ -70,9 +70,9 @@ var (
 	}
 )
 
-var calls = map[string]map[recorded.Engine][]string{
-	recorded.Generation: {
-		recorded.VLLM: slices.Concat(commonCalls, pythonCalls, []string{
+var calls = map[string]map[enginerecordings.Engine][]string{
+	enginerecordings.Generation: {
+		enginerecordings.VLLM: slices.Concat(commonCalls, pythonCalls, []string{
 			`/v1/chat/completions/batch {M,"messages":[MESSAGES,MESSAGES,MESSAGES],"max_tokens":4}`,
 			`/inference/v1/generate {M,"token_ids":[70,71,72],"sampling_params":{"max_tokens":4,"n":2}}`,
 			`/inference/v1/generate {M,"token_ids":[70,71,72],"sampling_params":{"max_tokens":4},STREAM}`,
@@ -85,7 +85,7 @@ var calls = map[string]map[recorded.Engine][]string{
 			`/v1/completions/derender {M,"generate_responses":[{"output_mode":"tokens","choices":[{"index":0,"token_ids":[70,71]}]}],"prompt_tokens":[9]}`,
 			`/ping {}`,
 		}),
-		recorded.SGLang: slices.Concat(commonCalls, pythonCalls, []string{
+		enginerecordings.SGLang: slices.Concat(commonCalls, pythonCalls, []string{
 			`/generate {"text":PROMPT,"sampling_params":{"max_new_tokens":4}}`,
 			`/generate {"text":PROMPTS,"sampling_params":{"max_new_tokens":2},"stream":true}`,
 			`/generate {"input_ids":[[70,71,72],[73,74]],"sampling_params":{"max_new_tokens":4,"n":2}}`,
@@ -105,7 +105,7 @@ var calls = map[string]map[recorded.Engine][]string{
 			`/open_session {"capacity_of_str_len":100,"session_id":"a"}`,
 			`/close_session {"session_id":"a"}`,
 		}),
-		recorded.LlamaCpp: slices.Concat(commonCalls, []string{
+		enginerecordings.LlamaCpp: slices.Concat(commonCalls, []string{
 			`/chat/completions {M,"messages":MESSAGES,"max_tokens":20,"n_cmpl":2}`,
 			`/responses {M,"input":PROMPT,"max_output_tokens":4}`,
 			`/completion {"prompt":PROMPT,"n_predict":4}`,
@@ -117,27 +117,27 @@ var calls = map[string]map[recorded.Engine][]string{
 			`/apply-template {"messages":MESSAGES}`,
 		}),
 	},
-	recorded.Embedding: {
-		recorded.VLLM: slices.Concat(embeddingCalls, []string{
+	enginerecordings.Embedding: {
+		enginerecordings.VLLM: slices.Concat(embeddingCalls, []string{
 			`/v2/embed {M,"texts":PROMPTS}`,
 			`/pooling {M,"input":PROMPTS}`,
 			`/invocations {M,"input":PROMPT}`,
 		}),
-		recorded.SGLang: slices.Concat(embeddingCalls, []string{
+		enginerecordings.SGLang: slices.Concat(embeddingCalls, []string{
 			`/v2/embed {M,"texts":PROMPTS}`,
 			`/encode {"text":PROMPTS}`,
 			`/classify {"text":PROMPTS}`,
 			`/v1/rerank {"query":QUESTION,"documents":PROMPTS}`,
 			`/v1/rerank {"query":QUESTION,"documents":PROMPTS,"top_n":1}`,
 		}),
-		recorded.LlamaCpp: slices.Concat(embeddingCalls, []string{
+		enginerecordings.LlamaCpp: slices.Concat(embeddingCalls, []string{
 			`/embedding {"content":PROMPT}`,
 			`/embeddings {"input":PROMPTS}`,
 		}),
 	},
-	recorded.Classification: {
-		recorded.VLLM: slices.Concat(scoringCalls, []string{`/classify {M,"input":PROMPTS}`}),
-		recorded.LlamaCpp: {
+	enginerecordings.Classification: {
+		enginerecordings.VLLM: slices.Concat(scoringCalls, []string{`/classify {M,"input":PROMPTS}`}),
+		enginerecordings.LlamaCpp: {
 			`/rerank {"query":QUESTION,"documents":PROMPTS}`,
 			`/reranking {"query":QUESTION,"texts":PROMPTS}`,
 			`/v1/rerank {"query":QUESTION,"documents":PROMPTS,"top_n":1}`,

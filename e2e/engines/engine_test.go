@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/e2e/internal/gguf"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 var selected = flag.String("engines", "vllm,sglang,llama.cpp", "the `names` of the engines to test, with commas")
@@ -22,7 +22,7 @@ const modelName = "llm"
 type engine struct {
 	name string
 	// recording names the folder with its answers.
-	recording recorded.Engine
+	recording enginerecordings.Engine
 	// installation is the name in bin, and also that of the target of make that installs it.
 	installation string
 	// command serves the random model, if --host and --port follow.
@@ -33,13 +33,13 @@ type engine struct {
 
 var (
 	vllm = &engine{
-		name: "vllm", recording: recorded.VLLM, installation: "vllm", readyPath: "/health",
+		name: "vllm", recording: enginerecordings.VLLM, installation: "vllm", readyPath: "/health",
 		command: func(t *testing.T) []string {
 			return []string{inRoot(t, "e2e/vllm/run.sh"), "vllm", "serve", inRoot(t, "bin/vllm/models/random"), "--served-model-name=" + modelName}
 		},
 	}
 	sglang = &engine{
-		name: "sglang", recording: recorded.SGLang, installation: "sglang", readyPath: "/ready",
+		name: "sglang", recording: enginerecordings.SGLang, installation: "sglang", readyPath: "/ready",
 		command: func(t *testing.T) []string {
 			return []string{
 				inRoot(t, "e2e/sglang/run.sh"), "python3", "-m", "sglang.launch_server",
@@ -48,7 +48,7 @@ var (
 		},
 	}
 	llamaCpp = &engine{
-		name: "llama.cpp", recording: recorded.LlamaCpp, installation: "llama-server", readyPath: "/health",
+		name: "llama.cpp", recording: enginerecordings.LlamaCpp, installation: "llama-server", readyPath: "/health",
 		command: func(t *testing.T) []string {
 			model := filepath.Join(t.TempDir(), "random.gguf")
 			if err := os.WriteFile(model, gguf.RandomModel(), 0o600); err != nil {
@@ -89,7 +89,7 @@ func inRoot(t *testing.T, path string) string {
 // expectRecorded compares a value with a recording of the engine. With -update, it records the value.
 func (e *engine) expectRecorded(t *testing.T, name string, value any) {
 	t.Helper()
-	text, err := recorded.Format(value)
+	text, err := enginerecordings.Format(value)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 // failureSetUp says how an engine is made to fail.
@@ -29,7 +29,7 @@ type failureSetUp struct {
 	process string
 }
 
-// queueCapacity has room for all of recorded.Requests at once.
+// queueCapacity has room for all of enginerecordings.Requests at once.
 const queueCapacity = 8
 
 var failureSetUps = map[*engine]failureSetUp{
@@ -50,7 +50,7 @@ var failureSetUps = map[*engine]failureSetUp{
 
 var slowTokens = []string{"PLAINCPU_STEP_SECONDS=0.1"}
 
-var streamedChat = recorded.Request{API: "chat/completions", Stream: true}
+var streamedChat = enginerecordings.Request{API: "chat/completions", Stream: true}
 
 // TestFailures records what the engines answer when a request cannot succeed. TestRecordedFailures in package proxy says what
 // the data plane does with each answer.
@@ -60,24 +60,24 @@ func TestFailures(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		setUp, got := failureSetUps[e], recorded.Failures{}
+		setUp, got := failureSetUps[e], enginerecordings.Failures{}
 		s := e.start(t, slowTokens, slices.Concat(setUp.flags, setUp.queueFlags)...)
-		got[recorded.BadRequest] = s.askEach(t, "hello", setUp.badMembers)
-		got[recorded.LongPrompt] = s.askEach(t, strings.Repeat("ab ", 9000), nil)
+		got[enginerecordings.BadRequest] = s.askEach(t, "hello", setUp.badMembers)
+		got[enginerecordings.LongPrompt] = s.askEach(t, strings.Repeat("ab ", 9000), nil)
 		if setUp.queueFlags != nil {
-			got[recorded.FullQueue] = s.askWhileFull(t)
+			got[enginerecordings.FullQueue] = s.askWhileFull(t)
 		}
-		got[recorded.Frozen], got[recorded.Dead] = s.freezeAndKill(t, s.process(t, setUp.process), before[recorded.Frozen])
-		got[recorded.Stopping] = e.start(t, slowTokens, setUp.flags...).askWhileStopping(t)
+		got[enginerecordings.Frozen], got[enginerecordings.Dead] = s.freezeAndKill(t, s.process(t, setUp.process), before[enginerecordings.Frozen])
+		got[enginerecordings.Stopping] = e.start(t, slowTokens, setUp.flags...).askWhileStopping(t)
 		e.expectRecorded(t, "failures", got)
 	})
 }
 
 // askEach sends one request after the other.
-func (s *server) askEach(t *testing.T, prompt string, more map[string]any) map[string]recorded.Response {
+func (s *server) askEach(t *testing.T, prompt string, more map[string]any) map[string]enginerecordings.Response {
 	t.Helper()
-	answers := map[string]recorded.Response{}
-	for _, r := range recorded.Requests() {
+	answers := map[string]enginerecordings.Response{}
+	for _, r := range enginerecordings.Requests() {
 		answers[r.Name()] = s.begin(t, r, r.Body(prompt, 1, more)).end(t)
 	}
 	return answers
@@ -88,7 +88,7 @@ func (s *server) beginLongAnswer(t *testing.T) *call {
 	return s.begin(t, streamedChat, streamedChat.Body("hello", 8000, map[string]any{"ignore_eos": true}))
 }
 
-func (s *server) askWhileFull(t *testing.T) map[string]recorded.Response {
+func (s *server) askWhileFull(t *testing.T) map[string]enginerecordings.Response {
 	t.Helper()
 	calls := []*call{s.beginLongAnswer(t)}
 	calls[0].awaitOutput(t)
@@ -114,7 +114,7 @@ func (s *server) askWhileFull(t *testing.T) map[string]recorded.Response {
 // awaitIdle waits until the engine has dropped the requests whose clients have left.
 func (s *server) awaitIdle(t *testing.T) {
 	t.Helper()
-	completion := recorded.Request{API: "completions"}
+	completion := enginerecordings.Request{API: "completions"}
 	gangwaytesting.Eventually(t, "the engine is idle", func(context.Context) error {
 		answer := s.begin(t, completion, completion.Body("hello", 1, map[string]any{"n": queueCapacity - 1, "temperature": 1})).end(t)
 		return gangwaytesting.Equal(http.StatusOK, answer.Status)
@@ -122,15 +122,15 @@ func (s *server) awaitIdle(t *testing.T) {
 }
 
 // freezeAndKill returns the answers so far while a process is stopped, and the whole answers after it has been killed.
-func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]recorded.Response) (frozen, dead map[string]recorded.Response) {
+func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]enginerecordings.Response) (frozen, dead map[string]enginerecordings.Response) {
 	t.Helper()
 	signal(t, pid, syscall.SIGSTOP)
 	calls := map[string]*call{}
-	for _, r := range recorded.Requests() {
+	for _, r := range enginerecordings.Requests() {
 		calls[r.Name()] = s.begin(t, r, r.Body("hello", 1, nil))
 	}
-	soFar := func() map[string]recorded.Response {
-		answers := map[string]recorded.Response{}
+	soFar := func() map[string]enginerecordings.Response {
+		answers := map[string]enginerecordings.Response{}
 		for name, c := range calls {
 			answers[name] = c.soFar()
 		}
@@ -142,7 +142,7 @@ func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]re
 	gangwaytesting.Consistently(t, 3*time.Second, "nothing more comes", func(context.Context) error { return gangwaytesting.Equal(frozen, soFar()) })
 
 	signal(t, pid, syscall.SIGKILL)
-	dead = map[string]recorded.Response{}
+	dead = map[string]enginerecordings.Response{}
 	for name, c := range calls {
 		dead[name] = c.end(t)
 	}
@@ -153,11 +153,11 @@ func (s *server) freezeAndKill(t *testing.T, pid int, frozenBefore map[string]re
 	return frozen, dead
 }
 
-func (s *server) askWhileStopping(t *testing.T) map[string]recorded.Response {
+func (s *server) askWhileStopping(t *testing.T) map[string]enginerecordings.Response {
 	t.Helper()
 	s.beginLongAnswer(t).awaitOutput(t)
 	signal(t, s.pid, syscall.SIGTERM)
-	completion := recorded.Request{API: "completions"}
+	completion := enginerecordings.Request{API: "completions"}
 	gangwaytesting.Eventually(t, "the engine has noticed SIGTERM", func(ctx context.Context) error {
 		if _, err := gangwaytesting.Get(ctx, s.url+"/health"); err != nil {
 			return nil

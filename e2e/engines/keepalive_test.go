@@ -24,7 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/internal/sdks"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -189,13 +189,13 @@ func (d *dataPlane) occupy(t *testing.T) {
 // replaying returns a server with the recorded streams of vLLM. It pauses before its headers, or else after its first token.
 func replaying(t *testing.T, afterFirstToken bool, pause time.Duration) *server {
 	t.Helper()
-	var all []recorded.Call
-	if err := recorded.VLLM.Read(recorded.Generation, &all); err != nil {
+	var all []enginerecordings.Call
+	if err := enginerecordings.VLLM.Read(enginerecordings.Generation, &all); err != nil {
 		t.Fatal(err)
 	}
 	return serve(t, func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.Copy(io.Discard, r.Body)
-		i := slices.IndexFunc(all, func(c recorded.Call) bool {
+		i := slices.IndexFunc(all, func(c enginerecordings.Call) bool {
 			return c.Path == r.URL.Path && strings.Contains(c.Request, `"stream":true`)
 		})
 		if i < 0 {

@@ -15,7 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/tidwall/gjson"
 
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -35,16 +35,16 @@ var commonLists = []string{
 	`/v1/completions {"prompt":[[70,71,72],[73,74],[75]],"model":"llm","max_tokens":3,"top_k":1,"n":2,` + withUsage + `}`,
 }
 
-var ownLists = map[recorded.Engine][]string{
-	recorded.VLLM: {
+var ownLists = map[enginerecordings.Engine][]string{
+	enginerecordings.VLLM: {
 		`/invocations {"prompt":` + threePrompts + `,` + greedy + `,"echo":true}`,
 		`/v1/chat/completions/batch {"messages":[[{"role":"user","content":"we"}],[{"role":"user","content":"go"}],[{"role":"user","content":"up"}]],` + greedy + `}`,
 	},
-	recorded.SGLang: {
+	enginerecordings.SGLang: {
 		`/generate {"text":` + threePrompts + `,"sampling_params":{"temperature":0,"max_new_tokens":3}}`,
 		`/generate {"text":` + threePrompts + `,"sampling_params":{"top_k":1,"max_new_tokens":1,"n":2},"stream":true}`,
 	},
-	recorded.LlamaCpp: {
+	enginerecordings.LlamaCpp: {
 		`/completion {"prompt":` + threePrompts + `,` + greedy + `}`,
 		`/completions {"prompt":` + threePrompts + `,` + greedy + `,"stream":true}`,
 	},
@@ -80,7 +80,7 @@ type listSummary struct {
 	Dones  int
 }
 
-func summarize(a recorded.Response) listSummary {
+func summarize(a enginerecordings.Response) listSummary {
 	s := listSummary{
 		Status: a.Status, ContentType: a.ContentType, IsBareList: strings.HasPrefix(a.Body, "["), Dones: strings.Count(a.Body, "[DONE]"),
 		Texts: map[int64]string{}, Usages: map[string]int{},

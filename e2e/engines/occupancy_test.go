@@ -10,9 +10,9 @@ import (
 
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 	knownengine "github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/inference/occupancy"
+	"github.com/gangway-serving/gangway/internal/inference/loadmetrics"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -59,7 +59,7 @@ func TestOccupancy(t *testing.T) {
 			var calls []*call
 			before := s.read(t, signal)
 			for number := range 7 {
-				calls = append(calls, s.begin(t, recorded.Request{API: "completions"}, realengine.UncachedCompletion(number, load.promptTokens, 100)))
+				calls = append(calls, s.begin(t, enginerecordings.Request{API: "completions"}, realengine.UncachedCompletion(number, load.promptTokens, 100)))
 			}
 			await(what, load.running, len(calls)-load.running)
 			gangwaytesting.Eventually(t, "its counters show the work", func(context.Context) error {
@@ -78,16 +78,16 @@ func TestOccupancy(t *testing.T) {
 	})
 }
 
-func (s *server) read(t *testing.T, signal occupancy.Signal) occupancy.Reading {
+func (s *server) read(t *testing.T, signal loadmetrics.Signal) loadmetrics.Reading {
 	t.Helper()
 	return signal.Read([]byte(s.ask(t, http.MethodGet, signal.Path, "").Body))
 }
 
 // onlySignal returns the one that the engine answers. It must not be taken for another engine.
-func (s *server) onlySignal(t *testing.T) occupancy.Signal {
+func (s *server) onlySignal(t *testing.T) loadmetrics.Signal {
 	t.Helper()
-	var answered []occupancy.Signal
-	for _, signal := range occupancy.Signals {
+	var answered []loadmetrics.Signal
+	for _, signal := range loadmetrics.Signals {
 		if s.read(t, signal).Size.IsKnown() {
 			answered = append(answered, signal)
 		}

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 // TestRoutes records the routes of each engine with all of its options on, and what calls to them make a generating model do.
@@ -37,8 +37,8 @@ func TestRoutes(t *testing.T) {
 			routes = slices.Concat(s.probedRoutes(t), asRouter(e).start(t, nil).probedRoutes(t))
 		}
 		slices.SortFunc(routes, byPath)
-		e.expectRecorded(t, recorded.Routes, slices.Compact(routes))
-		s.expectRecordedCalls(t, recorded.Generation)
+		e.expectRecorded(t, enginerecordings.Routes, slices.Compact(routes))
+		s.expectRecordedCalls(t, enginerecordings.Generation)
 	})
 }
 
@@ -47,14 +47,14 @@ func TestRoutesOfPoolingModels(t *testing.T) {
 	gangwaytesting.Variant(t)
 	flags := map[*engine]map[string][]string{
 		vllm: {
-			recorded.Embedding: {"--runner=pooling", "--convert=embed"},
+			enginerecordings.Embedding: {"--runner=pooling", "--convert=embed"},
 			// The random model has no weights for labels.
-			recorded.Classification: {"--runner=pooling", "--convert=classify", "--load-format=dummy", `--hf-overrides={"num_labels":1}`},
+			enginerecordings.Classification: {"--runner=pooling", "--convert=classify", "--load-format=dummy", `--hf-overrides={"num_labels":1}`},
 		},
-		sglang: {recorded.Embedding: {"--is-embedding"}},
+		sglang: {enginerecordings.Embedding: {"--is-embedding"}},
 		llamaCpp: {
-			recorded.Embedding:      {"--embeddings", "--pooling", "mean"},
-			recorded.Classification: {"--reranking"},
+			enginerecordings.Embedding:      {"--embeddings", "--pooling", "mean"},
+			enginerecordings.Classification: {"--reranking"},
 		},
 	}
 	eachEngine(t, func(t *testing.T, e *engine) {

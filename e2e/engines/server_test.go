@@ -13,7 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/e2e/internal/process"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 // server is a running engine.
@@ -47,7 +47,7 @@ func (s *server) open(ctx context.Context, method, path, body string) (*http.Res
 }
 
 // ask sends JSON, and returns the whole answer.
-func (s *server) ask(t *testing.T, method, path, body string) recorded.Response {
+func (s *server) ask(t *testing.T, method, path, body string) enginerecordings.Response {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), gangwaytesting.WaitLimit)
 	defer cancel()
@@ -60,5 +60,5 @@ func (s *server) ask(t *testing.T, method, path, body string) recorded.Response 
 	if err != nil {
 		t.Fatalf("%s %s: %v", method, path, err)
 	}
-	return recorded.Response{Status: response.StatusCode, ContentType: response.Header.Get("Content-Type"), Body: withoutClone(string(text))}
+	return enginerecordings.Response{Status: response.StatusCode, ContentType: response.Header.Get("Content-Type"), Body: withoutClone(string(text))}
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 // measuredServer is a server that tells how much it has worked, apart from the usage in its answers.
@@ -23,18 +23,18 @@ type measuredServer struct {
 	*server
 	engine *engine
 	// work returns the sums since its start.
-	work func() recorded.Work
+	work func() enginerecordings.Work
 }
 
 // startMeasured is start for a measuredServer.
 func (e *engine) startMeasured(t *testing.T, env []string, flags ...string) *measuredServer {
 	t.Helper()
 	s := &measuredServer{engine: e}
-	fromMetrics := func(sequences, input, output string) func() recorded.Work {
-		return func() recorded.Work {
+	fromMetrics := func(sequences, input, output string) func() enginerecordings.Work {
+		return func() enginerecordings.Work {
 			metrics := s.metrics(t)
 			total := func(name string) int64 { return sumOf(t, `(?m)^`+name+`\{.*\} (\S+)$`, metrics) }
-			return recorded.Work{Sequences: total(sequences), Input: total(input), Output: total(output)}
+			return enginerecordings.Work{Sequences: total(sequences), Input: total(input), Output: total(output)}
 		}
 	}
 	switch e.name {
@@ -46,7 +46,7 @@ func (e *engine) startMeasured(t *testing.T, env []string, flags ...string) *mea
 	case llamaCpp.name:
 		log := filepath.Join(t.TempDir(), "log")
 		flags = append(flags, "--metrics", "--log-file", log, "--no-cache-prompt")
-		s.work = func() recorded.Work { return s.workOfLlamaCpp(t, log) }
+		s.work = func() enginerecordings.Work { return s.workOfLlamaCpp(t, log) }
 	}
 	s.server = e.start(t, env, flags...)
 	return s
@@ -55,7 +55,7 @@ func (e *engine) startMeasured(t *testing.T, env []string, flags ...string) *mea
 // metrics waits until the server has them. SGLang answers with 503 while the process that renders them starts.
 func (s *server) metrics(t *testing.T) string {
 	t.Helper()
-	var answer recorded.Response
+	var answer enginerecordings.Response
 	err := gangwaytesting.Await(t.Context(), gangwaytesting.WaitLimit, func(context.Context) error {
 		if answer = s.ask(t, http.MethodGet, "/metrics", ""); answer.Status != http.StatusOK {
 			return fmt.Errorf("/metrics answers with %+v", answer)
@@ -69,9 +69,9 @@ func (s *server) metrics(t *testing.T) string {
 }
 
 // workOfLlamaCpp also reads the log, because the metrics count neither sequences nor the input of embeddings.
-func (s *server) workOfLlamaCpp(t *testing.T, logFile string) recorded.Work {
+func (s *server) workOfLlamaCpp(t *testing.T, logFile string) enginerecordings.Work {
 	t.Helper()
-	w := recorded.Work{Output: sumOf(t, `(?m)^llamacpp:tokens_predicted_total (\S+)$`, s.metrics(t))}
+	w := enginerecordings.Work{Output: sumOf(t, `(?m)^llamacpp:tokens_predicted_total (\S+)$`, s.metrics(t))}
 	// The log is written in the background. It is complete when it quotes this invalid body.
 	mark := rand.Text()
 	s.ask(t, http.MethodPost, "/tokenize", `"`+mark)
@@ -109,7 +109,7 @@ func sumOf(t *testing.T, expression, text string) (sum int64) {
 // expectRecordedCalls makes the calls for the task of the model, and compares them with their recording.
 func (s *measuredServer) expectRecordedCalls(t *testing.T, task string) {
 	t.Helper()
-	var before, calls []recorded.Call
+	var before, calls []enginerecordings.Call
 	if err := s.engine.recording.Read(task, &before); err != nil {
 		t.Log(err) // With -update, there need not be a recording.
 	}
@@ -129,20 +129,20 @@ func (s *measuredServer) expectRecordedCalls(t *testing.T, task string) {
 }
 
 // call sends a path and a body with a space between them.
-func (s *measuredServer) call(t *testing.T, text string) recorded.Call {
+func (s *measuredServer) call(t *testing.T, text string) enginerecordings.Call {
 	t.Helper()
 	path, request, _ := strings.Cut(text, " ")
 	before := s.work()
 	answer := s.ask(t, http.MethodPost, path, request)
 	after := s.work()
-	return recorded.Call{Path: path, Request: request, Response: answer, Work: recorded.Work{
+	return enginerecordings.Call{Path: path, Request: request, Response: answer, Work: enginerecordings.Work{
 		Sequences: after.Sequences - before.Sequences, Input: after.Input - before.Input, Output: after.Output - before.Output,
 	}}
 }
 
 // haveSameForm reports whether two answers are alike in what the data plane reads from them. IDs, times, cached tokens and the
 // number of events differ from run to run.
-func haveSameForm(a, b recorded.Response) bool {
+func haveSameForm(a, b enginerecordings.Response) bool {
 	return a.Status == b.Status && a.ContentType == b.ContentType && maps.Equal(formOf(a.Body), formOf(b.Body))
 }
 

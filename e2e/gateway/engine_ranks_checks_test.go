@@ -26,7 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/occupancy"
+	"github.com/gangway-serving/gangway/internal/inference/loadmetrics"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -46,11 +46,11 @@ type ranked struct {
 }
 
 // readings returns what the engines say of each rank, by role and number.
-func (r *ranked) readings(t *testing.T) map[string]occupancy.Reading {
+func (r *ranked) readings(t *testing.T) map[string]loadmetrics.Reading {
 	t.Helper()
-	signal, all := occupancy.VLLM, map[string]occupancy.Reading{}
+	signal, all := loadmetrics.VLLM, map[string]loadmetrics.Reading{}
 	if r.engine().Engine == realengine.SGLang {
-		signal = occupancy.SGLang
+		signal = loadmetrics.SGLang
 	}
 	for _, pod := range r.pods(t) {
 		for i := range int32(max(1, r.portsOfAPod)) {

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -50,7 +50,7 @@ func TestServeChangesAModelOnAFullNode(t *testing.T) {
 		t.Helper()
 		gangwaytesting.Eventually(t, "the only Pod has "+flag, func(context.Context) error {
 			var has []bool
-			for _, pod := range listPods(t, client.InNamespace(n.namespace), client.MatchingLabels{naming.LabelModelServing: "first"}) {
+			for _, pod := range listPods(t, client.InNamespace(n.namespace), client.MatchingLabels{podmeta.LabelModelServing: "first"}) {
 				has = append(has, slices.Contains(slices.Concat(pod.Spec.Containers[0].Command, pod.Spec.Containers[0].Args), flag))
 			}
 			return gangwaytesting.Equal([]bool{true}, has)

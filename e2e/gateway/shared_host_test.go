@@ -19,7 +19,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -148,7 +148,7 @@ func (h sharedHost) send(ctx context.Context, plane, path string, body members) 
 	content, err := io.ReadAll(response.Body)
 	return reply{
 		Response: modelserver.Response{Code: response.StatusCode, ServedBy: response.Header.Get(modelserver.ServedByHeader), Body: content},
-		model:    response.Header.Get(bymodel.RespondingModelHeader), err: err,
+		model:    response.Header.Get(modelrouting.RespondingModelHeader), err: err,
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // deployOnSpotNodes starts two replicas on three nodes with one GPU each. It returns a Pod on which streams are open.
@@ -101,7 +101,7 @@ func TestReplicaOnATerminatingNodeGetsNoNewRequests(t *testing.T) {
 
 	isOnNode := func(r stream) bool { return r.server == pod.Name }
 	gangwaytesting.Eventually(t, "the old replica finishes its streams", func(context.Context) error {
-		if m.pods(t)[0].Annotations[servers.AnnotationStandby] == "" {
+		if m.pods(t)[0].Annotations[podreport.AnnotationStandby] == "" {
 			return errors.New("it is not on standby")
 		}
 		return gangwaytesting.Equal(0, len(s.where(func(r stream) bool { return isOnNode(r) && r.ended.IsZero() })))

@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // exitCodeFromConfigMap is a patch for onePod. The test node reads the variable once for each Pod, so a Pod that starts while the
@@ -43,7 +43,7 @@ func TestAnIdleModelYieldsItsNodeToAModelThatFailsToStart(t *testing.T) {
 			create(t, exit)
 			remove(t, &broken)
 			gangwaytesting.Eventually(t, "the model has failed to start", func(ctx context.Context) error {
-				return failing.condition(ctx, workloadv1alpha1.ConditionAsleep, metav1.ConditionFalse, turn.ReasonFailedToStart)
+				return failing.condition(ctx, workloadv1alpha1.ConditionAsleep, metav1.ConditionFalse, swapstate.ReasonFailedToStart)
 			})
 			remove(t, exit)
 			failing.wantAnswer(t)

@@ -18,9 +18,9 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 const hubDraft = "org/draft"
@@ -105,7 +105,7 @@ func (m *downloadedModel) waitHasFiles(t *testing.T, earlier types.UID) (uid typ
 }
 
 func hasLinked(c corev1.ContainerStatus) bool {
-	return c.Name == weightsfetch.LinksContainer && c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
+	return c.Name == initcontainer.LinksContainer && c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
 }
 
 // waitReadsDraft waits until the Pod that replaces an earlier Pod answers chats, and checks that it has read the draft.

@@ -16,10 +16,10 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 func TestVLLMAdaptersNameTheHubOrTheFolderOfTheWeights(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -93,7 +93,7 @@ func NewContainer(args []string, getenv func(string) string) (*Container, error)
 	}
 	c.hangsAtSIGTERM = before018.MatchString(getenv(envVersion))
 	if c.hangsAtSIGTERM {
-		c.engine.version = recorded.OldVLLM
+		c.engine.version = enginerecordings.OldVLLM
 	}
 	if err := checkFlags(args, !c.hangsAtSIGTERM); err != nil && !idle {
 		return nil, err

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 var errEngineDead = errors.New("the engine has died")
@@ -17,7 +17,7 @@ type engine struct {
 	dead, frozen context.Context
 	kill, freeze context.CancelFunc
 	// version is the one whose answers it gives when it fails.
-	version recorded.Engine
+	version enginerecordings.Engine
 
 	// running and tokens are for the metrics.
 	running, tokens atomic.Int64
@@ -28,7 +28,7 @@ type engine struct {
 }
 
 func newEngine() *engine {
-	e := &engine{version: recorded.VLLM}
+	e := &engine{version: enginerecordings.VLLM}
 	e.dead, e.kill = context.WithCancel(context.Background())
 	e.frozen, e.freeze = context.WithCancel(context.Background())
 	return e
@@ -58,12 +58,12 @@ func (e *engine) stop(ctx context.Context) {
 }
 
 // failure returns what the real vLLM has answered to a chat in a situation.
-func (e *engine) failure(situation recorded.Situation, stream bool) recorded.Response {
+func (e *engine) failure(situation enginerecordings.Situation, stream bool) enginerecordings.Response {
 	failures, err := e.version.Failures()
 	if err != nil {
 		panic(err) // The recording is a part of the program.
 	}
-	return failures[situation][recorded.Request{API: "chat/completions", Stream: stream}.Name()]
+	return failures[situation][enginerecordings.Request{API: "chat/completions", Stream: stream}.Name()]
 }
 
 // work takes some time, or forever if the engine is frozen. It fails when the engine dies or the client disconnects.

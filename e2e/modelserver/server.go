@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/internal/testing/enginerecordings"
 )
 
 // ServedByHeader is a header of all responses with the name of the server.
@@ -98,11 +98,11 @@ func (s *server) models(w http.ResponseWriter, _ *http.Request) {
 
 func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 	if s.engine.dead.Err() != nil {
-		s.engine.failure(recorded.Dead, false).ServeHTTP(w, r)
+		s.engine.failure(enginerecordings.Dead, false).ServeHTTP(w, r)
 		return
 	}
 	if !s.engine.admit() {
-		s.engine.failure(recorded.Stopping, false).ServeHTTP(w, r)
+		s.engine.failure(enginerecordings.Stopping, false).ServeHTTP(w, r)
 		return
 	}
 	defer s.engine.open.Done()
@@ -162,7 +162,7 @@ func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 	}
 	for range words {
 		if err := s.engine.work(r.Context(), s.TokenInterval); err != nil {
-			s.engine.failure(recorded.Dead, false).ServeHTTP(w, r) // After another error, nobody reads it.
+			s.engine.failure(enginerecordings.Dead, false).ServeHTTP(w, r) // After another error, nobody reads it.
 			return
 		}
 	}
@@ -220,7 +220,7 @@ func (s *server) stream(w http.ResponseWriter, r *http.Request, c Completion, wo
 
 	_ = flush() // vLLM has sent its status before the engine gets the request.
 	if err := generate(); err != nil {
-		_, _ = fmt.Fprint(w, s.engine.failure(recorded.Dead, true).Body)
+		_, _ = fmt.Fprint(w, s.engine.failure(enginerecordings.Dead, true).Body)
 		return
 	}
 	if usage != nil {

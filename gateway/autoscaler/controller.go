@@ -12,8 +12,8 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/scaling"
-	"github.com/gangway-serving/gangway/internal/kube/served"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -23,9 +23,9 @@ func SetupWithManager(mgr ctrl.Manager, loads demand.Source, registry prometheus
 	if err != nil {
 		return err
 	}
-	r := scaling.NewReconciler(mgr.GetClient(), autoscalers.Indexed(cached), loads, clock.RealClock{}, mgr.GetEventRecorder("gangway-gateway"), registry)
+	r := scaling.NewReconciler(mgr.GetClient(), modelautoscalers.Indexed(cached), loads, clock.RealClock{}, mgr.GetEventRecorder("gangway-gateway"), registry)
 	return ctrl.NewControllerManagedBy(mgr).Named("autoscaler").
 		WithOptions(controller.Options{MaxConcurrentReconciles: 4}).
-		WatchesRawSource(served.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, &handler.EnqueueRequestForObject{}, predicate.GenerationChangedPredicate{})).
+		WatchesRawSource(crdwatch.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, &handler.EnqueueRequestForObject{}, predicate.GenerationChangedPredicate{})).
 		Complete(r)
 }

@@ -13,8 +13,8 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -62,10 +62,10 @@ func TestStartsWithoutTheCRD(t *testing.T) {
 	go func() { stopped <- mgr.Start(t.Context()) }()
 	t.Cleanup(func() { must(<-stopped) })
 	<-mgr.Elected()
-	_, err = autoscalers.Read(t.Context(), mgr.GetAPIReader(), namespace)
+	_, err = modelautoscalers.Read(t.Context(), mgr.GetAPIReader(), namespace)
 	must(err)
-	indexed, model := autoscalers.Indexed(mgr.GetCache()), modelinfo.Of(ms).ID
-	_, err = autoscalers.ReadForModel(t.Context(), indexed, model)
+	indexed, model := modelautoscalers.Indexed(mgr.GetCache()), modelinfo.Of(ms).ID
+	_, err = modelautoscalers.ReadForModel(t.Context(), indexed, model)
 	must(err)
 
 	server.InstallCRDFiles(t, "../../config/crd/bases/gangway.dev_modelautoscalers.yaml")
@@ -82,7 +82,7 @@ func TestStartsWithoutTheCRD(t *testing.T) {
 		return gangwaytesting.Equal(3, a.Status.DesiredReplicas)
 	})
 	gangwaytesting.Eventually(t, "the index is added after the CRD is installed", func(ctx context.Context) error {
-		found, err := autoscalers.ReadForModel(ctx, indexed, model)
+		found, err := modelautoscalers.ReadForModel(ctx, indexed, model)
 		must(err)
 		return gangwaytesting.Equal(1, len(found.Items))
 	})

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds/report"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
-	"github.com/gangway-serving/gangway/internal/wire/relay"
+	"github.com/gangway-serving/gangway/internal/wire/peerrelay"
 )
 
 // GRPC returns a gRPC server for ADS and for reports. The configuration must verify the certificates of clients. Without one, only
@@ -35,7 +35,7 @@ func (s *Server) GRPC(config *tls.Config) *grpc.Server {
 	discoveryv3.RegisterAggregatedDiscoveryServiceServer(server, s)
 	report.Register(server, s.handleReports)
 	exchange.Register(server, s.handleLoad)
-	relay.Register(server, s.handleRelay)
+	peerrelay.Register(server, s.handleRelay)
 	jwks.Register(server, s.handleRefresh)
 	return server
 }

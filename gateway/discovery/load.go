@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 // loadLifetime is how long the load of a data plane counts without a further report. A frozen one keeps its connection.
@@ -56,9 +56,9 @@ func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *ex
 	}
 	byModel, advice, err := advisor.Advise(ctx, m)
 	if err == nil {
-		m.UsageDurability.Failure = storefailure.Known(m.UsageDurability.Failure)
+		m.UsageDurability.Failure = valkeyerror.Known(m.UsageDurability.Failure)
 		m.AuditLog = m.AuditLog.Sanitized()
-		d.setLoad(demand.Stored{ByModel: byModel, CanReport: true, StoreFailure: storefailure.Known(m.ValkeyFailure), UsageStore: m.UsageDurability, AuditLog: m.AuditLog})
+		d.setLoad(demand.Stored{ByModel: byModel, CanReport: true, StoreFailure: valkeyerror.Known(m.ValkeyFailure), UsageStore: m.UsageDurability, AuditLog: m.AuditLog})
 	}
 	return advice, err
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 // loadJournal notes the load in each Report, and accepts all of it.
@@ -88,7 +88,7 @@ func TestOnlyKnownStoreFailuresArePassedOnWhenTheyChange(t *testing.T) {
 		accept(all(connect()))
 		j.read()
 		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
-		for _, reason := range []storefailure.Reason{storefailure.ReadOnly, storefailure.ReadOnly, "any text", ""} {
+		for _, reason := range []valkeyerror.Reason{valkeyerror.ReadOnly, valkeyerror.ReadOnly, "any text", ""} {
 			if _, err := f.answerLoad(local, j, &exchange.Message{Node: node.GetId(), ValkeyFailure: reason}); err != nil {
 				t.Fatal(err)
 			}

@@ -9,14 +9,14 @@ import (
 	"google.golang.org/grpc/status"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/internal/wire/relay"
+	"github.com/gangway-serving/gangway/internal/wire/peerrelay"
 )
 
 // inboxSize is how many deliveries can wait for one data plane. A slow data plane loses them all, and delays nobody.
 const inboxSize = 32
 
 // handleRelay passes the messages of a data plane to the others of its Gateway.
-func (s *Server) handleRelay(ctx context.Context, stream relay.Stream) error {
+func (s *Server) handleRelay(ctx context.Context, stream peerrelay.Stream) error {
 	if !s.isLeader() {
 		return status.Error(codes.FailedPrecondition, "this control plane replica is not the leader; connect to another replica")
 	}
@@ -37,8 +37,8 @@ func (s *Server) handleRelay(ctx context.Context, stream relay.Stream) error {
 			if err != nil {
 				return disconnected(err)
 			}
-			if len(message) > relay.MaxMessage {
-				return s.refuse(string(node), invalid("a message for other proxy Pods is %d bytes long; send at most %d", len(message), relay.MaxMessage))
+			if len(message) > peerrelay.MaxMessage {
+				return s.refuse(string(node), invalid("a message for other proxy Pods is %d bytes long; send at most %d", len(message), peerrelay.MaxMessage))
 			}
 			s.inboxes.pass(gateway, own, message)
 		}
@@ -55,9 +55,9 @@ func (s *Server) isLeader() bool {
 }
 
 // inbox has the deliveries that wait for one data plane.
-type inbox chan relay.Delivery
+type inbox chan peerrelay.Delivery
 
-func (in inbox) deliverTo(stream relay.Stream) {
+func (in inbox) deliverTo(stream peerrelay.Stream) {
 	for d := range in {
 		if err := stream.Deliver(d); err != nil {
 			return
@@ -66,11 +66,11 @@ func (in inbox) deliverTo(stream relay.Stream) {
 }
 
 // put never blocks, provided that only one goroutine calls it at a time.
-func (in inbox) put(d relay.Delivery) {
+func (in inbox) put(d peerrelay.Delivery) {
 	if len(in) == cap(in) {
 		in.clear()
 		// A data plane that is told of no peers forgets their open calls, whose ends can be among the lost deliveries.
-		in <- relay.Delivery{Peers: 0}
+		in <- peerrelay.Delivery{Peers: 0}
 	}
 	in <- d
 }
@@ -125,7 +125,7 @@ func (all *inboxes) pass(gateway types.NamespacedName, sender inbox, message []b
 func broadcast(members []inbox, sender inbox, message []byte) {
 	for _, in := range members {
 		if in != sender {
-			in.put(relay.Delivery{Peers: len(members) - 1, Message: message})
+			in.put(peerrelay.Delivery{Peers: len(members) - 1, Message: message})
 		}
 	}
 }

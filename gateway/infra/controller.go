@@ -38,11 +38,11 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/identity"
-	"github.com/gangway-serving/gangway/gateway/internal/scope"
-	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
+	"github.com/gangway-serving/gangway/internal/admissionchanges"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/kube/served"
-	"github.com/gangway-serving/gangway/internal/spec/poduser"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
+	"github.com/gangway-serving/gangway/internal/pod/runasuser"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -93,7 +93,7 @@ type reconciler struct {
 	owned    client.Reader // cache of the objects of data planes, and of ConfigMaps in the control plane's namespace
 	live     client.Reader
 	writer   client.Client
-	admitted *admitted.Tracker
+	admitted *admissionchanges.Tracker
 	recorder events.EventRecorder
 	// successors maps a successorKey to the configuration of a Deployment that is being recreated.
 	successors sync.Map
@@ -134,13 +134,13 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	}
 	r := &reconciler{
 		Options: opts, gateways: mgr.GetCache(), owned: owned, live: mgr.GetAPIReader(), writer: mgr.GetClient(),
-		recorder: mgr.GetEventRecorder("gangway-gateway"), admitted: admitted.NewTracker(),
+		recorder: mgr.GetEventRecorder("gangway-gateway"), admitted: admissionchanges.NewTracker(),
 	}
 	all := handler.EnqueueRequestsFromMapFunc(r.allGateways)
-	b := ctrl.NewControllerManagedBy(mgr).Named("gateway-infra").WithOptions(scope.Infrastructure.Options()).
-		WatchesRawSource(served.Kind(mgr, &gatewayv1.Gateway{}, &handler.EnqueueRequestForObject{}, predicate.GenerationChangedPredicate{})).
-		WatchesRawSource(served.Kind(mgr, &gatewayv1.GatewayClass{}, all, predicate.GenerationChangedPredicate{})).
-		WatchesRawSource(served.Kind(mgr, &gatewayv1.ListenerSet{}, handler.EnqueueRequestsFromMapFunc(ofListenerSet))).
+	b := ctrl.NewControllerManagedBy(mgr).Named("gateway-infra").WithOptions(workqueues.Infrastructure.Options()).
+		WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.Gateway{}, &handler.EnqueueRequestForObject{}, predicate.GenerationChangedPredicate{})).
+		WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.GatewayClass{}, all, predicate.GenerationChangedPredicate{})).
+		WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.ListenerSet{}, handler.EnqueueRequestsFromMapFunc(ofListenerSet))).
 		WatchesRawSource(source.Kind[client.Object](owned, &corev1.ConfigMap{}, all)).
 		WatchesRawSource(source.Kind[client.Object](owned, &coordinationv1.Lease{}, handler.EnqueueRequestsFromMapFunc(r.ofLease),
 			predicate.Funcs{UpdateFunc: r.auditReportChanged})).
@@ -150,7 +150,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		WatchesRawSource(source.Channel(opts.Identity.Changes(), all))
 	owner := handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &gatewayv1.Gateway{}, handler.OnlyControllerOwner())
 	for _, object := range (dataPlane{gateway: &gatewayv1.Gateway{}}).objects() {
-		b = b.WatchesRawSource(source.Kind(owned, object, scope.AtOnce(owner)))
+		b = b.WatchesRawSource(source.Kind(owned, object, workqueues.AtOnce(owner)))
 	}
 	if err := b.Complete(r); err != nil {
 		return fmt.Errorf("create the data plane controller: %w", err)
@@ -258,7 +258,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	if err := r.gateways.Get(ctx, client.ObjectKey{Name: gateway.Namespace}, namespace); err != nil {
 		return time.Time{}, fmt.Errorf("read namespace %s: %w", gateway.Namespace, err)
 	}
-	d.user = poduser.In(namespace)
+	d.user = runasuser.In(namespace)
 	d.parameters.Resources, err = r.withoutDefaultDevices(ctx, gateway.Namespace, d.parameters.Resources)
 	if err != nil {
 		return time.Time{}, err

@@ -23,7 +23,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/infra/envoy"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/spec/poduser"
+	"github.com/gangway-serving/gangway/internal/pod/runasuser"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -43,7 +43,7 @@ type dataPlane struct {
 	// listenerSets are those that the Gateway has accepted.
 	listenerSets        []gatewayv1.ListenerSet
 	parameters          Parameters
-	user                poduser.User
+	user                runasuser.User
 	controlPlaneAddress string
 	certificate         map[string][]byte
 	// secretUID is that of the Secret from which the certificate may come. If that is deleted, its key must not return.

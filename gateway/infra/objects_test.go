@@ -14,7 +14,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/gangway-serving/gangway/internal/spec/poduser"
+	"github.com/gangway-serving/gangway/internal/pod/runasuser"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
@@ -55,7 +55,7 @@ func TestObjects(t *testing.T) {
 			var out []string
 			for _, object := range (dataPlane{
 				gateway: gateway, listenerSets: listenerSets, parameters: parameters, controlPlaneAddress: "gangway-gateway.gangway-system.svc:18080",
-				user:        poduser.In(&corev1.Namespace{}),
+				user:        runasuser.In(&corev1.Namespace{}),
 				certificate: map[string][]byte{corev1.TLSCertKey: []byte("certificate"), corev1.TLSPrivateKeyKey: []byte("key"), "ca.crt": []byte("CA")},
 			}).objects() {
 				gvk, err := apiutil.GVKForObject(object, kubetest.Scheme())

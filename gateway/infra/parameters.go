@@ -20,7 +20,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
 // Parameters are the settings of data planes. The ConfigMap in parametersRef of a GatewayClass changes them, and then that
@@ -247,7 +247,7 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 func invalidValue(key, value, rule string) *field.Error {
 	switch key {
 	case keyStore, keyTracingEndpoint, keyAuditEndpoint:
-		value = storeurl.Redact(value)
+		value = valkeyurl.Redact(value)
 	case keyAuditSecret:
 		value = redactHeader(value)
 	}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
 // setting is a parameter that becomes a flag of gangway-proxy.
@@ -26,7 +26,7 @@ type setting struct {
 const keyTracingEndpoint = "tracingEndpoint"
 
 var settings = map[string]setting{
-	keyStore:              {"rate-limit-store", checked(storeurl.Parse)},
+	keyStore:              {"rate-limit-store", checked(valkeyurl.Parse)},
 	"trustedHops":         {"trusted-hops", number(0, 100)},
 	"trustedRanges":       {"trusted-ranges", ranges},
 	"proxyProtocol":       {"proxy-protocol", boolean},

@@ -25,9 +25,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/scope"
-	"github.com/gangway-serving/gangway/gateway/internal/storeusers"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+	"github.com/gangway-serving/gangway/gateway/internal/valkeyacl"
+	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -55,7 +55,7 @@ func builtInStoreAddress(namespace string) string {
 
 // joinStore gives the data planes a user of their own, if their store is the built-in one. existing is their Secret.
 func (r *reconciler) joinStore(ctx context.Context, d *dataPlane, existing *corev1.Secret) error {
-	url, err := storeurl.Parse(d.parameters.Settings[keyStore])
+	url, err := valkeyurl.Parse(d.parameters.Settings[keyStore])
 	if isBuiltIn := err == nil && url.Address == builtInStoreAddress(r.Namespace); !isBuiltIn {
 		return nil
 	}
@@ -77,10 +77,10 @@ func (d dataPlane) addStoreUser(secret *corev1.Secret) {
 		return
 	}
 	gateway := client.ObjectKeyFromObject(d.gateway)
-	secret.Data[corev1.BasicAuthUsernameKey] = []byte(storeusers.Name(gateway))
+	secret.Data[corev1.BasicAuthUsernameKey] = []byte(valkeyacl.Name(gateway))
 	secret.Data[corev1.BasicAuthPasswordKey] = []byte(d.storePassword)
-	secret.Data[filePrefix] = []byte(storeusers.Prefix(gateway))
-	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, annotationStoreUser, storeusers.Name(gateway))
+	secret.Data[filePrefix] = []byte(valkeyacl.Prefix(gateway))
+	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, annotationStoreUser, valkeyacl.Name(gateway))
 }
 
 // passwordIn ignores the end of a line, as data planes do.
@@ -114,7 +114,7 @@ func setUpStore(mgr ctrl.Manager, owned cache.Cache, namespace string) error {
 	})
 	isStore := predicate.NewPredicateFuncs(func(o client.Object) bool { return client.ObjectKeyFromObject(o) == r.name })
 	hasPassword := predicate.NewPredicateFuncs(func(o client.Object) bool { return passwordIn(o.(*corev1.Secret)) != "" })
-	err := ctrl.NewControllerManagedBy(mgr).Named("gateway-store").WithOptions(scope.Infrastructure.Options()).
+	err := ctrl.NewControllerManagedBy(mgr).Named("gateway-store").WithOptions(workqueues.Infrastructure.Options()).
 		WatchesRawSource(source.Kind[client.Object](mgr.GetCache(), &corev1.Service{}, store, isStore)).
 		WatchesRawSource(source.Kind[client.Object](owned, &corev1.Secret{}, store, hasPassword)).
 		Complete(r)
@@ -139,7 +139,7 @@ func (r *valkeyReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (
 	}
 	// A server that is down is no reason for a backoff: it gets the users from the Secret when it starts.
 	err = users.Apply(ctx, r.address)
-	if errors.Is(err, storeusers.ErrWrongPassword) {
+	if errors.Is(err, valkeyacl.ErrWrongPassword) {
 		err = fmt.Errorf("%w in Secret %s; delete the Pod %s-0 so that its replacement reads the Secret", err, r.name, builtInStore)
 	}
 	failure := fmt.Sprint(err)
@@ -175,13 +175,13 @@ func (r *valkeyReconciler) passwords(ctx context.Context) (map[types.NamespacedN
 }
 
 // writeSecret creates or updates the Secret if it differs. That has no owner, so that no upgrade can lose the password.
-func (r *valkeyReconciler) writeSecret(ctx context.Context, passwords map[types.NamespacedName][]string) (storeusers.Users, error) {
+func (r *valkeyReconciler) writeSecret(ctx context.Context, passwords map[types.NamespacedName][]string) (valkeyacl.Users, error) {
 	secret := &corev1.Secret{}
 	if err := r.live.Get(ctx, r.name, secret); client.IgnoreNotFound(err) != nil {
-		return storeusers.Users{}, fmt.Errorf("read Secret %s: %w", r.name, err)
+		return valkeyacl.Users{}, fmt.Errorf("read Secret %s: %w", r.name, err)
 	}
 	r.administrator = cmp.Or(string(secret.Data[corev1.BasicAuthPasswordKey]), r.administrator, rand.Text())
-	users := storeusers.Users{Administrator: r.administrator, Gateways: passwords}
+	users := valkeyacl.Users{Administrator: r.administrator, Gateways: passwords}
 	before := secret.DeepCopy()
 	secret.Data = map[string][]byte{corev1.BasicAuthPasswordKey: []byte(r.administrator), fileUsers: users.File()}
 	var err error
@@ -193,7 +193,7 @@ func (r *valkeyReconciler) writeSecret(ctx context.Context, passwords map[types.
 		err = r.writer.Patch(ctx, secret, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 	}
 	if err != nil {
-		return storeusers.Users{}, fmt.Errorf("write Secret %s: %w", r.name, err)
+		return valkeyacl.Users{}, fmt.Errorf("write Secret %s: %w", r.name, err)
 	}
 	return users, nil
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -24,7 +24,7 @@ func (w *world) checkNoDrainIsLeft() {
 		if w.isRouted() && m.isServer(p) && !slices.Contains(w.served, p) {
 			w.violate("unused server: Pod %s is Ready, and gets no requests", p.Name)
 		}
-		if servers.DrainKey(p) != "" || p.Annotations[corev1.PodDeletionCost] != "" {
+		if podreport.DrainKey(p) != "" || p.Annotations[corev1.PodDeletionCost] != "" {
 			w.violate("drain left: Pod %s has the annotations %v", p.Name, p.Annotations)
 		}
 	}

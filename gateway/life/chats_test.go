@@ -12,8 +12,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
 // This file stands in for versions that pass their probes and fail requests, and for the second tries of a data plane. Which
@@ -90,7 +90,7 @@ func (w *world) sendChats() {
 
 // deliver gives a chat that fails a second try at an old Pod, and counts what that shows.
 func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
-	status, counts := c.statusAt(first), contradiction.Counts{Requests: 1}
+	status, counts := c.statusAt(first), revisionerrors.Counts{Requests: 1}
 	if w.hasFaultyGPU(first) && !c.isMistake {
 		status = http.StatusInternalServerError
 	}
@@ -107,12 +107,12 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	}
 	// Each chat is a separate conversation. The Pod's count alone would make chats on different Pods look like repeats.
 	conversation := xxhash.Sum64String(string(first.UID)) + uint64(w.chats[first.UID])
-	request := contradiction.Request{Conversation: conversation, Kind: strconv.FormatBool(c.hasTools)}
-	shown := contradiction.Observation{Comparison: got.versions.Comparison, Request: request, Sample: contradiction.Sample{Old: counts}}
+	request := revisionerrors.Request{Conversation: conversation, Kind: strconv.FormatBool(c.hasTools)}
+	shown := revisionerrors.Observation{Comparison: got.versions.Comparison, Request: request, Sample: revisionerrors.Sample{Old: counts}}
 	if got.versionOf[first] == balancing.NewVersion {
 		shown.Old, shown.New = shown.New, shown.Old
 		if status == http.StatusOK || status == http.StatusInternalServerError && counts.Contradictions > 0 {
-			shown.Servers, shown.OnServers = []contradiction.ServerID{{Address: servers.Key(first)}}, counts
+			shown.Servers, shown.OnServers = []revisionerrors.ServerID{{Address: podreport.Key(first)}}, counts
 		}
 	}
 	w.tally.Follow(shown.Comparison)
@@ -120,9 +120,9 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 }
 
 // failure returns the verdict of the control plane on the version that is being judged, or nil.
-func (w *world) failure() *servers.Failure {
-	e := contradiction.Sum(servers.OpenComparison(w.judgedRevisions()), w.tally.Report(w.now))
-	return servers.Analyze(e, func(key string) string { return key }, w.now)
+func (w *world) failure() *podreport.Failure {
+	e := revisionerrors.Sum(podreport.OpenComparison(w.judgedRevisions()), w.tally.Report(w.now))
+	return podreport.Analyze(e, func(key string) string { return key }, w.now)
 }
 
 func (w *world) judgedRevisions() []workloadv1alpha1.JudgedRevision {

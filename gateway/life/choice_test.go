@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -23,7 +23,7 @@ const conversations = 200
 // choose counts the conversations for a name that each model gets.
 func (w *world) choose(name string) map[*world]int {
 	var models []*world
-	var shares []bymodel.WeightedModel
+	var shares []modelrouting.WeightedModel
 	for _, m := range w.both() {
 		to := m.match(name)
 		if to.backend == nil {
@@ -34,26 +34,26 @@ func (w *world) choose(name string) map[*world]int {
 		}
 		if to.rules.SharesAlias {
 			models = append(models, m)
-			shares = append(shares, bymodel.WeightedModel{Route: namespace + "/" + m.name, Weight: to.rules.Weight, Readiness: w.readiness(to)})
+			shares = append(shares, modelrouting.WeightedModel{Route: namespace + "/" + m.name, Weight: to.rules.Weight, Readiness: w.readiness(to)})
 		}
 	}
 	chosen := map[*world]int{}
 	for conversation := uint64(0); conversation < conversations && len(shares) > 0; conversation++ {
-		answers, _ := bymodel.Choose(conversation, shares)
+		answers, _ := modelrouting.Choose(conversation, shares)
 		chosen[models[answers]]++
 	}
 	return chosen
 }
 
 // readiness stands in for the health checks of a data plane.
-func (w *world) readiness(to destination) bymodel.Readiness {
+func (w *world) readiness(to destination) modelrouting.Readiness {
 	switch {
 	case slices.ContainsFunc(w.dataPlane.serversOf(to.backend), func(s balancing.Server) bool { return s.Role != balancing.Prefill }):
-		return bymodel.Serving
+		return modelrouting.Serving
 	case to.backend.ScaleToZero.Model != "":
-		return bymodel.ScaledToZero
+		return modelrouting.ScaledToZero
 	}
-	return bymodel.Down
+	return modelrouting.Down
 }
 
 // checkSharedNames has promise 2 for both models together. A name passes between them without a gap, and is answered while

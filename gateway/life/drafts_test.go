@@ -12,8 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 const draftFlag = "--spec-model"
@@ -63,7 +63,7 @@ type hubLink struct{ Model, Revision, Commit string }
 
 func hubLinksOf(pod *corev1.PodSpec) (links []hubLink) {
 	for _, c := range pod.InitContainers {
-		if c.Name == weightsfetch.LinksContainer {
+		if c.Name == initcontainer.LinksContainer {
 			check(json.Unmarshal([]byte(c.Command[len(c.Command)-1]), &links))
 		}
 	}

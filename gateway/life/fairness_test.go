@@ -7,7 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // This file checks that model swapping is fair, which is part of promise 5:
@@ -211,7 +211,7 @@ func (t *team) checkVictimsStopTogether(before []*corev1.Pod) {
 // servers, and deletes all of its Pods in a later round.
 func (m *member) runningPods(all []*corev1.Pod) []*corev1.Pod {
 	pods := only(all, func(p *corev1.Pod) bool { return modelOf(p) == m.name && isPlaced(p) })
-	if m.isIdle && slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return servers.DrainKey(p) != "" }) {
+	if m.isIdle && slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return podreport.DrainKey(p) != "" }) {
 		return nil
 	}
 	return pods

@@ -23,9 +23,9 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/gateway/translate"
-	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
+	"github.com/gangway-serving/gangway/internal/pod/deletioncost"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -218,22 +218,22 @@ func (w *world) sleepConditions() []metav1.Condition {
 }
 
 // report says which drains have ended, whether a new version fails, and how the load is spread if the manager asks.
-func (w *world) report() *servers.Report {
-	report := &servers.Report{Draining: map[string]int{}, Failure: w.failure()}
+func (w *world) report() *podreport.Report {
+	report := &podreport.Report{Draining: map[string]int{}, Failure: w.failure()}
 	for _, p := range w.pods() {
-		if key := servers.DrainKey(p); key != "" {
+		if key := podreport.DrainKey(p); key != "" {
 			report.Draining[key] = 0
 			if w.hasOpenRequest(p) {
 				report.Draining[key], report.Time = 1, w.now
 			}
 		}
 	}
-	if asked := servers.LoadQueryTime(w.conditions()); !asked.IsZero() {
+	if asked := podreport.LoadQueryTime(w.conditions()); !asked.IsZero() {
 		report.LoadQueryResult = &demand.Survey{Asked: asked}
 		for name, requests := range w.load {
 			pods := w.ask(name).pods
 			for _, p := range pods {
-				report.LoadQueryResult.Add(servers.Key(p), demand.ServerState{Work: requests / len(pods)})
+				report.LoadQueryResult.Add(podreport.Key(p), demand.ServerState{Work: requests / len(pods)})
 			}
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // history is what the judge of turns has seen of a model. It comes from the requests and the Pods, not from Gangway's reports.
@@ -50,7 +50,7 @@ type history struct {
 
 // standing is the part of a decision that the judge reads.
 type standing struct {
-	phase               turn.Phase
+	phase               swapstate.Phase
 	isAsleep, withholds bool
 }
 
@@ -59,7 +59,7 @@ func (m *member) standing() standing {
 	return standing{t.Phase, m.isIdle, t.Withholds}
 }
 
-func (s standing) hasTurn() bool { return s.phase == turn.Next || s.phase == turn.Activated }
+func (s standing) hasTurn() bool { return s.phase == swapstate.Next || s.phase == swapstate.Activated }
 
 func (m *member) asleep() metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(m.conditions(), workloadv1alpha1.ConditionAsleep), metav1.Condition{})
@@ -140,7 +140,7 @@ func (m *member) observe() {
 	switch {
 	case m.hasPlacedReplica() && !slices.ContainsFunc(m.pods(), isStarting):
 		m.failedAt = time.Time{} // Its engines have started after all, even if it is swapped out before it gets a request.
-	case m.asleep().Reason == turn.ReasonFailedToStart:
+	case m.asleep().Reason == swapstate.ReasonFailedToStart:
 		m.failedAt = cmp.Or(m.failedAt, m.now)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 )
 
 // judge has what the promises need to know of the past.
@@ -78,7 +78,7 @@ func newJudge() judge {
 		lastResorts: map[types.UID]string{}, deletedFor: map[types.UID]string{},
 		grounds: grounds{failedGroups: sets.New[string]()},
 		outages: outages{
-			lastServers: map[string][]*corev1.Pod{}, excusedNames: map[string]*exceptions.Exception{}, excusedPods: map[types.UID]excusedPod{},
+			lastServers: map[string][]*corev1.Pod{}, excusedNames: map[string]*invariantexceptions.Exception{}, excusedPods: map[types.UID]excusedPod{},
 		},
 		starts: starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
 	}

@@ -16,10 +16,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 

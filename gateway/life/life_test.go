@@ -48,7 +48,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 )
 
 var (
@@ -97,7 +97,7 @@ func TestLives(t *testing.T) {
 	if testing.Short() {
 		count /= 30
 	}
-	exceptions.Report(t)
+	invariantexceptions.Report(t)
 	failed, refused, n := map[string][]uint64{}, uint64(0), uint64(0)
 	for ; n < count || time.Since(began) < *soak; n++ {
 		script := l.draw(*seed + n)

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -20,7 +20,7 @@ type outages struct {
 	lastServers map[string][]*corev1.Pod
 	// excusedNames has the names that are failing for an accepted reason. An entry ends when the name is served again, or when the
 	// model is healthy and at rest.
-	excusedNames map[string]*exceptions.Exception
+	excusedNames map[string]*invariantexceptions.Exception
 	// excusedPods has the Pods that are stopping or gone for an accepted reason other than a failure.
 	excusedPods map[types.UID]excusedPod
 	// seenPods are the Pods at the last check.
@@ -29,7 +29,7 @@ type outages struct {
 
 type excusedPod struct {
 	*corev1.Pod
-	excuse *exceptions.Exception
+	excuse *invariantexceptions.Exception
 }
 
 // noteStoppingPods judges a Pod when it begins to stop, because the model may wake or grow again before the Pod is gone.
@@ -78,7 +78,7 @@ func (w *world) isUpdatedInPlace(p *corev1.Pod) bool {
 	})
 }
 
-func (w *world) excuseForStopping(p *corev1.Pod, reason string) *exceptions.Exception {
+func (w *world) excuseForStopping(p *corev1.Pod, reason string) *invariantexceptions.Exception {
 	m := editable(w.model())
 	isScaledDown, isReplaced := reason == "ScaleDown", reason == "Rollout"
 	if m.v != nil {
@@ -101,7 +101,7 @@ func (w *world) excuseForStopping(p *corev1.Pod, reason string) *exceptions.Exce
 
 // excuseForName returns nil if the name has to be served. Any other removal, such as an autoscaler's scale-down, is no excuse by
 // itself, but it can coincide with the loss of the other servers.
-func (w *world) excuseForName(name string) *exceptions.Exception {
+func (w *world) excuseForName(name string) *invariantexceptions.Exception {
 	excuse := w.excusedNames[name]
 	if excuse != nil {
 		return excuse
@@ -118,7 +118,7 @@ func (w *world) excuseForName(name string) *exceptions.Exception {
 }
 
 // excuseForServer includes the prefill Pods of a decode server's ServingGroup, because it cannot serve without them.
-func (w *world) excuseForServer(p *corev1.Pod) *exceptions.Exception {
+func (w *world) excuseForServer(p *corev1.Pod) *invariantexceptions.Exception {
 	if own, isExcused := w.excusedPods[p.UID]; isExcused {
 		return own.excuse
 	}
@@ -136,9 +136,9 @@ func (w *world) excuseForServer(p *corev1.Pod) *exceptions.Exception {
 }
 
 // mayFailNow counts the exceptions for one name, whether it fails or not. The counts show how much of the check is switched off.
-func (w *world) mayFailNow(name string) *exceptions.Exception {
+func (w *world) mayFailNow(name string) *invariantexceptions.Exception {
 	excuse := w.excuseForName(name)
-	for _, e := range []*exceptions.Exception{nameOfFailedPods, nameScaledAway, nameOfEndingSurge, nameWakes, nameInDowntime} {
+	for _, e := range []*invariantexceptions.Exception{nameOfFailedPods, nameScaledAway, nameOfEndingSurge, nameWakes, nameInDowntime} {
 		e.Applies(e == excuse)
 	}
 	return excuse

@@ -17,11 +17,11 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/xds"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -56,7 +56,7 @@ func decode[M proto.Message](set *xds.Set, into *[]M) {
 type destination struct {
 	// backend is nil if the route does not forward the chat.
 	backend *ir.Backend
-	rules   reach.Rules
+	rules   routerules.Rules
 	// isFirst is false if the route of the other model comes before it.
 	isFirst bool
 }
@@ -68,7 +68,7 @@ func (w *world) match(model string) (to destination) {
 	}
 	d := w.dataPlane
 	chat := &http.Request{Method: http.MethodPost, Host: string(w.route().Spec.Hostnames[0]), URL: &url.URL{Path: path}, Header: http.Header{}}
-	bymodel.Select(chat, model)
+	modelrouting.Select(chat, model)
 	matching := []*routing.Route{d.routes.Match(chat, path)}
 	offered, _ := d.routes.Models(chat, path)
 	for _, m := range offered {
@@ -81,7 +81,7 @@ func (w *world) match(model string) (to destination) {
 		return to
 	}
 	for _, ref := range matching[own].Filters {
-		if rules, isReach := reach.Decode(ref.ID); isReach {
+		if rules, isReach := routerules.Decode(ref.ID); isReach {
 			to.rules = rules
 		}
 	}
@@ -148,17 +148,17 @@ type outcome struct {
 // ask is about the model's own route, so that neither a shared alias nor a fallback hides a failure.
 func (w *world) ask(model string) outcome {
 	to := w.match(model)
-	backend, name := to.backend, naming.Name{Model: model}
+	backend, name := to.backend, modelrenames.Name{Model: model}
 	if to.rules.Alias != "" {
-		name = naming.Name{Model: to.rules.Model, Alias: to.rules.Alias}
+		name = modelrenames.Name{Model: to.rules.Model, Alias: to.rules.Alias}
 	}
 	if backend == nil {
 		return outcome{failure: "404 model_not_found"}
 	}
 	servers := w.dataPlane.serversOf(backend)
-	var directory *naming.Directory
+	var directory *modelrenames.Directory
 	if backend.Balancing != nil {
-		directory = naming.New(backend.Balancing.Names, func(subset *naming.Subset) bool {
+		directory = modelrenames.New(backend.Balancing.Names, func(subset *modelrenames.Subset) bool {
 			return slices.ContainsFunc(servers, func(s balancing.Server) bool {
 				return !s.Draining && s.Role != balancing.Prefill && subset.Has(s.Address)
 			})

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -104,7 +104,7 @@ func (w *world) noteDemand(pod *corev1.Pod) {
 		return isOtherUnit && (isPending(p) || w.hasHadNotice(p) || w.isOnCordonedNode(p) || w.mayBeReplacedForFailedStarts(p))
 	}
 	m.isContested = slices.ContainsFunc(w.pods(), needsCapacity) || w.hasOutdatedPods() || w.quota() != nil ||
-		w.route() != nil && turn.Of(w.route()).ReleasesStandby()
+		w.route() != nil && swapstate.Of(w.route()).ReleasesStandby()
 }
 
 func (w *world) lackingStandIns() sets.Set[string] {

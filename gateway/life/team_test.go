@@ -10,10 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -91,9 +91,9 @@ func (t *team) those(holds func(*member) bool) []*member {
 
 func (m *member) String() string { return m.name }
 
-func (m *member) turn() turn.State { return turn.Read(m.decided) }
+func (m *member) turn() swapstate.State { return swapstate.Read(m.decided) }
 
-func (m *member) takesTurns() bool { return models.ScaleToZero(m.model()).Yield > 0 }
+func (m *member) takesTurns() bool { return modelbackends.ScaleToZero(m.model()).Yield > 0 }
 
 // round lets each part of the cluster act once. The scheduler follows the kubelets, so a Pod that waits takes freed GPUs before
 // Gangway hears of them.
@@ -175,7 +175,7 @@ func (t *team) decide() {
 			pass = append(pass, scaletozero.SwappableModel{
 				Settings: s, Pool: namespace, Conditions: m.decided, Reports: m.witnesses(),
 			})
-		} else if meta.RemoveStatusCondition(&m.decided, turn.ConditionType) {
+		} else if meta.RemoveStatusCondition(&m.decided, swapstate.ConditionType) {
 			m.writeRouteStatus() // Package status does the same for a model that no longer takes turns.
 		}
 	}
@@ -194,7 +194,7 @@ func (m *member) storeVerdict(v scaletozero.Decision) {
 	conditions := slices.Clone(m.decided)
 	for _, c := range []*metav1.Condition{&v.Idle, v.Swap.Condition()} {
 		if c == nil {
-			meta.RemoveStatusCondition(&conditions, turn.ConditionType)
+			meta.RemoveStatusCondition(&conditions, swapstate.ConditionType)
 			continue
 		}
 		c.LastTransitionTime = metav1.NewTime(m.now)

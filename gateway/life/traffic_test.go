@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -112,14 +112,14 @@ func (m *member) offerFor(name string) offer {
 	return offer{model: m}
 }
 
-func (o offer) readinessFor(r *request) bymodel.Readiness {
+func (o offer) readinessFor(r *request) modelrouting.Readiness {
 	switch s := o.model.planeOf(r).settings; {
 	case len(o.pods) > 0 && o.model.serves() && !s.HoldsRequests:
-		return bymodel.Serving
+		return modelrouting.Serving
 	case s.Model != "":
-		return bymodel.ScaledToZero
+		return modelrouting.ScaledToZero
 	}
-	return bymodel.Down
+	return modelrouting.Down
 }
 
 // hasPausingClients includes the clients of a shared alias, whose requests reach a model with a small share only now and then.
@@ -200,12 +200,12 @@ func (t *team) route(r *request, name string) {
 		t.finish(r)
 		return
 	}
-	var shares []bymodel.WeightedModel
+	var shares []modelrouting.WeightedModel
 	for _, o := range offers {
-		shares = append(shares, bymodel.WeightedModel{Route: namespace + "/" + o.model.name, Weight: o.rules.Weight, Readiness: o.readinessFor(r)})
+		shares = append(shares, modelrouting.WeightedModel{Route: namespace + "/" + o.model.name, Weight: o.rules.Weight, Readiness: o.readinessFor(r)})
 	}
-	answers, due := bymodel.Choose(uint64(r.number), shares)
-	if due != answers && shares[due].Readiness == bymodel.ScaledToZero {
+	answers, due := modelrouting.Choose(uint64(r.number), shares)
+	if due != answers && shares[due].Readiness == modelrouting.ScaledToZero {
 		offers[due].model.planeOf(r).Begin(t.now)
 		offers[due].model.divert(r)
 	}
@@ -228,10 +228,10 @@ func (t *team) advance(r *request) {
 		if !isOver && t.find(r.pod, r.pod.Name) == nil {
 			t.violate("request cut: Pod %s has stopped while it answered", r.pod.Name)
 		}
-	case o.readinessFor(r) == bymodel.Serving:
+	case o.readinessFor(r) == modelrouting.Serving:
 		r.pod, r.since = o.pods[r.number%len(o.pods)], t.now
 		r.at.answered++
-	case r.left != nil && r.left.offerFor(r.name).readinessFor(r) == bymodel.Serving:
+	case r.left != nil && r.left.offerFor(r.name).readinessFor(r) == modelrouting.Serving:
 		p.End(t.now)
 		r.at, r.left, r.askedFor = r.left, nil, r.name
 		r.at.planeOf(r).Begin(t.now)

@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // This file has promise 5, for the models of a team:
@@ -92,7 +92,7 @@ func (m *member) mayDisplace(other *member) bool {
 	return other.canYield()
 }
 
-func (m *member) canYield() bool { return m.asleep().Reason != turn.ReasonCannotYield }
+func (m *member) canYield() bool { return m.asleep().Reason != swapstate.ReasonCannotYield }
 
 // checkDecision follows each pass of the leader.
 func (m *member) checkDecision(before standing) {
@@ -106,7 +106,7 @@ func (m *member) checkDecision(before standing) {
 	if before.isAsleep && !before.hasTurn() && now.hasTurn() {
 		m.checkNewTurn()
 	}
-	if before.phase == turn.Yielded && now == (standing{}) && m.serves() && m.Since(m.changedAt) > time.Minute {
+	if before.phase == swapstate.Yielded && now == (standing{}) && m.serves() && m.Since(m.changedAt) > time.Minute {
 		m.violate("gave way in vain: the manager has kept %s awake, and had not said so before", m)
 	}
 	if now.withholds {
@@ -116,7 +116,7 @@ func (m *member) checkDecision(before standing) {
 
 // checkSleep is for a model that has just been told to sleep.
 func (m *member) checkSleep() {
-	hasFailed := m.hasFailed() || !m.failedAt.IsZero() || m.asleep().Reason == turn.ReasonFailedToStart
+	hasFailed := m.hasFailed() || !m.failedAt.IsZero() || m.asleep().Reason == swapstate.ReasonFailedToStart
 	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForRoom()
 	// A model that wakes just as a Pod of an outdated group fails can take its room, which docs/turns.md has as a limit. The spec
 	// does not show the roles of that group, so only the record of the recovery keeps the room.
@@ -132,7 +132,7 @@ func (m *member) checkSleep() {
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
 		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.standing())
 	}
-	if m.standing().phase != turn.Yielded {
+	if m.standing().phase != swapstate.Yielded {
 		return
 	}
 	m.gaveWay++
@@ -146,7 +146,7 @@ func (m *member) checkSleep() {
 	}
 }
 
-var foreignPodTookRoom = exceptions.New("another tool's Pod took a recovering model's GPUs before any other model got a turn")
+var foreignPodTookRoom = invariantexceptions.New("another tool's Pod took a recovering model's GPUs before any other model got a turn")
 
 // checkLostNodes is for a model whose new Pods have found no room after a recovery or a rollout.
 func (m *member) checkLostNodes() {
@@ -214,7 +214,7 @@ func (m *member) checkNewTurn() {
 		otherPods, otherGPUs := other.size()
 		isEqual := pods == otherPods && gpus == otherGPUs && !m.outranks(other) && other.failedTurns == 0
 		wasFirst := other.hasHeldRequest() && other.heldSince.Add(lag).Before(m.heldSince) && m.divertedAt.IsZero() && m.windowAt.Before(m.heldSince.Add(-lag))
-		if isEqual && wasFirst && other.standing().phase == turn.Waiting && other.hadTurnAt.Before(other.heldSince) {
+		if isEqual && wasFirst && other.standing().phase == swapstate.Waiting && other.hadTurnAt.Before(other.heldSince) {
 			m.violate("out of order: %s gets its turn, and %s has waited longer", m, other)
 		}
 	}
@@ -222,11 +222,11 @@ func (m *member) checkNewTurn() {
 
 // checkWithholding is for a model that is told to withhold its further replicas.
 func (m *member) checkWithholding() {
-	isFreeingRoom := slices.ContainsFunc(m.team.members, func(other *member) bool { return other.standing().phase == turn.Asked })
+	isFreeingRoom := slices.ContainsFunc(m.team.members, func(other *member) bool { return other.standing().phase == swapstate.Asked })
 	isUnderWay := slices.ContainsFunc(m.team.members, func(other *member) bool {
 		s := other.standing()
 		isRecovering := !s.isAsleep && !other.hasPlacedReplica()
-		return other != m && !m.outranks(other) && (s.hasTurn() || isRecovering || s.phase == turn.Waiting && isFreeingRoom)
+		return other != m && !m.outranks(other) && (s.hasTurn() || isRecovering || s.phase == swapstate.Waiting && isFreeingRoom)
 	})
 	if !isUnderWay {
 		m.violate("withheld without a turn: no model gets room that %s has to leave to it", m)
@@ -253,7 +253,7 @@ func (m *member) checkWithheldPods(before []*corev1.Pod) {
 
 // checkNothingIsWithheld is for a team at rest.
 func (m *member) checkNothingIsWithheld() {
-	if s := m.standing(); s.withholds || s.phase == turn.Asked || s.phase == turn.Next {
+	if s := m.standing(); s.withholds || s.phase == swapstate.Asked || s.phase == swapstate.Next {
 		m.violate("turn left: nothing changes any more, and %s is %+v", m, s)
 	}
 }

@@ -13,10 +13,10 @@ import (
 	"k8s.io/utils/ptr"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // This file has promise 13, and the steps for windows:
@@ -112,7 +112,7 @@ func (w *world) storeWindow() {
 	if w.autoscaler == nil || w.route() == nil {
 		return
 	}
-	if c := must(scaletozero.ScheduleCondition(context.Background(), w.store, models.OfRoute(w.route()), w.decided)); c != nil {
+	if c := must(scaletozero.ScheduleCondition(context.Background(), w.store, modelbackends.OfRoute(w.route()), w.decided)); c != nil {
 		c.LastTransitionTime = metav1.NewTime(w.now)
 		meta.SetStatusCondition(&w.decided, *c)
 	}
@@ -185,11 +185,11 @@ func (w *world) windowFault(due window) string {
 		return ""
 	}
 	_, replicas := w.scaleTarget()
-	phase := turn.Read(w.decided).Phase
+	phase := swapstate.Read(w.decided).Phase
 	switch {
 	case **replicas < due.replicas:
 		return fmt.Sprintf("too few replicas: %s asks for %d, and there are %d", due.name, due.replicas, **replicas)
-	case w.isIdle && w.route() != nil && phase != turn.Waiting && phase != turn.Next:
+	case w.isIdle && w.route() != nil && phase != swapstate.Waiting && phase != swapstate.Next:
 		return fmt.Sprintf("asleep in a window: %s holds, and the turn is %q", due.name, phase)
 	}
 	return ""
@@ -206,5 +206,5 @@ func (w *world) checkDelayAfterWindow(from, to int32) {
 // while it still loads, because nobody waits for it. docs/autoscaling.md has that rule.
 func (m *member) hasOutlastedWindow() bool {
 	onlyWindowAsked := !m.windowAt.Before(m.turnAt.Add(-lag)) && m.heldAt.Before(m.turnAt) && m.divertedAt.Before(m.turnAt) && m.usedAt.Before(m.turnAt)
-	return onlyWindowAsked && m.standing().phase == turn.None && m.Since(m.windowAt) >= m.sleepSettings().Idle
+	return onlyWindowAsked && m.standing().phase == swapstate.None && m.Since(m.windowAt) >= m.sleepSettings().Idle
 }

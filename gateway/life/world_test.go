@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/gateway/source"
 	"github.com/gangway-serving/gangway/gateway/translate"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -85,7 +85,7 @@ type world struct {
 	answersAt map[types.UID]time.Time
 	// chats counts the requests that each Pod has got.
 	chats map[types.UID]int
-	tally contradiction.Tally
+	tally revisionerrors.Tally
 	// faultyPod passes its probes and fails every request, because of its GPU.
 	faultyPod types.UID
 	// decided has the route's conditions for windows and, in a team, for sleep and turns.

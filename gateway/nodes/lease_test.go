@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 var busy = [demand.Roles]demand.Requests{{Open: 120, Waiting: 34, Finished: 12.34}}
@@ -76,8 +76,8 @@ func TestALoadThatDoesNotFitIsMissing(t *testing.T) {
 
 func TestStoreFailureOutlastsANewConnectionUntilItsFirstReport(t *testing.T) {
 	lease := &coordinationv1.Lease{}
-	store(t, lease, "a", true, demand.Stored{CanReport: true, ByModel: demand.Report{}, StoreFailure: storefailure.ReadOnly})
-	if got := store(t, lease, "b", true, demand.Stored{Awaited: true}); got.StoreFailure != storefailure.ReadOnly {
+	store(t, lease, "a", true, demand.Stored{CanReport: true, ByModel: demand.Report{}, StoreFailure: valkeyerror.ReadOnly})
+	if got := store(t, lease, "b", true, demand.Stored{Awaited: true}); got.StoreFailure != valkeyerror.ReadOnly {
 		t.Errorf("before the first report, got %+v", got)
 	}
 	if got := store(t, lease, "b", true, demand.Stored{CanReport: true, ByModel: demand.Report{}}); got.StoreFailure != "" {

@@ -9,11 +9,11 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -21,7 +21,7 @@ import (
 func CacheOptions() cache.Options { return cache.Options{DefaultTransform: strip} }
 
 // podAnnotations are the annotations with which the manager takes a Pod out of service.
-var podAnnotations = []string{names.AnnotationServedUntil, servers.AnnotationStandby}
+var podAnnotations = []string{names.AnnotationServedUntil, podreport.AnnotationStandby}
 
 func strip(o any) (any, error) {
 	if object, ok := o.(metav1.Object); ok {
@@ -30,7 +30,7 @@ func strip(o any) (any, error) {
 	}
 	switch object := o.(type) {
 	case *corev1.Service:
-		object.Labels, object.Annotations, object.Status = nil, only(object.Annotations, models.AnnotationModelServer), corev1.ServiceStatus{}
+		object.Labels, object.Annotations, object.Status = nil, only(object.Annotations, modelbackends.AnnotationModelServer), corev1.ServiceStatus{}
 		object.Spec = corev1.ServiceSpec{Type: object.Spec.Type, Ports: object.Spec.Ports, ClusterIPs: object.Spec.ClusterIPs}
 	case *corev1.Node:
 		stripNode(object)
@@ -50,7 +50,7 @@ func strip(o any) (any, error) {
 			Turn: turnStatus(object.Status.Turn), JudgedRevisions: object.Status.JudgedRevisions,
 		}
 	case *aiinfrav1alpha1.VLLMService:
-		kept := models.ForNames(&object.Spec)
+		kept := modelbackends.ForNames(&object.Spec)
 		kept.Port, kept.Replicas, kept.GatewayRef = object.Spec.Port, object.Spec.Replicas, object.Spec.GatewayRef
 		object.Spec = kept
 		object.Status = aiinfrav1alpha1.VLLMServiceStatus{
@@ -65,7 +65,7 @@ func strip(o any) (any, error) {
 
 func stripNode(node *corev1.Node) {
 	spec, status := corev1.NodeSpec{PodCIDRs: node.Spec.PodCIDRs}, corev1.NodeStatus{Addresses: node.Status.Addresses}
-	if models.NodeHealthOf(node) != models.NodeIsHealthy {
+	if modelbackends.NodeHealthOf(node) != modelbackends.NodeIsHealthy {
 		spec.Taints, status.Conditions = node.Spec.Taints, node.Status.Conditions
 	}
 	node.Labels, node.Annotations, node.Spec, node.Status = nil, nil, spec, status
@@ -73,18 +73,18 @@ func stripNode(node *corev1.Node) {
 
 // modelConditions returns the conditions of a model that the control plane reads. A model at rest has none of them.
 func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
-	if c := meta.FindStatusCondition(all, servers.ConditionScaleDownPending); c != nil {
+	if c := meta.FindStatusCondition(all, podreport.ConditionScaleDownPending); c != nil {
 		kept = append(kept, *c)
 	}
-	if c := turn.StartupProblem(all); c.Reason != "" {
+	if c := swapstate.StartupProblem(all); c.Reason != "" {
 		kept = append(kept, metav1.Condition{Type: c.Type, Reason: c.Reason})
 	}
 	return kept
 }
 
-// turnStatus keeps only what turn.FreesCapacity reads.
+// turnStatus keeps only what swapstate.FreesCapacity reads.
 func turnStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatus {
-	if !turn.FreesCapacity(status) {
+	if !swapstate.FreesCapacity(status) {
 		return nil
 	}
 	return &workloadv1alpha1.TurnStatus{Start: &workloadv1alpha1.StartStatus{FreesRoom: true}}
@@ -114,7 +114,7 @@ func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 			kept = append(kept, corev1.PodCondition{Type: c.Type, Status: c.Status, LastTransitionTime: c.LastTransitionTime})
 		case c.Type == corev1.PodReady:
 			kept = append(kept, corev1.PodCondition{Type: c.Type, Status: c.Status})
-		case models.SaysUnschedulable(c):
+		case modelbackends.SaysUnschedulable(c):
 			kept = append(kept, corev1.PodCondition{Type: c.Type, Status: c.Status, Reason: c.Reason})
 		}
 	}

@@ -8,12 +8,12 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -68,7 +68,7 @@ func TestTheCacheKeepsTheNamesOfAVLLMServiceAndOfItsPods(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := models.ServedRevisionsOfVLLMService(v, []*corev1.Pod{pod}, 8000); got.Names != nil || got.Ports != nil {
+	if got := modelbackends.ServedRevisionsOfVLLMService(v, []*corev1.Pod{pod}, 8000); got.Names != nil || got.Ports != nil {
 		t.Errorf("a Pod of the spec differs from it: %+v, %v", got.Names, got.Ports)
 	}
 	v.Spec.ModelName = "second"
@@ -76,15 +76,15 @@ func TestTheCacheKeepsTheNamesOfAVLLMServiceAndOfItsPods(t *testing.T) {
 		{Models: []string{"first"}, Adapters: []string{"sql"}, Others: balancing.MayHaveOthers},
 		{Models: []string{"second"}, Adapters: []string{"sql"}, Others: balancing.MayHaveOthers},
 	}}
-	if err := gangwaytesting.Equal(want, models.ServedRevisionsOfVLLMService(v, []*corev1.Pod{pod}, 8000).Names); err != nil {
+	if err := gangwaytesting.Equal(want, modelbackends.ServedRevisionsOfVLLMService(v, []*corev1.Pod{pod}, 8000).Names); err != nil {
 		t.Error(err)
 	}
 }
 
 func TestCacheKeepsTheStandbyAnnotation(t *testing.T) {
 	pod := &corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server"}}}}
-	pod.Annotations = map[string]string{servers.AnnotationStandby: "true", "example.com/other": "true"}
-	if _, err := strip(pod); err != nil || !models.IsStandby(pod) || len(pod.Annotations) != 1 {
+	pod.Annotations = map[string]string{podreport.AnnotationStandby: "true", "example.com/other": "true"}
+	if _, err := strip(pod); err != nil || !modelbackends.IsStandby(pod) || len(pod.Annotations) != 1 {
 		t.Errorf("the cache keeps the annotations %v: %v", pod.Annotations, err)
 	}
 }

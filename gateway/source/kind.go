@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/kube/served"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
 // kind has the objects of one kind.
@@ -79,14 +79,14 @@ func (k *kind[T]) watch(ctx context.Context) {
 	if k.crd != "" {
 		// Only a missing CRD means that there are no objects. An API server that starts does not serve all kinds at once, and a
 		// translation without the HTTPRoutes would remove them from all data planes.
-		err := served.Await(ctx, k.manager, k.example, sync.OnceFunc(func() {
+		err := crdwatch.Await(ctx, k.manager, k.example, sync.OnceFunc(func() {
 			log.Info("Waiting until the kind is served", "reason", "the CustomResourceDefinition "+k.crd+" is not installed, or is too old")
 			k.isKnown()
 		}))
 		if errors.Is(err, context.Canceled) {
 			return // GetInformer reports the other errors.
 		}
-		if err := served.AfterUpgrade(ctx, k.manager, k.crd, k.notifyOfUpgrade); err != nil && ctx.Err() == nil {
+		if err := crdwatch.AfterUpgrade(ctx, k.manager, k.crd, k.notifyOfUpgrade); err != nil && ctx.Err() == nil {
 			log.Error(err, "Cannot watch for upgrades of the CustomResourceDefinition")
 		}
 	}

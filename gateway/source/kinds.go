@@ -18,9 +18,9 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=gatewayclasses;gateways;listenersets;referencegrants;backendtlspolicies,verbs=list;watch
@@ -83,8 +83,8 @@ func newObjects(s *Source) objects {
 			return specChanged(before, now) || !equality.Semantic.DeepEqual(before.Status, now.Status)
 		}),
 		vllmServices: newKind(s, &aiinfrav1alpha1.VLLMService{}, "vllmservices.aiinfra.example.com", func(before, now *aiinfrav1alpha1.VLLMService) bool {
-			return before.Spec.Port != now.Spec.Port || models.ScaleToZero(before) != models.ScaleToZero(now) || !before.DeletionTimestamp.Equal(now.DeletionTimestamp) ||
-				!equality.Semantic.DeepEqual(models.ForNames(&before.Spec), models.ForNames(&now.Spec)) ||
+			return before.Spec.Port != now.Spec.Port || modelbackends.ScaleToZero(before) != modelbackends.ScaleToZero(now) || !before.DeletionTimestamp.Equal(now.DeletionTimestamp) ||
+				!equality.Semantic.DeepEqual(modelbackends.ForNames(&before.Spec), modelbackends.ForNames(&now.Spec)) ||
 				!equality.Semantic.DeepEqual(before.Status, now.Status)
 		}),
 		secrets:    newReferenced(s, "Secret", &corev1.Secret{}, sameSecret),
@@ -95,7 +95,9 @@ func newObjects(s *Source) objects {
 	o.gateways.withdrawn = listenerRemoved
 	o.listenerSets.withdrawn = entryRemoved
 	o.referenceGrants.withdrawn = func(_, _ *gatewayv1.ReferenceGrant) bool { return true }
-	o.nodes.withdrawn = func(_, now *corev1.Node) bool { return now != nil && models.NodeHealthOf(now) == models.NodeShutsDown }
+	o.nodes.withdrawn = func(_, now *corev1.Node) bool {
+		return now != nil && modelbackends.NodeHealthOf(now) == modelbackends.NodeShutsDown
+	}
 	o.endpointSlices.withdrawn = endpointGone
 	return o
 }
@@ -107,19 +109,19 @@ func specChanged[T client.Object](before, now T) bool {
 
 func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 	differs := func(key string) bool { return before.Annotations[key] != now.Annotations[key] }
-	return specChanged(before, now) || slices.ContainsFunc(reach.Annotations, differs) ||
-		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences) || turn.Of(before) != turn.Of(now)
+	return specChanged(before, now) || slices.ContainsFunc(routerules.Annotations, differs) ||
+		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences) || swapstate.Of(before) != swapstate.Of(now)
 }
 
 func nodeChanged(before, now *corev1.Node) bool {
 	return !slices.Equal(before.Spec.PodCIDRs, now.Spec.PodCIDRs) || !slices.Equal(before.Status.Addresses, now.Status.Addresses) ||
-		models.NodeHealthOf(before) != models.NodeHealthOf(now)
+		modelbackends.NodeHealthOf(before) != modelbackends.NodeHealthOf(now)
 }
 
 func serviceChanged(before, now *corev1.Service) bool {
 	return before.Spec.Type != now.Spec.Type || !equality.Semantic.DeepEqual(before.Spec.Ports, now.Spec.Ports) ||
 		!slices.Equal(before.Spec.ClusterIPs, now.Spec.ClusterIPs) ||
-		models.IsModelService(before) != models.IsModelService(now) || !equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences)
+		modelbackends.IsModelService(before) != modelbackends.IsModelService(now) || !equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences)
 }
 
 func endpointsChanged(before, now *discoveryv1.EndpointSlice) bool {

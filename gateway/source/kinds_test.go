@@ -14,8 +14,8 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -108,7 +108,7 @@ func TestPodIsWithdrawnWithItsLabel(t *testing.T) {
 
 // An annotation does not change the generation of its route.
 func TestANewWeightOrFallbackIsTranslated(t *testing.T) {
-	for key, want := range map[string]bool{reach.AnnotationWeight: true, reach.AnnotationFallback: true, "example.com/note": false} {
+	for key, want := range map[string]bool{routerules.AnnotationWeight: true, routerules.AnnotationFallback: true, "example.com/note": false} {
 		now := &gatewayv1.HTTPRoute{}
 		now.Annotations = map[string]string{key: "1"}
 		if got := httpRouteChanged(&gatewayv1.HTTPRoute{}, now); got != want {

@@ -16,7 +16,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -121,7 +121,7 @@ func TestAnnotationMarksAServiceOfModelServers(t *testing.T) {
 	defer subscription.Close()
 	f.idle()
 	before := update(t, subscription)
-	vllm.Annotations = map[string]string{models.AnnotationModelServer: "true"}
+	vllm.Annotations = map[string]string{modelbackends.AnnotationModelServer: "true"}
 	if err := server.Client.Update(t.Context(), vllm); err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/infra"
-	"github.com/gangway-serving/gangway/gateway/internal/plugins"
+	"github.com/gangway-serving/gangway/gateway/internal/wasmfetch"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -19,14 +19,14 @@ import (
 
 // pluginRequests returns the WasmPlugins that a Gateway allows. Other namespaces cannot make the control plane fetch or run
 // anything.
-func (s *Source) pluginRequests(r *translate.Resources) []plugins.Request {
-	var requests []plugins.Request
+func (s *Source) pluginRequests(r *translate.Resources) []wasmfetch.Request {
+	var requests []wasmfetch.Request
 	for _, o := range r.Policies {
 		p, ok := o.(*gangwayv1alpha1.WasmPlugin)
 		if !ok {
 			continue
 		}
-		request, allowed := plugins.Request{WasmPlugin: p}, false
+		request, allowed := wasmfetch.Request{WasmPlugin: p}, false
 		for _, class := range r.GatewayClasses {
 			if class.Spec.ControllerName == s.options.Translate.ControllerName && allowsPlugins(r, class, p.Namespace) {
 				allowed, request.Private = true, append(request.Private, s.privateRanges(r, class)...)

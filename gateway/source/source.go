@@ -22,7 +22,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/issuers"
-	"github.com/gangway-serving/gangway/gateway/internal/plugins"
+	"github.com/gangway-serving/gangway/gateway/internal/wasmfetch"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
@@ -32,7 +32,7 @@ import (
 )
 
 // readTimeout is how long a translation waits for a Secret, or for the Pods of a new InferencePool. An API server that
-// is slower stops all translations, so this is as long as package freshness waits for it.
+// is slower stops all translations, so this is as long as package cachefreshness waits for it.
 const readTimeout = 10 * time.Second
 
 // newBackoff returns the times between attempts to watch a kind or to translate.
@@ -67,7 +67,7 @@ type Source struct {
 	changes    *changes
 	metrics    *metrics
 	translator *translate.Translator
-	plugins    *plugins.Loader
+	plugins    *wasmfetch.Loader
 	issuers    *issuers.Syncer
 	proxy      readProxy
 	cacheKey   *cacheKey
@@ -104,7 +104,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 		retry: time.AfterFunc(math.MaxInt64, func() { s.changes.add(false) }),
 	}
 	s.objects = newObjects(s)
-	s.plugins = plugins.NewLoader(func() { s.changes.add(false) })
+	s.plugins = wasmfetch.NewLoader(func() { s.changes.add(false) })
 	var err error
 	s.issuers, err = issuers.SetupWithManager(mgr, o.Namespace)
 	if err != nil {

@@ -18,50 +18,50 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
-	"github.com/gangway-serving/gangway/gateway/internal/scope"
-	"github.com/gangway-serving/gangway/internal/kube/served"
+	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
 // addControllers adds one controller for each kind.
 func (w *Writer) addControllers(mgr ctrl.Manager) error {
-	withoutKind := func(s scope.Group, kind string) *ctrl.Builder {
+	withoutKind := func(s workqueues.Group, kind string) *ctrl.Builder {
 		options := s.Options()
 		options.SkipNameValidation = &w.options.SkipNameValidation
 		return ctrl.NewControllerManagedBy(mgr).Named(strings.ToLower(kind) + "-status").WithOptions(options)
 	}
-	newController := func(s scope.Group, kind string, example client.Object) *ctrl.Builder {
-		return withoutKind(s, kind).WatchesRawSource(served.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
+	newController := func(s workqueues.Group, kind string, example client.Object) *ctrl.Builder {
+		return withoutKind(s, kind).WatchesRawSource(crdwatch.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
 	}
-	ofDataPlane := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(gatewayOf))
-	ofSleepers := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfProxy))
-	ofTurns := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfProxy))
-	ofWindows := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfAutoscaler))
+	ofDataPlane := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(gatewayOf))
+	ofSleepers := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfProxy))
+	ofTurns := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfProxy))
+	ofWindows := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfAutoscaler))
 	errs := []error{
-		newController(scope.GatewayStatus, "GatewayClass", &gatewayv1.GatewayClass{}).
+		newController(workqueues.GatewayStatus, "GatewayClass", &gatewayv1.GatewayClass{}).
 			WatchesRawSource(source.Kind(w.dataPlanes, &corev1.ConfigMap{}, handler.TypedEnqueueRequestsFromMapFunc(w.classesWith))).
 			WatchesMetadata(&apiextensionsv1.CustomResourceDefinition{}, handler.EnqueueRequestsFromMapFunc(w.classesOfCRD)).
 			Complete(reconcile.Func(w.reconcileClass)),
-		newController(scope.GatewayStatus, "Gateway", &gatewayv1.Gateway{}).WatchesRawSource(&w.gateways).
+		newController(workqueues.GatewayStatus, "Gateway", &gatewayv1.Gateway{}).WatchesRawSource(&w.gateways).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofDataPlane, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Service{}, ofDataPlane)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofDataPlane)).
 			Complete(reconcile.Func(w.reconcileGateway)),
-		newController(scope.RouteStatus, "Idle", &gatewayv1.HTTPRoute{}).WatchesRawSource(&w.modelRoutes).
+		newController(workqueues.RouteStatus, "Idle", &gatewayv1.HTTPRoute{}).WatchesRawSource(&w.modelRoutes).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSleepers, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofSleepers)).
 			WatchesRawSource(source.Kind(w.dataPlanes, &coordinationv1.Lease{}, handler.TypedEnqueueRequestsFromMapFunc(w.routesOfLease))).
-			WatchesRawSource(served.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, ofWindows, scaletozero.ScheduleChanges)).
+			WatchesRawSource(crdwatch.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, ofWindows, scaletozero.ScheduleChanges)).
 			Complete(reconcile.Func(w.reconcileModel)),
-		withoutKind(scope.RouteStatus, "Turn").WatchesRawSource(w.scaleToZero).
-			WatchesRawSource(served.Kind(mgr, &gatewayv1.HTTPRoute{}, scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfRoute)))).
+		withoutKind(workqueues.RouteStatus, "Turn").WatchesRawSource(w.scaleToZero).
+			WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.HTTPRoute{}, workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfRoute)))).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofTurns, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofTurns)).
 			Complete(w.scaleToZero),
 	}
 	for _, kind := range w.shared {
-		s := scope.PolicyStatus
+		s := workqueues.PolicyStatus
 		if strings.HasSuffix(kind.name, "Route") {
-			s = scope.RouteStatus
+			s = workqueues.RouteStatus
 		}
 		builder := newController(s, kind.name, kind.example).WatchesRawSource(&kind.Trigger)
 		if kind.name == gangwayv1alpha1.TokenPolicyKind {

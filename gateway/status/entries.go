@@ -13,7 +13,7 @@ import (
 	inferencev1 "sigs.k8s.io/gateway-api-inference-extension/api/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/scope"
+	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
@@ -32,7 +32,7 @@ type sharedStatusKind struct {
 	example client.Object
 	// limit is the number of entries that the CRD allows.
 	limit int
-	scope.Trigger
+	workqueues.Trigger
 }
 
 func sharedKinds() []*sharedStatusKind {

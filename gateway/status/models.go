@@ -23,12 +23,12 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -46,7 +46,7 @@ func (w *Writer) routesOfLease(_ context.Context, lease *coordinationv1.Lease) (
 	if report := w.loads.Read(lease); report != nil {
 		for model, l := range report.Load.ByModel {
 			if isModel := strings.Count(model, "/") == 2; isModel && l.ConcernsPods() {
-				requests = append(requests, reconcile.Request{NamespacedName: models.RouteOf(model)})
+				requests = append(requests, reconcile.Request{NamespacedName: modelbackends.RouteOf(model)})
 			}
 		}
 	}
@@ -85,7 +85,7 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 		return result, err
 	}
 	result.RequeueAfter = recheck
-	report, isWatched, err := w.loads.Servers(ctx, model, own, servers.Read(route, metav1.GetControllerOfNoCopy(route).UID))
+	report, isWatched, err := w.loads.Servers(ctx, model, own, podreport.Read(route, metav1.GetControllerOfNoCopy(route).UID))
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -103,7 +103,7 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	if isWatched {
 		result.RequeueAfter = demand.Interval
 	}
-	podsChanged := setCondition(entry, servers.ConditionType, pods, route.Generation)
+	podsChanged := setCondition(entry, podreport.ConditionType, pods, route.Generation)
 	if sleepChanged || podsChanged {
 		if _, err := w.update(ctx, route); err != nil {
 			return reconcile.Result{}, err
@@ -128,7 +128,7 @@ func (w *Writer) setSleep(ctx context.Context, route *gatewayv1.HTTPRoute) (chan
 	if idle != nil {
 		recheck = w.scaleToZero.Recheck(model, entry.Conditions, now)
 	}
-	hadTurn := meta.RemoveStatusCondition(&entry.Conditions, turn.ConditionType)
+	hadTurn := meta.RemoveStatusCondition(&entry.Conditions, swapstate.ConditionType)
 	idleChanged := setCondition(entry, names.ConditionIdle, idle, route.Generation)
 	return windowChanged || hadTurn || idleChanged, recheck, nil
 }
@@ -136,12 +136,12 @@ func (w *Writer) setSleep(ctx context.Context, route *gatewayv1.HTTPRoute) (chan
 // ownEntry returns the model of a route, our entry in its status, and the Gateway of that entry. All are empty if one is missing.
 func (w *Writer) ownEntry(route *gatewayv1.HTTPRoute) (model string, entry *gatewayv1.RouteParentStatus, gateway types.NamespacedName) {
 	i := slices.IndexFunc(route.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.ControllerName == w.options.ControllerName })
-	if i < 0 || models.OfRoute(route) == "" {
+	if i < 0 || modelbackends.OfRoute(route) == "" {
 		return "", nil, gateway
 	}
 	entry = &route.Status.Parents[i]
 	gateway = types.NamespacedName{Namespace: cmp.Or(string(ptr.Deref(entry.ParentRef.Namespace, "")), route.Namespace), Name: string(entry.ParentRef.Name)}
-	return models.OfRoute(route), entry, gateway
+	return modelbackends.OfRoute(route), entry, gateway
 }
 
 // ownRoutes implements scaletozero.Routes.
@@ -154,7 +154,7 @@ func (r ownRoutes) Entry(route *gatewayv1.HTTPRoute) (string, *gatewayv1.RoutePa
 func (r ownRoutes) Store(ctx context.Context, route *gatewayv1.HTTPRoute, v scaletozero.Decision) (isStored bool, err error) {
 	_, entry, _ := r.w.ownEntry(route)
 	idleChanged := setCondition(entry, names.ConditionIdle, &v.Idle, route.Generation)
-	turnChanged := setCondition(entry, turn.ConditionType, v.Swap.Condition(), route.Generation)
+	turnChanged := setCondition(entry, swapstate.ConditionType, v.Swap.Condition(), route.Generation)
 	if !idleChanged && !turnChanged {
 		return true, nil
 	}
@@ -162,10 +162,10 @@ func (r ownRoutes) Store(ctx context.Context, route *gatewayv1.HTTPRoute, v scal
 }
 
 // annotate stores a report in the annotation of a route, and updates the metadata of route from the result.
-func (w *Writer) annotate(ctx context.Context, route *gatewayv1.HTTPRoute, report *servers.Report) error {
+func (w *Writer) annotate(ctx context.Context, route *gatewayv1.HTTPRoute, report *podreport.Report) error {
 	annotated := route.DeepCopy()
 	report.Annotate(annotated)
-	if annotated.Annotations[servers.Annotation] == route.Annotations[servers.Annotation] {
+	if annotated.Annotations[podreport.Annotation] == route.Annotations[podreport.Annotation] {
 		return nil
 	}
 	if err := w.client.Patch(ctx, annotated, client.MergeFromWithOptions(route, client.MergeFromWithOptimisticLock{})); err != nil {

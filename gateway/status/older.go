@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -52,7 +52,7 @@ func newFieldOf(o client.Object) *newField {
 }
 
 func hasModelChoice(r *gatewayv1.HTTPRoute) bool {
-	return modelinfo.ControllerOf(r).IsModel() && (r.Annotations[reach.AnnotationWeight] != "" || r.Annotations[reach.AnnotationFallback] != "")
+	return modelinfo.ControllerOf(r).IsModel() && (r.Annotations[routerules.AnnotationWeight] != "" || r.Annotations[routerules.AnnotationFallback] != "")
 }
 
 // isIgnoredByEnvoy reports whether an object's newField has no effect because its Gateway runs Envoy. The translation has already

@@ -15,7 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
-	"github.com/gangway-serving/gangway/internal/kube/served"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
 // removedFields are those of older experimental CRDs that the Go types lack.
@@ -100,7 +100,7 @@ func (w *Writer) followUpgrades(ctx context.Context, mgr ctrl.Manager) error {
 		}
 	}
 	for _, resource := range []string{"gateways", "httproutes", "grpcroutes"} {
-		if err := served.AfterUpgrade(ctx, mgr, resource+"."+gatewayv1.GroupName, checkAgain); err != nil {
+		if err := crdwatch.AfterUpgrade(ctx, mgr, resource+"."+gatewayv1.GroupName, checkAgain); err != nil {
 			return fmt.Errorf("watch the CRD of %s: %w", resource, err)
 		}
 	}

@@ -21,7 +21,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 // The translation knows whether a TokenPolicy uses a store of rate limits, but only data planes know whether that store
@@ -57,7 +57,7 @@ func promises(translated []metav1.Condition, note string) bool {
 }
 
 func findsFaultWithStore(r *discovery.Report) bool {
-	return r != nil && (r.Load.StoreFailure != "" || r.Load.UsageStore != storefailure.Usage{})
+	return r != nil && (r.Load.StoreFailure != "" || r.Load.UsageStore != valkeyerror.Usage{})
 }
 
 // withStoreFailure returns a copy of the conditions that takes back each promise which the store breaks, and says why.
@@ -65,24 +65,24 @@ func withStoreFailure(translated []metav1.Condition, reports []*discovery.Report
 	result := slices.Clone(translated)
 	accepted := meta.FindStatusCondition(result, string(gatewayv1.PolicyConditionAccepted))
 	var unavailable *metav1.Condition
-	takeBack := func(promise, instead string, failureOf func(*discovery.Report) storefailure.Reason, explain func(storefailure.Reason) string) {
+	takeBack := func(promise, instead string, failureOf func(*discovery.Report) valkeyerror.Reason, explain func(valkeyerror.Reason) string) {
 		failing := slices.IndexFunc(reports, func(r *discovery.Report) bool { return failureOf(r) != "" })
 		if failing < 0 || !promises(translated, promise) {
 			return
 		}
 		accepted.Message = strings.Replace(accepted.Message, promise,
 			instead+", because the rateLimitStore is failing; see the condition "+conditions.StoreUnavailable+".", 1)
-		reason := storefailure.Known(failureOf(reports[failing]))
+		reason := valkeyerror.Known(failureOf(reports[failing]))
 		unavailable = cmp.Or(unavailable, &metav1.Condition{
 			Type: conditions.StoreUnavailable, Status: metav1.ConditionTrue, Reason: string(reason), ObservedGeneration: accepted.ObservedGeneration,
 			Message: fmt.Sprintf("Proxy Pod %s cannot use the Gateway's rateLimitStore: %s. Check that Pod's log for the error.",
 				path.Base(reports[failing].Node), explain(reason)),
 		})
 	}
-	ofLimits := func(r *discovery.Report) storefailure.Reason { return r.Load.StoreFailure }
-	ofUsage := func(r *discovery.Report) storefailure.Reason { return r.Load.UsageStore.Failure }
-	takeBack(conditions.SharedLimitsNote, "Limits apply to each proxy Pod separately", ofLimits, storefailure.Explain)
-	takeBack(conditions.StoredUsageNote, "Usage is buffered in memory, and budgets apply to each proxy Pod separately", ofUsage, storefailure.ExplainUsage)
+	ofLimits := func(r *discovery.Report) valkeyerror.Reason { return r.Load.StoreFailure }
+	ofUsage := func(r *discovery.Report) valkeyerror.Reason { return r.Load.UsageStore.Failure }
+	takeBack(conditions.SharedLimitsNote, "Limits apply to each proxy Pod separately", ofLimits, valkeyerror.Explain)
+	takeBack(conditions.StoredUsageNote, "Usage is buffered in memory, and budgets apply to each proxy Pod separately", ofUsage, valkeyerror.ExplainUsage)
 	if unavailable != nil {
 		result = append(result, *unavailable)
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 // storeBed has a Gateway with a rateLimitStore, one data plane, and a TokenPolicy with a limit.
@@ -48,7 +48,7 @@ func (b storeBed) publishWithStore(url string) {
 	b.translate(r)
 }
 
-func (b storeBed) report(version string, failure storefailure.Reason) {
+func (b storeBed) report(version string, failure valkeyerror.Reason) {
 	load := demand.Stored{CanReport: true, ByModel: demand.Report{}, StoreFailure: failure}
 	b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: version, Load: load})
 }
@@ -74,7 +74,7 @@ func (b storeBed) expectNoFailure(note string) {
 	}
 }
 
-func (b storeBed) reportUsage(state storefailure.Usage) {
+func (b storeBed) reportUsage(state valkeyerror.Usage) {
 	load := demand.Stored{CanReport: true, ByModel: demand.Report{}, UsageStore: state}
 	b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: "1", Load: load})
 }
@@ -82,7 +82,7 @@ func (b storeBed) reportUsage(state storefailure.Usage) {
 func TestPolicyShowsAStoreThatRefusesOrCanLoseUsage(t *testing.T) {
 	t.Parallel()
 	b := newStoreBed(t)
-	b.reportUsage(storefailure.Usage{Failure: storefailure.AccessDenied})
+	b.reportUsage(valkeyerror.Usage{Failure: valkeyerror.AccessDenied})
 	b.get(b.policy)
 	b.policy.Spec.Budget = &gangwayv1alpha1.TokenPolicyBudget{Tokens: 1000}
 	if err := b.client.Update(t.Context(), b.policy); err != nil {
@@ -92,17 +92,17 @@ func TestPolicyShowsAStoreThatRefusesOrCanLoseUsage(t *testing.T) {
 	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "True NoStore: The Gateway has no rateLimitStore, so each proxy Pod grants each client the full budget")
 
 	b.publishWithStore("redis://valkey")
-	b.expect(b.policy, b.conditions, conditions.StoreUnavailable, "add "+storefailure.UsageAccess+" to the user's ACL")
+	b.expect(b.policy, b.conditions, conditions.StoreUnavailable, "add "+valkeyerror.UsageAccess+" to the user's ACL")
 	b.expect(b.policy, b.conditions, "Accepted", "Usage is buffered in memory")
 	b.expect(b.policy, b.conditions, "Accepted", conditions.SharedLimitsNote)
 
-	b.reportUsage(storefailure.Usage{Volatile: true})
+	b.reportUsage(valkeyerror.Usage{Volatile: true})
 	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "True StoreNotPersistent: The rateLimitStore has no append-only file")
 	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "add a replica with automatic failover")
-	b.reportUsage(storefailure.Usage{Evicts: true})
+	b.reportUsage(valkeyerror.Usage{Evicts: true})
 	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "True StoreEvicts")
 	b.expectNoFailure(conditions.StoredUsageNote)
-	b.reportUsage(storefailure.Usage{})
+	b.reportUsage(valkeyerror.Usage{})
 	gangwaytesting.Eventually(t, "the warning is gone", func(context.Context) error {
 		b.get(b.policy)
 		return gangwaytesting.Equal(false, meta.IsStatusConditionTrue(b.conditions(), conditions.UsageAtRisk))
@@ -112,11 +112,11 @@ func TestPolicyShowsAStoreThatRefusesOrCanLoseUsage(t *testing.T) {
 func TestPolicyShowsAStoreThatFailsUntilItIsBack(t *testing.T) {
 	t.Parallel()
 	b := newStoreBed(t)
-	b.report("1", storefailure.AccessDenied)
+	b.report("1", valkeyerror.AccessDenied)
 	b.expectFailure("True AccessDenied: Proxy Pod pod-0 cannot use the Gateway's rateLimitStore: the server denies access; check username")
 
 	written := b.policy.ResourceVersion
-	b.report("2", storefailure.AccessDenied)
+	b.report("2", valkeyerror.AccessDenied)
 	b.publishWithStore("redis://valkey")
 	gangwaytesting.Consistently(t, time.Second, "the status is at rest", func(context.Context) error {
 		b.get(b.policy)
@@ -132,7 +132,7 @@ func TestPolicyShowsAStoreThatFailsUntilItIsBack(t *testing.T) {
 func TestStoreFailureEndsWithTheStoreOrWithTheDataPlane(t *testing.T) {
 	t.Parallel()
 	b := newStoreBed(t)
-	b.report("1", storefailure.Unreachable)
+	b.report("1", valkeyerror.Unreachable)
 	b.expectFailure("True Unreachable")
 	b.publishWithStore("")
 	b.expectNoFailure("set the Gateway's parameter rateLimitStore")

@@ -28,13 +28,13 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/internal/scaletozero"
-	"github.com/gangway-serving/gangway/gateway/internal/scope"
+	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -58,9 +58,9 @@ type Writer struct {
 	live    client.Reader
 	// dataPlanes has the Leases, Pods and Services of data planes, and the parameters of GatewayClasses.
 	dataPlanes cache.Cache
-	gateways   scope.Trigger
+	gateways   workqueues.Trigger
 	// modelRoutes starts reconcileModel.
-	modelRoutes scope.Trigger
+	modelRoutes workqueues.Trigger
 	scaleToZero *scaletozero.Loop
 	shared      []*sharedStatusKind
 	// checked has the results of checkRemovedFields.
@@ -109,12 +109,12 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if o.ReplicasArePods {
 		replicas = w.live
 	}
-	w.loads = fleet.New(dataPlanes, replicas, o.Namespace, func(model string) { w.modelRoutes.Add(models.RouteOf(model)) })
+	w.loads = fleet.New(dataPlanes, replicas, o.Namespace, func(model string) { w.modelRoutes.Add(modelbackends.RouteOf(model)) })
 	watcher, err := client.NewWithWatch(mgr.GetConfig(), client.Options{HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
 	if err != nil {
 		return nil, fmt.Errorf("create the client for model swapping: %w", err)
 	}
-	w.scaleToZero = scaletozero.New(w.loads, autoscalers.Indexed(mgr.GetCache()), watcher, ownRoutes{w}, mgr.GetEventRecorder("gangway-gateway"))
+	w.scaleToZero = scaletozero.New(w.loads, modelautoscalers.Indexed(mgr.GetCache()), watcher, ownRoutes{w}, mgr.GetEventRecorder("gangway-gateway"))
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err
 	}
@@ -134,7 +134,7 @@ func (w *Writer) Publish(result *translate.Result, versions map[types.Namespaced
 	w.mu.Unlock()
 
 	for _, model := range w.scaleToZero.Publish(result) {
-		w.modelRoutes.Add(models.RouteOf(model))
+		w.modelRoutes.Add(modelbackends.RouteOf(model))
 	}
 	w.triggerGateways(result)
 	if last != nil {

@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -21,14 +21,14 @@ import (
 func (w *world) admitted(model string) sets.Set[string] {
 	routeOf := func(path string) *routing.Route {
 		r := &http.Request{Method: http.MethodPost, Host: llm, URL: &url.URL{Path: path}, Header: http.Header{}}
-		bymodel.Select(r, model)
+		modelrouting.Select(r, model)
 		return w.table().Match(r, path)
 	}
 	all := sets.New[string]()
 	for _, path := range []string{chat, "/v1/embeddings", "/v1/load_lora_adapter", "/tokenize", "/metrics", "/sleep", "/other"} {
-		var rules reach.Rules
+		var rules routerules.Rules
 		for _, ref := range routeOf(path).Filters {
-			rules, _ = reach.Decode(ref.ID)
+			rules, _ = routerules.Decode(ref.ID)
 		}
 		if rules.Refusal(http.MethodPost, path) == "" {
 			all.Insert("path " + path)
@@ -48,7 +48,7 @@ func admittedPages(cors *routing.CORS) (pages []string) {
 			}}
 			answer := http.Header{}
 			cors.Apply(r, answer)
-			if bymodel.PreflightPasses(r, answer) {
+			if modelrouting.PreflightPasses(r, answer) {
 				pages = append(pages, fmt.Sprint("page ", origin, asked, answer["Access-Control-Allow-Credentials"], answer["Access-Control-Expose-Headers"]))
 			}
 		}

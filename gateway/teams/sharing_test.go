@@ -9,7 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -22,7 +22,7 @@ func (w *world) holders() string {
 		}
 		for _, match := range m.route.Spec.Rules[0].Matches {
 			if match.Headers[0].Value == "chat" {
-				all = append(all, strings.TrimSuffix(m.id+"="+m.route.Annotations[reach.AnnotationWeight], "="))
+				all = append(all, strings.TrimSuffix(m.id+"="+m.route.Annotations[routerules.AnnotationWeight], "="))
 			}
 		}
 	}

@@ -27,9 +27,9 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -307,14 +307,14 @@ type answer struct{ object, model string }
 
 func (w *world) send(r request) answer {
 	post := &http.Request{Method: http.MethodPost, Host: r.host, URL: &url.URL{Path: r.path}, Header: http.Header{}}
-	bymodel.Select(post, r.model)
+	modelrouting.Select(post, r.model)
 	matched := w.table().Match(post, r.path)
 	if matched == nil {
 		return answer{}
 	}
-	var rules reach.Rules
+	var rules routerules.Rules
 	for _, ref := range matched.Filters {
-		rules, _ = reach.Decode(ref.ID)
+		rules, _ = routerules.Decode(ref.ID)
 	}
 	return answer{strings.Join(strings.Split(matched.Name, "/")[:2], "/"), cmp.Or(rules.Model, r.model)}
 }

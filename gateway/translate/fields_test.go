@@ -17,9 +17,9 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 // notForTranslation are the fields that need not change the configuration of data planes.
@@ -85,10 +85,10 @@ func TestUnsupportedFieldsAreReported(t *testing.T) {
 	result := New(Options{ControllerName: controllerName}).Translate(readResources(t, "testdata/cluster.yaml", "testdata/unsupported-fields-are-reported.in.yaml"))
 	status := map[string]string{"BackendTLSPolicy": fmt.Sprint(result.BackendTLSPolicies)}
 	for _, s := range result.Gateways {
-		status[cluster.Gateway] += fmt.Sprint(s.Conditions)
+		status[objectindex.Gateway] += fmt.Sprint(s.Conditions)
 	}
 	for _, s := range result.ListenerSets {
-		status[cluster.ListenerSet] += fmt.Sprint(s.Conditions)
+		status[objectindex.ListenerSet] += fmt.Sprint(s.Conditions)
 	}
 	for name, parents := range result.Routes {
 		status[name.Kind] += fmt.Sprint(parents)
@@ -179,7 +179,7 @@ func configuration(t *testing.T, r *Resources) string {
 	for name, s := range translator.Translate(r).Snapshots {
 		all[name.String()] = s
 	}
-	for i, name := range clustertest.RouteNames((*cluster.Objects)(r)) {
+	for i, name := range translatetest.RouteNames((*objectindex.Objects)(r)) {
 		var rules []*ir.Route
 		for _, rule := range routes.Read(translator.cluster, allBackends, name).Rules {
 			rules = append(rules, rule.Route)

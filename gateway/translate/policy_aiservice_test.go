@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
@@ -62,7 +62,7 @@ func TestEndpointsAndCredentialsOfAIServices(t *testing.T) {
 			}
 			sent += config.URL + " " + config.Header + ": " + string(f.Secret)
 		}
-		accepted := result.Policies[PolicyName{cluster.AIService, cluster.NameOf(r.Policies[0])}][0].Conditions[0]
+		accepted := result.Policies[PolicyName{objectindex.AIService, objectindex.NameOf(r.Policies[0])}][0].Conditions[0]
 		if sent != c.sent || !strings.Contains(accepted.Message, c.problem) || strings.Contains(string(describe(t, result)), "sk-") {
 			t.Errorf("%+v: data planes get %q, and the status is %q", c, sent, accepted.Message)
 		}

@@ -15,7 +15,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
@@ -98,7 +98,7 @@ func TestPoliciesOfRoutes(t *testing.T) {
 			rules = append(rules, text)
 		}
 		for _, p := range c.policies {
-			for _, a := range result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, cluster.NameOf(p)}] {
+			for _, a := range result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, objectindex.NameOf(p)}] {
 				reasons = append(reasons, a.Conditions[0].Reason)
 			}
 		}
@@ -115,7 +115,7 @@ func TestAGatewayKeepsTheKeysOfATargetThatIsGone(t *testing.T) {
 	knowsKeys := func() bool {
 		r.Policies = []metav1.Object{p}
 		result := New(Options{ControllerName: controllerName}).Translate(r)
-		p.Status.Ancestors = result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, cluster.NameOf(p)}]
+		p.Status.Ancestors = result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, objectindex.NameOf(p)}]
 		return slices.ContainsFunc(result.Snapshots[largeGateway].Filters, func(f ir.Filter) bool { return f.Policy == "TokenPolicy/demo/a" })
 	}
 	served := knowsKeys()

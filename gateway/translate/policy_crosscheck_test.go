@@ -11,13 +11,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 func tokenPolicyOn(target, name, spec string) string {
-	return clustertest.Gangway("TokenPolicy", name, "targetRefs: [{group: gateway.networking.k8s.io, kind: "+target+"}], "+spec)
+	return translatetest.Gangway("TokenPolicy", name, "targetRefs: [{group: gateway.networking.k8s.io, kind: "+target+"}], "+spec)
 }
 
 func inTeam(manifest string) string {
@@ -25,12 +25,12 @@ func inTeam(manifest string) string {
 }
 
 func routeFor(name, requested, backends string) string {
-	return clustertest.GatewayAPI("HTTPRoute", name, "parentRefs: [{name: gateway, namespace: demo}], "+
+	return translatetest.GatewayAPI("HTTPRoute", name, "parentRefs: [{name: gateway, namespace: demo}], "+
 		"rules: [{matches: [{headers: [{name: X-Gateway-Model-Name, value: "+requested+"}]}], backendRefs: ["+backends+"]}]")
 }
 
 func secretWith(name, client, key string) string {
-	return clustertest.Manifest("v1", "Secret", name, fmt.Sprintf("data: {%s: %s}", client, base64.StdEncoding.EncodeToString([]byte(key))))
+	return translatetest.Manifest("v1", "Secret", name, fmt.Sprintf("data: {%s: %s}", client, base64.StdEncoding.EncodeToString([]byte(key))))
 }
 
 // conditionOfTested returns "REASON: MESSAGE" of the policy with the name tested, or "". The cases of a test share the translator,
@@ -38,7 +38,7 @@ func secretWith(name, client, key string) string {
 func conditionOfTested(t *testing.T, translator *Translator, conditionType string, manifests ...string) string {
 	t.Helper()
 	const open = "protocol: HTTP, allowedRoutes: {namespaces: {from: All}}"
-	r := (*Resources)(clustertest.Parse(t, append(manifests, clustertest.Gateway("name: a, port: 80, "+open, "name: b, port: 81, "+open))...))
+	r := (*Resources)(translatetest.Parse(t, append(manifests, translatetest.Gateway("name: a, port: 80, "+open, "name: b, port: 81, "+open))...))
 	r.KeySets, r.CacheKey = map[string]policies.KeySet{}, testCacheKey
 	for _, o := range r.Policies {
 		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && len(p.Spec.JWT) > 0 {
@@ -59,14 +59,14 @@ func TestAPriceThatMatchesNoModelIsReported(t *testing.T) {
 		provider, small  = "{group: gangway.dev, kind: AIService, name: claude}", "{group: aiinfra.example.com, kind: VLLMService, name: small}"
 		exact            = ", but a price requires the exact name of the object; "
 	)
-	vllm := clustertest.Manifest("aiinfra.example.com/v1alpha1", "VLLMService", "small", "spec: {image: vllm, modelPath: /m, modelName: tiny, port: 8000}")
+	vllm := translatetest.Manifest("aiinfra.example.com/v1alpha1", "VLLMService", "small", "spec: {image: vllm, modelPath: /m, modelName: tiny, port: 8000}")
 	objects := []string{
-		clustertest.Manifest("workload.serving.volcano.sh/v1alpha1", "ModelServing", "qwen", "spec: {template: {roles: [{name: a, entryTemplate: {spec: {containers: "+
+		translatetest.Manifest("workload.serving.volcano.sh/v1alpha1", "ModelServing", "qwen", "spec: {template: {roles: [{name: a, entryTemplate: {spec: {containers: "+
 			"[{name: a, image: vllm/vllm-openai, ports: [{containerPort: 8000}], args: [Qwen/Qwen3-8B, --served-model-name=served, --enable-lora, --lora-modules, sql=/sql]}]}}}]}}"),
 		routeFor("qwen", "alias", serving), routeFor("mixed", "auto", serving+", "+provider),
-		clustertest.Gangway("AIService", "claude", "model: haiku, endpoint: 'https://api.example.com'"), routeFor("hosted", "smart", provider),
+		translatetest.Gangway("AIService", "claude", "model: haiku, endpoint: 'https://api.example.com'"), routeFor("hosted", "smart", provider),
 		vllm, routeFor("small", "mini", small), inTeam(vllm), inTeam(routeFor("small", "ours", small)),
-		clustertest.Service("plain"), clustertest.Route("HTTPRoute", "plain", "plain"),
+		translatetest.Service("plain"), translatetest.Route("HTTPRoute", "plain", "plain"),
 	}
 	translator := New(Options{ControllerName: controllerName})
 	for _, test := range []struct{ target, prices, want string }{
@@ -173,7 +173,7 @@ func TestTheChecksOfPricesAndClientsDoNotVisitAllRoutesAgain(t *testing.T) {
 	r, translator := largeCluster(500, 10), New(Options{ControllerName: controllerName})
 	all, one := guard("all", "keys", "Gateway/gateway"), guard("one", "", "HTTPRoute/route-7")
 	all.Spec.Prices, one.Spec.Clients = []gangwayv1alpha1.TokenPolicyPrice{{Model: "typo", Input: "1"}}, []gangwayv1alpha1.TokenPolicyClient{{Name: "bob"}}
-	r.Policies, r.Secrets = []metav1.Object{all}, clustertest.Parse(t, secretWith("keys", "alice", "sk-a")).Secrets
+	r.Policies, r.Secrets = []metav1.Object{all}, translatetest.Parse(t, secretWith("keys", "alice", "sk-a")).Secrets
 	translator.Translate(r)
 	step := func(name string) {
 		if _, computed := translator.work(r); computed > 30 {
@@ -182,7 +182,7 @@ func TestTheChecksOfPricesAndClientsDoNotVisitAllRoutesAgain(t *testing.T) {
 	}
 	r.Policies = []metav1.Object{all, one}
 	step("a new policy")
-	r.Secrets = clustertest.Parse(t, secretWith("keys", "bob", "sk-b")).Secrets
+	r.Secrets = translatetest.Parse(t, secretWith("keys", "bob", "sk-b")).Secrets
 	step("a new key")
 	r.Policies = []metav1.Object{all.DeepCopy(), one}
 	step("a status is written")

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -20,7 +20,7 @@ import (
 var testCacheKey = bytes.Repeat([]byte("k"), 32)
 
 func servingWithImage(name, image string) string {
-	return clustertest.Manifest("workload.serving.volcano.sh/v1alpha1", "ModelServing", name, "spec: {template: {roles: [{name: a, entryTemplate: {spec: "+
+	return translatetest.Manifest("workload.serving.volcano.sh/v1alpha1", "ModelServing", name, "spec: {template: {roles: [{name: a, entryTemplate: {spec: "+
 		"{containers: [{name: a, image: '"+image+"', ports: [{containerPort: 8000}], "+commandOfImage[image]+"}]}}}]}}")
 }
 
@@ -37,7 +37,7 @@ func TestTheStatusNamesTheCachesThatAreNotIsolated(t *testing.T) {
 	objects := []string{
 		servingWithImage("vllm", "vllm/vllm-openai"), servingWithImage("sglang", "lmsysorg/sglang"),
 		servingWithImage("llama", "ghcr.io/ggml-org/llama.cpp:server"), servingWithImage("own", "example/own"),
-		clustertest.Gangway("AIService", "claude", "model: haiku, endpoint: 'https://api.example.com'"), clustertest.Service("plain"),
+		translatetest.Gangway("AIService", "claude", "model: haiku, endpoint: 'https://api.example.com'"), translatetest.Service("plain"),
 		routeFor("hosted", "smart", provider), secretWith("keys", "alice", "sk-alice"),
 	}
 	const isolating = "apiKeys: {secret: keys}, cacheIsolation: Client"
@@ -45,7 +45,7 @@ func TestTheStatusNamesTheCachesThatAreNotIsolated(t *testing.T) {
 	withFallback := strings.Replace(toVLLM, "namespace: demo", "namespace: demo, annotations: {gangway.dev/fallback: smart}, "+
 		"ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: vllm, uid: '', controller: true}]", 1)
 	withMirror := strings.Replace(toVLLM, "backendRefs:", "filters: [{type: RequestMirror, requestMirror: {backendRef: "+serving("llama")+"}}], backendRefs:", 1)
-	oldPod := strings.Replace(clustertest.Manifest("v1", "Pod", "old", "spec: {containers: [{name: a, command: [llama-server]}]}"), "namespace: demo",
+	oldPod := strings.Replace(translatetest.Manifest("v1", "Pod", "old", "spec: {containers: [{name: a, command: [llama-server]}]}"), "namespace: demo",
 		"namespace: demo, labels: {"+names.LabelModelServing+": vllm, "+names.LabelRole+": a, "+names.LabelEntry+": '"+names.EntryValue+"'}", 1)
 	translator := New(Options{ControllerName: controllerName})
 	for name, test := range map[string]struct{ spec, route, pod, want string }{
@@ -76,8 +76,8 @@ func TestTheStatusNamesTheCachesThatAreNotIsolated(t *testing.T) {
 
 // isolated returns the objects of a Gateway with one route and a policy with cacheIsolation.
 func isolated(t *testing.T) *Resources {
-	r := (*Resources)(clustertest.Parse(t, clustertest.Gateway("name: a, port: 80, protocol: HTTP"), clustertest.Service("plain"),
-		clustertest.Route("HTTPRoute", "plain", "plain"), tokenPolicyOn("Gateway, name: gateway", "tested", "cacheIsolation: User")))
+	r := (*Resources)(translatetest.Parse(t, translatetest.Gateway("name: a, port: 80, protocol: HTTP"), translatetest.Service("plain"),
+		translatetest.Route("HTTPRoute", "plain", "plain"), tokenPolicyOn("Gateway, name: gateway", "tested", "cacheIsolation: User")))
 	r.CacheKey = testCacheKey
 	return r
 }

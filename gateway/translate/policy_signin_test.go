@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -45,7 +45,7 @@ func TestAClaimValueCountsForOneIssuer(t *testing.T) {
 		if diff := cmp.Diff([]listed{tc.staff, ofCluster}, []listed{config.Issuers[0].Clients, config.Issuers[1].Clients}); diff != "" {
 			t.Errorf("with the name %q: %s", staffName, diff)
 		}
-		status := result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, cluster.NameOf(p)}][0]
+		status := result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, objectindex.NameOf(p)}][0]
 		if c := meta.FindStatusCondition(status.Conditions, "ResolvedRefs"); c.Reason != tc.reason {
 			t.Errorf("with the name %q: got %+v, want %s", staffName, c, tc.reason)
 		}

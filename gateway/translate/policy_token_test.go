@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -33,7 +33,7 @@ func TestAPolicyThatLimitsOnlyOneClient(t *testing.T) {
 		if err := json.Unmarshal(result.Snapshots[largeGateway].Filters[0].Config, &config); err != nil {
 			t.Fatal(err)
 		}
-		status := result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, cluster.NameOf(p)}][0]
+		status := result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, objectindex.NameOf(p)}][0]
 		got := outcome{
 			limit:    config.ClientRates["batch"].TokensPerHour,
 			reserved: config.ReservedOutputTokens,

@@ -13,9 +13,9 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/egress"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 // TestMixturesOfTheTestCasesGiveTheSameResultAsNewTranslation moves the objects of all test cases into one cluster and out of it,
@@ -85,7 +85,7 @@ func (m *mixture) change() string {
 	switch m.IntN(10) {
 	case 0:
 		parameters := map[string]string{"proxy": pick(m.randomWorld, "gangway", "gangway", "envoy"), "clusterRanges": pick(m.randomWorld, "", "1.2.3.4/32")}
-		m.Parameters = map[types.NamespacedName]map[string]string{cluster.NameOf(pick(m.randomWorld, m.Gateways...)): parameters}
+		m.Parameters = map[types.NamespacedName]map[string]string{objectindex.NameOf(pick(m.randomWorld, m.Gateways...)): parameters}
 		m.AutoscaledModels = sets.New(pick(m.randomWorld, "ModelServing/demo/llm", "VLLMService/demo/a", "VLLMService/demo/m1"))
 		m.HTTPProxy = pick(m.randomWorld, egress.Proxy{}, proxyFor("demo"), proxyFor("other"))
 		return "the parameters changed"
@@ -111,14 +111,14 @@ func (m *mixture) changeRouteOnSharedHost() string {
 		match.Headers = []gatewayv1.HTTPHeaderMatch{{Name: "X-Gateway-Model-Name", Value: pick(w, "x", "y")}}
 	}
 	var ref gatewayv1.HTTPBackendRef
-	ref.Group, ref.Kind = new(gatewayv1.Group(aiinfrav1alpha1.GroupName)), new(gatewayv1.Kind(cluster.VLLMService))
+	ref.Group, ref.Kind = new(gatewayv1.Group(aiinfrav1alpha1.GroupName)), new(gatewayv1.Kind(objectindex.VLLMService))
 	ref.Name = gatewayv1.ObjectName(pick(w, name, name, "m1"))
 	r.Spec.Rules = []gatewayv1.HTTPRouteRule{{Matches: []gatewayv1.HTTPRouteMatch{match}, BackendRefs: []gatewayv1.HTTPBackendRef{ref}}}
 	if w.IntN(3) > 0 {
 		model := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: name, UID: types.UID(name)}}
-		r.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(model, aiinfrav1alpha1.GroupVersion.WithKind(cluster.VLLMService))}
+		r.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(model, aiinfrav1alpha1.GroupVersion.WithKind(objectindex.VLLMService))}
 		r.Annotations = map[string]string{
-			reach.AnnotationAliases: `{"x": "z"}`, reach.AnnotationWeight: pick(w, "", "1", "9"), reach.AnnotationFallback: pick(w, "", "x", "y"),
+			routerules.AnnotationAliases: `{"x": "z"}`, routerules.AnnotationWeight: pick(w, "", "1", "9"), routerules.AnnotationFallback: pick(w, "", "x", "y"),
 		}
 		put(w, &w.VLLMServices, model)
 	}
@@ -136,7 +136,7 @@ func (m *mixture) mixIn(from *Resources) string {
 			next := reflect.Zero(list.Type())
 			for _, other := range list.Seq2() {
 				a, b := o.Interface().(metav1.Object), other.Interface().(metav1.Object)
-				if reflect.TypeOf(a) != reflect.TypeOf(b) || cluster.NameOf(a) != cluster.NameOf(b) {
+				if reflect.TypeOf(a) != reflect.TypeOf(b) || objectindex.NameOf(a) != objectindex.NameOf(b) {
 					next = reflect.Append(next, other)
 				}
 			}

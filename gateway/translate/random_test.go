@@ -20,7 +20,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -297,7 +297,7 @@ func TestLimitsLeaveOutTheYoungest(t *testing.T) {
 			r := largeCluster(10, 10)
 			result := New(Options{ControllerName: controllerName, Limits: c.limits}).Translate(r)
 			for i, route := range r.HTTPRoutes {
-				accepted := result.Routes[RouteName{cluster.HTTPRoute, cluster.NameOf(route)}][0].Conditions[0]
+				accepted := result.Routes[RouteName{objectindex.HTTPRoute, objectindex.NameOf(route)}][0].Conditions[0]
 				want := string(ReasonLimitExceeded)
 				if i < c.accepted {
 					want = string(gatewayv1.RouteReasonAccepted)

@@ -13,8 +13,8 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -50,12 +50,12 @@ func shuffle[T any](w *randomWorld, list *[]T) {
 
 // put creates, replaces or deletes an object.
 func put[T metav1.Object](w *randomWorld, list *[]T, o T) string {
-	*list = slices.DeleteFunc(slices.Clone(*list), func(other T) bool { return cluster.NameOf(other) == cluster.NameOf(o) })
+	*list = slices.DeleteFunc(slices.Clone(*list), func(other T) bool { return objectindex.NameOf(other) == objectindex.NameOf(o) })
 	if w.IntN(4) == 0 {
-		return fmt.Sprintf("%T %s deleted", o, cluster.NameOf(o))
+		return fmt.Sprintf("%T %s deleted", o, objectindex.NameOf(o))
 	}
 	*list = append(*list, o)
-	return fmt.Sprintf("%T %s changed", o, cluster.NameOf(o))
+	return fmt.Sprintf("%T %s changed", o, objectindex.NameOf(o))
 }
 
 func pick[T any](w *randomWorld, values ...T) T { return values[w.IntN(len(values))] }
@@ -176,7 +176,7 @@ func (w *randomWorld) gateway(meta metav1.ObjectMeta) *gatewayv1.Gateway {
 
 func (w *randomWorld) policy(meta metav1.ObjectMeta) *gatewayv1.BackendTLSPolicy {
 	target := gatewayv1.LocalPolicyTargetReferenceWithSectionName{SectionName: pick(w, nil, ptr.To[gatewayv1.SectionName]("http"))}
-	target.Kind, target.Name = cluster.Service, pick[gatewayv1.ObjectName](w, "a", "b", "c")
+	target.Kind, target.Name = objectindex.Service, pick[gatewayv1.ObjectName](w, "a", "b", "c")
 	return &gatewayv1.BackendTLSPolicy{ObjectMeta: meta, Spec: gatewayv1.BackendTLSPolicySpec{
 		TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{target},
 		Validation: gatewayv1.BackendTLSPolicyValidation{
@@ -229,7 +229,7 @@ func (w *randomWorld) route(meta metav1.ObjectMeta) *gatewayv1.HTTPRoute {
 	r := &gatewayv1.HTTPRoute{ObjectMeta: meta}
 	for range 1 + w.IntN(3) {
 		r.Spec.ParentRefs = append(r.Spec.ParentRefs, gatewayv1.ParentReference{
-			Kind:        pick(w, nil, nil, ptr.To[gatewayv1.Kind](cluster.ListenerSet)),
+			Kind:        pick(w, nil, nil, ptr.To[gatewayv1.Kind](objectindex.ListenerSet)),
 			Namespace:   ptr.To(pick[gatewayv1.Namespace](w, "demo", "other")),
 			Name:        pick[gatewayv1.ObjectName](w, "a", "b", "c"),
 			SectionName: pick(w, nil, nil, ptr.To[gatewayv1.SectionName]("l1")),
@@ -240,7 +240,7 @@ func (w *randomWorld) route(meta metav1.ObjectMeta) *gatewayv1.HTTPRoute {
 		r.Spec.Hostnames = append(r.Spec.Hostnames, pick[gatewayv1.Hostname](w, "*.example.com", "a.example.com", "b.example.com", "example.net"))
 	}
 	if w.IntN(3) == 0 {
-		r.Spec.Rules = clustertest.RandomRoute(w.Int64N(1000)).Spec.Rules
+		r.Spec.Rules = translatetest.RandomRoute(w.Int64N(1000)).Spec.Rules
 		return r
 	}
 	for range 1 + w.IntN(3) {

@@ -3,13 +3,13 @@ package translate
 import (
 	"testing"
 
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 // readResources reads the objects of files.
 func readResources(t testing.TB, files ...string) *Resources {
 	t.Helper()
-	return (*Resources)(clustertest.Read(t, files...))
+	return (*Resources)(translatetest.Read(t, files...))
 }
 
 // work returns how many results a translation computes, together with its Result.

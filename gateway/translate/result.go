@@ -9,16 +9,16 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/assembly"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/kinds/backendtls"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 // collectResult returns a function that puts the current results of the steps into a Result.
-func collectResult(gateways *listeners.Gateways, p *targets.Policies, ofPolicies *memo.Table[cluster.Ref, *[]gatewayv1.PolicyAncestorStatus], a *assembly.Assembly) func() *Result {
+func collectResult(gateways *listeners.Gateways, p *targets.Policies, ofPolicies *memo.Table[objectindex.Ref, *[]gatewayv1.PolicyAncestorStatus], a *assembly.Assembly) func() *Result {
 	type (
 		parents   = []gatewayv1.RouteParentStatus
 		ancestors = []gatewayv1.PolicyAncestorStatus
@@ -26,19 +26,19 @@ func collectResult(gateways *listeners.Gateways, p *targets.Policies, ofPolicies
 	allGateways := memo.Collect(gateways.All, func(name types.NamespacedName, g *listeners.Gateway) (types.NamespacedName, *listeners.Gateway, bool) {
 		return name, g, true
 	})
-	routeStatus := memo.Collect(a.RouteStatus, func(name cluster.Ref, status *parents) (RouteName, parents, bool) {
+	routeStatus := memo.Collect(a.RouteStatus, func(name objectindex.Ref, status *parents) (RouteName, parents, bool) {
 		return RouteName(name), *status, true
 	})
 	poolStatus := memo.Collect(a.PoolStatus, func(name types.NamespacedName, status *parents) (types.NamespacedName, parents, bool) {
 		return name, *status, true
 	})
-	policyStatus := memo.Collect(ofPolicies, func(name cluster.Ref, status *ancestors) (PolicyName, ancestors, bool) {
+	policyStatus := memo.Collect(ofPolicies, func(name objectindex.Ref, status *ancestors) (PolicyName, ancestors, bool) {
 		return PolicyName(name), *status, true
 	})
-	tlsStatus := memo.Collect(ofPolicies, func(name cluster.Ref, status *ancestors) (types.NamespacedName, ancestors, bool) {
+	tlsStatus := memo.Collect(ofPolicies, func(name objectindex.Ref, status *ancestors) (types.NamespacedName, ancestors, bool) {
 		return name.NamespacedName, *status, name.Kind == backendtls.Kind.Name
 	})
-	issuers := memo.Collect(p.Outcomes, func(name cluster.Ref, o *targets.Outcome) (cluster.Ref, issuersByGateway, bool) {
+	issuers := memo.Collect(p.Outcomes, func(name objectindex.Ref, o *targets.Outcome) (objectindex.Ref, issuersByGateway, bool) {
 		return name, o.Issuers, len(o.Issuers) > 0
 	})
 	return func() *Result {
@@ -60,7 +60,7 @@ func collectResult(gateways *listeners.Gateways, p *targets.Policies, ofPolicies
 
 type issuersByGateway = map[types.NamespacedName][]policies.Issuer
 
-func mergeIssuers(byPolicy map[cluster.Ref]issuersByGateway) issuersByGateway {
+func mergeIssuers(byPolicy map[objectindex.Ref]issuersByGateway) issuersByGateway {
 	all := issuersByGateway{}
 	for _, ofPolicy := range byPolicy {
 		for gateway, issuers := range ofPolicy {

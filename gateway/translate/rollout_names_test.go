@@ -8,7 +8,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
 // startWith adds a Pod of a spec with the command, args and envFrom of a container. The route has the model "first" as well.
@@ -37,7 +37,7 @@ func (r *rollout) expectReceivers(name, want string) {
 	for _, b := range r.translate().Backends {
 		var got []string
 		for i, pod := range []string{"old", "new"} {
-			if b.Balancing == nil || naming.OfBackend(b.Balancing, addresses).Servers(naming.Name{Model: name}).Has(addresses[i]) {
+			if b.Balancing == nil || modelrenames.OfBackend(b.Balancing, addresses).Servers(modelrenames.Name{Model: name}).Has(addresses[i]) {
 				got = append(got, pod)
 			}
 		}

@@ -10,7 +10,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -129,7 +129,7 @@ func describeDrainingRoles(s *balancing.Settings) (all []string) {
 
 // putOnStandby changes a Pod as the manager does.
 func putOnStandby(pod *corev1.Pod) {
-	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, servers.AnnotationStandby, pod.Labels[names.LabelServing])
+	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, podreport.AnnotationStandby, pod.Labels[names.LabelServing])
 	delete(pod.Labels, names.LabelServing)
 }
 

@@ -7,14 +7,15 @@
 package translate
 
 import (
-	"github.com/gangway-serving/gangway/gateway/translate/internal/aliasguards"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/aliaspolicycheck"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/assembly"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/crosscheck"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/hosts"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/kinds/backendlb"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/kinds/backendtls"
@@ -24,7 +25,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
 )
 
 // policyKinds has a line for each kind of policy.
@@ -39,7 +39,7 @@ var policyKinds = []policy.Kind{
 // Translator keeps parts of the last Result, to translate only what changed. Its methods must not be called at the same
 // time.
 type Translator struct {
-	cluster *cluster.Cluster
+	cluster *objectindex.Cluster
 	result  func() *Result
 }
 
@@ -47,14 +47,14 @@ type Translator struct {
 // its own from nothing. Package memo finds out which of them a change concerns.
 func New(o Options) *Translator {
 	// The objects, by name.
-	objects := cluster.New()
+	objects := objectindex.New()
 
 	// Which listeners of our Gateways are accepted, and how they share their ports.
 	gateways := listeners.New(objects, o.ControllerName, report.Limit(o.Limits.Listeners))
 
 	// What a backendRef stands for, and which servers that has. The two are apart so that no route depends on a Pod.
 	allBackends := backends.New(objects)
-	allServers := servers.New(objects, allBackends)
+	allServers := backendservers.New(objects, allBackends)
 
 	// What the rules of a route match, and what they do.
 	allRoutes := routes.New(objects, gateways, allBackends, routes.Limits{
@@ -78,7 +78,7 @@ func New(o Options) *Translator {
 	policyStatus := crosscheck.New(objects, attachments, allPolicies)
 
 	// The models that share an alias, but not their guards.
-	differingGuards := aliasguards.New(objects, attachments)
+	differingGuards := aliaspolicycheck.New(objects, attachments)
 
 	// The rules of each host name, with their policies, by their precedence.
 	allHosts := hosts.New(objects, gateways, attachments, allPolicies)
@@ -93,6 +93,6 @@ func New(o Options) *Translator {
 
 // Translate returns the Result of r. It depends on nothing else: a new Translator returns the same.
 func (t *Translator) Translate(r *Resources) *Result {
-	t.cluster.Update((*cluster.Objects)(r))
+	t.cluster.Update((*objectindex.Objects)(r))
 	return t.result()
 }

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -79,7 +79,7 @@ func describe(t *testing.T, r *Result) []byte {
 	}
 	for route, parents := range r.Routes {
 		name := route.NamespacedName
-		if route.Kind != cluster.HTTPRoute {
+		if route.Kind != objectindex.HTTPRoute {
 			name.Namespace = route.Kind + " " + name.Namespace
 		}
 		for _, p := range parents {

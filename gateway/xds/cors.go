@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/gateway/origins"
+	"github.com/gangway-serving/gangway/internal/gateway/corsorigins"
 )
 
 // corsFilter is the name of the HTTP filter, which has an effect only on Routes with a CorsPolicy.
@@ -31,7 +31,7 @@ func corsPolicy(c *ir.CORS) (map[string]*anypb.Any, error) {
 		policy.MaxAge = strconv.Itoa(int(c.MaxAge.Seconds()))
 	}
 	for _, origin := range c.AllowOrigins {
-		policy.AllowOriginStringMatch = append(policy.AllowOriginStringMatch, originMatch(origins.Canonical(origin)))
+		policy.AllowOriginStringMatch = append(policy.AllowOriginStringMatch, originMatch(corsorigins.Canonical(origin)))
 	}
 	packed, err := pack(policy)
 	return map[string]*anypb.Any{corsFilter: packed}, err

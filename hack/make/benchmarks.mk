@@ -51,11 +51,11 @@ bench-cold-start: need-root vllm programs build need-iproute ## Compare the time
 
 bench-autoscaling: ## Replicas and waiting under the autoscaler, an HPA and Knative, with their picture; TRACE=FILE.jsonl adds a day
 	@mkdir -p bin
-	go test -vet=off -count=1 -v ./proxy/internal/waiting/load/scaling -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
+	go test -vet=off -count=1 -v ./proxy/internal/load/autoscalingtest -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
 	go run ./e2e/pictures -load bin/timeline.txt
 
 bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds bench-routers on that trace, for Gangway alone
-	go test -vet=off -count=1 -v -run='TestRequestsFindTheirCaches|TestFirstTokens' ./proxy/internal/picking
+	go test -vet=off -count=1 -v -run='TestRequestsFindTheirCaches|TestFirstTokens' ./proxy/internal/balancer
 	@[[ -z "$(TRACE)" ]] || $(MAKE) bench-routers PART=first-token CLOCK=simulated 'ROUTERS=^Gangway$$' 'SCENARIOS=^chat(-high-load)?$$'
 	go test -vet=off -run='^$$' -bench='Pick$$' ./proxy/internal/upstream
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy

@@ -50,5 +50,5 @@ screenshot: need-root programs build need-iproute need-curl need-prometheus need
 generate: generators ## Write deepcopy functions, CRDs, roles and the API reference from the Go code
 	@hack/generate.sh
 
-download-script: hub-clients ## Pack the Python in internal/download/script for Pods
-	@internal/download/pack.sh
+download-script: hub-clients ## Pack the Python in internal/weights/download/script for Pods
+	@internal/weights/download/pack.sh

@@ -29,7 +29,7 @@ unit-go: unit-short need-prometheus ## After unit-short: its slow tests, further
 	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301
 	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=21 -seeds=580
 	$(GOTEST) -run='^TestLives$$|OrdinaryDays|Size|KeepsItsReplicas' ./proxy/internal/simulation -seed=9 -seeds=8
-	$(GOTEST) -run='HeldOutShapes|ADataPlaneOfRelease' ./proxy/internal/waiting/load/scaling ./cmd/gangway-proxy
+	$(GOTEST) -run='HeldOutShapes|ADataPlaneOfRelease' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
 	promtool test rules config/*/rules_test.yaml
 
 manual: need-assets ## The tests of envtest that compare a page of the manual with the code

@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // Amounts are quantities of resources: thousandths of a CPU, and whole units of all others.
@@ -84,9 +84,9 @@ func (a Amounts) GPUs() (sum int64) {
 // IsGPU reports whether a resource counts GPUs, or parts of them that one Pod gets.
 func IsGPU(name corev1.ResourceName) bool {
 	if class, isDRA := strings.CutPrefix(string(name), classPrefix); isDRA {
-		return devices.IsGPUClass(class)
+		return dra.IsGPUClass(class)
 	}
-	return devices.IsGPUResource(name)
+	return dra.IsGPUResource(name)
 }
 
 // isDevice reports whether a resource is an extended resource, or stands for DRA devices.

@@ -13,7 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // Cluster is the nodes, with the Pods that run on them.
@@ -29,7 +29,7 @@ type Cluster struct {
 	// released are the holders of DRA devices that Without has removed.
 	released sets.Set[*corev1.Pod]
 	// promised are the free DRA devices of each node that waiting Pods are assumed to take.
-	promised map[string][]*devices.Device
+	promised map[string][]*dra.Device
 	// Only the copy that ask returns has pools. hasUnreadClaims means that their devices may have unknown holders.
 	pools           map[corev1.ResourceName]pool
 	hasUnreadClaims bool

@@ -14,8 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/devices"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
 // This file determines who holds the devices of Dynamic Resource Allocation. dra_requests.go determines which devices a Pod can
@@ -26,13 +26,13 @@ import (
 const classPrefix = "deviceclass/"
 
 // ResourceOf returns the name under which a device is counted. As with the device plugin, each MIG profile is a resource of its own.
-func ResourceOf(d *devices.Device) corev1.ResourceName {
+func ResourceOf(d *dra.Device) corev1.ResourceName {
 	return corev1.ResourceName(strings.TrimSuffix(classPrefix+d.UsualClass()+":"+d.Profile(), ":"))
 }
 
 // DRAObjects are the objects of Dynamic Resource Allocation.
 type DRAObjects struct {
-	Catalog   *devices.Catalog
+	Catalog   *dra.Catalog
 	Claims    []resourcev1.ResourceClaim
 	Templates []resourcev1.ResourceClaimTemplate
 
@@ -51,7 +51,7 @@ type DRA struct {
 	offers    *offers
 
 	// A holder is a Pod that a claim is reserved for, or the placeholder of a claim.
-	held      map[*corev1.Pod][]*devices.Device
+	held      map[*corev1.Pod][]*dra.Device
 	holdersOn map[string][]*corev1.Pod
 	holdersOf map[*resourcev1.ResourceClaim][]*corev1.Pod
 }
@@ -61,7 +61,7 @@ func NewDRA(objects DRAObjects, pods []corev1.Pod) *DRA {
 	d := &DRA{
 		DRAObjects: objects, offers: &offers{catalog: objects.Catalog, byKey: map[string]*offer{}},
 		claims: map[types.NamespacedName]*resourcev1.ResourceClaim{}, templates: map[types.NamespacedName]*resourcev1.ResourceClaimSpec{},
-		pods: map[types.NamespacedName]*corev1.Pod{}, held: map[*corev1.Pod][]*devices.Device{},
+		pods: map[types.NamespacedName]*corev1.Pod{}, held: map[*corev1.Pod][]*dra.Device{},
 		holdersOn: map[string][]*corev1.Pod{}, holdersOf: map[*resourcev1.ResourceClaim][]*corev1.Pod{},
 	}
 	d.add(objects.Templates, objects.Claims)
@@ -178,17 +178,17 @@ func IsPlaceholder(holder *corev1.Pod) bool {
 }
 
 // allocated returns the devices that a claim holds exclusively. A device that no readable slice lists is assumed to be on the given node.
-func (d *DRA) allocated(claim *resourcev1.ResourceClaim, node string) (all []*devices.Device) {
+func (d *DRA) allocated(claim *resourcev1.ResourceClaim, node string) (all []*dra.Device) {
 	for _, result := range claim.Status.Allocation.Devices.Results {
 		if ptr.Deref(result.AdminAccess, false) {
 			continue
 		}
-		id := devices.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}
+		id := dra.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}
 		device := d.Catalog.Device(id)
 		if device == nil {
-			device = &devices.Device{ID: id, Node: node, Spec: &resourcev1.Device{Name: id.Name}}
-			if quotaUsage(&claim.Spec, devices.ClassMIG) > 0 {
-				device.Spec.Attributes = map[resourcev1.QualifiedName]resourcev1.DeviceAttribute{"type": {StringValue: new(devices.TypeMIG)}}
+			device = &dra.Device{ID: id, Node: node, Spec: &resourcev1.Device{Name: id.Name}}
+			if quotaUsage(&claim.Spec, dra.ClassMIG) > 0 {
+				device.Spec.Attributes = map[resourcev1.QualifiedName]resourcev1.DeviceAttribute{"type": {StringValue: new(dra.TypeMIG)}}
 			}
 		}
 		if device.Node != "" {
@@ -198,14 +198,14 @@ func (d *DRA) allocated(claim *resourcev1.ResourceClaim, node string) (all []*de
 	return all
 }
 
-func (d *DRA) heldOn(holder *corev1.Pod, node string) []*devices.Device {
-	return slices.DeleteFunc(slices.Clone(d.held[holder]), func(device *devices.Device) bool { return device.Node != node })
+func (d *DRA) heldOn(holder *corev1.Pod, node string) []*dra.Device {
+	return slices.DeleteFunc(slices.Clone(d.held[holder]), func(device *dra.Device) bool { return device.Node != node })
 }
 
 // Holding is the devices that a holder has on one node. Holders that share a claim have the same devices.
 type Holding struct {
 	Holder  *corev1.Pod
-	Devices []*devices.Device
+	Devices []*dra.Device
 }
 
 // Holdings returns who holds the devices of a node.
@@ -230,7 +230,7 @@ func (d *DRA) Provides(pod *corev1.Pod, resource corev1.ResourceName) bool {
 func (d *DRA) HasUnreadClaims() bool { return d != nil && d.UnreadClaims.Any }
 
 // Devices returns the catalog, which can be nil.
-func (d *DRA) Devices() *devices.Catalog {
+func (d *DRA) Devices() *dra.Catalog {
 	if d == nil {
 		return nil
 	}

@@ -16,7 +16,7 @@ import (
 	"k8s.io/dynamic-resource-allocation/structured"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
@@ -118,10 +118,10 @@ func drawClaim(r *rand.Rand) resourcev1.ResourceClaimSpec {
 	draw := func() resourcev1.ResourceClaimSpec {
 		count := int64(1 + r.IntN(5)/2)
 		return []resourcev1.ResourceClaimSpec{
-			nvidia.ClaimSpec(devices.ClassGPU, count), nvidia.ClaimSpec(devices.ClassGPU, count, ofProduct(nvidia.L4)),
-			nvidia.ClaimSpec(devices.ClassGPU, count, "device.capacity['gpu.nvidia.com'].memory.compareTo(quantity('40Gi')) >= 0"),
-			nvidia.ClaimSpec(devices.ClassMIG, count), nvidia.ClaimSpec(devices.ClassMIG, count, nvidia.Has("profile", "1g.20gb")),
-			nvidia.ClaimSpec(devices.ClassGPU, count, nvidia.Has("brand", "Nvidia")),
+			nvidia.ClaimSpec(dra.ClassGPU, count), nvidia.ClaimSpec(dra.ClassGPU, count, ofProduct(nvidia.L4)),
+			nvidia.ClaimSpec(dra.ClassGPU, count, "device.capacity['gpu.nvidia.com'].memory.compareTo(quantity('40Gi')) >= 0"),
+			nvidia.ClaimSpec(dra.ClassMIG, count), nvidia.ClaimSpec(dra.ClassMIG, count, nvidia.Has("profile", "1g.20gb")),
+			nvidia.ClaimSpec(dra.ClassGPU, count, nvidia.Has("brand", "Nvidia")),
 		}[r.IntN(6)]
 	}
 	spec := draw()
@@ -132,7 +132,7 @@ func drawClaim(r *rand.Rand) resourcev1.ResourceClaimSpec {
 	case 1:
 		request.Exactly.Tolerations = []resourcev1.DeviceToleration{{Key: "xid", Operator: resourcev1.DeviceTolerationOpExists}}
 	case 2:
-		options := slices.Concat(devices.Alternatives(request), devices.Alternatives(&draw().Devices.Requests[0]))
+		options := slices.Concat(dra.Alternatives(request), dra.Alternatives(&draw().Devices.Requests[0]))
 		options[0].Name, options[1].Name = "first", "second"
 		request.Exactly, request.FirstAvailable = nil, options
 	case 3:

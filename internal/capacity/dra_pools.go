@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
@@ -19,7 +19,7 @@ import (
 // if the Pods select H100s, a node with eight H100s offers 8 deviceclass/gpu.nvidia.com, and a node with L4s offers none.
 
 // pool has the devices that count as one resource in a question, by node.
-type pool map[string][]*devices.Device
+type pool map[string][]*dra.Device
 
 // unobtainable is a resource that no node offers. A Pod requests it if its claims have a problem.
 const unobtainable corev1.ResourceName = classPrefix
@@ -91,7 +91,7 @@ func (c *Cluster) allocationOf(claim podClaim) (node string, isAllocated bool) {
 }
 
 // candidatesOn returns the devices of a node that each request of a shape can get.
-func (sh *podShape) candidatesOn(node *Node, visit func(r deviceRequest, candidates []*devices.Device, count int64)) {
+func (sh *podShape) candidatesOn(node *Node, visit func(r deviceRequest, candidates []*dra.Device, count int64)) {
 	for i, r := range slices.Concat(sh.devices.counted, sh.devices.extended) {
 		pluginAmount := node.Status.Allocatable[r.resource]
 		if isExtended := i >= len(sh.devices.counted); isExtended && pluginAmount.Sign() > 0 {
@@ -113,7 +113,7 @@ func (c *Cluster) withPools(shapes []podShape) *Cluster {
 		node := &counted.Nodes[i]
 		hasDevices := false
 		for s := range shapes {
-			shapes[s].candidatesOn(node, func(r deviceRequest, candidates []*devices.Device, _ int64) {
+			shapes[s].candidatesOn(node, func(r deviceRequest, candidates []*dra.Device, _ int64) {
 				if len(candidates) == 0 {
 					return
 				}
@@ -140,7 +140,7 @@ func (c *Cluster) withPools(shapes []podShape) *Cluster {
 // addSurplus records what a shape needs on one node beyond its requests.
 func (c *Cluster) addSurplus(sh *podShape, index int) {
 	node, surplus := &c.Nodes[index], Amounts{}
-	sh.candidatesOn(node, func(r deviceRequest, candidates []*devices.Device, count int64) {
+	sh.candidatesOn(node, func(r deviceRequest, candidates []*dra.Device, count int64) {
 		pooled := c.pools[r.resource][node.Name]
 		switch {
 		case count > 0:
@@ -175,7 +175,7 @@ func (c *Cluster) addSurplus(sh *podShape, index int) {
 }
 
 // heldOn returns the devices of a node that are not free after some holders are released.
-func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*devices.Device {
+func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*dra.Device {
 	held := c.promised[node]
 	for _, holder := range c.DRA.holdersOn[node] {
 		if !released.Has(holder) {
@@ -186,7 +186,7 @@ func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*devices
 }
 
 // countDevices records how many devices of each pool are available on a node, excluding the held ones.
-func (c *Cluster) countDevices(node string, held []*devices.Device, into Amounts) {
+func (c *Cluster) countDevices(node string, held []*dra.Device, into Amounts) {
 	for name, p := range c.pools {
 		if len(p[node]) > 0 {
 			into[name] = c.DRA.Catalog.Available(p[node], held)
@@ -235,7 +235,7 @@ func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(
 		}
 		return
 	}
-	held := map[modelinfo.ID][]*devices.Device{}
+	held := map[modelinfo.ID][]*dra.Device{}
 	for _, holder := range c.DRA.holdersOn[node.Name] {
 		if !c.released.Has(holder) && !skip(holder) {
 			held[OwnerOf(holder)] = union(held[OwnerOf(holder)], c.DRA.held[holder])
@@ -251,13 +251,13 @@ func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(
 
 // promise reserves free devices on a node for one Pod of a shape. It prefers the devices in the pools of contested.
 func (c *Cluster) promise(sh *podShape, node *Node, contested *Cluster) {
-	sh.candidatesOn(node, func(_ deviceRequest, candidates []*devices.Device, count int64) {
-		var preferred []*devices.Device
+	sh.candidatesOn(node, func(_ deviceRequest, candidates []*dra.Device, count int64) {
+		var preferred []*dra.Device
 		for _, name := range slices.Sorted(maps.Keys(contested.pools)) {
 			preferred = union(preferred, contested.pools[name][node.Name])
 		}
 		for _, d := range union(preferred, candidates) {
-			if count > 0 && slices.Contains(candidates, d) && c.DRA.Catalog.Available([]*devices.Device{d}, c.heldOn(node.Name, c.released)) > 0 {
+			if count > 0 && slices.Contains(candidates, d) && c.DRA.Catalog.Available([]*dra.Device{d}, c.heldOn(node.Name, c.released)) > 0 {
 				c.promised[node.Name], count = append(slices.Clip(c.promised[node.Name]), d), count-1
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // This file counts ResourceClaims as pkg/quota/v1/evaluator/core/resource_claims.go of Kubernetes does. A full quota does not reject
@@ -44,7 +44,7 @@ func (d *DRA) parseClaimKey(quota *corev1.ResourceQuotaSpec, key corev1.Resource
 func quotaUsage(spec *resourcev1.ResourceClaimSpec, class string) (sum int64) {
 	for i := range spec.Devices.Requests {
 		var most int64
-		for _, alternative := range devices.Alternatives(&spec.Devices.Requests[i]) {
+		for _, alternative := range dra.Alternatives(&spec.Devices.Requests[i]) {
 			if alternative.AllocationMode == resourcev1.DeviceAllocationModeAll {
 				alternative.Count = resourcev1.AllocationResultsMaxSize
 			}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -31,7 +31,7 @@ type claimProblem struct {
 // withoutDriver records that the problem's first fix is to install the DRA driver for a class. It ignores classes that are not for
 // GPUs.
 func (p *claimProblem) withoutDriver(class string) *claimProblem {
-	if devices.IsGPUClass(class) {
+	if dra.IsGPUClass(class) {
 		p.lacksGPUDriver, p.driver = true, driverOf(class)
 	}
 	return p
@@ -46,7 +46,7 @@ const installDriver = "install or restart the vendor's DRA driver on nodes that 
 // offer is the devices that a class, some selectors and some tolerations allow.
 type offer struct {
 	resource corev1.ResourceName
-	byNode   map[string][]*devices.Device
+	byNode   map[string][]*dra.Device
 	// withTaints are the nodes with further matching devices, whose taints are not tolerated.
 	withTaints sets.Set[string]
 	// products is empty unless the request has selectors of its own.
@@ -61,7 +61,7 @@ type offer struct {
 
 // offers caches each offer, because many Pods make the same request and evaluating selectors is expensive.
 type offers struct {
-	catalog *devices.Catalog
+	catalog *dra.Catalog
 	mutex   sync.Mutex
 	byKey   map[string]*offer
 }
@@ -76,15 +76,15 @@ func (o *offers) of(r *resourcev1.DeviceSubRequest) *offer {
 	return o.byKey[key]
 }
 
-func newOffer(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest) *offer {
+func newOffer(catalog *dra.Catalog, r *resourcev1.DeviceSubRequest) *offer {
 	matches, err := catalog.Select(r.DeviceClassName, r.Selectors)
-	o := &offer{resource: commonResource(matches, r.DeviceClassName), byNode: map[string][]*devices.Device{}, withTaints: sets.New[string]()}
+	o := &offer{resource: commonResource(matches, r.DeviceClassName), byNode: map[string][]*dra.Device{}, withTaints: sets.New[string]()}
 	o.selectorFailure = catalog.SelectorFailure(r.DeviceClassName, r.Selectors)
-	isShared := func(d *devices.Device) bool { return d.Node == "" || ptr.Deref(d.Spec.AllowMultipleAllocations, false) }
+	isShared := func(d *dra.Device) bool { return d.Node == "" || ptr.Deref(d.Spec.AllowMultipleAllocations, false) }
 	switch {
 	case catalog.IsDenied:
 		o.uncounted = "DRA devices (you do not have permission to list ResourceSlices and DeviceClasses)"
-	case errors.Is(err, devices.ErrInvalidSelector):
+	case errors.Is(err, dra.ErrInvalidSelector):
 		// The API server has accepted the selector, so it uses a feature of a newer Kubernetes release.
 		o.uncounted = "DRA devices with selectors that this release cannot compile"
 	case slices.ContainsFunc(matches, isShared):
@@ -102,24 +102,24 @@ func newOffer(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest) *offer {
 		}
 	}
 	if len(r.Selectors) > 0 {
-		o.products = distinct(matches, (*devices.Device).Product)
+		o.products = distinct(matches, (*dra.Device).Product)
 	}
 	return o
 }
 
 // commonResource returns the most specific name that covers all of some devices.
-func commonResource(all []*devices.Device, class string) corev1.ResourceName {
+func commonResource(all []*dra.Device, class string) corev1.ResourceName {
 	if resources := distinct(all, ResourceOf); len(resources) == 1 {
 		return resources[0]
 	}
-	if classes := distinct(all, (*devices.Device).UsualClass); len(classes) == 1 {
+	if classes := distinct(all, (*dra.Device).UsualClass); len(classes) == 1 {
 		class = classes[0]
 	}
 	return corev1.ResourceName(classPrefix + class)
 }
 
 // distinct returns the sorted values of a property, except the empty one.
-func distinct[T ~string](all []*devices.Device, property func(*devices.Device) T) []T {
+func distinct[T ~string](all []*dra.Device, property func(*dra.Device) T) []T {
 	values := sets.New[T]()
 	for _, d := range all {
 		values.Insert(property(d))
@@ -128,11 +128,11 @@ func distinct[T ~string](all []*devices.Device, property func(*devices.Device) T
 }
 
 // explainNoDevices returns why a request cannot get any device. matches and err are the results of Catalog.Select.
-func explainNoDevices(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest, matches []*devices.Device, err error) *claimProblem {
+func explainNoDevices(catalog *dra.Catalog, r *resourcev1.DeviceSubRequest, matches []*dra.Device, err error) *claimProblem {
 	const lack, changeSelectors = "matching devices", "use a claim with other selectors"
 	inClass, _ := catalog.Select(r.DeviceClassName, nil) // err already covers a failure of the class's selectors.
 	switch {
-	case errors.Is(err, devices.ErrNoClass):
+	case errors.Is(err, dra.ErrNoClass):
 		p := newProblem("a DeviceClass", fmt.Sprintf("DeviceClass %s does not exist", r.DeviceClassName), "install the DRA driver that provides this class")
 		if others := catalog.ClassNames(); len(others) > 0 {
 			p.ways = append(p.ways, "use a claim for an existing class ("+listed(others)+")")
@@ -151,7 +151,7 @@ func explainNoDevices(catalog *devices.Catalog, r *resourcev1.DeviceSubRequest, 
 	if len(inClass) == 1 {
 		why = fmt.Sprintf("the only device of DeviceClass %s does not match the claim's selectors", r.DeviceClassName)
 	}
-	if kinds := distinct(inClass, func(d *devices.Device) string { return cmp.Or(d.Profile(), d.Product()) }); len(kinds) > 0 {
+	if kinds := distinct(inClass, func(d *dra.Device) string { return cmp.Or(d.Profile(), d.Product()) }); len(kinds) > 0 {
 		why += "; the cluster has " + listed(kinds)
 	}
 	return newProblem(lack, why, "add nodes with matching devices", changeSelectors)
@@ -172,7 +172,7 @@ type option struct {
 }
 
 // on returns the devices of a node that the request can get, and how many it needs at least. The count is 0 if the node has too few.
-func (r deviceRequest) on(node string) (candidates []*devices.Device, count int64) {
+func (r deviceRequest) on(node string) (candidates []*dra.Device, count int64) {
 	for _, o := range r.options {
 		offered := int64(len(o.byNode[node]))
 		includesTainted := o.count == 0 && o.withTaints.Has(node)
@@ -199,7 +199,7 @@ func (r deviceRequest) least() (count int64) {
 }
 
 // union returns the devices in either list. The result can share memory with an argument, so the caller must not change it.
-func union(a, b []*devices.Device) []*devices.Device {
+func union(a, b []*dra.Device) []*dra.Device {
 	if len(a) == 0 {
 		return b
 	}
@@ -305,7 +305,7 @@ func (d *DRA) needsOf(claims []podClaim) (n deviceNeeds) {
 func (n *deviceNeeds) add(offers *offers, request *resourcev1.DeviceRequest) {
 	var r deviceRequest
 	var uncounted string
-	for _, alternative := range devices.Alternatives(request) {
+	for _, alternative := range dra.Alternatives(request) {
 		o := option{offers.of(&alternative), alternative.Count}
 		if alternative.AllocationMode == resourcev1.DeviceAllocationModeAll {
 			o.count = 0

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
@@ -93,7 +93,7 @@ func TestExplainDRA(t *testing.T) {
 	)
 	const useTemplate = "replace the shared ResourceClaim with a ResourceClaimTemplate so that the Pods can use other nodes"
 	wants := func(c *draCluster, count int64, selectors ...string) *resourcev1.DeviceRequest {
-		return c.template("new", nvidia.ClaimSpec(devices.ClassGPU, count, selectors...))
+		return c.template("new", nvidia.ClaimSpec(dra.ClassGPU, count, selectors...))
 	}
 	// Each cluster has the node "small" with two L4s, and the node "large" with four H100s.
 	const failure = `the selector "device.attributes['gpu.nvidia.com'].brand == 'Nvidia'" fails on device gpu-0 of pool small: no such key: brand`
@@ -219,7 +219,7 @@ func TestExplainDRA(t *testing.T) {
 		"slices cannot be read": {
 			edit: func(c *draCluster) {
 				wants(c, 100)
-				c.unread = func(o *capacity.DRAObjects) { o.Catalog = &devices.Catalog{IsDenied: true} }
+				c.unread = func(o *capacity.DRAObjects) { o.Catalog = &dra.Catalog{IsDenied: true} }
 			},
 			want: fits + "not counted: DRA devices (you do not have permission to list ResourceSlices and DeviceClasses) | ",
 		},
@@ -256,7 +256,7 @@ func TestTheDefaultSchedulerDoesNotPreemptForDevices(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newDRACluster(nvidia.Slice("node", nvidia.L4, 2))
-			c.template("new", nvidia.ClaimSpec(devices.ClassGPU, tc.gpus))
+			c.template("new", nvidia.ClaimSpec(dra.ClassGPU, tc.gpus))
 			c.hold("low", "node", "gpu-0", "batch")
 			c.pods[0].Spec.Containers[0].Resources.Requests = resources("cpu=20")
 			pods := gang(1, "cpu=20", claiming("new"), func(pod *corev1.Pod) {
@@ -273,7 +273,7 @@ func TestAPlannedTemplateCountsAgainstNodesAndQuotas(t *testing.T) {
 	c := newDRACluster(nvidia.Slice("node", nvidia.L4, 4))
 	c.quota("gpu.nvidia.com.deviceclass.resource.k8s.io/devices=3")
 	before := c.view()
-	after := before.WithTemplates(*nvidia.Template("team", "new", nvidia.ClaimSpec(devices.ClassGPU, 2)))
+	after := before.WithTemplates(*nvidia.Template("team", "new", nvidia.ClaimSpec(dra.ClassGPU, 2)))
 	one, two := gang(1, "", claiming("new")), gang(2, "", claiming("new"))
 	if got := []string{after.Explain(one).Lack, after.Explain(two).Lack, before.Explain(one).Lack}; !slices.Equal(got, []string{"", "its quota", "a ResourceClaimTemplate"}) {
 		t.Errorf("one Pod, two Pods, and the original view lack %q", got)

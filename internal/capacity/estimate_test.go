@@ -14,7 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 const gpu = "nvidia.com/gpu"
@@ -45,7 +45,7 @@ func nodes(n int, offers string, edits ...func(*corev1.Node)) []corev1.Node {
 
 func podOf(model, limits string) corev1.Pod {
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Labels: map[string]string{naming.LabelModelServing: model}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Labels: map[string]string{podmeta.LabelModelServing: model}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: resources(limits)}}}},
 	}
 }
@@ -433,7 +433,7 @@ func TestOwnerOf(t *testing.T) {
 		{want: "pod/p"},
 		{"ReplicaSet", "web-6d4f", map[string]string{"pod-template-hash": "6d4f"}, "deployment/web"},
 		{"ReplicaSet", "web", nil, "replicaset/web"},
-		{"ReplicaSet", "chat-6d4f", map[string]string{"pod-template-hash": "6d4f", naming.LabelVLLMService: "chat"}, "vllm/chat"},
+		{"ReplicaSet", "chat-6d4f", map[string]string{"pod-template-hash": "6d4f", podmeta.LabelVLLMService: "chat"}, "vllm/chat"},
 		{"StatefulSet", "big-0", map[string]string{"leaderworkerset.sigs.k8s.io/name": "big"}, "leaderworkerset/big"},
 		{"Job", "train", nil, "job/train"},
 	} {

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // Footprint is a set of existing Pods with their requests, which are expensive to compute.
@@ -145,7 +145,7 @@ func (f *Fit) releaseDevices(p *Footprint, sign int) {
 		} else if !c.released.Has(pod) {
 			f.released.Delete(pod)
 		}
-		for _, name := range distinct(c.DRA.held[pod], func(d *devices.Device) string { return d.Node }) {
+		for _, name := range distinct(c.DRA.held[pod], func(d *dra.Device) string { return d.Node }) {
 			node, exists := f.indexOf[name]
 			if !exists {
 				continue

@@ -9,7 +9,7 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // UnhealthyDevices returns a sentence for each sign of a failure in a running Pod's devices, or in devices of the same type on its
@@ -26,7 +26,7 @@ func UnhealthyDevices(resources *DRA, node *corev1.Node, pod *corev1.Pod) (sente
 	}
 	// Without the feature gate ResourceHealthStatus, only the node and its ResourceSlices show such a device.
 	for _, name := range Requests(pod).names() {
-		if units := unhealthyUnits(node, name); units > 0 && isDevice(name) && !devices.Replaces(resources.Devices(), node.Name, name) {
+		if units := unhealthyUnits(node, name); units > 0 && isDevice(name) && !dra.Replaces(resources.Devices(), node.Name, name) {
 			installed := node.Status.Capacity[name]
 			sentences = append(sentences, fmt.Sprintf("the node reports %d of its %d %s as unhealthy", units, installed.Value(), name))
 		}
@@ -65,7 +65,7 @@ func (d *DRA) allocationsOf(pod *corev1.Pod) (results []resourcev1.DeviceRequest
 // faultsOfAllocation describes the failures of an allocated device and of the driver's other devices on the node. A DRA driver reports
 // a failed device by tainting it, or by withdrawing it from the ResourceSlice.
 func (d *DRA) faultsOfAllocation(result resourcev1.DeviceRequestAllocationResult, node, pod string) (sentences []string) {
-	if d.Catalog.Device(devices.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}) == nil {
+	if d.Catalog.Device(dra.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}) == nil {
 		sentences = append(sentences, fmt.Sprintf("the DRA driver %s no longer offers device %s of Pod %s", result.Driver, result.Device, pod))
 	}
 	for _, device := range d.Catalog.OnNode(node) {
@@ -93,7 +93,7 @@ func ContestedResource(resources *DRA, node *corev1.Node, pods []*corev1.Pod) co
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(inUse)) {
-		if inUse[name] > 0 && devices.Replaces(resources.Catalog, node.Name, name) {
+		if inUse[name] > 0 && dra.Replaces(resources.Catalog, node.Name, name) {
 			return name
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // limited is a node with 8 GPUs, on which the model old has a Pod with 1 GPU. The model new asks for the same.
@@ -47,8 +47,8 @@ func (l *limited) quotaForClass(operator corev1.ScopeSelectorOperator, values ..
 func (l *limited) queue(capability string) *capacity.Gang {
 	l.Queues = []capacity.Queue{{Name: "research", Descendants: []string{"child"}, Capability: resources(capability)}}
 	l.Gangs = []capacity.Gang{{NamespacedName: types.NamespacedName{Namespace: "team", Name: "old"}, Queue: "research", IsAdmitted: true, FollowsPods: true}}
-	l.old.Spec.SchedulerName, l.old.Annotations = "volcano", map[string]string{naming.AnnotationGroupName: "old"}
-	l.asked.Spec.SchedulerName, l.asked.Annotations = "volcano", map[string]string{naming.AnnotationQueue: "research"}
+	l.old.Spec.SchedulerName, l.old.Annotations = "volcano", map[string]string{podmeta.AnnotationGroupName: "old"}
+	l.asked.Spec.SchedulerName, l.asked.Annotations = "volcano", map[string]string{podmeta.AnnotationQueue: "research"}
 	return &l.Gangs[0]
 }
 

@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -35,7 +35,7 @@ func (c *Cluster) gpuNodesOf(q fitQuery, s *Shortage) (found gpuNodes) {
 	if !IsGPU(resource) {
 		return found
 	}
-	isOnlyForPlugin := devices.DriverFor(resource) != "" && catalog.ClassFor(resource) == nil
+	isOnlyForPlugin := dra.DriverFor(resource) != "" && catalog.ClassFor(resource) == nil
 	found.mayUseDRA = isOnlyForPlugin && catalog != nil && catalog.IsDenied
 	class, isClaimed := strings.CutPrefix(string(resource), classPrefix)
 	class, _, _ = strings.Cut(class, ":")
@@ -44,7 +44,7 @@ func (c *Cluster) gpuNodesOf(q fitQuery, s *Shortage) (found gpuNodes) {
 		mayUse := func(sh podShape) bool { return sh.requests[resource] > 0 && sh.barriers[i] == Barrier{} }
 		hasTaints := func(sh podShape) bool { return mayUse(sh) && sh.devices.lacksTolerationOn(node.Name) }
 		switch {
-		case isOnlyForPlugin && node.Allocatable[resource] == 0 && devices.Replaces(catalog, node.Name, resource):
+		case isOnlyForPlugin && node.Allocatable[resource] == 0 && dra.Replaces(catalog, node.Name, resource):
 			// A node can lose the labels that the Pods select along with its device plugin.
 			if s.Cause == NoResource || slices.ContainsFunc(q.shapes, mayUse) {
 				found.withDRA = append(found.withDRA, node.Name)
@@ -53,8 +53,8 @@ func (c *Cluster) gpuNodesOf(q fitQuery, s *Shortage) (found gpuNodes) {
 		case unhealthyUnits(node.Node, resource) > 0, slices.ContainsFunc(q.shapes, hasTaints):
 			found.unhealthy = append(found.unhealthy, node.Name)
 		case !isClaimed:
-		case len(catalog.OnNode(node.Name)) == 0 && devices.PluginResource(node.Node, driverOf(class)) != "":
-			found.withPlugin, found.pluginResource = append(found.withPlugin, node.Name), devices.PluginResource(node.Node, driverOf(class))
+		case len(catalog.OnNode(node.Name)) == 0 && dra.PluginResource(node.Node, driverOf(class)) != "":
+			found.withPlugin, found.pluginResource = append(found.withPlugin, node.Name), dra.PluginResource(node.Node, driverOf(class))
 		case s.Cause == Excluded && len(s.matching) == 0:
 			found.withoutDevices = append(found.withoutDevices, node.Name)
 		}
@@ -130,7 +130,7 @@ func (c *Cluster) withPluginNodes(p *claimProblem, requests Amounts) *claimProbl
 	}
 	for i := range c.Nodes {
 		for _, name := range slices.Sorted(maps.Keys(c.Nodes[i].Allocatable)) {
-			if driver := devices.DriverFor(name); driver != "" && requests[name] == 0 && (p.driver == "" || p.driver == driver) {
+			if driver := dra.DriverFor(name); driver != "" && requests[name] == 0 && (p.driver == "" || p.driver == driver) {
 				corrected := *p
 				corrected.ways = slices.Concat([]string{
 					useLimit(name),

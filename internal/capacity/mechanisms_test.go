@@ -12,7 +12,7 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
@@ -35,7 +35,7 @@ func TestAdviceNeverStartsBothMechanismsOnANode(t *testing.T) {
 		"the other nodes are too few":        {func(c *draCluster) { addPluginNode(c, 1) }, withLimit, "node dra are offered through DRA", "device plugin"},
 		"another vendor uses DRA":            {func(c *draCluster) { c.Slices[0].Spec.Driver = "gpu.amd.com" }, withLimit, startPlugin, "DRA"},
 		"ResourceSlices cannot be read": {func(c *draCluster) {
-			c.unread = func(o *capacity.DRAObjects) { o.Catalog = &devices.Catalog{IsDenied: true} }
+			c.unread = func(o *capacity.DRAObjects) { o.Catalog = &dra.Catalog{IsDenied: true} }
 		}, withLimit, "unless they use DRA", useClaim},
 		"the node has moved to the plugin": {func(c *draCluster) {
 			c.Slices = nil
@@ -57,7 +57,7 @@ func TestAdviceNeverStartsBothMechanismsOnANode(t *testing.T) {
 			c.nodes = append(c.nodes, nodes(1, "", inPool("own"), func(n *corev1.Node) { n.Name = "down" })...)
 		}, gang(1, "", claiming("new"), forPool("own")), "too few matching DRA devices are offered on node down", "device plugin"},
 		"a GPU of the selected pool is withdrawn": {func(c *draCluster) {
-			c.template("two", nvidia.ClaimSpec(devices.ClassGPU, 2))
+			c.template("two", nvidia.ClaimSpec(dra.ClassGPU, 2))
 			c.Slices = append(c.Slices, *nvidia.Slice("own", nvidia.L4, 1))
 			c.nodes = append(c.nodes, nodes(1, "", inPool("own"), func(n *corev1.Node) { n.Name = "own" })...)
 		}, gang(1, "", claiming("two"), forPool("own")), "check the GPUs and the DRA driver on node own", "device plugin"},
@@ -69,7 +69,7 @@ func TestAdviceNeverStartsBothMechanismsOnANode(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newDRACluster(nvidia.Slice("dra", nvidia.L4, 2))
-			c.template("new", nvidia.ClaimSpec(devices.ClassGPU, 1))
+			c.template("new", nvidia.ClaimSpec(dra.ClassGPU, 1))
 			c.Classes[0].Spec.ExtendedResourceName = nil // Before Kubernetes 1.36, DRA does not satisfy a limit by default.
 			tc.edit(c)
 			if got := inWords(c.view().Explain(tc.pods)); !strings.Contains(got, tc.want) || strings.Contains(got, tc.absent) {

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // Move describes the deletion of some Pods in order to recreate them on other nodes.
@@ -87,7 +87,7 @@ func (c *Cluster) couldTakeNodesOf(pods, rivals []*corev1.Pod) bool {
 
 // placeInTheWay assumes the worst of the scheduler: each rival goes to a node that one of the Pods could use, if it fits there.
 func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
-	c.promised = map[string][]*devices.Device{}
+	c.promised = map[string][]*dra.Device{}
 	for _, pod := range rivals {
 		contested, q := c.ask(pods)
 		_, rival := c.ask([]*corev1.Pod{pod})

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 func TestRoomToMove(t *testing.T) {
@@ -21,7 +21,7 @@ func TestRoomToMove(t *testing.T) {
 	}
 	onlyFirstNode := func(pod *corev1.Pod) { pod.Spec.NodeSelector = map[string]string{corev1.LabelHostname: "node-0"} }
 	gated := func(pod *corev1.Pod) { pod.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: "kueue"}} }
-	inQueue := func(pod *corev1.Pod) { pod.Spec.SchedulerName = naming.SchedulerVolcano }
+	inQueue := func(pod *corev1.Pod) { pod.Spec.SchedulerName = podmeta.SchedulerVolcano }
 	withClaim := func(pod *corev1.Pod) {
 		pod.Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}
 	}
@@ -81,7 +81,7 @@ func TestRoomToMove(t *testing.T) {
 			}
 			if !tc.isPartial {
 				var summary capacity.Summary
-				pods[0].Labels = map[string]string{naming.LabelModelServing: "chat"}
+				pods[0].Labels = map[string]string{podmeta.LabelModelServing: "chat"}
 				for i := range pods {
 					summary.Add(&pods[i])
 				}

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // labelLeaderWorkerSet is on the Pods of a LeaderWorkerSet, which has a StatefulSet for each of its groups.
@@ -19,7 +19,7 @@ const labelLeaderWorkerSet = "leaderworkerset.sigs.k8s.io/name"
 // OwnerOf returns the object that a user would scale or delete to remove a Pod, as far as the Pod itself tells.
 func OwnerOf(pod *corev1.Pod) modelinfo.ID {
 	for _, top := range [...]struct{ label, kind string }{
-		{naming.LabelModelServing, modelinfo.ModelServing}, {naming.LabelVLLMService, modelinfo.VLLMService}, {labelLeaderWorkerSet, "leaderworkerset"},
+		{podmeta.LabelModelServing, modelinfo.ModelServing}, {podmeta.LabelVLLMService, modelinfo.VLLMService}, {labelLeaderWorkerSet, "leaderworkerset"},
 	} {
 		if name := pod.Labels[top.label]; name != "" {
 			return modelinfo.ID{Namespace: pod.Namespace, Kind: top.kind, Name: name}

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // This file counts queues as Volcano's plugins proportion and capacity do. A queue counts the Pods that have nodes and are
@@ -42,10 +42,10 @@ type Gang struct {
 	FollowsPods bool
 }
 
-func usesVolcano(pod *corev1.Pod) bool { return pod.Spec.SchedulerName == naming.SchedulerVolcano }
+func usesVolcano(pod *corev1.Pod) bool { return pod.Spec.SchedulerName == podmeta.SchedulerVolcano }
 
 func gangName(pod *corev1.Pod) types.NamespacedName {
-	return types.NamespacedName{Namespace: pod.Namespace, Name: pod.Annotations[naming.AnnotationGroupName]}
+	return types.NamespacedName{Namespace: pod.Namespace, Name: pod.Annotations[podmeta.AnnotationGroupName]}
 }
 
 func (r *Rules) queueLimits(pods []corev1.Pod) (limits []limit) {
@@ -54,7 +54,7 @@ func (r *Rules) queueLimits(pods []corev1.Pod) (limits []limit) {
 		gangs[g.NamespacedName] = g
 	}
 	queueOf := func(pod *corev1.Pod) string {
-		return cmp.Or(gangs[gangName(pod)].Queue, pod.Annotations[naming.AnnotationQueue], r.QueueOfNamespace[pod.Namespace], defaultQueue)
+		return cmp.Or(gangs[gangName(pod)].Queue, pod.Annotations[podmeta.AnnotationQueue], r.QueueOfNamespace[pod.Namespace], defaultQueue)
 	}
 	for i := range r.Queues {
 		queue := &r.Queues[i]

@@ -4,8 +4,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Summary collects just enough about the Pods of a cluster for HasRoomToMove. Most Pods only add to a total for their node, so
@@ -17,7 +17,7 @@ type Summary struct {
 
 // Add counts an existing Pod. It keeps the Pod only if the Pod may take a node, may move, or affects a queue or a DRA resource.
 func (s *Summary) Add(pod *corev1.Pod) {
-	isNeeded := pod.Labels[naming.LabelModelServing] != "" || usesVolcano(pod) || podstate.UsesClaims(pod)
+	isNeeded := pod.Labels[podmeta.LabelModelServing] != "" || usesVolcano(pod) || podstate.UsesClaims(pod)
 	switch {
 	case isNeeded || IsWaiting(pod):
 		s.pods = append(s.pods, schedulingFields(pod))
@@ -65,7 +65,7 @@ func schedulingFields(pod *corev1.Pod) corev1.Pod {
 	}
 	if usesVolcano(pod) {
 		small.Annotations = map[string]string{
-			naming.AnnotationGroupName: pod.Annotations[naming.AnnotationGroupName], naming.AnnotationQueue: pod.Annotations[naming.AnnotationQueue],
+			podmeta.AnnotationGroupName: pod.Annotations[podmeta.AnnotationGroupName], podmeta.AnnotationQueue: pod.Annotations[podmeta.AnnotationQueue],
 		}
 	}
 	if IsWaiting(pod) || hasAffinityToOtherNamespaces(pod) {

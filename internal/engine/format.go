@@ -3,7 +3,7 @@ package engine
 import (
 	"slices"
 
-	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // WeightsFormat returns the copy of the weights that the server wants, if a repository has Mistral's beside the usual one.

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
@@ -90,7 +90,7 @@ func (s *Server) Layout() Layout {
 
 // GPUs returns those that the server's container requests. It returns 0 if it has none, or if they cannot be counted.
 func (s *Server) GPUs() (resource corev1.ResourceName, gpus int) {
-	for _, name := range devices.WholeGPUResources {
+	for _, name := range dra.WholeGPUResources {
 		if limit := s.Container().Resources.Limits[name]; limit.Sign() > 0 && !s.HasUncountedDevices() {
 			return name, int(limit.Value())
 		}

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // The flags with which all engines are told where to listen.
@@ -81,7 +81,7 @@ func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 	if len(own) == 0 && newest.hasNamedPort && s.isStartedLike(newest) {
 		return wanted // The edit has only declared the port that the route already had.
 	}
-	return cmp.Or(s.firstPort(), naming.DefaultPort)
+	return cmp.Or(s.firstPort(), podmeta.DefaultPort)
 }
 
 // isStartedLike reports whether two servers have the same command line and variables.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // An engine with data parallelism has several ranks, each with a cache and a queue of its own. This file says how requests reach
@@ -100,7 +100,7 @@ func (s *Server) ReplicaPorts() int {
 
 // groupSize returns the number of Pods in the role replica. A Pod that is read alone has it as a variable too.
 func (c call) groupSize() int {
-	return max(1, commandline.Number(c.arguments.Variable(naming.EnvGroupSize)))
+	return max(1, commandline.Number(c.arguments.Variable(podmeta.EnvGroupSize)))
 }
 
 // SupervisorPort returns where a Pod with a PortForEachRank reports the health of all of them. It is 0 for other Pods, and if it is

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -29,7 +29,7 @@ func Reduce(pod *corev1.PodSpec) corev1.PodSpec {
 		own.Env = []corev1.EnvVar{{Name: s.Engine.adapterVariables[0], Value: "1"}}
 	}
 	if s.Ranks().AreOnWorkers() {
-		own.Env = append(own.Env, corev1.EnvVar{Name: naming.EnvGroupSize, Value: strconv.Itoa(s.call.groupSize())})
+		own.Env = append(own.Env, corev1.EnvVar{Name: podmeta.EnvGroupSize, Value: strconv.Itoa(s.call.groupSize())})
 	}
 	own.Name, own.Ports = s.Engine.Name, numbersAndNames(s.Container().Ports)
 	reduced.Containers = slices.Concat(onlyPorts(pod.Containers[:s.Index]), []corev1.Container{own}, onlyPorts(pod.Containers[s.Index+1:]))

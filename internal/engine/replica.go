@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -130,10 +130,10 @@ func (r Replica) nodeFault() *RankProblem {
 		case isComplete && hasNodes && nodes != r.Pods:
 			return &RankProblem{
 				Pod: i, Nodes: nodes, Problem: fmt.Sprintf("%s is %d, but the replica has %s", e.NodesFlag[0], nodes, words.Count(r.Pods, "Pod")),
-				Fix: r.passOrRemove(e.NodesFlag[0], naming.EnvGroupSize),
+				Fix: r.passOrRemove(e.NodesFlag[0], podmeta.EnvGroupSize),
 			}
 		case isComplete && hasRank && rank != i:
-			return &RankProblem{Pod: i, Problem: wrongRank(e.RankFlag[0], rank, i, i), Fix: r.passOrRemove(e.RankFlag[0], naming.EnvWorkerIndex)}
+			return &RankProblem{Pod: i, Problem: wrongRank(e.RankFlag[0], rank, i, i), Fix: r.passOrRemove(e.RankFlag[0], podmeta.EnvWorkerIndex)}
 		case hasNodes && hasRank && (rank < 0 || rank >= nodes):
 			return &RankProblem{Problem: fmt.Sprintf("%s is %d", e.RankFlag[0], rank), Fix: fmt.Sprintf("use a number from 0 to %d", nodes-1)}
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // These flags can name another repository than the model, as can the adapterFlag of each engine.

@@ -8,7 +8,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
@@ -84,7 +84,7 @@ func (s *Server) Behind(entry *Server) *Server {
 func (s *Server) started() corev1.Container {
 	var known []corev1.EnvVar
 	if s.Pods > 0 {
-		known = append(known, corev1.EnvVar{Name: naming.EnvGroupSize, Value: strconv.Itoa(s.Pods)})
+		known = append(known, corev1.EnvVar{Name: podmeta.EnvGroupSize, Value: strconv.Itoa(s.Pods)})
 	}
 	if s.ModelPath != "" {
 		known = append(known, corev1.EnvVar{Name: weightsmount.EnvModelPath, Value: s.ModelPath})

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // This file says what a server needs in its place. The plugin of its engine adds what the user has not written.
@@ -54,8 +54,8 @@ func Reference(variable string) string { return "$(" + variable + ")" }
 func (s *Server) Settings() (settings []Setting) {
 	if s.JoinsPods() {
 		settings = []Setting{
-			{s.Engine.NodesFlag, []string{Reference(naming.EnvGroupSize)}, PerReplica},
-			{s.Engine.RankFlag, []string{Reference(naming.EnvWorkerIndex)}, PerReplica},
+			{s.Engine.NodesFlag, []string{Reference(podmeta.EnvGroupSize)}, PerReplica},
+			{s.Engine.RankFlag, []string{Reference(podmeta.EnvWorkerIndex)}, PerReplica},
 		}
 	}
 	return append(settings, s.Engine.settings(s)...)

@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -140,7 +140,7 @@ func sglangSize(c commandline.Command) demand.Size {
 func sglangSettings(s *Server) (settings []Setting) {
 	if s.JoinsPods() {
 		// SGLang itself waits until the name resolves.
-		address := Setting{s.Engine.joinFlag, []string{Reference(naming.EnvEntryAddress) + ":20000"}, PerReplica}
+		address := Setting{s.Engine.joinFlag, []string{Reference(podmeta.EnvEntryAddress) + ":20000"}, PerReplica}
 		settings = append(settings, address, NewSetting(Optional, "--dist-timeout", joinSeconds))
 	}
 	settings = append(settings,

@@ -13,9 +13,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -28,7 +28,7 @@ var VLLM = &Engine{
 	routerNames:         []string{"vllm-router"},
 	officialImage:       vllmOfficialImage,
 	Protocol:            workloadv1alpha1.ProtocolVLLM,
-	DefaultPort:         naming.DefaultPort,
+	DefaultPort:         podmeta.DefaultPort,
 	MaxNames:            math.MaxInt,
 	DTypes:              []string{"auto", "bfloat16", "float16", "float32", "half", "float"},
 	ProbeTimeoutSeconds: ProbeTimeoutSeconds,
@@ -259,7 +259,7 @@ func vllmShutdownSeconds(s *Server) int64 {
 
 func vllmSettings(s *Server) (settings []Setting) {
 	if s.JoinsPods() {
-		settings = append(settings, NewSetting(PerReplica, vllmJoinFlag, Reference(naming.EnvEntryAddress)))
+		settings = append(settings, NewSetting(PerReplica, vllmJoinFlag, Reference(podmeta.EnvEntryAddress)))
 		if s.IsHeadless {
 			settings = append(settings, NewSetting(PerReplica, headlessFlag))
 		}
@@ -363,7 +363,7 @@ func vllmUnusedRDMA(s *Server) string {
 }
 
 // waitForEntry runs the words that follow it once the entry Pod has an address. They never become part of the script.
-var waitForEntry = []string{"sh", "-c", `until getent hosts "$` + naming.EnvEntryAddress + `"; do sleep 2; done; exec "$@"`, "wait-for-entry"}
+var waitForEntry = []string{"sh", "-c", `until getent hosts "$` + podmeta.EnvEntryAddress + `"; do sleep 2; done; exec "$@"`, "wait-for-entry"}
 
 func completeVLLM(s *Server, c *corev1.Container) {
 	if s.Phase != "" {

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // This file has vLLM's data parallelism. Only flags count: its variables VLLM_DP_SIZE and VLLM_DP_RANK are for offline inference.
@@ -85,7 +85,7 @@ func vllmWrittenRanks(c call) Ranks {
 		r.Count = size / nodes
 	}
 	// Scripts compute the first rank where nobody here can read it, but they count the Pods in order, as vLLM itself does.
-	node := cmp.Or(c.number(0, vllmNodeRank...), commandline.Number(c.arguments.Variable(naming.EnvWorkerIndex)))
+	node := cmp.Or(c.number(0, vllmNodeRank...), commandline.Number(c.arguments.Variable(podmeta.EnvWorkerIndex)))
 	r.First = cmp.Or(c.number(0, vllmOwnRank...), c.number(0, vllmStartRank...), node*max(1, r.Count))
 	return r
 }

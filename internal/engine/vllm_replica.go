@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -152,6 +152,6 @@ func vllmFirstRankFix(r Replica, flag string, pod, first int) string {
 	if pod == 0 || r.Pods == 2 {
 		return fmt.Sprintf("pass %s=%d in %s", flag, first, podName(pod))
 	}
-	return fmt.Sprintf("pass %s=%s %s=%s %s=%s in every Pod", vllmNodes[0], Reference(naming.EnvGroupSize),
-		vllmNodeRank[0], Reference(naming.EnvWorkerIndex), vllmJoinFlag, Reference(naming.EnvEntryAddress))
+	return fmt.Sprintf("pass %s=%s %s=%s %s=%s in every Pod", vllmNodes[0], Reference(podmeta.EnvGroupSize),
+		vllmNodeRank[0], Reference(podmeta.EnvWorkerIndex), vllmJoinFlag, Reference(podmeta.EnvEntryAddress))
 }

@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Template is what the gangs of the ServingGroups of one revision have in common.
@@ -110,11 +110,11 @@ type Place struct {
 
 // Metadata returns what all gangs of a ServingGroup have.
 func Metadata(ms *workloadv1alpha1.ModelServing, revision, group, name string) metav1.ObjectMeta {
-	labels := map[string]string{naming.LabelModelServing: ms.Name, naming.LabelGroup: group}
+	labels := map[string]string{podmeta.LabelModelServing: ms.Name, podmeta.LabelGroup: group}
 	if revision != "" {
-		labels[naming.LabelRevision] = revision
+		labels[podmeta.LabelRevision] = revision
 	}
-	return metav1.ObjectMeta{Name: name, Namespace: ms.Namespace, Labels: labels, OwnerReferences: []metav1.OwnerReference{naming.OwnerReference(ms)}}
+	return metav1.ObjectMeta{Name: name, Namespace: ms.Namespace, Labels: labels, OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)}}
 }
 
 // Merge returns labels or annotations with the desired ones. It changes current.

@@ -10,7 +10,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // ID names a model. Where GPUs are counted, it also names what runs the Pods of another tool, such as a Job.
@@ -29,8 +29,8 @@ const (
 
 // kinds says how the objects of a cluster refer to each kind of model.
 var kinds = map[string]struct{ group, apiKind, podLabel string }{
-	ModelServing: {workloadv1alpha1.GroupName, workloadv1alpha1.ModelServingKind, naming.LabelModelServing},
-	VLLMService:  {aiinfrav1alpha1.GroupName, aiinfrav1alpha1.VLLMServiceKind, naming.LabelVLLMService},
+	ModelServing: {workloadv1alpha1.GroupName, workloadv1alpha1.ModelServingKind, podmeta.LabelModelServing},
+	VLLMService:  {aiinfrav1alpha1.GroupName, aiinfrav1alpha1.VLLMServiceKind, podmeta.LabelVLLMService},
 }
 
 // NewID takes the kind as a manifest spells it, such as "ModelServing". A kind that is no model keeps its spelling.

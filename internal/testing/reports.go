@@ -5,12 +5,12 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // ReportedRoute returns as much of the HTTPRoute of a model as it takes to carry a report of Gangway's own Gateway.
-func ReportedRoute(ms *workloadv1alpha1.ModelServing, report *servers.Report) *gatewayv1.HTTPRoute {
+func ReportedRoute(ms *workloadv1alpha1.ModelServing, report *podreport.Report) *gatewayv1.HTTPRoute {
 	route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{
 		Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name), OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
 	}}

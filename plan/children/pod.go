@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -73,7 +73,7 @@ func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash st
 		delete(pod.Labels, key)
 	}
 	for _, key := range append(names.ReservedAnnotations(),
-		names.AnnotationDrainHook, names.AnnotationServedUntil, servers.AnnotationStandby, names.AnnotationInPlaceUpdate) {
+		names.AnnotationDrainHook, names.AnnotationServedUntil, podreport.AnnotationStandby, names.AnnotationInPlaceUpdate) {
 		delete(pod.Annotations, key)
 	}
 	identity.set(pod)

@@ -5,7 +5,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
 
 // addSideChannel tells vLLM's connector the address of its Pod, which it passes on in a hand-over. Its default is localhost.

@@ -6,9 +6,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/internal/loranames"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -23,19 +23,19 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 	if spec.ClaimName != "" && ms.Spec.Weights != nil {
 		spec.Image = ms.Spec.Weights.Image // With a claim, the image is no part of the revision.
 	}
-	if slices.Contains(weightsfetch.RolesWithoutFiles(t.Roles, &spec), id.Role) {
+	if slices.Contains(initcontainer.RolesWithoutFiles(t.Roles, &spec), id.Role) {
 		if spec.ClaimName == "" {
 			return
 		}
 		spec.Additional = nil // The init container for the links would pull the engine's image onto the node of a router.
 	}
 	files := weightsmount.Files{Spec: &spec, Namespace: ms.Namespace, Commit: t.Commit, Format: t.Choice.Found, Additional: t.Choice.Additional}
-	weightsfetch.AddWeights(&pod.Spec, files, engine.Read(weightsfetch.EnginePod(t.Roles)).Container().Image)
+	initcontainer.AddWeights(&pod.Spec, files, engine.Read(initcontainer.EnginePod(t.Roles)).Container().Image)
 	// A revision of Gangway 0.4.0 has no Choice, and its Pods stay as they were.
 	if t.Choice != (weightsmount.Choice{}) {
-		scripts := weightsfetch.Scripts{DownloadImage: spec.Image, UseShell: !t.Choice.WithoutShell}
+		scripts := initcontainer.Scripts{DownloadImage: spec.Image, UseShell: !t.Choice.WithoutShell}
 		if t.Choice.WithoutShell {
-			weightsfetch.AddHubAccess(weightsfetch.Of(&pod.Spec), &pod.Spec, t.Weights.SecretName)
+			initcontainer.AddHubAccess(initcontainer.Of(&pod.Spec), &pod.Spec, t.Weights.SecretName)
 		}
 		compilecache.SeparateNodes(&pod.Spec, t.Weights.Model, scripts)
 		loranames.AcceptBoth(&pod.Spec, t.Weights.Model, scripts)

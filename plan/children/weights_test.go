@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -31,7 +31,7 @@ spec:
 	got := map[children.PodID]string{}
 	for _, id := range []children.PodID{{Role: "proxy"}, {Role: "tokenizer"}, {Role: "server"}, {Role: "server", Index: 1}} {
 		pod := children.Pod(ms, revision.TemplateOf(ms), "hash", id)
-		if fetch := weightsfetch.Of(&pod.Spec); fetch != nil {
+		if fetch := initcontainer.Of(&pod.Spec); fetch != nil {
 			got[id] = fetch.Image + " with " + fetch.EnvFrom[0].SecretRef.Name
 		}
 		if from := pod.Spec.Containers[0].EnvFrom; from != nil {

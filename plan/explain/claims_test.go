@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
@@ -88,7 +88,7 @@ func TestAPodWithoutItsClaim(t *testing.T) {
 				pod.Spec.NodeName, pod.Status, pod.CreationTimestamp.Time = "", corev1.PodStatus{Phase: corev1.PodPending}, f.Now.Add(-age)
 				objects := nvidia.Objects{Classes: nvidia.Classes()}
 				objects.Slices = append(objects.Slices, *nvidia.Slice("node", nvidia.L4, 2))
-				objects.Templates = append(objects.Templates, *nvidia.Template(pod.Namespace, "gpus", nvidia.ClaimSpec(devices.ClassGPU, 2)))
+				objects.Templates = append(objects.Templates, *nvidia.Template(pod.Namespace, "gpus", nvidia.ClaimSpec(dra.ClassGPU, 2)))
 				node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
 				node.Status.Allocatable = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")}
 				quota := corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: "team"}}

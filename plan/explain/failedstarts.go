@@ -11,12 +11,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/pod/exitlog"
 	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/internal/badnodemoves"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/moves"
-	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/swapstartup"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -37,7 +37,7 @@ func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 	findings := x.nodeFindings(pods)
 	for _, pod := range sorted(pods) {
 		p := &state.Pod{Pod: pod}
-		failures := start.EngineFailures([]*state.Pod{p})
+		failures := swapstartup.EngineFailures([]*state.Pod{p})
 		if len(failures) > 0 && !p.IsFinished() && anyHasServed(all, pod, appsv1.DefaultDeploymentUniqueLabelKey) {
 			findings = append(findings, failingNode(failures[0]))
 		}
@@ -57,11 +57,11 @@ func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 // A revision that has never served is left to nodeOfUnproven.
 func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	record := x.failedStartsOf(r)
-	findings, failures := x.pastMoves(&record), start.EngineFailures(r.Pods)
+	findings, failures := x.pastMoves(&record), swapstartup.EngineFailures(r.Pods)
 	if len(failures) == 0 || !x.mayBeTheNode(r, &record) {
 		return findings
 	}
-	failure := moves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures)
+	failure := badnodemoves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures)
 	f, blamesNode := failingNode(failure), !exitlog.IsUnrelatedToNode(errorOf(failure))
 	moveIt := "moves " + unit(r.ID) + " of " + r.Group.Name + " to another node"
 	switch {
@@ -92,9 +92,9 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 }
 
 // swapToOtherNode says when model swapping finds another node for a model that has no serving replica.
-func (x *explanation) swapToOtherNode(failure start.EngineFailure) []string {
+func (x *explanation) swapToOtherNode(failure swapstartup.EngineFailure) []string {
 	isExhausted := func(r workloadv1alpha1.FailedStartsStatus) bool {
-		return len(moves.Nodes(r.Moves)) >= modelinfo.MaxMoves
+		return len(badnodemoves.Nodes(r.Moves)) >= modelinfo.MaxMoves
 	}
 	mayMove := modelinfo.LeavesFailingNodes(&x.ms.Spec) && !slices.ContainsFunc(x.ms.Status.FailedStarts, isExhausted)
 	isSwappableAndDown := modelinfo.UsesSwapping(x.snapshot.Route.ScaleToZero) && x.plan.Status.ServingReplicas == 0
@@ -138,17 +138,19 @@ func (x *explanation) failedStartsOf(r *state.Replica) workloadv1alpha1.FailedSt
 // nodeOfUnproven names the node of the role replicas that do not move because their revision has never served. The revision is
 // the likelier cause, so this finding belongs after the advice to read the logs, and is left out if several nodes fail.
 func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
-	var suspects []start.EngineFailure
+	var suspects []swapstartup.EngineFailure
 	for _, r := range replicas {
 		record := x.failedStartsOf(r)
 		if record.State != workloadv1alpha1.ReasonRevisionUnproven && !x.isPartlyProven(r, &record) {
 			continue
 		}
-		if failures := start.EngineFailures(r.Pods); len(failures) > 0 {
-			suspects = append(suspects, moves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures))
+		if failures := swapstartup.EngineFailures(r.Pods); len(failures) > 0 {
+			suspects = append(suspects, badnodemoves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures))
 		}
 	}
-	isElsewhere := func(other start.EngineFailure) bool { return other.Pod.Spec.NodeName != suspects[0].Pod.Spec.NodeName }
+	isElsewhere := func(other swapstartup.EngineFailure) bool {
+		return other.Pod.Spec.NodeName != suspects[0].Pod.Spec.NodeName
+	}
 	if len(suspects) == 0 || slices.ContainsFunc(suspects, isElsewhere) || exitlog.IsUnrelatedToNode(errorOf(suspects[0])) {
 		return nil
 	}
@@ -182,7 +184,7 @@ func (x *explanation) mayBeTheNode(r *state.Replica, record *workloadv1alpha1.Fa
 	return servedLast || anyHasServed(x.snapshot.Pods, r.Pods[0].Pod, names.LabelRevision, names.LabelRole, names.LabelEntry)
 }
 
-func failingNode(failure start.EngineFailure) Finding {
+func failingNode(failure swapstartup.EngineFailure) Finding {
 	pod, node := failure.Pod, failure.Pod.Spec.NodeName
 	return Finding{
 		Subject: "Node", Names: []string{node}, State: "failed startups",
@@ -195,7 +197,7 @@ func failingNode(failure start.EngineFailure) Finding {
 }
 
 // errorOf returns why an engine fails. If a Secret or ConfigMap has gone missing since its last exit, that is the cause now.
-func errorOf(failure start.EngineFailure) string {
+func errorOf(failure swapstartup.EngineFailure) string {
 	for _, c := range failure.Pod.Status.ContainerStatuses {
 		if waiting := c.State.Waiting; waiting != nil && waiting.Reason == "CreateContainerConfigError" {
 			return fmt.Sprintf("%s: %.300s", waiting.Reason, words.Printable(waiting.Message))
@@ -215,7 +217,7 @@ func adviceFor(errorText, aboutNode string) string {
 }
 
 func failsToStart(pod *corev1.Pod) bool {
-	return len(start.EngineFailures([]*state.Pod{{Pod: pod}})) > 0
+	return len(swapstartup.EngineFailures([]*state.Pod{{Pod: pod}})) > 0
 }
 
 func moveByHand(pod *corev1.Pod) string {
@@ -228,7 +230,7 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 		return nil
 	}
 	replica, last := unit(record.RoleID)+" of "+record.Group, record.Moves[len(record.Moves)-1]
-	f, errors := Finding{Subject: "Node", Names: moves.Nodes(record.Moves)}, errorsOfMoves(record.Moves...)
+	f, errors := Finding{Subject: "Node", Names: badnodemoves.Nodes(record.Moves)}, errorsOfMoves(record.Moves...)
 	if record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
 		f.State = "moving did not help"
 		f.Why = []string{fmt.Sprintf("%s still fails to start after %s, so Gangway does not move it again", replica, words.Count(len(record.Moves), "move"))}

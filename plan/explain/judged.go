@@ -13,16 +13,16 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/internal/words"
-	"github.com/gangway-serving/gangway/plan/internal/judged"
+	"github.com/gangway-serving/gangway/plan/internal/rolloutanalysis"
 )
 
 // heldRollout explains a ModelServing whose update revision, or one of its Pods, fails requests.
 func (x *explanation) heldRollout() []Finding {
 	st := &x.plan.Status
-	if judged.FailureOf(st.JudgedRevisions, st.UpdateRevision) == nil {
-		found := suspectPods(judged.Suspects(st.JudgedRevisions, st.UpdateRevision), x.ms.Namespace, x.Now)
+	if rolloutanalysis.FailureOf(st.JudgedRevisions, st.UpdateRevision) == nil {
+		found := suspectPods(rolloutanalysis.Suspects(st.JudgedRevisions, st.UpdateRevision), x.ms.Namespace, x.Now)
 		for i := range found {
 			found[i].Next = []Step{{Action: "holds the rollout until the Pod is deleted, and sends it a request only if no other Pod can take it"}}
 		}
@@ -39,9 +39,9 @@ func (x *explanation) heldRollout() []Finding {
 // onlyNewPod points out that the evidence cannot distinguish a bad revision from a faulty node if there is only one new Pod.
 func (x *explanation) onlyNewPod() []string {
 	st := &x.plan.Status
-	isNew := servers.PodsOf(slices.DeleteFunc(slices.Clone(st.JudgedRevisions), func(e judged.Entry) bool { return e.Revision != st.UpdateRevision })...)
+	isNew := podreport.PodsOf(slices.DeleteFunc(slices.Clone(st.JudgedRevisions), func(e rolloutanalysis.Entry) bool { return e.Revision != st.UpdateRevision })...)
 	pods := slices.DeleteFunc(slices.Clone(x.snapshot.Pods), func(p *corev1.Pod) bool { return !isNew.Include(p.Labels) || p.Spec.NodeName == "" })
-	if len(pods) != 1 || len(judged.DeletedSuspects(st.JudgedRevisions, st.UpdateRevision)) > 0 {
+	if len(pods) != 1 || len(rolloutanalysis.DeletedSuspects(st.JudgedRevisions, st.UpdateRevision)) > 0 {
 		return nil
 	}
 	return []string{fmt.Sprintf("%s is the only new Pod, so a faulty GPU on node %s would look the same", pods[0].Name, pods[0].Spec.NodeName)}
@@ -55,7 +55,7 @@ func failingDeployment(v *aiinfrav1alpha1.VLLMService, st *aiinfrav1alpha1.VLLMS
 	}
 	deployed := st.JudgedRevisions[len(st.JudgedRevisions)-1].Revision
 	if ready.Reason != workloadv1alpha1.ReasonNewRevisionFails {
-		return suspectPods(judged.Suspects(st.JudgedRevisions, deployed), v.Namespace, now)
+		return suspectPods(rolloutanalysis.Suspects(st.JudgedRevisions, deployed), v.Namespace, now)
 	}
 	return []Finding{{
 		Subject: "VLLMService", Names: []string{v.Name}, State: "new version is failing requests", Why: whyRevisionFails(st.JudgedRevisions, deployed, now),
@@ -63,22 +63,22 @@ func failingDeployment(v *aiinfrav1alpha1.VLLMService, st *aiinfrav1alpha1.VLLMS
 	}}
 }
 
-func suspectPods(suspects []judged.Suspect, namespace string, now time.Time) (found []Finding) {
+func suspectPods(suspects []rolloutanalysis.Suspect, namespace string, now time.Time) (found []Finding) {
 	for _, s := range suspects {
 		found = append(found, Finding{
-			Subject: "Pod", Names: []string{s.Name}, State: "failing requests on " + judged.DescribeNodes(&s),
-			Why:    describeFailure(judged.DescribeSuspect(&s), &s.Failure, now),
+			Subject: "Pod", Names: []string{s.Name}, State: "failing requests on " + rolloutanalysis.DescribeNodes(&s),
+			Why:    describeFailure(rolloutanalysis.DescribeSuspect(&s), &s.Failure, now),
 			Advice: modelinfo.AdviceForSuspect(&s, namespace),
 		})
 	}
 	return found
 }
 
-func whyRevisionFails(entries []judged.Entry, revision string, now time.Time) []string {
-	f := judged.FailureOf(entries, revision)
-	why := describeFailure(judged.Describe(f), f, now)
-	for _, s := range judged.DeletedSuspects(entries, revision) {
-		why = append(why, fmt.Sprintf("Pod %s failed requests on %s earlier, and replacing it did not help", s.Name, judged.DescribeNodes(&s)))
+func whyRevisionFails(entries []rolloutanalysis.Entry, revision string, now time.Time) []string {
+	f := rolloutanalysis.FailureOf(entries, revision)
+	why := describeFailure(rolloutanalysis.Describe(f), f, now)
+	for _, s := range rolloutanalysis.DeletedSuspects(entries, revision) {
+		why = append(why, fmt.Sprintf("Pod %s failed requests on %s earlier, and replacing it did not help", s.Name, rolloutanalysis.DescribeNodes(&s)))
 	}
 	return why
 }

@@ -14,11 +14,11 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -135,7 +135,7 @@ func (x *explanation) blocked() []Finding {
 
 // pendingScaleDown explains the seconds in which it is not decided yet which replicas a scale-down removes.
 func (x *explanation) pendingScaleDown() []Finding {
-	c := meta.FindStatusCondition(x.plan.Status.Conditions, servers.ConditionScaleDownPending)
+	c := meta.FindStatusCondition(x.plan.Status.Conditions, podreport.ConditionScaleDownPending)
 	if c == nil {
 		return nil
 	}

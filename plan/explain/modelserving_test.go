@@ -17,7 +17,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -97,7 +97,7 @@ func TestModelServing(t *testing.T) {
 			change: func(f *fixture.Fixture) {
 				gangwaytesting.ChangeSpec(f.ModelServing, "route", "30")
 				gangwaytesting.ChangeSpec(f.ModelServing, "replicas", "1")
-				f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &servers.Report{})
+				f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &podreport.Report{})
 			},
 			want: `
 				ModelServing "ms" is Ready: 2 of 2 ServingGroups are available
@@ -112,11 +112,11 @@ func TestModelServing(t *testing.T) {
 				gangwaytesting.ChangeSpec(f.ModelServing, "route", "30")
 				gangwaytesting.ChangeSpec(f.ModelServing, "replicas", "1")
 				f.Pod("ms-0-a-0-0").Labels[names.LabelServing] = names.EntryValue
-				question := metav1.Condition{Type: servers.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(f.Now.Add(-time.Hour))}
+				question := metav1.Condition{Type: podreport.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(f.Now.Add(-time.Hour))}
 				f.ModelServing.Status.Conditions = append(f.ModelServing.Status.Conditions, question)
 				entry := f.Pod("ms-1-a-0-0").Obj()
-				metav1.SetMetaDataAnnotation(&entry.ObjectMeta, servers.AnnotationServedUntil, f.Now.Add(-2*time.Minute).Format(time.RFC3339))
-				f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &servers.Report{Time: f.Now, Draining: map[string]int{servers.DrainKey(entry): 3}})
+				metav1.SetMetaDataAnnotation(&entry.ObjectMeta, podreport.AnnotationServedUntil, f.Now.Add(-2*time.Minute).Format(time.RFC3339))
+				f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &podreport.Report{Time: f.Now, Draining: map[string]int{podreport.DrainKey(entry): 3}})
 			},
 			want: `
 				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
@@ -153,7 +153,7 @@ func TestModelServing(t *testing.T) {
 				node := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}}}}
 				node.Name, f.Nodes = "spot", map[string]*corev1.Node{"spot": node}
 				f.Converge()
-				metav1.SetMetaDataAnnotation(&f.Pod("ms-0-a-0-0").ObjectMeta, servers.AnnotationStandby, names.EntryValue)
+				metav1.SetMetaDataAnnotation(&f.Pod("ms-0-a-0-0").ObjectMeta, podreport.AnnotationStandby, names.EntryValue)
 			},
 			want: `
 				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available

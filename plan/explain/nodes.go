@@ -12,9 +12,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/spec/nodestate"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/pod/nodestate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -72,7 +72,7 @@ func (x *explanation) standbyPods(onNode, all []*corev1.Pod) (podNames []string)
 			same := func(label string) bool { return other.Labels[label] == pod.Labels[label] }
 			return same(names.LabelGroup) && (replacesGroups || same(names.LabelRoleID))
 		}
-		if pod.Annotations[servers.AnnotationStandby] != "" && pod.DeletionTimestamp == nil && slices.ContainsFunc(onNode, sharesUnit) {
+		if pod.Annotations[podreport.AnnotationStandby] != "" && pod.DeletionTimestamp == nil && slices.ContainsFunc(onNode, sharesUnit) {
 			podNames = append(podNames, pod.Name)
 		}
 	}

@@ -12,8 +12,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -355,7 +355,7 @@ func (x *explanation) history(p position) []*corev1.Event {
 		case e.InvolvedObject.Kind == "PodGroup":
 			// Volcano also reports "0/6 tasks in gang unschedulable" while it places the Pods.
 			name := e.InvolvedObject.Name
-			isItsGang := name == p.group || name == naming.ReplicaGang(p.group, p.roleID)
+			isItsGang := name == p.group || name == podmeta.ReplicaGang(p.group, p.roleID)
 			return isItsGang && !strings.HasPrefix(e.Message, "0/")
 		default:
 			return e.InvolvedObject.Kind == "Pod" && e.InvolvedObject.Name == p.pod

@@ -5,7 +5,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // whyAwake returns the end of the summary of a model that could sleep. For one that does, Ready says so.
@@ -13,7 +13,7 @@ func whyAwake(conditions []metav1.Condition) string {
 	switch c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep); {
 	case c == nil || c.Status != metav1.ConditionFalse:
 		return ""
-	case c.Reason == turn.ReasonFailedToStart:
+	case c.Reason == swapstate.ReasonFailedToStart:
 		return "; the model yields its GPUs to other models, because it failed to start after it was swapped in: " + c.Message
 	default:
 		return "; " + c.Message

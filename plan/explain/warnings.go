@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 

@@ -26,7 +26,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -176,7 +176,7 @@ func (s *simulation) plan() (recorded, done bool) {
 	s.plans--
 	snapshot := s.snapshot()
 	p := plan.Compute(withoutNewWaits(snapshot), s.now)
-	if asksGateway := !servers.LoadQueryTime(p.Status.Conditions).IsZero() && p.RequeueAfter > 0; asksGateway {
+	if asksGateway := !podreport.LoadQueryTime(p.Status.Conditions).IsZero() && p.RequeueAfter > 0; asksGateway {
 		// Nobody answers here, so the scale-down goes on after its timeout.
 		s.setStatus(p.Status)
 		s.now = s.now.Add(p.RequeueAfter)

@@ -12,7 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -148,7 +148,7 @@ func (p pattern) shiftRecords(status workloadv1alpha1.ModelServingStatus, period
 }
 
 func movedName(name, group, roleID, toGroup, toRoleID string) string {
-	name = strings.Replace(name, naming.ReplicaWorkload(group, roleID), naming.ReplicaWorkload(group, toRoleID), 1)
+	name = strings.Replace(name, podmeta.ReplicaWorkload(group, roleID), podmeta.ReplicaWorkload(group, toRoleID), 1)
 	return strings.Replace(strings.Replace(name, group+"-"+roleID, group+"-"+toRoleID, 1), group, toGroup, 1)
 }
 

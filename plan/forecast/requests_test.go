@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -26,7 +26,7 @@ func TestOwnGatewayChangesNoStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	in.Snapshot.Route.HTTPRoute = gangwaytesting.ReportedRoute(in.Snapshot.ModelServing, &servers.Report{})
+	in.Snapshot.Route.HTTPRoute = gangwaytesting.ReportedRoute(in.Snapshot.ModelServing, &podreport.Report{})
 	got, err := forecast.Run(in)
 	if diff := cmp.Diff(want.Steps, got.Steps); err != nil || diff != "" {
 		t.Errorf("%v; steps (-want +got):\n%s", err, diff)
@@ -38,13 +38,13 @@ func TestForecastFromAWaitForRequests(t *testing.T) {
 		in := apply(settled(t, routed(2)), func(w *wrapper) {
 			w.Replicas(replicas)
 		})
-		ms, report := in.Snapshot.ModelServing, &servers.Report{Time: in.Now, Draining: map[string]int{}}
+		ms, report := in.Snapshot.ModelServing, &podreport.Report{Time: in.Now, Draining: map[string]int{}}
 		ms.Status.Removals = []workloadv1alpha1.RemovalStatus{{Group: "llm-1", Reason: "ScaleDown", CreatedUntil: metav1.NewTime(in.Now)}}
 		for _, p := range in.Snapshot.Pods {
 			if p.Name == "llm-1-prefill-0-0" {
 				delete(p.Labels, names.LabelServing)
 				p.Annotations[names.AnnotationServedUntil] = in.Now.Format(time.RFC3339)
-				report.Draining[servers.DrainKey(p)] = 1
+				report.Draining[podreport.DrainKey(p)] = 1
 				ms.Status.OpenRequests = []workloadv1alpha1.OpenRequestsStatus{{Group: "llm-1", Pod: p.Name, Count: 1}}
 			}
 		}

@@ -1,31 +1,31 @@
 package names
 
-import "github.com/gangway-serving/gangway/internal/naming"
+import "github.com/gangway-serving/gangway/internal/podmeta"
 
 // Labels that Gangway sets on Pods, Services, PodGroups and ControllerRevisions. Existing selectors
 // and dashboards for ModelServings use the same keys.
 const (
-	labelPrefix = naming.LabelPrefix
+	labelPrefix = podmeta.LabelPrefix
 
 	// LabelModelServing holds the name of the ModelServing.
-	LabelModelServing = naming.LabelModelServing
+	LabelModelServing = podmeta.LabelModelServing
 	// LabelGroup holds the name of the ServingGroup.
-	LabelGroup = naming.LabelGroup
+	LabelGroup = podmeta.LabelGroup
 	// LabelRole holds the name of the role.
-	LabelRole = naming.LabelRole
+	LabelRole = podmeta.LabelRole
 	// LabelRoleID holds the id of the role replica, for example prefill-0.
-	LabelRoleID = naming.LabelRoleID
+	LabelRoleID = podmeta.LabelRoleID
 	// LabelRevision holds the hash of the ControllerRevision that the Pod was created from.
-	LabelRevision = naming.LabelRevision
+	LabelRevision = podmeta.LabelRevision
 	// LabelRoleTemplateHash holds the hash of the role's templates and workerReplicas.
-	LabelRoleTemplateHash = naming.LabelRoleTemplateHash
+	LabelRoleTemplateHash = podmeta.LabelRoleTemplateHash
 	// LabelEntry is "true" on entry Pods and absent on workers.
 	LabelEntry = labelPrefix + "entry"
 	// LabelModelInfer holds the name of the ServingGroup on PodGroups. Volcano's dashboards select by it.
-	LabelModelInfer = naming.LabelModelInfer
+	LabelModelInfer = podmeta.LabelModelInfer
 
 	// LabelVLLMService holds the name of the VLLMService on its Pods.
-	LabelVLLMService = naming.LabelVLLMService
+	LabelVLLMService = podmeta.LabelVLLMService
 
 	// EntryValue is the value of LabelEntry.
 	EntryValue = "true"
@@ -65,11 +65,11 @@ func ReservedLabels() []string {
 // Annotations that Volcano's scheduler reads.
 const (
 	// AnnotationGroupName names the PodGroup on a Pod, and the ModelServing on a PodGroup.
-	AnnotationGroupName = naming.AnnotationGroupName
+	AnnotationGroupName = podmeta.AnnotationGroupName
 	// AnnotationTaskSpec names the task of a Pod in its PodGroup, which is its role.
-	AnnotationTaskSpec = naming.AnnotationTaskSpec
+	AnnotationTaskSpec = podmeta.AnnotationTaskSpec
 	// AnnotationQueue on a ModelServing or on its namespace names the Volcano queue.
-	AnnotationQueue = naming.AnnotationQueue
+	AnnotationQueue = podmeta.AnnotationQueue
 )
 
 // ReservedAnnotations returns the keys of annotations that a Pod template must not set.
@@ -80,11 +80,11 @@ func ReservedAnnotations() []string {
 // Environment variables that Gangway sets in every container of a ModelServing's Pods.
 const (
 	// EnvEntryAddress is the DNS name of the role replica's entry Pod.
-	EnvEntryAddress = naming.EnvEntryAddress
+	EnvEntryAddress = podmeta.EnvEntryAddress
 	// EnvGroupSize is 1 + workerReplicas.
-	EnvGroupSize = naming.EnvGroupSize
+	EnvGroupSize = podmeta.EnvGroupSize
 	// EnvWorkerIndex is 0 in the entry Pod, and 1 or more in the workers.
-	EnvWorkerIndex = naming.EnvWorkerIndex
+	EnvWorkerIndex = podmeta.EnvWorkerIndex
 )
 
 // ReservedEnv returns the names of these environment variables.
@@ -94,9 +94,9 @@ func ReservedEnv() []string {
 
 const (
 	// SchedulerVolcano is the schedulerName for which ServingGroups get PodGroups.
-	SchedulerVolcano = naming.SchedulerVolcano
+	SchedulerVolcano = podmeta.SchedulerVolcano
 	// DefaultPort is the port of a model server whose Pod declares no container port.
-	DefaultPort int32 = naming.DefaultPort
+	DefaultPort int32 = podmeta.DefaultPort
 	// DefaultPodDeletionCost applies to a Pod without the pod-deletion-cost annotation.
 	DefaultPodDeletionCost = 0
 )

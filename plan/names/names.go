@@ -1,22 +1,22 @@
 // Package names builds and parses the names of all objects that Gangway creates. No other package
-// builds a name, except internal/naming for the gangs.
+// builds a name, except internal/podmeta for the gangs.
 package names
 
 import (
 	"strconv"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Group returns the name of the ServingGroup with ordinal g, which is also the name of its PodGroup.
 func Group(modelServing string, g int) string {
-	return naming.Group(modelServing, g)
+	return podmeta.Group(modelServing, g)
 }
 
 // RoleReplica returns the id of the role replica with ordinal r. It is unique in its ServingGroup.
 func RoleReplica(role string, r int) string {
-	return naming.RoleReplica(role, r)
+	return podmeta.RoleReplica(role, r)
 }
 
 // Pod returns the name of a Pod of a role replica. n is 0 for the entry Pod, and 1 or more for workers.
@@ -43,7 +43,7 @@ func Revision(modelServing, hash string) string {
 // AlternativeRevision returns the n-th name to try when an object of another owner has the name of a
 // ControllerRevision. The hash in it is the same.
 func AlternativeRevision(name string, n int) string {
-	return naming.AlternativeRevision(name, n)
+	return podmeta.AlternativeRevision(name, n)
 }
 
 // RevisionHash returns the hash in the name of a ControllerRevision.

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -54,7 +54,7 @@ func (d *decision) deadlineOf(r *Replica) time.Time {
 	}
 	start := rec.ProgressingSince.Add(waited)
 	for _, p := range r.Pods {
-		start = weightsfetch.AfterDownload(p.Pod, start, d.Now)
+		start = initcontainer.AfterDownload(p.Pod, start, d.Now)
 	}
 	return start.Add(d.Deadline)
 }

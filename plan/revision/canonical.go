@@ -2,7 +2,7 @@ package revision
 
 import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
+	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 )
 
 // canonicalRole copies the fields of a role that determine its Pods, without the defaults that the API
@@ -28,6 +28,6 @@ func canonicalTemplate(in *workloadv1alpha1.PodTemplateSpec) *workloadv1alpha1.P
 	}
 	// The schedulerName of the ModelServing replaces it in every Pod.
 	out.Spec.SchedulerName = ""
-	poddefaults.Remove(&out.Spec)
+	apiserverdefaults.Remove(&out.Spec)
 	return out
 }

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
+	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 )
 
 // DiffersOnlyInImages reports whether the running Pods of a role turn into those of another template when the images of
@@ -40,8 +40,8 @@ func copyImages(into, from *workloadv1alpha1.PodTemplateSpec) {
 		}
 		next := &from.Spec.Containers[j]
 		// The default of the pull policy depends on the tag, and a Pod keeps the one it has. Always fits every tag.
-		policy := cmp.Or(c.ImagePullPolicy, poddefaults.PullPolicy(c.Image))
-		nextPolicy := cmp.Or(next.ImagePullPolicy, poddefaults.PullPolicy(next.Image))
+		policy := cmp.Or(c.ImagePullPolicy, apiserverdefaults.PullPolicy(c.Image))
+		nextPolicy := cmp.Or(next.ImagePullPolicy, apiserverdefaults.PullPolicy(next.Image))
 		areDefaults := c.ImagePullPolicy == "" && next.ImagePullPolicy == ""
 		keepsAlways := areDefaults && policy == corev1.PullAlways
 		if policy == nextPolicy || keepsAlways {

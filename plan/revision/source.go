@@ -15,7 +15,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // annotationSourceHash identifies the spec that a revision was last used for, if that spec has the plugin vllm or sglang.
@@ -113,10 +113,10 @@ func (s source) recordOn(rev *appsv1.ControllerRevision) *appsv1.ControllerRevis
 	if context == contextOf(stored) {
 		context = ""
 	}
-	return withAnnotation(withAnnotation(rev, annotationSourceHash, s.hash), naming.AnnotationSourceContext, context)
+	return withAnnotation(withAnnotation(rev, annotationSourceHash, s.hash), podmeta.AnnotationSourceContext, context)
 }
 
-// contextOf returns the value of naming.AnnotationSourceContext, or "" for nil.
+// contextOf returns the value of podmeta.AnnotationSourceContext, or "" for nil.
 func contextOf(s *engineplugin.Source) string {
 	if s == nil {
 		return ""
@@ -155,7 +155,7 @@ func storedSource(rev *appsv1.ControllerRevision) *engineplugin.Source {
 func lastSource(rev *appsv1.ControllerRevision, stored Template) *engineplugin.Source {
 	last := cmp.Or(storedSource(rev), &engineplugin.Source{Roles: stored.Roles})
 	var context engineplugin.Source
-	if err := json.Unmarshal([]byte(rev.Annotations[naming.AnnotationSourceContext]), &context); err != nil {
+	if err := json.Unmarshal([]byte(rev.Annotations[podmeta.AnnotationSourceContext]), &context); err != nil {
 		return last
 	}
 	context.Roles = last.Roles

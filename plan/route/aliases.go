@@ -8,9 +8,9 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
+	"github.com/gangway-serving/gangway/plan/internal/hostownership"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 )
 
 // addAliases adds the aliases to Models, as further names of the first model. It skips duplicates, and aliases without a
@@ -19,7 +19,7 @@ func (in *Input) addAliases(aliases *[]string) {
 	if aliases == nil || len(in.Models) == 0 {
 		return
 	}
-	in.Models, in.aliases = slices.Clone(in.Models), reach.Aliases{}
+	in.Models, in.aliases = slices.Clone(in.Models), routerules.Aliases{}
 	for _, name := range *aliases {
 		if !slices.Contains(in.Models, name) {
 			in.Models = append(in.Models, name)
@@ -28,21 +28,21 @@ func (in *Input) addAliases(aliases *[]string) {
 	}
 }
 
-// withOldNames applies served.ServedRevisions.Names. It adds the old names to Models if the HTTPRoute has room for them.
+// withOldNames applies modelnames.ServedRevisions.Names. It adds the old names to Models if the HTTPRoute has room for them.
 func withOldNames(in Input) Input {
 	if in.Ref == nil || len(in.Models) == 0 {
 		return in
 	}
 	offer := in.offer()
-	r := served.Route{
+	r := modelnames.Route{
 		Models: offer.Models, Aliases: offer.Aliases, AwaitsWeights: in.AwaitsWeights,
 		Routed: routedNames(in), RoutedAliases: modelinfo.RoutedAliases(in.HTTPRoute, in.Owner.UID),
 	}
 	r.Dropped = slices.DeleteFunc(slices.Concat(r.Routed, in.past.Record.Models), func(name string) bool {
 		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
-		return name == hosts.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)
+		return name == hostownership.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)
 	})
-	old, aliases := served.ServedRevisionsIn(&in.servedRevisions).Names(r)
+	old, aliases := modelnames.ServedRevisionsIn(&in.servedRevisions).Names(r)
 	if (len(in.Models)+len(old))*len(httpRouteMatches(nil, in.paths)) <= maxRules*matchesPerRule {
 		in.Models = slices.Concat(in.Models, old)
 	}
@@ -57,8 +57,8 @@ func withOldNames(in Input) Input {
 func setAliases(r *gatewayv1.HTTPRoute, in Input) {
 	matched := maps.Clone(in.aliases)
 	maps.DeleteFunc(matched, func(alias, _ string) bool { return !slices.Contains(in.Models, alias) })
-	delete(r.Annotations, reach.AnnotationAliases)
+	delete(r.Annotations, routerules.AnnotationAliases)
 	if len(matched) > 0 {
-		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationAliases, matched.String())
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, routerules.AnnotationAliases, matched.String())
 	}
 }

@@ -11,9 +11,9 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
+	"github.com/gangway-serving/gangway/plan/internal/hostownership"
 )
 
 // Claim returns what the object asks for. Ref must not be nil.
@@ -27,7 +27,7 @@ func (in Input) Claim() Claim {
 }
 
 // pastOf returns what a status says of the host that the object asks for now.
-func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition, generation int64) (past hosts.PreviousState) {
+func pastOf(tenure Tenure, record *hostownership.Record, observed []metav1.Condition, generation int64) (past hostownership.PreviousState) {
 	ready := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady)
 	switch {
 	case tenure.Joining:
@@ -57,7 +57,7 @@ func routedNames(in Input) (names []string) {
 	}
 	for _, rule := range r.Spec.Rules {
 		for _, m := range rule.Matches {
-			name := hosts.Default
+			name := hostownership.Default
 			if len(m.Headers) > 0 {
 				name = m.Headers[0].Value
 			}
@@ -94,13 +94,13 @@ func (c Claim) Allows(namespace string) bool {
 
 func (c Claim) wants() []string {
 	if len(c.Models) == 0 {
-		return []string{hosts.Default}
+		return []string{hostownership.Default}
 	}
 	return c.Models
 }
 
 // share returns what the object gets of its host, and, if it does not get everything, the claim that is in its way.
-func share(in Input, listener *gatewayv1.Listener) (got hosts.Allocation, rival *Claim) {
+func share(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation, rival *Claim) {
 	claims := []Claim{in.Claim()}
 	for _, c := range in.Claims {
 		if competes(c, *in.Ref, listener) {
@@ -111,10 +111,10 @@ func share(in Input, listener *gatewayv1.Listener) (got hosts.Allocation, rival 
 	// A caller that builds its own Claims says nothing of what they hold, so that only their order can count.
 	hasPasts := !slices.ContainsFunc(claims, func(c Claim) bool { return c.past == nil })
 	canShare := !ignoresWeights(in)
-	all := make([]hosts.HostClaim, len(claims))
+	all := make([]hostownership.HostClaim, len(claims))
 	for i := range claims {
 		c := &claims[i]
-		all[i] = hosts.HostClaim{
+		all[i] = hostownership.HostClaim{
 			UID: c.Owner.UID, Namespace: c.Owner.Namespace, Host: strings.ToLower(hostpattern.Narrower(c.Ref.Host, cmp.Or(listenerHostname(listener), c.Ref.Host))),
 			Wants: c.wants(), Allows: c.Allows,
 		}
@@ -125,7 +125,7 @@ func share(in Input, listener *gatewayv1.Listener) (got hosts.Allocation, rival 
 			all[i].PreviousState = *c.past
 		}
 	}
-	got = hosts.Allocate(all, slices.IndexFunc(claims, func(c Claim) bool { return c.Owner == in.Owner }))
+	got = hostownership.Allocate(all, slices.IndexFunc(claims, func(c Claim) bool { return c.Owner == in.Owner }))
 	if got.Conflict != nil {
 		rival = &claims[got.Conflict.Competitor]
 	}
@@ -142,7 +142,7 @@ func competes(c Claim, ref Ref, listener *gatewayv1.Listener) bool {
 }
 
 // keptRecord is status.host while the host cannot be divided, as without a Gateway. A missing Gateway frees no name.
-func keptRecord(in Input) hosts.Record {
+func keptRecord(in Input) hostownership.Record {
 	record, wants := *in.past.Record.DeepCopy(), in.Claim().wants()
 	dropped := func(name string) bool { return !slices.Contains(wants, name) }
 	record.Models, record.Standby = slices.DeleteFunc(record.Models, dropped), slices.DeleteFunc(record.Standby, dropped)
@@ -150,7 +150,7 @@ func keptRecord(in Input) hosts.Record {
 }
 
 // conflictMessage describes a conflict, and the way out.
-func conflictMessage(in Input, c *hosts.Conflict, rival Claim) string {
+func conflictMessage(in Input, c *hostownership.Conflict, rival Claim) string {
 	host := fmt.Sprintf("host %q on listener %q of Gateway %s/%s", in.Ref.Host, in.Ref.SectionName, in.Ref.Namespace, in.Ref.Name)
 	other, field := holder(in, rival), "models"
 	if !strings.EqualFold(rival.Ref.Host, in.Ref.Host) {
@@ -160,17 +160,17 @@ func conflictMessage(in Input, c *hosts.Conflict, rival Claim) string {
 		field = "aliases"
 	}
 	switch {
-	case c.Kind == hosts.NotAllowed:
+	case c.Kind == hostownership.NotAllowed:
 		return fmt.Sprintf("%s belongs to %s; ask its owner to add %q to gatewayRef.allowedNamespaces, or use another host or listener", host, other, in.Owner.Namespace)
-	case c.Kind == hosts.HidesModels:
+	case c.Kind == hostownership.HidesModels:
 		return fmt.Sprintf("as the default backend of %s, this model would receive requests for the models of %s; set gatewayRef.models, or use another host or listener", host, other)
-	case c.Name == hosts.Default:
+	case c.Name == hostownership.Default:
 		return fmt.Sprintf("%s is already used by %s; use another host or listener", host, other)
-	case c.Kind == hosts.AboutToShare:
+	case c.Kind == hostownership.AboutToShare:
 		return fmt.Sprintf("model %q on %s will be shared once the HTTPRoute of %s lists it as an alias with a weight", c.Name, host, other)
 	}
 	wayOut := "use another name in gatewayRef." + field
-	if c.Kind == hosts.StandsBy {
+	if c.Kind == hostownership.StandsBy {
 		wayOut = "remove the name from that object to move it to this one, or " + wayOut
 	}
 	if how := howToShare(in, rival, c.Name); how != "" {

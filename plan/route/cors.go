@@ -7,7 +7,7 @@ import (
 
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
 // defaultMaxAge is the default of the HTTPRoute's CRD.
@@ -51,12 +51,12 @@ func corsFilters(in Input) []gatewayv1.HTTPRouteFilter {
 // withAnswerHeader lets pages read which model has answered.
 func withAnswerHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.HTTPHeaderName {
 	coversIt := func(name gatewayv1.HTTPHeaderName) bool {
-		return name == "*" || strings.EqualFold(string(name), bymodel.RespondingModelHeader)
+		return name == "*" || strings.EqualFold(string(name), modelrouting.RespondingModelHeader)
 	}
 	if slices.ContainsFunc(exposed, coversIt) || len(exposed) >= maxExposeHeaders {
 		return exposed
 	}
-	return append(exposed, bymodel.RespondingModelHeader)
+	return append(exposed, modelrouting.RespondingModelHeader)
 }
 
 // corsHint ends the message of RouteReady until the HTTPRoute has the filter. Older CRDs refuse the whole write.

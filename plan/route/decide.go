@@ -10,7 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
+	"github.com/gangway-serving/gangway/plan/internal/hostownership"
 )
 
 // retryAfter is when a missing Gateway or listener, or a name conflict, is checked again without an event.
@@ -50,7 +50,7 @@ func Decide(in Input) Output {
 }
 
 // hostStatus returns the next status.host, which says what host it is about.
-func hostStatus(in Input, record hosts.Record) *workloadv1alpha1.HostStatus {
+func hostStatus(in Input, record hostownership.Record) *workloadv1alpha1.HostStatus {
 	record.Claim = in.Ref.ClaimKey()
 	return &record
 }
@@ -96,7 +96,7 @@ func decide(in Input) Output {
 	got, rival := share(in, resolution.Listener)
 	put, ready := sharedRouteActions(in, got)
 	switch {
-	case rival != nil && got.Conflict.Kind == hosts.AboutToShare:
+	case rival != nil && got.Conflict.Kind == hostownership.AboutToShare:
 		ready = waiting(conflictMessage(in, got.Conflict, *rival))
 	case rival != nil:
 		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *rival))
@@ -114,7 +114,7 @@ func decide(in Input) Output {
 
 // sharedRouteActions is routeActions for the names that the object gets. If another object holds one of its names,
 // the route keeps the remaining names, because clients may be using them.
-func sharedRouteActions(in Input, got hosts.Allocation) ([]action.Action, metav1.Condition) {
+func sharedRouteActions(in Input, got hostownership.Allocation) ([]action.Action, metav1.Condition) {
 	if len(got.Record.Models)+len(got.Leaving) == 0 {
 		return deleteRoute(in), metav1.Condition{}
 	}

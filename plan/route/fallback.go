@@ -4,13 +4,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 // setFallback records gatewayRef.fallback. The Gateway resolves the name, since it also knows the HTTPRoutes of users.
 func setFallback(r *gatewayv1.HTTPRoute, in Input) {
-	delete(r.Annotations, reach.AnnotationFallback)
+	delete(r.Annotations, routerules.AnnotationFallback)
 	if in.fallback != "" {
-		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationFallback, in.fallback)
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, routerules.AnnotationFallback, in.fallback)
 	}
 }

@@ -16,11 +16,11 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/internal/hostownership"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 )
 
 // Ref is a gatewayRef with its namespace defaulted.
@@ -74,7 +74,7 @@ type Claim struct {
 	NamespaceLabels map[string]string
 
 	// past is nil unless the Claim is from Input.Claim.
-	past *hosts.PreviousState
+	past *hostownership.PreviousState
 	// hasServerReport: the status of its HTTPRoute shows that the Gateway runs Gangway's own data plane.
 	hasServerReport bool
 	carrier
@@ -83,8 +83,8 @@ type Claim struct {
 // carrier has the sharedalias.Offer of a Claim, under a name that is not exported.
 type carrier = sharedalias.Carrier
 
-// servedRevisions has the served.ServedRevisions of an Input, under a name that is not exported.
-type servedRevisions = served.Carrier
+// servedRevisions has the modelnames.ServedRevisions of an Input, under a name that is not exported.
+type servedRevisions = modelnames.Carrier
 
 // Input is what was observed for one object's route. The planner treats it as read-only.
 type Input struct {
@@ -103,14 +103,14 @@ type Input struct {
 	// Deprecated: The planners find these names themselves.
 	StillAliases []string
 	// aliases come from the spec, and nextAliases go to the HTTPRoute. They differ during a rename.
-	aliases, nextAliases reach.Aliases
-	// lineup has the revisions of the model. The planners set it through served.ServedRevisionsIn.
+	aliases, nextAliases routerules.Aliases
+	// lineup has the revisions of the model. The planners set it through modelnames.ServedRevisionsIn.
 	servedRevisions
 	// weight and fallback are those fields of the gatewayRef.
 	weight   *int32
 	fallback string
 	// past is what the status says of the host.
-	past hosts.PreviousState
+	past hostownership.PreviousState
 	// AllowedNamespaces may share the host, if the object is the first on it.
 	AllowedNamespaces []string
 	// paths are the prefixes that are forwarded; none for all but the operator paths.

@@ -9,7 +9,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
 // Results of Resolve.

@@ -7,7 +7,7 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -42,7 +42,7 @@ func httpRouteRules(in Input) (rules []gatewayv1.HTTPRouteRule) {
 
 // httpRouteMatches returns a match for each path of each model. Without models or paths, it matches all of them.
 func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatch) {
-	if len(paths) == 0 || slices.Contains(paths, reach.AllPaths) {
+	if len(paths) == 0 || slices.Contains(paths, routerules.AllPaths) {
 		paths = []string{"/"}
 	}
 	for i := range max(1, len(models)) {
@@ -60,13 +60,13 @@ func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatc
 // setReach tells Gangway's own Gateway, in annotations, whether the operator paths are open and whether transfer parameters
 // are removed. The matches cannot say the former: a gatewayRef without paths, which closes them, also matches "/".
 func setReach(r *gatewayv1.HTTPRoute, in Input) {
-	delete(r.Annotations, reach.AnnotationOperatorPaths)
-	delete(r.Annotations, reach.AnnotationTransferParams)
-	if slices.Contains(in.paths, reach.AllPaths) {
-		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationOperatorPaths, reach.Open)
+	delete(r.Annotations, routerules.AnnotationOperatorPaths)
+	delete(r.Annotations, routerules.AnnotationTransferParams)
+	if slices.Contains(in.paths, routerules.AllPaths) {
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, routerules.AnnotationOperatorPaths, routerules.Open)
 	}
 	if in.removeTransferParams {
-		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationTransferParams, reach.Remove)
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, routerules.AnnotationTransferParams, routerules.Remove)
 	}
 }
 

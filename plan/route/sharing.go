@@ -9,27 +9,27 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // setWeight records gatewayRef.weight, for the Gateway and for the plans of the other models of an alias.
 func setWeight(r *gatewayv1.HTTPRoute, in Input) {
-	delete(r.Annotations, reach.AnnotationWeight)
+	delete(r.Annotations, routerules.AnnotationWeight)
 	if in.weight != nil {
-		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationWeight, strconv.Itoa(int(*in.weight)))
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, routerules.AnnotationWeight, strconv.Itoa(int(*in.weight)))
 	}
 }
 
 // routedWeights returns the aliases that the object's HTTPRoute has with a weight.
 func routedWeights(in Input) map[string]int32 {
-	if !in.ownsRoute() || in.HTTPRoute.Annotations[reach.AnnotationWeight] == "" {
+	if !in.ownsRoute() || in.HTTPRoute.Annotations[routerules.AnnotationWeight] == "" {
 		return nil
 	}
-	weight, err := strconv.ParseInt(in.HTTPRoute.Annotations[reach.AnnotationWeight], 10, 32)
+	weight, err := strconv.ParseInt(in.HTTPRoute.Annotations[routerules.AnnotationWeight], 10, 32)
 	if err != nil {
 		return nil // The Gateway ignores such an annotation too, and the object's next plan corrects it.
 	}
@@ -65,7 +65,7 @@ func ignoresWeights(in Input) bool {
 	return hasOtherName && !hasServerReport(in) && !slices.ContainsFunc(in.Claims, func(c Claim) bool { return c.hasServerReport })
 }
 
-func hasServerReport(in Input) bool { return reported(in, servers.ConditionType) != nil }
+func hasServerReport(in Input) bool { return reported(in, podreport.ConditionType) != nil }
 
 // howToShare says what keeps the object from sharing a name with a rival, or nothing if they are not meant to share it.
 func howToShare(in Input, rival Claim, name string) string {

@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // gateway/teams follows shared aliases through their changes. These tests have what it does not see.
@@ -20,7 +20,7 @@ func sharer(name string) Input {
 }
 
 func TestAControllerOfAnotherNameSharesOnlyIfItIsGangways(t *testing.T) {
-	for reports, want := range map[string]string{"Other": "new", servers.ConditionType: "new chat"} {
+	for reports, want := range map[string]string{"Other": "new", podreport.ConditionType: "new chat"} {
 		old, canary := sharer("old"), sharer("new")
 		parent := parentOf("example.com/a", 0, true, true)
 		parent.Conditions = append(parent.Conditions, metav1.Condition{Type: reports})

@@ -6,7 +6,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -25,7 +25,7 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 		c.Reason = workloadv1alpha1.ReasonNoDemandReports
 		c.Message = "the model cannot scale to zero until its route is served by Gangway's own Gateway with gangway-proxy, which reports requests"
 	case rollingOut && modelinfo.UsesSwapping(in.ScaleToZero) && (idle.Status != metav1.ConditionTrue || !wasAsleep):
-		c.Reason, c.Message = turn.ReasonCannotYield, "the model does not scale to zero or yield its GPUs until its rollout is complete"
+		c.Reason, c.Message = swapstate.ReasonCannotYield, "the model does not scale to zero or yield its GPUs until its rollout is complete"
 	case idle.Status != metav1.ConditionTrue:
 		c.Message = "the model is not scaled to zero: " + idle.Message
 	case rollingOut && !wasAsleep:

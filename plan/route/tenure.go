@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
+	"github.com/gangway-serving/gangway/plan/internal/hostownership"
 )
 
 // ConditionHostClaimed records, in its lastTransitionTime, since when an object asks for the host in status.host.claim.
@@ -29,7 +29,7 @@ func claimMessage(r *Ref) string {
 }
 
 // isStatusFor reports whether status.host and the condition HostClaimed are about the host that the object asks for now.
-func isStatusFor(ref *Ref, record *hosts.Record, claimed *metav1.Condition) bool {
+func isStatusFor(ref *Ref, record *hostownership.Record, claimed *metav1.Condition) bool {
 	if record != nil && record.Claim != "" {
 		return record.Claim == ref.ClaimKey()
 	}
@@ -37,7 +37,7 @@ func isStatusFor(ref *Ref, record *hosts.Record, claimed *metav1.Condition) bool
 	return claimed.Message == claimMessage(ref)
 }
 
-func tenureOf(o *metav1.ObjectMeta, ref *Ref, record *hosts.Record, observed []metav1.Condition) Tenure {
+func tenureOf(o *metav1.ObjectMeta, ref *Ref, record *hostownership.Record, observed []metav1.Condition) Tenure {
 	claimed := meta.FindStatusCondition(observed, ConditionHostClaimed)
 	switch {
 	case claimed == nil:

@@ -6,7 +6,7 @@ import (
 
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 func TestRouteKeepsTheNamesOfOldPodsDuringADownload(t *testing.T) {
@@ -31,7 +31,7 @@ func TestRouteKeepsTheNamesOfOldPodsDuringADownload(t *testing.T) {
 		in.Models, in.AwaitsWeights, in.Claims = []string{"new"}, tc.awaits, tc.claims
 		in.addAliases(&tc.aliases)
 		in.HTTPRoute = Decide(in).Stages[0][0].Object.(*gatewayv1.HTTPRoute)
-		got, aliases := routedNames(in), in.HTTPRoute.Annotations[reach.AnnotationAliases]
+		got, aliases := routedNames(in), in.HTTPRoute.Annotations[routerules.AnnotationAliases]
 		if !slices.Equal(got, tc.want) || aliases != tc.wantAliases {
 			t.Errorf("%s: the route has %v with the aliases %s", name, got, aliases)
 		}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -60,7 +60,7 @@ func (v *View) places() map[int][]positionedObject {
 		}
 	}
 	for _, o := range schedulers.Gangs(nil, v.Gang.Scheduler) {
-		if g, ok := naming.GroupOfGang(name, o.GetName()); ok {
+		if g, ok := podmeta.GroupOfGang(name, o.GetName()); ok {
 			add(g, positionedObject{object: o})
 		}
 	}

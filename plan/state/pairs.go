@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/pairing"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/internal/engine/pairing"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 )
 
 // readPairs prepares the questions about pairs, if the model has prefill and decode.
@@ -17,7 +17,7 @@ func (v *View) readPairs() {
 	}
 	v.pairs = pairing.New(slices.Collect(maps.Keys(v.Revisions.objects)), func(hash string) *pairing.Revision {
 		if rev := v.Revisions.Get(hash); rev != nil {
-			return served.ForPairing(v.ModelServing, rev.Template)
+			return modelnames.ForPairing(v.ModelServing, rev.Template)
 		}
 		return nil
 	})

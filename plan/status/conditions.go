@@ -13,7 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -45,7 +45,7 @@ func (r *report) setConditions() {
 	}
 	r.setOptional(workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, r.Coordination)
 	r.setOptional(workloadv1alpha1.ConditionRolloutStalled, r.rollout.hold)
-	r.setOptional(servers.ConditionScaleDownPending, nil) // A plan that waits for the Gateway does not come this far.
+	r.setOptional(podreport.ConditionScaleDownPending, nil) // A plan that waits for the Gateway does not come this far.
 	r.set(r.withHold(r.ready(found, update), found))
 }
 

@@ -4,13 +4,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/judged"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
+	"github.com/gangway-serving/gangway/plan/internal/rolloutanalysis"
 )
 
 // holdCondition returns the condition RolloutStalled, or nil unless the update revision or one of its Pods fails requests.
 func holdCondition(in *Input) *metav1.Condition {
-	reason, evidence := judged.Blame(in.Base.JudgedRevisions, in.Update.Name)
+	reason, evidence := rolloutanalysis.Blame(in.Base.JudgedRevisions, in.Update.Name)
 	if reason == "" {
 		return nil
 	}

@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // rolloutState is how a rollout stands.
@@ -168,7 +168,7 @@ func (in *Input) lastProgress(start time.Time) time.Time {
 				if p.Revision() != in.Update.Hash {
 					continue
 				}
-				progress(weightsfetch.AfterDownload(p.Pod, p.CreationTimestamp.Time, in.Now))
+				progress(initcontainer.AfterDownload(p.Pod, p.CreationTimestamp.Time, in.Now))
 				if p.Ready {
 					progress(p.ReadySince())
 				}

@@ -7,7 +7,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -32,7 +32,7 @@ func sleepEvents(in *Input) []action.Event {
 		return nil
 	}
 	before := ptr.Deref(meta.FindStatusCondition(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionAsleep), metav1.Condition{})
-	if in.Asleep.Reason == turn.ReasonFailedToStart && before.Reason != in.Asleep.Reason {
+	if in.Asleep.Reason == swapstate.ReasonFailedToStart && before.Reason != in.Asleep.Reason {
 		return []action.Event{{Type: corev1.EventTypeWarning, Reason: in.Asleep.Reason, Message: in.Asleep.Message}}
 	}
 	beginsToWait := in.Asleep.Reason == workloadv1alpha1.ReasonWaitingForTurn && before.Reason != in.Asleep.Reason

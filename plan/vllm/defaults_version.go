@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -89,7 +89,7 @@ func returnsToLeftDefaults(d *appsv1.Deployment, v *v1alpha1.VLLMService) (defau
 // for them would then never end, so that wait is only for Gangway's own. A model that leaves that Gateway keeps
 // the wait, so that no Pod restarts.
 func newestDefaults(s Snapshot) defaultsVersion {
-	isBehindOwnGateway := s.Route.ControllerName == names.GatewayController || servers.Read(s.Route.HTTPRoute, s.VLLMService.UID) != nil
+	isBehindOwnGateway := s.Route.ControllerName == names.GatewayController || podreport.Read(s.Route.HTTPRoute, s.VLLMService.UID) != nil
 	waitsAlready := defaultsVersion(s.VLLMService.Status.PodDefaults.Version).waitsForOpenRequests() || annotatedDefaults(s.Deployment).waitsForOpenRequests()
 	// The objects of one kubectl apply arrive in any order. A needless wait does less harm than a cut stream.
 	precedesGateway := s.Deployment == nil && s.Route.Installed && s.Route.Ref != nil && s.Route.Gateway == nil
@@ -149,7 +149,7 @@ func hasTemplate(d *appsv1.Deployment, v *v1alpha1.VLLMService, version defaults
 }
 
 func templateHash(v *v1alpha1.VLLMService, version defaultsVersion) string {
-	parts := []any{podLabels(v), weightsfetch.WithoutScript(podSpec(v, version))}
+	parts := []any{podLabels(v), initcontainer.WithoutScript(podSpec(v, version))}
 	if len(v.Spec.PodAnnotations) > 0 {
 		parts = append(parts, v.Spec.PodAnnotations)
 	}

@@ -14,12 +14,12 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/engine/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
+	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/internal/loranames"
-	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -169,9 +169,9 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 		TerminationGracePeriodSeconds: ptr.To(end.gracePeriodSeconds()),
 	}
 	if version >= defaultsEngine && s.Weights != nil {
-		scripts := weightsfetch.Scripts{DownloadImage: s.Weights.Image, UseShell: version < defaultsNoShell}
+		scripts := initcontainer.Scripts{DownloadImage: s.Weights.Image, UseShell: version < defaultsNoShell}
 		if version >= defaultsNoShell {
-			weightsfetch.AddHubAccess(weightsfetch.Of(&pod), &pod, s.Weights.SecretName)
+			initcontainer.AddHubAccess(initcontainer.Of(&pod), &pod, s.Weights.SecretName)
 		}
 		compilecache.SeparateNodes(&pod, s.Weights.Model, scripts)
 		loranames.AcceptBoth(&pod, s.Weights.Model, scripts)
@@ -192,7 +192,7 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 	c := corev1.Container{
 		Name:            containerName,
 		Image:           s.Image,
-		ImagePullPolicy: poddefaults.PullPolicy(s.Image),
+		ImagePullPolicy: apiserverdefaults.PullPolicy(s.Image),
 		Command:         s.Command,
 		Args:            arguments(v, end, version),
 		Ports: []corev1.ContainerPort{{

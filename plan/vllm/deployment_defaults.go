@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
+	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 )
 
 // This file sets the defaults of the API server in the fields that users set (Kubernetes,
@@ -19,14 +19,14 @@ import (
 // equalPods compares two specs. Volumes and init containers have too many defaults to set, so these are ignored.
 // So are the resources of Gangway's init containers, which the writer has fitted to the namespace.
 func equalPods(a, b corev1.PodSpec) bool {
-	a, b = weightsfetch.WithoutScript(a), weightsfetch.WithoutScript(b)
+	a, b = initcontainer.WithoutScript(a), initcontainer.WithoutScript(b)
 	for _, s := range []*corev1.PodSpec{&a, &b} {
 		parts := (&corev1.PodSpec{Volumes: s.Volumes, InitContainers: s.InitContainers}).DeepCopy()
-		poddefaults.Remove(parts)
-		weightsfetch.RemoveConcessions(parts)
+		apiserverdefaults.Remove(parts)
+		initcontainer.RemoveConcessions(parts)
 		for _, v := range parts.Volumes {
 			if v.Image != nil && v.Image.PullPolicy == "" {
-				v.Image.PullPolicy = poddefaults.PullPolicy(v.Image.Reference)
+				v.Image.PullPolicy = apiserverdefaults.PullPolicy(v.Image.Reference)
 			}
 		}
 		s.Volumes, s.InitContainers = parts.Volumes, parts.InitContainers

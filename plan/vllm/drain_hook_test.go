@@ -15,8 +15,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 func TestAModelThatPrecedesItsGatewayGetsTheDrainHook(t *testing.T) {
@@ -44,13 +44,13 @@ func TestDrainHookWaitsForTheNextChangeOfTheTemplate(t *testing.T) {
 			t.Errorf("%s: it writes %q; hook: %t; grace period: %d", when, written, hasHook, *pod.TerminationGracePeriodSeconds)
 		}
 	}
-	s.report(&servers.Report{})
+	s.report(&podreport.Report{})
 	expect("after an upgrade", "", false)
 	*s.VLLMService.Spec.Replicas++
 	expect("after scaling", "Deployment", false)
 	s.VLLMService.Spec.Image += "-2"
 	expect("with a new image", "Deployment", true)
-	meta.RemoveStatusCondition(&s.Route.HTTPRoute.Status.Parents[0].Conditions, servers.ConditionType)
+	meta.RemoveStatusCondition(&s.Route.HTTPRoute.Status.Parents[0].Conditions, podreport.ConditionType)
 	expect("behind another Gateway", "", true)
 	s.VLLMService.Spec.GatewayRef.MaxDrainSeconds = new(int32(0))
 	expect("turned off", "Deployment", false)

@@ -9,8 +9,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	gatewayconditions "github.com/gangway-serving/gangway/internal/gateway/conditions"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -44,7 +44,7 @@ func hasChanged(c metav1.Condition, before []metav1.Condition) bool {
 
 // isRoutine is true for the normal changes of the replicas, which the Deployment reports itself.
 func isRoutine(c metav1.Condition) bool {
-	if c.Type == servers.ConditionScaleDownPending || c.Type == kueue.ConditionQuotaAtRisk {
+	if c.Type == podreport.ConditionScaleDownPending || c.Type == kueue.ConditionQuotaAtRisk {
 		return true
 	}
 	if c.Type == workloadv1alpha1.ConditionGangSchedulingReady {
@@ -55,7 +55,7 @@ func isRoutine(c metav1.Condition) bool {
 
 // eventType returns Warning for conditions that need an action by a user.
 func eventType(c metav1.Condition) string {
-	if c.Type == gatewayconditions.ModelGuardsDiffer || c.Reason == turn.ReasonFailedToStart {
+	if c.Type == gatewayconditions.ModelGuardsDiffer || c.Reason == swapstate.ReasonFailedToStart {
 		return corev1.EventTypeWarning
 	}
 	if c.Status == metav1.ConditionTrue || c.Type == workloadv1alpha1.ConditionAsleep {

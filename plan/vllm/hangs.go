@@ -9,9 +9,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/hungengines"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -34,8 +34,8 @@ type hangs struct {
 }
 
 func findHangs(s Snapshot, now time.Time) hangs {
-	report := servers.Read(s.Route.HTTPRoute, s.VLLMService.UID)
-	h := hangs{pods: hang.Pods(report, s.Pods, now), until: hang.Expiry(report, now)}
+	report := podreport.Read(s.Route.HTTPRoute, s.VLLMService.UID)
+	h := hangs{pods: hungengines.Pods(report, s.Pods, now), until: hungengines.Expiry(report, now)}
 	h.pods = slices.DeleteFunc(h.pods, func(pod *corev1.Pod) bool { return !s.ownsPod(pod) })
 	deadline := time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second
 	for _, pod := range currentPods(s) {
@@ -57,7 +57,7 @@ func holdsUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
 		return deleted.Add(scheduleTime)
 	case pod.DeletionTimestamp != nil:
 		return pod.DeletionTimestamp.Add(deadline)
-	case hang.HasLoaded(pod):
+	case hungengines.HasLoaded(pod):
 		return time.Time{}
 	case scheduled != nil && scheduled.Status == corev1.ConditionFalse:
 		return pod.CreationTimestamp.Add(scheduleTime)
@@ -72,7 +72,7 @@ func (h hangs) actions() []action.Action {
 	}
 	return []action.Action{{Verb: action.Delete, Object: h.pods[0], Reason: reasonHung, GracePeriodSeconds: hungGraceSeconds, Event: &action.Event{
 		Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ConditionEnginesHung, Field: h.pods[0].Name,
-		Message: "deleting a Pod: " + hang.Cause(h.pods[0].Name),
+		Message: "deleting a Pod: " + hungengines.Cause(h.pods[0].Name),
 	}}}
 }
 
@@ -81,7 +81,7 @@ func (h hangs) describe(all *conditions) {
 	if len(h.pods) == 0 {
 		return
 	}
-	c := hang.Condition(h.pods)
+	c := hungengines.Condition(h.pods)
 	if h.awaited != "" {
 		c.Message += fmt.Sprintf("; the next deletion is waiting for Pod %q to start or stop", h.awaited)
 	}

@@ -10,7 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
@@ -48,7 +48,7 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		s.Deployment.Status.AvailableReplicas = 1
 		s.Pods = []*corev1.Pod{ready("b").Obj(), ownPod("a", 2*time.Minute).Ready(now.Add(-90 * time.Second)).NotReady(now.Add(-time.Minute)).Obj(), c.other.Obj(), ready("0-of-another-owner").Obj()}
 		s.Pods[3].OwnerReferences[0].Name = "qwen-other-abc"
-		report := &servers.Report{Time: now.Add(-c.age), Hung: []string{servers.Key(s.Pods[0]), servers.Key(s.Pods[1]), servers.Key(s.Pods[3])}}
+		report := &podreport.Report{Time: now.Add(-c.age), Hung: []string{podreport.Key(s.Pods[0]), podreport.Key(s.Pods[1]), podreport.Key(s.Pods[3])}}
 		parent := &s.Route.HTTPRoute.Status.Parents[0]
 		parent.Conditions = append(parent.Conditions, report.Condition())
 		p, deleted, message := Compute(s, now), "", ""

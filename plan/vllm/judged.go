@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/plan/internal/judged"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/plan/internal/rolloutanalysis"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
@@ -20,12 +20,12 @@ import (
 // so for as long as the Deployment has that template.
 
 // judgedRevisions returns the new status.judgedRevisions. The entry of the Deployment's template, if there is one, comes last.
-func judgedRevisions(s Snapshot, now time.Time) []judged.Entry {
+func judgedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
 	v := s.VLLMService
 	if v.Spec.GatewayRef == nil || !s.ownsDeployment() {
 		return nil
 	}
-	judge := judged.Analyzer{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: servers.Read(s.Route.HTTPRoute, v.UID), Now: now}
+	judge := rolloutanalysis.Analyzer{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: podreport.Read(s.Route.HTTPRoute, v.UID), Now: now}
 	judge.Replica = func(name string) []*corev1.Pod {
 		if i := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return p.Name == name }); i >= 0 {
 			return s.Pods[i : i+1]
@@ -34,14 +34,14 @@ func judgedRevisions(s Snapshot, now time.Time) []judged.Entry {
 	}
 	failed, open := judge.Review(v.Status.JudgedRevisions)
 	deployed, pods := deployedRevision(s.Deployment), currentPods(s)
-	failed = slices.DeleteFunc(failed, func(e judged.Entry) bool {
+	failed = slices.DeleteFunc(failed, func(e rolloutanalysis.Entry) bool {
 		return e.Revision != deployed && !slices.ContainsFunc(pods, belongsTo(e))
 	})
-	if i := slices.IndexFunc(failed, func(e judged.Entry) bool { return e.Revision == deployed }); i >= 0 {
+	if i := slices.IndexFunc(failed, func(e rolloutanalysis.Entry) bool { return e.Revision == deployed }); i >= 0 {
 		return slices.Concat(failed[:i], failed[i+1:], failed[i:i+1])
 	}
 	// A suspect stays on record after the last old Pod has gone, so that it still gets no requests.
-	if open != nil && judge.Compares() && len(judged.Suspects([]judged.Entry{*open}, deployed)) > 0 {
+	if open != nil && judge.Compares() && len(rolloutanalysis.Suspects([]rolloutanalysis.Entry{*open}, deployed)) > 0 {
 		return append(failed, *open)
 	}
 	// No version is compared with Pods that fail requests, or the return to an earlier manifest could be blamed.
@@ -63,8 +63,8 @@ func deployedRevision(d *appsv1.Deployment) string {
 	return d.Name + "-" + revision.Hash(template, nil)
 }
 
-func belongsTo(entries ...judged.Entry) func(*corev1.Pod) bool {
-	pods := servers.PodsOf(entries...)
+func belongsTo(entries ...rolloutanalysis.Entry) func(*corev1.Pod) bool {
+	pods := podreport.PodsOf(entries...)
 	return func(p *corev1.Pod) bool { return pods.Include(p.Labels) }
 }
 
@@ -83,13 +83,13 @@ func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 // The manager may not be allowed to read ReplicaSets, and Kubernetes' hash of a template differs between its releases. But the
 // Deployment counts its updated Pods, and earlier entries rule out the Pods of other templates. Of the ReplicaSets that still fit, the
 // new ReplicaSet is the last to have got its first Pod.
-func openComparison(s Snapshot, judge judged.Analyzer) *judged.Entry {
+func openComparison(s Snapshot, judge rolloutanalysis.Analyzer) *rolloutanalysis.Entry {
 	d, active := s.Deployment, activePods(s)
 	if isStatusStale(d) || int(d.Status.Replicas) != len(active) {
 		return nil
 	}
 	entry := judge.Open(deployedRevision(d))
-	ofOtherTemplates := slices.DeleteFunc(slices.Clone(s.VLLMService.Status.JudgedRevisions), func(e judged.Entry) bool { return e.Revision == entry.Revision })
+	ofOtherTemplates := slices.DeleteFunc(slices.Clone(s.VLLMService.Status.JudgedRevisions), func(e rolloutanalysis.Entry) bool { return e.Revision == entry.Revision })
 	byCreation := func(a, b *corev1.Pod) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	}
@@ -108,11 +108,11 @@ func openComparison(s Snapshot, judge judged.Analyzer) *judged.Entry {
 }
 
 // checkRequests fails if the Deployment's template or one of its Pods fails requests. It has no condition of its own: Ready reports it.
-func checkRequests(s Snapshot, entries []judged.Entry) result {
+func checkRequests(s Snapshot, entries []rolloutanalysis.Entry) result {
 	if len(entries) == 0 {
 		return passed("", "")
 	}
-	switch reason, evidence := judged.Blame(entries, deployedRevision(s.Deployment)); reason {
+	switch reason, evidence := rolloutanalysis.Blame(entries, deployedRevision(s.Deployment)); reason {
 	case workloadv1alpha1.ReasonNewRevisionFails:
 		return pending(reason, evidence+"; a Deployment does not stop its rollout for failed requests, so apply the previous manifest")
 	case workloadv1alpha1.ReasonNewPodFails:

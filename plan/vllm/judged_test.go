@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // judgedStep is a state of a Deployment. A letter stands for a template, and its Pods are as old as its place in the alphabet.
@@ -36,9 +36,9 @@ func (step judgedStep) apply(s *Snapshot) {
 			s.Deployment.Status.UpdatedReplicas++
 		}
 	}
-	report := &servers.Report{}
+	report := &podreport.Report{}
 	if entries := s.VLLMService.Status.JudgedRevisions; step.contradicts {
-		report.Failure = &servers.Failure{Comparison: servers.ComparisonKey(&entries[len(entries)-1])}
+		report.Failure = &podreport.Failure{Comparison: podreport.ComparisonKey(&entries[len(entries)-1])}
 	}
 	meta.SetStatusCondition(&s.Route.HTTPRoute.Status.Parents[0].Conditions, report.Condition())
 }

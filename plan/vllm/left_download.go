@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // A Deployment keeps the download's script of an earlier release until the user edits its Pods. This release cannot write that
@@ -38,7 +38,7 @@ func carryLeftDownload(updated *appsv1.Deployment, s Snapshot) {
 	}
 	switch {
 	case command != nil:
-		weightsfetch.Of(to).Command = command
+		initcontainer.Of(to).Command = command
 	case hasEarlierScript(from) && !hasEarlierScript(to):
 		left, _ := json.Marshal(from) // API types always have a JSON form.
 		metav1.SetMetaDataAnnotation(&updated.ObjectMeta, annotationLeftPod, string(left))
@@ -47,13 +47,13 @@ func carryLeftDownload(updated *appsv1.Deployment, s Snapshot) {
 
 // leftCommand returns the saved command of the download if the Deployment returns to the Pods that had it, and otherwise nil.
 func leftCommand(to *corev1.PodSpec, s Snapshot) (command []string) {
-	if weightsfetch.Of(to) == nil {
+	if initcontainer.Of(to) == nil {
 		return nil
 	}
 	var left corev1.PodSpec
 	err := json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftPod]), &left)
 	if err == nil && equalPods(left, *to) {
-		return weightsfetch.Of(&left).Command
+		return initcontainer.Of(&left).Command
 	}
 	if _, returns := returnsToLeftDefaults(s.Deployment, s.VLLMService); returns {
 		_ = json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftDownload]), &command) // Without the annotation, the command stays nil.
@@ -62,6 +62,6 @@ func leftCommand(to *corev1.PodSpec, s Snapshot) (command []string) {
 }
 
 func hasEarlierScript(pod *corev1.PodSpec) bool {
-	fetch := weightsfetch.Of(pod)
+	fetch := initcontainer.Of(pod)
 	return fetch != nil && !download.HasCurrentScript(fetch.Command)
 }

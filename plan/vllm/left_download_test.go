@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 func TestAnEditThatIsTakenBackStartsNoDownload(t *testing.T) {
@@ -20,7 +20,7 @@ func takeEditsBack(t *testing.T, version defaultsVersion) {
 	setDeployment(s.Deployment, withWeights(s, nil, now).VLLMService, version)
 	s.Deployment.Annotations[annotationDefaults] = itoa(int32(version))
 	s.VLLMService.Status.PodDefaults.Version = int32(version)
-	weightsfetch.Of(&s.Deployment.Spec.Template.Spec).Command[2] = earlierScript
+	initcontainer.Of(&s.Deployment.Spec.Template.Spec).Command[2] = earlierScript
 	released, image := s.Deployment.Spec.Template.DeepCopy(), spec.Image
 
 	// No rollout ends by itself.
@@ -39,7 +39,7 @@ func takeEditsBack(t *testing.T, version defaultsVersion) {
 	for range 2 {
 		setImage("vllm/vllm-openai:wrong")
 		setImage("vllm/vllm-openai:also-wrong")
-		if weightsfetch.Of(&s.Deployment.Spec.Template.Spec).Command[2] == earlierScript {
+		if initcontainer.Of(&s.Deployment.Spec.Template.Spec).Command[2] == earlierScript {
 			t.Error("new Pods get the earlier script")
 		}
 		setImage(image)

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -28,16 +28,16 @@ func withLineup(s Snapshot) Snapshot {
 	}
 	// Until the rollout ends, an old Pod that is down or has ended stands for the successor that its ReplicaSet creates.
 	isRolledOut := s.ownsDeployment() && hasRecovered(s)
-	var replicas []served.Replica[*corev1.PodSpec]
+	var replicas []modelnames.Replica[*corev1.PodSpec]
 	templates := map[string]*corev1.PodSpec{}
 	for _, p := range s.Pods {
 		if isAvailable := state.IsReady(p) && p.DeletionTimestamp == nil; isAvailable || !isRolledOut {
 			hash := cmp.Or(p.Labels[appsv1.DefaultDeploymentUniqueLabelKey], p.Name)
 			templates[hash] = cmp.Or(templates[hash], &p.Spec)
-			replicas = append(replicas, served.Replica[*corev1.PodSpec]{Revision: templates[hash], IsAvailable: isAvailable})
+			replicas = append(replicas, modelnames.Replica[*corev1.PodSpec]{Revision: templates[hash], IsAvailable: isAvailable})
 		}
 	}
-	*served.ServedRevisionsIn(&s.Route) = served.NewServedRevisions(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
+	*modelnames.ServedRevisionsIn(&s.Route) = modelnames.NewServedRevisions(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
 	return s
 }
 
@@ -53,7 +53,7 @@ func namesOf(pod *corev1.PodSpec) engine.Names { return engine.Read(pod).NamesAt
 
 // checkNames fails if the engine refuses a name of gatewayRef.models. It has no condition of its own: Ready reports it.
 func checkNames(s Snapshot) result {
-	if refusal := served.ServedRevisionsIn(&s.Route).FindRefused(s.models()...); refusal != "" {
+	if refusal := modelnames.ServedRevisionsIn(&s.Route).FindRefused(s.models()...); refusal != "" {
 		return pending(v1alpha1.ReasonNameNotServed, refusal)
 	}
 	return passed("", "")

@@ -80,7 +80,7 @@ func TestAContextThatIsTooLongNamesItsField(t *testing.T) {
 		"the flag is in extraArgs":   {log: "vllm-context.log", omit: []v1alpha1.EngineArg{v1alpha1.EngineArgMaxModelLen}},
 		"another error":              {log: "vllm-missing-model.log"},
 	} {
-		log, err := os.ReadFile("../../internal/exitlog/testdata/" + tc.log)
+		log, err := os.ReadFile("../../internal/pod/exitlog/testdata/" + tc.log)
 		if err != nil {
 			t.Fatal(err)
 		}

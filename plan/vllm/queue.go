@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // A model's Kueue queue is part of its Pod template, so joining, changing or leaving a queue would replace all Pods. The template
@@ -112,9 +112,9 @@ func isQueuePinned(s Snapshot) bool {
 // replacesPods reports whether all Pods of the updated Deployment will be new, regardless of their queue.
 func replacesPods(updated *appsv1.Deployment, s Snapshot) bool {
 	scalesFromZero := ptr.Deref(s.Deployment.Spec.Replicas, 1) == 0 && *updated.Spec.Replicas > 0
-	restart := updated.Spec.Template.Annotations[naming.AnnotationRestartedAt]
+	restart := updated.Spec.Template.Annotations[podmeta.AnnotationRestartedAt]
 	isRestarting := slices.ContainsFunc(currentPods(s), func(pod *corev1.Pod) bool {
-		return restart != "" && s.ownsPod(pod) && pod.Annotations[naming.AnnotationRestartedAt] != restart
+		return restart != "" && s.ownsPod(pod) && pod.Annotations[podmeta.AnnotationRestartedAt] != restart
 	})
 	return scalesFromZero || isRestarting || hasUnappliedEdit(s)
 }

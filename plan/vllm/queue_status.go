@@ -13,8 +13,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -113,7 +113,7 @@ func whyOutsideQueue(s Snapshot) *gang.Refusal {
 		return nil
 	}
 	switch why := kueue.Outside(v, slices.Values(activePods(s))); {
-	case v.Spec.SchedulerName == naming.SchedulerVolcano:
+	case v.Spec.SchedulerName == podmeta.SchedulerVolcano:
 		return outside("schedulerName is %q; remove schedulerName, or remove the label %s", v.Spec.SchedulerName, kueue.LabelQueue)
 	case s.wantedQueue() == "":
 		return outside("spec.labels names the queue %q; remove one of the two labels", v.Spec.Labels[kueue.LabelQueue])

@@ -18,8 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -210,7 +210,7 @@ func TestQueueChangesOnlyWhenPodsAreReplacedAnyway(t *testing.T) {
 			c.plan()
 		},
 		"a restart": func(c *kueueCluster) {
-			metav1.SetMetaDataAnnotation(&c.d.Spec.Template.ObjectMeta, naming.AnnotationRestartedAt, "now")
+			metav1.SetMetaDataAnnotation(&c.d.Spec.Template.ObjectMeta, podmeta.AnnotationRestartedAt, "now")
 		},
 		"a scale-up from zero": func(c *kueueCluster) {
 			c.scale(0)
@@ -326,7 +326,7 @@ func TestPinnedDeploymentLosesItsGateWithTheLabel(t *testing.T) {
 	c.label("")
 	c.expectTemplate("a", 0)
 
-	metav1.SetMetaDataAnnotation(&c.d.Spec.Template.ObjectMeta, naming.AnnotationRestartedAt, "now")
+	metav1.SetMetaDataAnnotation(&c.d.Spec.Template.ObjectMeta, podmeta.AnnotationRestartedAt, "now")
 	c.run()
 	c.expectTemplate("a", 1)
 	if kueue.HasGate(&c.d.Spec.Template.Spec) {
@@ -365,7 +365,7 @@ func TestQueueInSpecLabelsKeepsWorking(t *testing.T) {
 
 func TestVolcanoKeepsAModelOutsideItsQueue(t *testing.T) {
 	c := newKueueCluster(t, "a")
-	c.v.Spec.SchedulerName = naming.SchedulerVolcano
+	c.v.Spec.SchedulerName = podmeta.SchedulerVolcano
 	c.run()
 	c.expectTemplate("", 0)
 	c.expectQueue(workloadv1alpha1.ReasonOutsideQueue, `schedulerName is "volcano"`)

@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/plan/internal/content"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
+	"github.com/gangway-serving/gangway/plan/internal/templatematch"
 )
 
 // If a user reverts an unfinished rollout, the old Pods stay only if the Deployment gets exactly the template of their ReplicaSet.
@@ -36,9 +36,9 @@ func revertedDefaults(s Snapshot) (defaultsVersion, bool) {
 	template, version := findRunningTemplate(s, func(old *appsv1.Deployment, version defaultsVersion) bool {
 		wanted := &corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Labels: podLabels(v), Annotations: podAnnotations(old, v)},
-			Spec:       weightsfetch.WithoutScript(podSpec(v, version)),
+			Spec:       initcontainer.WithoutScript(podSpec(v, version)),
 		}
-		return content.Match(wanted, &corev1.Pod{ObjectMeta: old.Spec.Template.ObjectMeta, Spec: weightsfetch.WithoutScript(old.Spec.Template.Spec)}) > 0
+		return templatematch.Match(wanted, &corev1.Pod{ObjectMeta: old.Spec.Template.ObjectMeta, Spec: initcontainer.WithoutScript(old.Spec.Template.Spec)}) > 0
 	})
 	return version, template != nil
 }

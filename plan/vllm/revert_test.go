@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 const workingImage, wrongImage = "vllm/vllm-openai:v0.36.0", "vllm/vllm-openai:typo"
@@ -89,9 +89,9 @@ func TestRevertingAStuckRolloutOfAnyReleaseKeepsTheOldPods(t *testing.T) {
 
 func TestRevertRestoresWhatTheSpecDoesNotDetermine(t *testing.T) {
 	for name, change := range map[string]func(*corev1.PodTemplateSpec){
-		"an earlier script": func(t *corev1.PodTemplateSpec) { weightsfetch.Of(&t.Spec).Command[2] = "an earlier script" },
+		"an earlier script": func(t *corev1.PodTemplateSpec) { initcontainer.Of(&t.Spec).Command[2] = "an earlier script" },
 		"adjusted resources": func(t *corev1.PodTemplateSpec) {
-			weightsfetch.Of(&t.Spec).Resources.Limits = corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("0")}
+			initcontainer.Of(&t.Spec).Resources.Limits = corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("0")}
 		},
 		"another queue": func(t *corev1.PodTemplateSpec) { kueue.Submit(&t.ObjectMeta, &t.Spec, "earlier", "") },
 		"no queue":      func(*corev1.PodTemplateSpec) {},

@@ -11,11 +11,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/pod/deletioncost"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
-	"github.com/gangway-serving/gangway/plan/internal/survey"
+	"github.com/gangway-serving/gangway/plan/internal/hungengines"
+	"github.com/gangway-serving/gangway/plan/internal/loadquery"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -30,11 +30,11 @@ type scaleDown struct {
 	// ready are the Pods to choose from.
 	ready  []*corev1.Pod
 	hung   []*corev1.Pod
-	survey survey.Query
+	survey loadquery.Query
 }
 
 func findScaleDown(s Snapshot, now time.Time) scaleDown {
-	report := servers.Read(s.Route.HTTPRoute, s.VLLMService.UID)
+	report := podreport.Read(s.Route.HTTPRoute, s.VLLMService.UID)
 	if report == nil || !s.ownsDeployment() || s.replicas() == 0 {
 		return scaleDown{}
 	}
@@ -44,8 +44,8 @@ func findScaleDown(s Snapshot, now time.Time) scaleDown {
 		return scaleDown{}
 	}
 	return scaleDown{
-		excess: excess, ready: ready, hung: hang.Pods(report, ready, now),
-		survey: survey.Read(s.VLLMService.Status.Conditions, report, now),
+		excess: excess, ready: ready, hung: hungengines.Pods(report, ready, now),
+		survey: loadquery.Read(s.VLLMService.Status.Conditions, report, now),
 	}
 }
 

@@ -11,11 +11,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/plan/internal/survey"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/plan/internal/loadquery"
 )
 
-func (s *Snapshot) report(r *servers.Report) {
+func (s *Snapshot) report(r *podreport.Report) {
 	meta.SetStatusCondition(&s.Route.HTTPRoute.Status.Parents[0].Conditions, r.Condition())
 }
 
@@ -46,7 +46,7 @@ func shrinking(t *testing.T) *Snapshot {
 		s.Pods = append(s.Pods, ownPod(name, time.Hour).Ready(now.Add(-time.Minute)).Obj())
 	}
 	s.Pods[0].Annotations = map[string]string{corev1.PodDeletionCost: "7"}
-	s.report(&servers.Report{})
+	s.report(&podreport.Report{})
 	if written := s.carryOut(now); written != "" {
 		t.Fatalf("it writes %s before the Gateway has answered", written)
 	}
@@ -54,11 +54,11 @@ func shrinking(t *testing.T) *Snapshot {
 }
 
 func (s *Snapshot) answer(states ...demand.ServerState) {
-	answer := &demand.Survey{Asked: servers.LoadQueryTime(s.VLLMService.Status.Conditions)}
+	answer := &demand.Survey{Asked: podreport.LoadQueryTime(s.VLLMService.Status.Conditions)}
 	for i, state := range states {
-		answer.Add(servers.Key(s.Pods[i]), state)
+		answer.Add(podreport.Key(s.Pods[i]), state)
 	}
-	s.report(&servers.Report{LoadQueryResult: answer})
+	s.report(&podreport.Report{LoadQueryResult: answer})
 }
 
 func TestScaleDownMarksThePodsToRemove(t *testing.T) {
@@ -75,7 +75,7 @@ func TestScaleDownMarksThePodsToRemove(t *testing.T) {
 		if got := s.carryOut(now); got != c.want {
 			t.Errorf("%s: it writes %q, want %q", name, got, c.want)
 		}
-		if got := s.carryOut(now); got != "" || !servers.LoadQueryTime(s.VLLMService.Status.Conditions).IsZero() {
+		if got := s.carryOut(now); got != "" || !podreport.LoadQueryTime(s.VLLMService.Status.Conditions).IsZero() {
 			t.Errorf("%s: the next plan writes %q, with the conditions %v", name, got, s.VLLMService.Status.Conditions)
 		}
 	}
@@ -98,7 +98,7 @@ func TestScaleDownInARolloutMarksPodsOfEachReplicaSet(t *testing.T) {
 }
 
 func TestScaleDownGoesOnWithoutAnAnswer(t *testing.T) {
-	if got := shrinking(t).carryOut(now.Add(survey.Timeout)); got != "Deployment" {
+	if got := shrinking(t).carryOut(now.Add(loadquery.Timeout)); got != "Deployment" {
 		t.Errorf("it writes %q", got)
 	}
 }

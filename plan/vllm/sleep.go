@@ -3,13 +3,13 @@ package vllm
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/swapstartup"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // sleepCondition returns the condition Asleep, or nil.
 func sleepCondition(s Snapshot) *metav1.Condition {
-	if observed := s.VLLMService.Status.Conditions; start.CannotStart(observed...) && !serves(s) {
+	if observed := s.VLLMService.Status.Conditions; swapstartup.CannotStart(observed...) && !serves(s) {
 		return route.Asleep(s.Route, observed, false)
 	}
 	rollingOut := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas

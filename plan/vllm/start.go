@@ -12,28 +12,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/swapstartup"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The rules for a start are in package start. This file only describes a VLLMService to it.
+// The rules for a start are in package swapstartup. This file only describes a VLLMService to it.
 
 func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), state.IsReady) }
 
 // judgeStart also returns when to judge again; 0 for never.
-func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Analysis, time.Duration) {
+func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (swapstartup.Analysis, time.Duration) {
 	if s.turn == nil || serves(s) {
-		return start.Analysis{}, 0
+		return swapstartup.Analysis{}, 0
 	}
 	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // All of it was decoded from JSON.
 	template = append(template, restartedAt(s)...)                       // Failures from before a restart do not count.
 	active, rejection := activePods(s), findRejection(s, faults)
-	seen := start.Observed{
+	seen := swapstartup.Observed{
 		TemplateHash: revision.Hash(template, nil), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
 		WasDown:       s.VLLMService.Status.ReadyReplicas == 0,
 		HasAllPods:    len(active) >= int(ptr.Deref(s.VLLMService.Spec.Replicas, 1)) || capacity.IsQuotaRefusal(rejection),
@@ -62,18 +62,18 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (start.Analysi
 		seen.Rejection = rejection
 	}
 	clock := &facts.Clock{Now: now}
-	verdict := start.Analyze(s.lastTurn().Start, seen, clock)
+	verdict := swapstartup.Analyze(s.lastTurn().Start, seen, clock)
 	return verdict, clock.RequeueAfter
 }
 
 // restartedAt returns status.restartedAt, which tells the control plane about a restart because it does not read Deployments. It is
 // empty if the annotation comes from spec.podAnnotations, where a new value is an ordinary edit.
 func restartedAt(s Snapshot) string {
-	_, isInSpec := s.VLLMService.Spec.PodAnnotations[naming.AnnotationRestartedAt]
+	_, isInSpec := s.VLLMService.Spec.PodAnnotations[podmeta.AnnotationRestartedAt]
 	if isInSpec || !s.ownsDeployment() || !modelinfo.UsesSwapping(s.Route.ScaleToZero) {
 		return ""
 	}
-	return podAnnotations(s.Deployment, s.VLLMService)[naming.AnnotationRestartedAt]
+	return podAnnotations(s.Deployment, s.VLLMService)[podmeta.AnnotationRestartedAt]
 }
 
 // findRejection returns the message with which the API server refuses the Deployment or its Pods, or "".

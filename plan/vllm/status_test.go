@@ -10,9 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
+	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -140,7 +140,7 @@ func TestPullPolicyMatchesTheAPIServersDefault(t *testing.T) {
 		"vllm@sha256:0123":                  corev1.PullIfNotPresent,
 		"registry:5000/vllm:v1@sha256:0123": corev1.PullIfNotPresent,
 	} {
-		if got := poddefaults.PullPolicy(image); got != want {
+		if got := apiserverdefaults.PullPolicy(image); got != want {
 			t.Errorf("pullPolicy(%q) = %s, want %s", image, got, want)
 		}
 	}
@@ -149,7 +149,7 @@ func TestPullPolicyMatchesTheAPIServersDefault(t *testing.T) {
 func TestNoDecisionReadsAMessage(t *testing.T) {
 	s := readySnapshot()
 	s.Pods = []*corev1.Pod{ownPod("hung", time.Hour).Ready(now.Add(-time.Minute)).Obj()}
-	report, httpRoute := &servers.Report{Time: now, Hung: []string{servers.Key(s.Pods[0])}}, s.Route.HTTPRoute
+	report, httpRoute := &podreport.Report{Time: now, Hung: []string{podreport.Key(s.Pods[0])}}, s.Route.HTTPRoute
 	report.Annotate(httpRoute)
 	parent := &httpRoute.Status.Parents[0]
 	parent.Conditions = append(parent.Conditions, report.Condition())

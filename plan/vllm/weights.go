@@ -14,9 +14,9 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 )
@@ -85,9 +85,9 @@ func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
 			VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext,
 		}},
 	}
-	weightsfetch.AddWeights(&pod, files, s.Image)
+	initcontainer.AddWeights(&pod, files, s.Image)
 	if s.Weights.ClaimName == "" && s.Weights.HostPath == "" {
-		weightsfetch.RequestDiskSpace(&pod, decided.Bytes)
+		initcontainer.RequestDiskSpace(&pod, decided.Bytes)
 	}
 	s.Volumes, s.InitContainers = pod.Volumes[len(storage):], pod.InitContainers
 	s.Env, s.VolumeMounts = pod.Containers[0].Env, pod.Containers[0].VolumeMounts

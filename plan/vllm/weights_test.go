@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -161,7 +161,7 @@ func inPodSnapshot() Snapshot {
 
 func TestPodsThatDownloadGetRoomAndTime(t *testing.T) {
 	d := inPodSnapshot().Deployment
-	room := weightsfetch.Of(&d.Spec.Template.Spec).Resources.Requests.StorageEphemeral().String()
+	room := initcontainer.Of(&d.Spec.Template.Spec).Resources.Requests.StorageEphemeral().String()
 	moreTime := *d.Spec.ProgressDeadlineSeconds - *downloadedSnapshot().Deployment.Spec.ProgressDeadlineSeconds
 	if room != "16Gi" || moreTime != 1717 {
 		t.Errorf("the Pods request %s, and have %d s more", room, moreTime)
@@ -170,7 +170,7 @@ func TestPodsThatDownloadGetRoomAndTime(t *testing.T) {
 
 func TestNeitherAnotherScriptNorALostStatusRestartsPodsThatDownload(t *testing.T) {
 	s := inPodSnapshot()
-	weightsfetch.Of(&s.Deployment.Spec.Template.Spec).Command[2] = "the script of an earlier release"
+	initcontainer.Of(&s.Deployment.Spec.Template.Spec).Command[2] = "the script of an earlier release"
 	s.VLLMService.Status.Weights = nil
 	if got := writes(Compute(s, now)); got != nil {
 		t.Errorf("got the writes %v", got)

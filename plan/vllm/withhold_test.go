@@ -11,8 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/podmeta"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -24,7 +24,7 @@ func turnSnapshot(nodes ...string) Snapshot {
 	s.VLLMService.Spec.Replicas, s.Deployment.Spec.Replicas = new(int32(4)), new(int32(4))
 	s.Route.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 30}
 	said := &s.Route.HTTPRoute.Status.Parents[0].Conditions
-	*said = append(*said, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *turn.State{Withholds: true}.Condition())
+	*said = append(*said, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *swapstate.State{Withholds: true}.Condition())
 	for i, node := range nodes {
 		pod := podOf(fmt.Sprint("qwen-a-", i), corev1.PodCondition{Type: corev1.PodScheduled, Status: corev1.ConditionFalse})
 		pod.Spec.NodeName, pod.CreationTimestamp.Time = node, woke
@@ -74,11 +74,11 @@ func expectAsleep(t *testing.T, s Snapshot, after time.Duration, want string) {
 }
 
 func TestRefusedPodsAreNoRoomOrAFailure(t *testing.T) {
-	expectAsleep(t, turnSnapshot(""), 0, turn.ReasonLacksCapacity)
+	expectAsleep(t, turnSnapshot(""), 0, swapstate.ReasonLacksCapacity)
 	expectAsleep(t, turnSnapshot("a", ""), 0, workloadv1alpha1.ReasonAwake)
 	for message, want := range map[string][2]string{
-		"exceeded quota: gpus": {turn.ReasonLacksCapacity, turn.ReasonLacksCapacity},
-		"violates PodSecurity": {workloadv1alpha1.ReasonAwake, turn.ReasonFailedToStart},
+		"exceeded quota: gpus": {swapstate.ReasonLacksCapacity, swapstate.ReasonLacksCapacity},
+		"violates PodSecurity": {workloadv1alpha1.ReasonAwake, swapstate.ReasonFailedToStart},
 	} {
 		s := turnSnapshot()
 		*s.Deployment.Spec.Replicas = 1
@@ -92,15 +92,15 @@ func TestFailedModelSleepsDuringItsRollout(t *testing.T) {
 	s := turnSnapshot("a")
 	s.Pods[0].Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}
 	expectAsleep(t, s, 0, workloadv1alpha1.ReasonAwake)
-	expectAsleep(t, s, time.Minute, turn.ReasonFailedToStart)
+	expectAsleep(t, s, time.Minute, swapstate.ReasonFailedToStart)
 
 	// The old Pod says nothing about the new template. The rollout counts again once the failure has left the status.
 	s.VLLMService.Spec.Image, s.Deployment.Status.UpdatedReplicas = "other", 0
 	expectAsleep(t, s, 2*time.Minute, workloadv1alpha1.ReasonAwake)
-	expectAsleep(t, s, 3*time.Minute, turn.ReasonCannotYield)
+	expectAsleep(t, s, 3*time.Minute, swapstate.ReasonCannotYield)
 	s.Pods[0].CreationTimestamp.Time = woke.Add(3 * time.Minute)
-	expectAsleep(t, s, 4*time.Minute, turn.ReasonCannotYield)
-	expectAsleep(t, s, 5*time.Minute, turn.ReasonFailedToStart)
+	expectAsleep(t, s, 4*time.Minute, swapstate.ReasonCannotYield)
+	expectAsleep(t, s, 5*time.Minute, swapstate.ReasonFailedToStart)
 
 	meta.FindStatusCondition(s.Route.HTTPRoute.Status.Parents[0].Conditions, names.ConditionIdle).Status = metav1.ConditionTrue
 	expectAsleep(t, s, 6*time.Minute, workloadv1alpha1.ReasonIdle)
@@ -125,7 +125,7 @@ func TestStatusShowsARestartOfTheDeployment(t *testing.T) {
 		"the annotation of the spec": {func(s *Snapshot) { s.VLLMService.Spec.PodAnnotations = s.Deployment.Spec.Template.Annotations }, ""},
 	} {
 		s := turnSnapshot("a")
-		s.Deployment.Spec.Template.Annotations = map[string]string{naming.AnnotationRestartedAt: restartedAt}
+		s.Deployment.Spec.Template.Annotations = map[string]string{podmeta.AnnotationRestartedAt: restartedAt}
 		tc.change(&s)
 		if got := Compute(s, woke).Status.RestartedAt; got != tc.want {
 			t.Errorf("%s: status.restartedAt is %q, want %q", name, got, tc.want)
@@ -137,9 +137,9 @@ func TestRestartClearsAFailedStartup(t *testing.T) {
 	s := turnSnapshot("a")
 	s.Pods[0].Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}
 	expectAsleep(t, s, 0, workloadv1alpha1.ReasonAwake)
-	expectAsleep(t, s, time.Minute, turn.ReasonFailedToStart)
+	expectAsleep(t, s, time.Minute, swapstate.ReasonFailedToStart)
 
-	s.Deployment.Spec.Template.Annotations = map[string]string{naming.AnnotationRestartedAt: "2027-01-01T00:00:00Z"}
+	s.Deployment.Spec.Template.Annotations = map[string]string{podmeta.AnnotationRestartedAt: "2027-01-01T00:00:00Z"}
 	s.Deployment.Generation++
 	expectAsleep(t, s, 2*time.Minute, workloadv1alpha1.ReasonAwake)
 }
@@ -149,14 +149,14 @@ func TestOldPodFailsAStartOnlyIfTheSchedulerRefusesTheNewPod(t *testing.T) {
 	old, surge := s.Pods[0], s.Pods[1]
 	old.Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}
 	*s.VLLMService.Spec.Replicas, *s.Deployment.Spec.Replicas, s.Deployment.Status.UpdatedReplicas, s.Pods = 1, 1, 0, s.Pods[:1]
-	expectAsleep(t, s, 30*time.Second, turn.ReasonCannotYield)
+	expectAsleep(t, s, 30*time.Second, swapstate.ReasonCannotYield)
 
 	refusal := surge.Status.Conditions
 	surge.CreationTimestamp.Time, surge.Status.Conditions, s.Pods = woke.Add(31*time.Second), nil, []*corev1.Pod{old, surge}
-	expectAsleep(t, s, time.Minute, turn.ReasonCannotYield)
-	expectAsleep(t, s, 2*time.Minute, turn.ReasonCannotYield)
+	expectAsleep(t, s, time.Minute, swapstate.ReasonCannotYield)
+	expectAsleep(t, s, 2*time.Minute, swapstate.ReasonCannotYield)
 
 	surge.Status.Conditions = refusal
-	expectAsleep(t, s, 3*time.Minute, turn.ReasonCannotYield)
-	expectAsleep(t, s, 4*time.Minute, turn.ReasonFailedToStart)
+	expectAsleep(t, s, 3*time.Minute, swapstate.ReasonCannotYield)
+	expectAsleep(t, s, 4*time.Minute, swapstate.ReasonFailedToStart)
 }

@@ -18,7 +18,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/gangway-serving/gangway/gateway/xds"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -96,7 +96,7 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 	}
 	for _, typeURL := range types {
 		if err := stream.Send(&discoveryv3.DeltaDiscoveryRequest{
-			Node:    &corev3.Node{Id: c.Node, UserAgentName: "gangway-proxy", ClientFeatures: append(filter.Features(), xds.VirtualHostsFeature)},
+			Node:    &corev3.Node{Id: c.Node, UserAgentName: "gangway-proxy", ClientFeatures: append(knownfilters.Features(), xds.VirtualHostsFeature)},
 			TypeUrl: typeURL, ResourceNamesSubscribe: []string{"*"}, InitialResourceVersions: c.current.versions(typeURL),
 		}); err != nil {
 			// Recv returns the reason.

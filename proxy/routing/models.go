@@ -7,11 +7,11 @@ import (
 
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
 // ModelHeader has the model of a request, as in the Inference Extension.
-const ModelHeader = bymodel.Header
+const ModelHeader = modelrouting.Header
 
 // Model is a Route that matches the ModelHeader.
 type Model struct {

@@ -12,7 +12,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -108,7 +108,7 @@ func (a *Attempts) Made() (count int, last string) { return a.delivery.Sent() }
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	return a.delivery.Send(a.cluster, upstream.Request{
 		Operation: new(inference.Of(r.Method, r.URL.EscapedPath())),
-		Affinity:  picking.Affinity{Session: a.SessionServer, Key: a.Key, Prompt: a.Prompt},
+		Affinity:  balancer.Affinity{Session: a.SessionServer, Key: a.Key, Prompt: a.Prompt},
 		Preferred: a.Preferred, Informational: a.Informational,
 	}, r)
 }

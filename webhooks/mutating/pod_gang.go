@@ -13,7 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/injection"
+	"github.com/gangway-serving/gangway/internal/pod/ganginjection"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -44,12 +44,12 @@ func ForPod(pod *corev1.Pod, ms *workloadv1alpha1.ModelServing) (Injection, *fie
 	}
 	in := Injection{SchedulerName: ms.Spec.SchedulerName}
 	// A Pod of an earlier revision can have another scheduler.
-	if gated := injection.Scheduler(pod); gated != "" {
+	if gated := ganginjection.Scheduler(pod); gated != "" {
 		in.SchedulerName = gated
 	} else if pod.Labels[names.LabelRevision] != "" && pod.Spec.SchedulerName != "" {
 		in.SchedulerName = pod.Spec.SchedulerName
 	}
-	in.Annotations = injection.Annotations(pod, in.SchedulerName)
+	in.Annotations = ganginjection.Annotations(pod, in.SchedulerName)
 	return in, nil
 }
 
@@ -60,12 +60,12 @@ func (in Injection) Apply(pod *corev1.Pod) {
 		pod.Spec.SchedulingGates = slices.Delete(pod.Spec.SchedulingGates, i, i+1)
 	}
 	delete(pod.Annotations, gate.Name)
-	if name, asked := pod.Annotations[injection.JoinAnnotation]; asked {
-		delete(pod.Annotations, injection.JoinAnnotation)
+	if name, asked := pod.Annotations[ganginjection.JoinAnnotation]; asked {
+		delete(pod.Annotations, ganginjection.JoinAnnotation)
 		kubernetes.API.Join(pod, name)
 	}
-	if name, asked := pod.Annotations[injection.QueueGroupAnnotation]; asked {
-		delete(pod.Annotations, injection.QueueGroupAnnotation)
+	if name, asked := pod.Annotations[ganginjection.QueueGroupAnnotation]; asked {
+		delete(pod.Annotations, ganginjection.QueueGroupAnnotation)
 		kueue.API.Join(pod, name)
 	}
 	if in.SchedulerName != "" {
@@ -91,12 +91,12 @@ func (in Injection) Patch(pod *corev1.Pod) []jsonpatch.JsonPatchOperation {
 	if _, ok := pod.Annotations[gate.Name]; ok {
 		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(gate.Name), nil))
 	}
-	if name, asked := pod.Annotations[injection.JoinAnnotation]; asked {
-		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(injection.JoinAnnotation), nil),
+	if name, asked := pod.Annotations[ganginjection.JoinAnnotation]; asked {
+		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(ganginjection.JoinAnnotation), nil),
 			jsonpatch.NewOperation("add", "/spec/schedulingGroup", corev1.PodSchedulingGroup{PodGroupName: &name}))
 	}
-	if name, asked := pod.Annotations[injection.QueueGroupAnnotation]; asked {
-		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(injection.QueueGroupAnnotation), nil),
+	if name, asked := pod.Annotations[ganginjection.QueueGroupAnnotation]; asked {
+		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(ganginjection.QueueGroupAnnotation), nil),
 			jsonpatch.NewOperation("add", "/metadata/labels/"+escape.Replace(kueue.LabelGroup), name))
 	}
 	if in.SchedulerName != "" && pod.Spec.SchedulerName != in.SchedulerName {
@@ -117,7 +117,7 @@ func (in Injection) Patch(pod *corev1.Pod) []jsonpatch.JsonPatchOperation {
 }
 
 func (in Injection) gate() corev1.PodSchedulingGate {
-	return corev1.PodSchedulingGate{Name: injection.GatePrefix + in.SchedulerName}
+	return corev1.PodSchedulingGate{Name: ganginjection.GatePrefix + in.SchedulerName}
 }
 
 // escape encodes a key for a JSON pointer (RFC 6901).

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/validation"
 
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
-	"github.com/gangway-serving/gangway/internal/injection"
+	"github.com/gangway-serving/gangway/internal/pod/ganginjection"
 	. "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -42,7 +42,7 @@ func TestGatedPodBecomesThePlannedPod(t *testing.T) {
 				marks++
 			}
 
-			pod := injection.Gate(planned)
+			pod := ganginjection.Gate(planned)
 			if pod.Spec.SchedulerName != "" || pod.Spec.SchedulingGroup != nil || len(pod.Spec.SchedulingGates) != 1 || len(pod.Annotations) != marks {
 				t.Fatalf("want only the gate and its annotation, got %v", pod)
 			}
@@ -82,7 +82,7 @@ func afterPatch(t *testing.T, pod *corev1.Pod, in mutating.Injection) *corev1.Po
 // A template can name Volcano while its ModelServing has no scheduler, and therefore no PodGroups.
 func TestPodThatTheWebhookWouldChangeIsNotGated(t *testing.T) {
 	for _, scheduler := range []string{"", "volcano"} {
-		if gated := injection.Gate(member(func(p *corev1.Pod) { p.Spec.SchedulerName = scheduler })); gated != nil {
+		if gated := ganginjection.Gate(member(func(p *corev1.Pod) { p.Spec.SchedulerName = scheduler })); gated != nil {
 			t.Errorf("scheduler %q without annotations: got %v", scheduler, gated)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/internal/suggest"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
@@ -34,7 +34,7 @@ func aiServiceWarnings(service *gangwayv1alpha1.AIService) []Warning {
 // meantProvider returns the provider with a format of its own that a name resembles, or else the name itself.
 func meantProvider(name string) string {
 	lower := strings.ToLower(clip(name))
-	_, resemblesAnthropic := nearest.Name(lower, []string{aiservice.Anthropic})
+	_, resemblesAnthropic := suggest.Name(lower, []string{aiservice.Anthropic})
 	switch {
 	case strings.Contains(lower, aiservice.Anthropic), lower == "claude", resemblesAnthropic:
 		return aiservice.Anthropic

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/internal/suggest"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // chooseRole returns which role to use instead of one that does not exist.
 func chooseRole(name string, roles []string) string {
-	if best, ok := nearest.Name(name, roles); ok {
+	if best, ok := suggest.Name(name, roles); ok {
 		return fmt.Sprintf("did you mean %q? The roles are %s", clip(best), quotedList(roles))
 	}
 	return "use one of " + quotedList(roles)

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 

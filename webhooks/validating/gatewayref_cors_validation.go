@@ -14,7 +14,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/gateway/origins"
+	"github.com/gangway-serving/gangway/internal/gateway/corsorigins"
 )
 
 var (
@@ -85,7 +85,7 @@ func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field
 // corsWarnings warns if credentials are allowed for all origins. Browsers refuse credentials with "*", but that does not protect the
 // model, because the Gateway responds with the page's own origin.
 func corsWarnings(c *workloadv1alpha1.GatewayCORS) []Warning {
-	if c == nil || !c.AllowCredentials || !slices.ContainsFunc(c.AllowOrigins, origins.MatchesEveryHost) {
+	if c == nil || !c.AllowCredentials || !slices.ContainsFunc(c.AllowOrigins, corsorigins.MatchesEveryHost) {
 		return nil
 	}
 	return []Warning{warnCORSCredentials.warn(field.NewPath("spec", "gatewayRef", "cors", "allowCredentials"), "%s", warnCORSCredentials.Fix)}

@@ -11,9 +11,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )

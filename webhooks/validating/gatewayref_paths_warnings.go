@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -82,13 +82,13 @@ func (e exposure) warnings(s ClusterState) (warnings []Warning) {
 }
 
 func (e exposure) outranksModels(others []route.Claim) bool {
-	isNarrowDefault := !e.hasModels && !slices.Contains(*e.paths, reach.AllPaths)
+	isNarrowDefault := !e.hasModels && !slices.Contains(*e.paths, routerules.AllPaths)
 	return isNarrowDefault && slices.ContainsFunc(others, func(c route.Claim) bool { return len(c.Models) > 0 })
 }
 
 // coversAdapterPaths reports whether a prefix opens them although the user has not asked for it.
 func (e exposure) coversAdapterPaths() bool {
-	asked := slices.Contains(*e.paths, reach.AllPaths) || slices.Contains(*e.paths, "/v1/load_lora_adapter")
+	asked := slices.Contains(*e.paths, routerules.AllPaths) || slices.Contains(*e.paths, "/v1/load_lora_adapter")
 	return !asked && (slices.Contains(*e.paths, "/v1") || slices.Contains(*e.paths, "/v1/"))
 }
 
@@ -112,7 +112,7 @@ func (e exposure) openPrefix() string {
 // forwardsAllBelow does not count the entry "/", with which the user asks for the operator paths.
 func (e exposure) forwardsAllBelow(prefix string) bool {
 	return e.paths == nil || slices.ContainsFunc(*e.paths, func(listed string) bool {
-		return listed != reach.AllPaths && strings.HasPrefix(prefix+"/", strings.TrimSuffix(listed, "/")+"/")
+		return listed != routerules.AllPaths && strings.HasPrefix(prefix+"/", strings.TrimSuffix(listed, "/")+"/")
 	})
 }
 

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -203,7 +203,7 @@ func (l layout) findings() (found []finding) {
 	}
 	state.ResourceClaimTemplates = map[string]*resourcev1.ResourceClaimSpec{}
 	for _, p := range l.templates {
-		state.ResourceClaimTemplates[strconv.Itoa(p.gpus)] = new(nvidia.ClaimSpec(devices.ClassGPU, int64(p.gpus)))
+		state.ResourceClaimTemplates[strconv.Itoa(p.gpus)] = new(nvidia.ClaimSpec(dra.ClassGPU, int64(p.gpus)))
 	}
 	errs, warnings := validating.ModelServing(ms, state)
 	for _, err := range errs {

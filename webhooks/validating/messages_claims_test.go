@@ -11,7 +11,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -22,12 +22,12 @@ func withClaimTemplates() validating.ClusterState {
 	claim := func(class string, count int64) *resourcev1.ResourceClaimSpec {
 		return new(nvidia.ClaimSpec(class, count))
 	}
-	all, split := claim(devices.ClassGPU, 0), claim(devices.ClassGPU, 2)
+	all, split := claim(dra.ClassGPU, 0), claim(dra.ClassGPU, 2)
 	all.Devices.Requests[0].Exactly.AllocationMode = resourcev1.DeviceAllocationModeAll
 	split.Devices.Requests = append(split.Devices.Requests, resourcev1.DeviceRequest{Name: "more", Exactly: split.Devices.Requests[0].Exactly})
 	s := controlledBy(names.GatewayController)
 	s.ResourceClaimTemplates = map[string]*resourcev1.ResourceClaimSpec{
-		"two": claim(devices.ClassGPU, 2), "four": claim(devices.ClassGPU, 4), "all": all, "two-and-two": split, "missing": nil,
+		"two": claim(dra.ClassGPU, 2), "four": claim(dra.ClassGPU, 4), "all": all, "two-and-two": split, "missing": nil,
 		"custom-class": claim("fast", 1), "channel": claim("compute-domain-default-channel.nvidia.com", 1),
 	}
 	return s
@@ -147,7 +147,7 @@ func TestOtherDevicesGetTheSameVerdictFromBothMechanisms(t *testing.T) {
 		count        int64
 		want         []string
 	}{
-		{"nvidia.com/gpu", devices.ClassGPU, oneWorker, 2, []string{"engine-idle-gpus"}},
+		{"nvidia.com/gpu", dra.ClassGPU, oneWorker, 2, []string{"engine-idle-gpus"}},
 		{"amd.com/gpu", "gpu.amd.com", oneWorker, 2, []string{"engine-idle-gpus"}},
 		{"nvidia.com/mig-1g.10gb", "mig.nvidia.com", oneWorker, 2, nil},
 		{"nvidia.com/mig-1g.10gb", "mig.nvidia.com", fourWorkers, 2, []string{"device-count"}},

@@ -8,7 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/coordination"
+	"github.com/gangway-serving/gangway/internal/spec/rolecoordination"
 )
 
 var (
@@ -33,7 +33,7 @@ var (
 )
 
 func validateCoordination(ms *workloadv1alpha1.ModelServing) field.ErrorList {
-	_, problems := coordination.Parse(&ms.Spec)
+	_, problems := rolecoordination.Parse(&ms.Spec)
 	var errs field.ErrorList
 	for i := range limited(len(problems), &errs) {
 		rule := ruleCoordination
@@ -46,12 +46,12 @@ func validateCoordination(ms *workloadv1alpha1.ModelServing) field.ErrorList {
 }
 
 func coordinationWarnings(ms *workloadv1alpha1.ModelServing, roles *field.Path) []Warning {
-	policy, _ := coordination.Parse(&ms.Spec)
+	policy, _ := rolecoordination.Parse(&ms.Spec)
 	switch {
 	case policy == nil:
 		return nil
 	case rolloutType(ms) != workloadv1alpha1.RoleRollingUpdate:
-		return []Warning{warnRoleUnderGroup.warn(coordination.Path(), "remove it, or set spec.rolloutStrategy.type to RoleRollingUpdate")}
+		return []Warning{warnRoleUnderGroup.warn(rolecoordination.Path(), "remove it, or set spec.rolloutStrategy.type to RoleRollingUpdate")}
 	}
 	var warnings []Warning
 	for i := range ms.Spec.Template.Roles {

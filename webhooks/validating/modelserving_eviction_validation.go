@@ -10,8 +10,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/nearest"
 	"github.com/gangway-serving/gangway/internal/spec/evictionstrategy"
+	"github.com/gangway-serving/gangway/internal/suggest"
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
@@ -85,7 +85,7 @@ func evictionError(ms *workloadv1alpha1.ModelServing, p evictionstrategy.Problem
 		return invalid(ruleEvictionObject)
 	case evictionstrategy.UnknownField:
 		fields := []string{evictionstrategy.FieldLevel, evictionstrategy.FieldGroups, evictionstrategy.FieldRoles}
-		if best, ok := nearest.Name(clip(name), fields); ok {
+		if best, ok := suggest.Name(clip(name), fields); ok {
 			return ruleEvictionField.invalid(p.Path, name, "did you mean %q?", best)
 		}
 		return invalid(ruleEvictionField)

@@ -11,8 +11,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/nearest"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/suggest"
 )
 
 var (
@@ -65,7 +65,7 @@ func choosePlugin(name string) string {
 	ways := fmt.Sprintf("remove %q and make its changes in the templates, "+
 		"or use type BuiltIn with one of %s", clip(name), quotedList(plugins.Names()))
 	// Typos seldom change the first letter, and whoever writes "gang" does not mean "sglang".
-	if best, ok := nearest.Name(name, plugins.Names()); ok && best != name && strings.HasPrefix(strings.ToLower(name), best[:1]) {
+	if best, ok := suggest.Name(name, plugins.Names()); ok && best != name && strings.HasPrefix(strings.ToLower(name), best[:1]) {
 		return fmt.Sprintf("did you mean %q? If not, %s", best, ways)
 	}
 	return ways

@@ -5,7 +5,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/memory"
+	"github.com/gangway-serving/gangway/internal/managermemory"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -42,7 +42,7 @@ var ruleMemory = newRule(Rule{
 // Memory rejects a ModelServing that grows beyond what a manager with so many bytes can hold. old is nil for a new one, and
 // 0 is no limit.
 func Memory(ms, old *workloadv1alpha1.ModelServing, bytes int64) field.ErrorList {
-	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), memory.Limit(bytes)
+	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), managermemory.Limit(bytes)
 	pods := names.TotalPods(&ms.Spec, replicas)
 	err := limit.Check(&ms.Spec, pods, 0)
 	if err == nil || pods > names.MaxPods {

@@ -12,7 +12,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
@@ -27,7 +27,7 @@ var (
 		ID: "policy-conflict", Effect: Warns, Field: "spec.targetRefs[] (policies)",
 		Requirement: "only one policy of each kind applies to a target",
 		Example:     "two BackendLBPolicies for the same backend",
-		Fix:         tokenrules.Merge,
+		Fix:         tokenpolicycheck.Merge,
 	})
 	warnAutoscalerConflict = newRule(Rule{
 		ID: "autoscaler-conflict", Effect: Warns, Field: "spec.scaleTargetRef (ModelAutoscaler)",
@@ -163,7 +163,7 @@ func policyConflictWarnings(policy metav1.Object, others []metav1.Object, target
 		consequence = "cannot validate API keys, so all requests receive a 503 response"
 	}
 	return []Warning{warnPolicyConflict.warn(path, "%s %q takes precedence, so %q %s: %s",
-		kind.Name, clip(winner.GetName()), clip(loser.GetName()), consequence, tokenrules.ConflictFix(winner, loser))}
+		kind.Name, clip(winner.GetName()), clip(loser.GetName()), consequence, tokenpolicycheck.ConflictFix(winner, loser))}
 }
 
 func authenticates(policy metav1.Object) bool {

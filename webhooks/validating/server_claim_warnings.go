@@ -9,7 +9,7 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
@@ -54,7 +54,7 @@ func hasGPUs(spec *resourcev1.ResourceClaimSpec) bool {
 	if spec == nil {
 		return false
 	}
-	count, _ := devices.GPUCount(spec, "")
+	count, _ := dra.GPUCount(spec, "")
 	return count > 0
 }
 
@@ -70,9 +70,9 @@ func claimedGPUs(s *engine.Server, state ClusterState) (gpus int, isKnown bool) 
 	}
 	for _, name := range engine.Devices(container) {
 		switch limit := container.Resources.Limits[name]; {
-		case slices.Contains(devices.WholeGPUResources, name):
+		case slices.Contains(dra.WholeGPUResources, name):
 			gpus += int(limit.Value())
-		case devices.IsGPUResource(name), strings.Contains(string(name), "gpu"):
+		case dra.IsGPUResource(name), strings.Contains(string(name), "gpu"):
 			return 0, false // The limit is for other accelerators, for parts of GPUs, or for their memory.
 		}
 	}
@@ -81,7 +81,7 @@ func claimedGPUs(s *engine.Server, state ClusterState) (gpus int, isKnown bool) 
 		if spec == nil || slices.ContainsFunc(spec.Devices.Requests, hasOtherClass) {
 			return 0, false
 		}
-		count, isKnown := devices.GPUCount(spec, use.Request)
+		count, isKnown := dra.GPUCount(spec, use.Request)
 		if !isKnown {
 			return 0, false
 		}
@@ -110,9 +110,9 @@ func claimSpec(pod *corev1.PodSpec, name string, state ClusterState) *resourcev1
 // hasOtherClass reports whether a request might be for accelerators other than whole GPUs, such as MIG instances or TPUs.
 // Administrators can also define classes with any name.
 func hasOtherClass(request resourcev1.DeviceRequest) bool {
-	for _, alternative := range devices.Alternatives(&request) {
+	for _, alternative := range dra.Alternatives(&request) {
 		class := alternative.DeviceClassName
-		if !devices.IsWholeGPUClass(class) && !strings.HasPrefix(class, computeDomainClassPrefix) {
+		if !dra.IsWholeGPUClass(class) && !strings.HasPrefix(class, computeDomainClassPrefix) {
 			return true
 		}
 	}
@@ -128,7 +128,7 @@ func claimedDevices(s *engine.Server, state ClusterState) (total int, isKnown bo
 		}
 		for i := range spec.Devices.Requests {
 			request, most := &spec.Devices.Requests[i], int64(0)
-			for _, alternative := range devices.Alternatives(request) {
+			for _, alternative := range dra.Alternatives(request) {
 				switch {
 				case use.Request != "" && use.Request != request.Name, strings.HasPrefix(alternative.DeviceClassName, computeDomainClassPrefix):
 				case alternative.AllocationMode == resourcev1.DeviceAllocationModeAll:

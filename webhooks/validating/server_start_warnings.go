@@ -11,7 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
-	"github.com/gangway-serving/gangway/internal/engine/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/names"
 )

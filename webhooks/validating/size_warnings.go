@@ -9,7 +9,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/webhooks/internal/modelsize"
+	"github.com/gangway-serving/gangway/webhooks/internal/maxsequences"
 )
 
 // A lower number than that of the engine gets no warning, because it is a way to get faster answers.
@@ -31,7 +31,7 @@ var (
 // ModelSize returns the warnings for a ModelServing or VLLMService whose engines are smaller than its BackendLBPolicy, which
 // can be nil, or its ModelAutoscalers say. Those are by the role that they scale, with "" for the whole model.
 func ModelSize(model metav1.Object, balancing *gangwayv1alpha1.BackendLBPolicy, scalers map[string]*gangwayv1alpha1.ModelAutoscaler) []Warning {
-	path, sizes := field.NewPath("spec"), modelsize.Of(model)
+	path, sizes := field.NewPath("spec"), maxsequences.Of(model)
 	warnings := queueSizeWarnings(balancing, model, path)
 	for _, role := range slices.Sorted(maps.Keys(scalers)) {
 		warnings = append(warnings, targetSizeWarnings(scalers[role], sizes.Replica(role, requestsPerServer(balancing)), path)...)
@@ -51,12 +51,12 @@ func autoscalerSizeWarnings(a *gangwayv1alpha1.ModelAutoscaler, s PolicyState) [
 	if adapter, isAdapter := target.Object.(*gangwayv1alpha1.RoleScalingAdapter); isAdapter {
 		role = adapter.Spec.Role
 	}
-	replica := modelsize.Of(target.Model).Replica(role, requestsPerServer(s.Balancing))
+	replica := maxsequences.Of(target.Model).Replica(role, requestsPerServer(s.Balancing))
 	return targetSizeWarnings(a, replica, field.NewPath("spec", "targetRequests"))
 }
 
 func queueSizeWarnings(p *gangwayv1alpha1.BackendLBPolicy, model metav1.Object, path *field.Path) []Warning {
-	server := modelsize.Of(model).Server()
+	server := maxsequences.Of(model).Server()
 	if !server.IsKnown() || requestsPerServer(p) <= server.Slots {
 		return nil
 	}

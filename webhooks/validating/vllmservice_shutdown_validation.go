@@ -6,7 +6,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
 var (

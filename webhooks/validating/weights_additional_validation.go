@@ -8,10 +8,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 var (
@@ -29,7 +29,7 @@ var (
 	})
 	warnWeightsHubCache = newRule(Rule{
 		ID: "weights-hub-cache", Effect: Warns, Field: "spec.env, *Template.spec.containers[].env",
-		Requirement: "the engine finds weights.additional only in offline mode and with Gangway's " + weightsfetch.EnvHubCache,
+		Requirement: "the engine finds weights.additional only in offline mode and with Gangway's " + initcontainer.EnvHubCache,
 		Example:     `weights.additional with HF_HUB_OFFLINE: "0"`,
 		Fix:         "remove the variable",
 	})
@@ -84,7 +84,7 @@ func hubCacheWarnings(w *workloadv1alpha1.WeightsSpec, env []corev1.EnvVar, path
 	var warnings []Warning
 	for i, v := range env {
 		isOnline := v.Name == "HF_HUB_OFFLINE" && v.ValueFrom == nil && !slices.Contains([]string{"1", "ON", "YES", "TRUE"}, strings.ToUpper(v.Value))
-		if len(w.Additional) > 0 && (isOnline || v.Name == weightsfetch.EnvHubCache) && len(warnings) < maxErrors {
+		if len(w.Additional) > 0 && (isOnline || v.Name == initcontainer.EnvHubCache) && len(warnings) < maxErrors {
 			warnings = append(warnings, warnWeightsHubCache.warn(path.Index(i), "remove your own %s", v.Name))
 		}
 	}

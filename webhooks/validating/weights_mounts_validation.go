@@ -6,8 +6,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // The folders for caches have no rule: a mount of the user replaces them.
@@ -21,7 +21,7 @@ var (
 	ruleWeightsContainer = newRule(Rule{
 		ID: "weights-container", Effect: Rejects, Field: "*.initContainers[].name, *Template.spec.containers[].name",
 		Requirement: "without a claim, this name is reserved for the init container that downloads the weights",
-		Example:     "weights with an init container named " + weightsfetch.Container,
+		Example:     "weights with an init container named " + initcontainer.Container,
 		Fix:         "rename your container",
 	})
 	ruleWeightsMount = newRule(Rule{
@@ -44,7 +44,7 @@ func validateWeightsInPod(pod *corev1.PodSpec, claimName string, path *field.Pat
 	}
 	check := func(containers []corev1.Container, path *field.Path) {
 		for i := range limited(len(containers), &errs) {
-			if claimName == "" && containers[i].Name == weightsfetch.Container {
+			if claimName == "" && containers[i].Name == initcontainer.Container {
 				errs = append(errs, ruleWeightsContainer.invalid(path.Index(i).Child("name"), containers[i].Name, "%s", ruleWeightsContainer.Fix))
 			}
 			errs = append(errs, validateMountsBesideWeights(containers[i].VolumeMounts, path.Index(i))...)

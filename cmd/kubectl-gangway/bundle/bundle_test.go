@@ -36,7 +36,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/bundle"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -306,7 +306,7 @@ func TestBundleHasTheDownloadWithoutItsToken(t *testing.T) {
 
 func TestBundleHasTheDRAObjects(t *testing.T) {
 	kubetest.NeedsKubernetes(t, server.Config, "1.34")
-	namespace, spec := server.Namespace(t, nil), nvidia.ClaimSpec(devices.ClassGPU, 1)
+	namespace, spec := server.Namespace(t, nil), nvidia.ClaimSpec(dra.ClassGPU, 1)
 	create(t, gangwaytesting.MakeModelServing("sample").Namespace(namespace).UID("").Generation(0).Role(gangwaytesting.MakeRole("a").Obj()).Obj(),
 		nvidia.Template(namespace, "one-gpu", spec),
 		&resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "shared"}, Spec: spec})
@@ -321,7 +321,7 @@ func TestBundleHasTheDRAObjects(t *testing.T) {
 	}
 	_, files := unpack(t, "gangway-debug-sample.tar.gz")
 	for name, want := range map[string]string{
-		"resourceclaimtemplates": "name: one-gpu", "resourceclaims": "name: shared", "deviceclasses": "name: " + devices.ClassGPU, "resourceslices": nvidia.L4.Name,
+		"resourceclaimtemplates": "name: one-gpu", "resourceclaims": "name: shared", "deviceclasses": "name: " + dra.ClassGPU, "resourceslices": nvidia.L4.Name,
 	} {
 		if got := files["gangway-debug-sample/model/"+name+".yaml"]; !strings.Contains(got, want) {
 			t.Errorf("%s.yaml lacks %q:\n%s", name, want, got)

@@ -21,7 +21,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	. "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -191,7 +191,7 @@ func TestRestart(t *testing.T) {
 
 // The control plane ends a swap backoff when the VLLMService itself changes, so each restart must reach its status or its spec.
 func TestRestartOfAVLLMService(t *testing.T) {
-	for name, annotations := range map[string]map[string]string{"plain": nil, "annotated": {naming.AnnotationRestartedAt: "earlier"}} {
+	for name, annotations := range map[string]map[string]string{"plain": nil, "annotated": {podmeta.AnnotationRestartedAt: "earlier"}} {
 		t.Run(name, func(t *testing.T) {
 			env := newTestEnv(t)
 			v := &aiinfrav1alpha1.VLLMService{}
@@ -217,11 +217,11 @@ spec:
 				if err := errors.Join(env.client.Get(ctx, key, v), env.client.Get(ctx, key, d)); err != nil {
 					return err
 				}
-				restartedAt := d.Spec.Template.Annotations[naming.AnnotationRestartedAt]
-				if restartedAt == annotations[naming.AnnotationRestartedAt] {
+				restartedAt := d.Spec.Template.Annotations[podmeta.AnnotationRestartedAt]
+				if restartedAt == annotations[podmeta.AnnotationRestartedAt] {
 					return errors.New("the Pod template is unchanged")
 				}
-				return Equal(restartedAt, v.Status.RestartedAt+v.Spec.PodAnnotations[naming.AnnotationRestartedAt])
+				return Equal(restartedAt, v.Status.RestartedAt+v.Spec.PodAnnotations[podmeta.AnnotationRestartedAt])
 			})
 		})
 	}

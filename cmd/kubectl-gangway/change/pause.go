@@ -13,7 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/origin"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gitops"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
@@ -88,7 +88,7 @@ func ifInManifest(obj *unstructured.Unstructured) string {
 		return json.Unmarshal(raw, &object) == nil && valueAt(object, path) != nil
 	}
 	appliesField := func(entry metav1.ManagedFieldsEntry) bool {
-		isTool := origin.Tool(&metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry}}) != ""
+		isTool := gitops.Tool(&metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry}}) != ""
 		return (isTool || entry.Operation == metav1.ManagedFieldsOperationApply) &&
 			entry.FieldsV1 != nil && has(entry.FieldsV1.GetRawBytes(), "f:spec.f:rolloutStrategy.f:paused")
 	}

@@ -19,7 +19,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
@@ -124,7 +124,7 @@ func (r *restart) annotate(ms *workloadv1alpha1.ModelServing, obj *unstructured.
 			if role[template] == nil {
 				continue
 			}
-			if err := unstructured.SetNestedField(role, r.now(), template, "metadata", "annotations", naming.AnnotationRestartedAt); err != nil {
+			if err := unstructured.SetNestedField(role, r.now(), template, "metadata", "annotations", podmeta.AnnotationRestartedAt); err != nil {
 				return outcome{}, err
 			}
 		}
@@ -152,11 +152,11 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 	if !metav1.IsControlledBy(d, v) {
 		return fmt.Errorf("the Deployment %q does not belong to VLLMService %q; see kubectl get %s", d.Name, v.Name, cli.VLLMService.Argument(v.Name))
 	}
-	annotated, path := client.Object(d), []string{"spec", "template", "metadata", "annotations", naming.AnnotationRestartedAt}
+	annotated, path := client.Object(d), []string{"spec", "template", "metadata", "annotations", podmeta.AnnotationRestartedAt}
 	result := outcome{done: "restarted"}
 	// Gangway would reset the Deployment's annotation to the value in the spec.
-	if _, isInSpec := v.Spec.PodAnnotations[naming.AnnotationRestartedAt]; isInSpec {
-		annotated, path = v, []string{"spec", "podAnnotations", naming.AnnotationRestartedAt}
+	if _, isInSpec := v.Spec.PodAnnotations[podmeta.AnnotationRestartedAt]; isInSpec {
+		annotated, path = v, []string{"spec", "podAnnotations", podmeta.AnnotationRestartedAt}
 		result.reapplied = "will reset the restart annotation, which restarts the Pods again"
 	}
 	// Admission warns only about changes to the VLLMService, so a restart through the Deployment must print the warning itself.

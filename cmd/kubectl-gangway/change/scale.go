@@ -13,7 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/internal/kube/scalingadapters"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
@@ -86,7 +86,7 @@ func checkNoAdapter(ctx context.Context, o *cli.Options, ms *workloadv1alpha1.Mo
 	if err != nil {
 		return err
 	}
-	all, err := adapters.Of(ctx, c, client.ObjectKeyFromObject(ms))
+	all, err := scalingadapters.Of(ctx, c, client.ObjectKeyFromObject(ms))
 	if err != nil && !apierrors.IsForbidden(err) { // Without the permission, the user still gets the warning of the webhook.
 		return err
 	}

@@ -20,7 +20,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
-	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/internal/kube/scalingadapters"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -151,7 +151,7 @@ func (r rollback) warnAboutAdapters(ctx context.Context, c client.Client, obj *u
 		return nil
 	}
 	// A rollback must not fail because the user cannot read adapters. Each adapter also reports the missing role in its status.
-	all, _ := adapters.Of(ctx, c, client.ObjectKeyFromObject(r.ms))
+	all, _ := scalingadapters.Of(ctx, c, client.ObjectKeyFromObject(r.ms))
 	for i := range all {
 		if role := all[i].Spec.Role; removed.Has(role) {
 			fmt.Fprintf(r.warnings, "Warning: revision %d has no role %s, so RoleScalingAdapter %q has no effect; delete it, or create one for a restored role\n",

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// inferSettings guesses the dependent fields for a revision without a settings.Record, such as one that an earlier release created.
+// inferSettings guesses the dependent fields for a revision without a undosettings.Record, such as one that an earlier release created.
 // An upgrade does not add records, not even to the revision that is running. restored is obj with its Go type.
 func (r rollback) inferSettings(obj *unstructured.Unstructured, restored *workloadv1alpha1.ModelServing) (warnings []string, err error) {
 	removed := roleSet(r.ms).Difference(roleSet(restored))

@@ -12,7 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/spec/settings"
+	"github.com/gangway-serving/gangway/internal/spec/undosettings"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -102,7 +102,7 @@ func (m *simulatedModel) undo(target *appsv1.ControllerRevision) (warnings strin
 	return out.String(), nil
 }
 
-func hasSettings(rev *appsv1.ControllerRevision) bool { return settings.Read(rev) != nil }
+func hasSettings(rev *appsv1.ControllerRevision) bool { return undosettings.Read(rev) != nil }
 
 // removeSettings makes a revision look like one from an earlier release.
-func removeSettings(rev *appsv1.ControllerRevision) { delete(rev.Annotations, settings.Annotation) }
+func removeSettings(rev *appsv1.ControllerRevision) { delete(rev.Annotations, undosettings.Annotation) }

@@ -13,10 +13,10 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -89,8 +89,8 @@ func (g *generator) spec() string {
 func (g *generator) addQueue(ms *workloadv1alpha1.ModelServing) {
 	switch queue := g.pick("queue", "", "a", "b"); {
 	case queue == "":
-	case ms.Spec.SchedulerName == naming.SchedulerVolcano:
-		ms.Annotations = map[string]string{naming.AnnotationQueue: queue}
+	case ms.Spec.SchedulerName == podmeta.SchedulerVolcano:
+		ms.Annotations = map[string]string{podmeta.AnnotationQueue: queue}
 	default:
 		ms.Labels = map[string]string{kueue.LabelQueue: queue}
 		if g.pick("Pod labels", "", "", "repeated") != "" {
@@ -222,9 +222,9 @@ func checkUndo(t *testing.T, g *generator, m *simulatedModel) (kind string) {
 func checkQueue(t *testing.T, earlier, newer, after *workloadv1alpha1.ModelServing, warnings string, hasRecord bool) {
 	t.Helper()
 	queue := func(ms *workloadv1alpha1.ModelServing) string {
-		return fmt.Sprintf("%q in Kueue and %q in Volcano", kueue.QueueOf(ms), ms.Annotations[naming.AnnotationQueue])
+		return fmt.Sprintf("%q in Kueue and %q in Volcano", kueue.QueueOf(ms), ms.Annotations[podmeta.AnnotationQueue])
 	}
-	movesBack := (earlier.Spec.SchedulerName == naming.SchedulerVolcano) != (newer.Spec.SchedulerName == naming.SchedulerVolcano)
+	movesBack := (earlier.Spec.SchedulerName == podmeta.SchedulerVolcano) != (newer.Spec.SchedulerName == podmeta.SchedulerVolcano)
 	if hasRecord && movesBack && queue(after) != queue(earlier) {
 		t.Errorf("the queue is %s, want %s", queue(after), queue(earlier))
 	}

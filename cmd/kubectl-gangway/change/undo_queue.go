@@ -5,8 +5,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/settings"
+	"github.com/gangway-serving/gangway/internal/podmeta"
+	"github.com/gangway-serving/gangway/internal/spec/undosettings"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -17,15 +17,15 @@ func (r rollback) restoreQueue(obj *unstructured.Unstructured) error {
 	if err != nil {
 		return err
 	}
-	record := settings.Read(r.target)
+	record := undosettings.Read(r.target)
 	// Volcano and Kueue have separate queues, so a model that returns to one of them needs the queue that it had there.
-	changesQueueSystem := (r.ms.Spec.SchedulerName == naming.SchedulerVolcano) != (restored.Spec.SchedulerName == naming.SchedulerVolcano)
+	changesQueueSystem := (r.ms.Spec.SchedulerName == podmeta.SchedulerVolcano) != (restored.Spec.SchedulerName == podmeta.SchedulerVolcano)
 	needsRecordedQueue := record != nil && changesQueueSystem
 	if !needsRecordedQueue && !isRejectedWithKueue(restored, r.ms) {
 		return nil
 	}
-	for _, key := range settings.QueueKeys {
-		if record == nil && key.Name == naming.AnnotationQueue {
+	for _, key := range undosettings.QueueKeys {
+		if record == nil && key.Name == podmeta.AnnotationQueue {
 			continue // Without a record, only Kueue's labels are known to be wrong.
 		}
 		unstructured.RemoveNestedField(obj.Object, key.Path()...)
@@ -50,7 +50,7 @@ func isRejectedWithKueue(ms, old *workloadv1alpha1.ModelServing) bool {
 
 // describeQueue returns a warning for each label or annotation that restoreQueue has changed.
 func describeQueue(before, after *unstructured.Unstructured, number int64) (warnings []string) {
-	for _, key := range settings.QueueKeys {
+	for _, key := range undosettings.QueueKeys {
 		was, _, _ := unstructured.NestedFieldNoCopy(before.Object, key.Path()...)
 		is, _, _ := unstructured.NestedFieldNoCopy(after.Object, key.Path()...)
 		if was != is {

@@ -20,8 +20,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/settings"
+	"github.com/gangway-serving/gangway/internal/podmeta"
+	"github.com/gangway-serving/gangway/internal/spec/undosettings"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -51,7 +51,7 @@ func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1
 	}
 }
 
-// restoreNames sets the model names that the target needs in the gatewayRef of obj. For a target without a settings.Record, it also
+// restoreNames sets the model names that the target needs in the gatewayRef of obj. For a target without a undosettings.Record, it also
 // infers the port. templateOnly is the model with the target's template, but without any other restored field. The result continues
 // the message "rolled back to revision N" with what still differs from the target, or is empty.
 func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly version) (exception string, err error) {
@@ -154,7 +154,7 @@ func (r rollback) readVersions(obj *unstructured.Unstructured) (v versions, err 
 		return v, err
 	}
 	v.route, v.earlier = engine.RouteOf(v.ms), versionOf(v.ms, earlier)
-	if record := settings.Read(r.target); record != nil {
+	if record := undosettings.Read(r.target); record != nil {
 		v.recorded = record.Spec.GatewayRef
 	}
 	v.earlierRoute, err = r.derivedFrom()
@@ -173,7 +173,7 @@ func (r rollback) derivedFrom() (*engine.Route, error) {
 		return nil, err
 	}
 	var last source
-	if err := json.Unmarshal([]byte(r.target.Annotations[naming.AnnotationSourceContext]), &last); err != nil {
+	if err := json.Unmarshal([]byte(r.target.Annotations[podmeta.AnnotationSourceContext]), &last); err != nil {
 		last = *stored.Source
 	}
 	return &last.Route, nil

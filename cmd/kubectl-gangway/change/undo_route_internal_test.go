@@ -17,7 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -121,7 +121,7 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 				}
 				if tc.routeOwner != "" {
 					in.HTTPRoute = &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{
-						Annotations:     map[string]string{reach.AnnotationAliases: reach.Aliases{"sql": "first"}.String()},
+						Annotations:     map[string]string{routerules.AnnotationAliases: routerules.Aliases{"sql": "first"}.String()},
 						OwnerReferences: []metav1.OwnerReference{{UID: tc.routeOwner, Controller: new(true)}},
 					}}
 				}

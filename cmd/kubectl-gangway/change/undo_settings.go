@@ -16,8 +16,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/spec/settings"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/undosettings"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
@@ -73,7 +73,7 @@ func (r rollback) restoreSettings(obj *unstructured.Unstructured) (warnings []st
 	if err != nil {
 		return nil, err
 	}
-	record := settings.Read(r.target)
+	record := undosettings.Read(r.target)
 	if record == nil {
 		return r.inferSettings(obj, restored)
 	}
@@ -103,12 +103,12 @@ func (r rollback) restoreSettings(obj *unstructured.Unstructured) (warnings []st
 		"to prevent this, remove spec.gatewayRef", r.target.Revision, r.ms.Spec.GatewayRef.Host)), err
 }
 
-func (r rollback) compare(obj *unstructured.Unstructured, restored *workloadv1alpha1.ModelServing, record *settings.Record) (*comparison, error) {
+func (r rollback) compare(obj *unstructured.Unstructured, restored *workloadv1alpha1.ModelServing, record *undosettings.Record) (*comparison, error) {
 	// The record is also read without Go types, because a newer manager can have stored fields that this program lacks.
 	var untyped struct {
 		Spec map[string]any `json:"spec"`
 	}
-	if err := utiljson.Unmarshal([]byte(r.target.Annotations[settings.Annotation]), &untyped); err != nil {
+	if err := utiljson.Unmarshal([]byte(r.target.Annotations[undosettings.Annotation]), &untyped); err != nil {
 		return nil, fmt.Errorf("read the settings of ControllerRevision %q: %w", r.target.Name, err)
 	}
 	nowValues, _, err := unstructured.NestedMap(obj.Object, "spec")
@@ -130,7 +130,7 @@ func (r rollback) undoesEditWithGatewayRef() bool {
 	if err != nil || slices.ContainsFunc(r.revisions, isBetween) {
 		return false
 	}
-	record := settings.Read(update)
+	record := undosettings.Read(update)
 	return isNew || record != nil && record.Spec.GatewayRef != nil && !record.GatewayRefAddedLater
 }
 

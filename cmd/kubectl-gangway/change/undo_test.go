@@ -10,7 +10,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	. "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -51,7 +51,7 @@ Warning: revision 1 has no role server, so RoleScalingAdapter "auto" has no effe
 
 func TestUndoMovesAModelBackFromKueueToVolcano(t *testing.T) {
 	env := newTestEnv(t)
-	ms := env.create(small().Annotation(naming.AnnotationQueue, "default"))
+	ms := env.create(small().Annotation(podmeta.AnnotationQueue, "default"))
 	want := ms.DeepCopy()
 	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
 		ms.Spec.SchedulerName, ms.Annotations = corev1.DefaultSchedulerName, nil

@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
@@ -172,7 +172,7 @@ func describeFields(path string, from, to any) []string {
 
 func describeValues(c fields.Change) string {
 	path := strings.TrimPrefix(strings.TrimPrefix(c.Field, ".spec."), ".metadata.")
-	if path == "annotations["+naming.AnnotationRestartedAt+"]" && c.To != nil {
+	if path == "annotations["+podmeta.AnnotationRestartedAt+"]" && c.To != nil {
 		return "restarted"
 	}
 	from, to := fmt.Sprint(c.From), fmt.Sprint(c.To)

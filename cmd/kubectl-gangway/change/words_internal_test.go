@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	. "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -65,7 +65,7 @@ func TestDescribeChanges(t *testing.T) {
 			[]string{"containers[proxy] added (a)"},
 		},
 		"a restart": {
-			MakeModelServing("m").Role(MakeRole("a").Obj()), MakeModelServing("m").Role(MakeRole("a").Entry(annotation(naming.AnnotationRestartedAt)).Obj()),
+			MakeModelServing("m").Role(MakeRole("a").Obj()), MakeModelServing("m").Role(MakeRole("a").Entry(annotation(podmeta.AnnotationRestartedAt)).Obj()),
 			[]string{"restarted (a)"},
 		},
 		"an annotation": {

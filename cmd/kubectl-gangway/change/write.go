@@ -24,7 +24,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/origin"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gitops"
 )
 
 // fieldManager owns the fields that the commands change.
@@ -180,7 +180,7 @@ func (e editModelServing) untyped(obj *unstructured.Unstructured) (outcome, erro
 
 // appliedBy returns the tool that applies an object from a manifest; "" for none.
 func appliedBy(obj *unstructured.Unstructured) string {
-	return cmp.Or(origin.Tool(obj), origin.Applier(obj))
+	return cmp.Or(gitops.Tool(obj), gitops.Applier(obj))
 }
 
 // unknownField matches the error of the API server for a field that its schema does not have.

@@ -18,8 +18,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/unreadable"
-	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/forbidden"
+	"github.com/gangway-serving/gangway/internal/suggest"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -53,7 +53,7 @@ func isMissingAPI(err error) bool {
 
 // missingPermission names the permission that the user needs, and a ClusterRole of Kubernetes that contains it.
 func missingPermission(err error) string {
-	denial, isDenied := unreadable.ParseDenial(err.Error())
+	denial, isDenied := forbidden.ParseDenial(err.Error())
 	if !apierrors.IsForbidden(err) || !isDenied {
 		return ""
 	}
@@ -97,7 +97,7 @@ func (o *Options) NoteMissing(missing []string, effect string) {
 	if len(missing) == 0 {
 		return
 	}
-	fmt.Fprintf(o.ErrOut, "note: %s because you do not have permission to read %s\n", effect, Shorten(unreadable.Kinds(missing), 5))
+	fmt.Fprintf(o.ErrOut, "note: %s because you do not have permission to read %s\n", effect, Shorten(forbidden.Kinds(missing), 5))
 }
 
 // Shorten joins names and counts those after the first n.
@@ -113,7 +113,7 @@ func flagError(cmd *cobra.Command, err error) error {
 	if unknown := (*pflag.NotExistError)(nil); errors.As(err, &unknown) && unknown.GetSpecifiedShortnames() == "" {
 		var flags []string
 		cmd.Flags().VisitAll(func(f *pflag.Flag) { flags = append(flags, f.Name) })
-		if best, ok := nearest.Name(unknown.GetSpecifiedName(), flags); ok {
+		if best, ok := suggest.Name(unknown.GetSpecifiedName(), flags); ok {
 			return fmt.Errorf("%w; did you mean --%s?", err, best)
 		}
 	}
@@ -154,7 +154,7 @@ const maxSuggestions = 15
 // Suggest returns the end of an error about an unknown name: the name that the user probably meant, or some of those that
 // exist.
 func Suggest(name string, existing []string) string {
-	if best, ok := nearest.Name(name, existing); ok {
+	if best, ok := suggest.Name(name, existing); ok {
 		return fmt.Sprintf("did you mean %q?", best)
 	}
 	return "use one of " + strings.Join(existing[:min(len(existing), maxSuggestions)], ", ")

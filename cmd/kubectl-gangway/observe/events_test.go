@@ -13,7 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -34,7 +34,7 @@ func TestWarningOfALateDownloadIsRead(t *testing.T) {
 	ms := gangwaytesting.Sample().Namespace(shared.Namespace(t, nil)).Obj()
 	ms.Spec.SchedulerName, ms.Spec.Weights = corev1.DefaultSchedulerName, &workloadv1alpha1.WeightsSpec{Model: "org/m", ClaimName: "models"}
 	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{
-		Namespace: ms.Namespace, Name: weightsjob.Name(ms), OwnerReferences: []metav1.OwnerReference{naming.OwnerReference(ms)},
+		Namespace: ms.Namespace, Name: weightsjob.Name(ms), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
 	}}
 	job.Spec.Template.Spec = corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "download", Image: "tools"}}}
 	create(t, job)

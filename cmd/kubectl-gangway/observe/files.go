@@ -6,13 +6,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 )
 
 // Files returns a Source that contains these objects. Of two objects with the same name, it has the first. Files do not show
 // which APIs a cluster serves, so all of them are assumed.
 func Files(objects []*unstructured.Unstructured) (Source, error) {
-	store := objectstore.New(nil)
+	store := memoryclient.New(nil)
 	seen := sets.New[string]()
 	for _, obj := range objects {
 		id := fmt.Sprint(obj.GroupVersionKind().GroupKind(), "/", obj.GetNamespace(), "/", obj.GetName())

@@ -13,7 +13,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
@@ -47,7 +47,7 @@ type Observer struct {
 // New returns an Observer that reads from source.
 func New(source Source) (*Observer, error) {
 	missing := &missing{gateways: map[client.ObjectKey]bool{}}
-	cache := &reader{source: source, selector: gather.Selector, indexes: objectstore.Indexes{}, missing: missing}
+	cache := &reader{source: source, selector: gather.Selector, indexes: memoryclient.Indexes{}, missing: missing}
 	live := &reader{source: source, selector: everything, missing: missing}
 	if err := gather.Index(context.Background(), cache.indexes); err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func New(source Source) (*Observer, error) {
 		Installed: serves(gatewayAPI.WithKind("Gateway"), gatewayAPI.WithKind("HTTPRoute")),
 	}
 	return &Observer{
-		source: source, missing: missing, isFiles: objectstore.IsOffline(source),
+		source: source, missing: missing, isFiles: memoryclient.IsOffline(source),
 		modelServings: &gather.ModelServings{
 			Cache: cache, Live: live, Route: routes.ForModelServing,
 		},

@@ -15,9 +15,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
 // reader reads what the manager's cache contains: it has the selectors and the indexes of the cache. Users may have
@@ -27,7 +27,7 @@ type reader struct {
 	// selector returns which objects of a kind exist for this reader.
 	selector func(runtime.Object) labels.Selector
 	// indexes is nil for a reader that reads like the API server.
-	indexes objectstore.Indexes
+	indexes memoryclient.Indexes
 	missing *missing
 }
 
@@ -79,7 +79,7 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	if r.indexes != nil {
 		indexed, options.FieldSelector = options.FieldSelector, nil
 	}
-	if requirements, selectable := r.selector(objectstore.NewItem(list)).Requirements(); selectable && len(requirements) > 0 {
+	if requirements, selectable := r.selector(memoryclient.NewItem(list)).Requirements(); selectable && len(requirements) > 0 {
 		if options.LabelSelector == nil {
 			options.LabelSelector = labels.Everything()
 		}
@@ -89,7 +89,7 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	if _, isOfNodes := list.(*corev1.NodeList); isOfNodes && indexed != nil && apierrors.IsForbidden(err) {
 		return nil // Every plan looks for Nodes that go away. Get reports the missing permission once the status names such a Node.
 	}
-	if apierrors.IsForbidden(err) && (options.Namespace == "" || isOptional(objectstore.NewItem(list))) {
+	if apierrors.IsForbidden(err) && (options.Namespace == "" || isOptional(memoryclient.NewItem(list))) {
 		r.addMissing(err)
 		return nil
 	}
@@ -99,9 +99,9 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	return r.indexes.Filter(list, indexed)
 }
 
-// Inventory implements inventory.SharedReader. It bypasses List, which would hide the Pods of other workloads and missing permissions.
-func (r *reader) Inventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
-	return inventory.Read(ctx, r.source, namespace)
+// Inventory implements nodeinventory.SharedReader. It bypasses List, which would hide the Pods of other workloads and missing permissions.
+func (r *reader) Inventory(ctx context.Context, namespace string) (nodeinventory.Inventory, error) {
+	return nodeinventory.Read(ctx, r.source, namespace)
 }
 
 func (r *reader) addMissing(err error) {

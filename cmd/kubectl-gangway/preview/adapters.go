@@ -13,8 +13,8 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
-	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
+	"github.com/gangway-serving/gangway/internal/kube/scalingadapters"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -24,7 +24,7 @@ func (p *planner) followAdapters(ctx context.Context, result *applied, scalers s
 	if result.after == nil || result.after.GroupVersionKind() != modelServingKind {
 		return nil
 	}
-	all, err := adapters.Of(ctx, p.after.store, client.ObjectKeyFromObject(result.after))
+	all, err := scalingadapters.Of(ctx, p.after.store, client.ObjectKeyFromObject(result.after))
 	if apierrors.IsForbidden(err) {
 		if result.unchecked && result.before != nil && len(changedFields(result.before, result.after, "spec")) > 0 {
 			result.warnings = append(result.warnings, "you do not have permission to list RoleScalingAdapters, so the plan assumes that there are none")
@@ -47,8 +47,8 @@ func (p *planner) followAdapters(ctx context.Context, result *applied, scalers s
 }
 
 // scaleManifestRoles gives the roles of a manifest, and its adapters, the numbers that they must have got since it was applied.
-func scaleManifestRoles(ctx context.Context, store *objectstore.Store, manifest *unstructured.Unstructured, scalers scalers, now time.Time) error {
-	all, err := adapters.Of(ctx, store, client.ObjectKeyFromObject(manifest))
+func scaleManifestRoles(ctx context.Context, store *memoryclient.Store, manifest *unstructured.Unstructured, scalers scalers, now time.Time) error {
+	all, err := scalingadapters.Of(ctx, store, client.ObjectKeyFromObject(manifest))
 	if err != nil || len(all) == 0 {
 		return err
 	}

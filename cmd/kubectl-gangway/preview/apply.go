@@ -21,13 +21,13 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/localwebhooks"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 )
 
 // applier does what kubectl apply does with an object, but stores nothing.
 type applier struct {
 	// reader reads the stored objects.
-	reader objectstore.Source
+	reader memoryclient.Source
 	// cluster sends dry runs. Without it, this program runs the schemas and the webhooks itself.
 	cluster  client.Client
 	warnings *warnings

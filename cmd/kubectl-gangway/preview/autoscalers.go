@@ -15,9 +15,9 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
-	"github.com/gangway-serving/gangway/internal/spec/schedule"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
+	"github.com/gangway-serving/gangway/internal/spec/scalingschedule"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
@@ -48,7 +48,7 @@ func (p *planner) planAutoscalers(results []applied) ([]Object, error) {
 func (p *planner) appendScaledModels(ctx context.Context, planned []Object) ([]Object, error) {
 	for i := range p.autoscalers {
 		stored, err := p.storedModelOf(ctx, &p.autoscalers[i])
-		if autoscalers.IsAbsent(err) || apierrors.IsForbidden(err) {
+		if modelautoscalers.IsAbsent(err) || apierrors.IsForbidden(err) {
 			continue
 		}
 		if err != nil {
@@ -91,7 +91,7 @@ func (p *planner) storedModelOf(ctx context.Context, a *gangwayv1alpha1.ModelAut
 
 // scalers are the ModelAutoscalers of a namespace.
 type scalers struct {
-	autoscalers.Set
+	modelautoscalers.Set
 	// inForce are those that control their targets.
 	inForce []gangwayv1alpha1.ModelAutoscaler
 }
@@ -99,7 +99,7 @@ type scalers struct {
 // readScalers uses only the autoscalers of the input if the user may not list the stored ones. The forecast then shows a change
 // of replicas that may not happen, which is the safer error.
 func readScalers(ctx context.Context, from client.Reader, namespace string, input []gangwayv1alpha1.ModelAutoscaler) (s scalers, err error) {
-	s.Set, err = autoscalers.Read(ctx, from, namespace)
+	s.Set, err = modelautoscalers.Read(ctx, from, namespace)
 	if apierrors.IsForbidden(err) {
 		s.Items = slices.DeleteFunc(slices.Clone(input), func(a gangwayv1alpha1.ModelAutoscaler) bool { return a.Namespace != namespace })
 	} else if err != nil {
@@ -110,7 +110,7 @@ func readScalers(ctx context.Context, from client.Reader, namespace string, inpu
 		rival, err := s.Competitor(ctx, from, &a)
 		knowsRivals := isComplete && err == nil
 		if apierrors.IsForbidden(err) { // The user may not list HorizontalPodAutoscalers.
-			rival, err = s.Competitor(ctx, objectstore.New(nil), &a)
+			rival, err = s.Competitor(ctx, memoryclient.New(nil), &a)
 		}
 		if err != nil {
 			return s, err
@@ -138,7 +138,7 @@ func (p *planner) followAutoscalers(ctx context.Context, result *applied) (scale
 }
 
 // scaleManifests gives earlier manifests the replicas that their autoscalers and adapters must have set since they were applied.
-func scaleManifests(ctx context.Context, store *objectstore.Store, manifests []*unstructured.Unstructured, now time.Time) error {
+func scaleManifests(ctx context.Context, store *memoryclient.Store, manifests []*unstructured.Unstructured, now time.Time) error {
 	byNamespace := map[string]scalers{}
 	for _, obj := range manifests {
 		all, isRead := byNamespace[obj.GetNamespace()]
@@ -156,7 +156,7 @@ func scaleManifests(ctx context.Context, store *objectstore.Store, manifests []*
 	return nil
 }
 
-func scaleManifest(ctx context.Context, store *objectstore.Store, obj *unstructured.Unstructured, all scalers, now time.Time) (err error) {
+func scaleManifest(ctx context.Context, store *memoryclient.Store, obj *unstructured.Unstructured, all scalers, now time.Time) (err error) {
 	isSame := func(a gangwayv1alpha1.ModelAutoscaler) bool { return a.Name == obj.GetName() }
 	switch {
 	case isModel(obj):
@@ -206,7 +206,7 @@ func limitReplicas(all scalers, kind string, target client.Object, replicas int3
 		return replicas, nil
 	}
 	a := &all.inForce[i]
-	windows, _ := schedule.At(&a.Spec, now) // The autoscaler also ignores a window that it cannot read.
+	windows, _ := scalingschedule.At(&a.Spec, now) // The autoscaler also ignores a window that it cannot read.
 	least, most := max(ptr.Deref(a.Spec.MinReplicas, 1), windows.MinReplicas), a.Spec.MaxReplicas
 	limited := min(max(replicas, least), most)
 	if limited == replicas {

@@ -18,7 +18,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 )
 
@@ -217,7 +217,7 @@ func (o *options) cluster(a *applier) (*simulator, error) {
 		return nil, fmt.Errorf("read the APIs of the cluster: %w", err)
 	}
 	a.cluster = c
-	return newSimulator(objectstore.New(objectstore.Memoize(observe.Cluster(c, discovery))))
+	return newSimulator(memoryclient.New(memoryclient.Memoize(observe.Cluster(c, discovery))))
 }
 
 // manager returns the field manager of kubectl apply.

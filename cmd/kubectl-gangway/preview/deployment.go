@@ -17,7 +17,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -87,8 +87,8 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
 	s.VLLMService = s.VLLMService.DeepCopy()
 	conditions := &s.VLLMService.Status.Conditions
-	meta.RemoveStatusCondition(conditions, servers.ConditionScaleDownPending)
-	*conditions = append(*conditions, metav1.Condition{Type: servers.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(now.Add(-time.Hour))})
+	meta.RemoveStatusCondition(conditions, podreport.ConditionScaleDownPending)
+	*conditions = append(*conditions, metav1.Condition{Type: podreport.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(now.Add(-time.Hour))})
 	return vllm.Compute(s, now)
 }
 

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -44,7 +44,7 @@ func (o *options) directory(ctx context.Context, namespace string, schemas admis
 		obj.SetCreationTimestamp(metav1.NewTime(applied.Add(time.Duration(i-len(manifests)) * time.Second)))
 		obj.SetUID(uidOf(manifestUID, obj, routes))
 	}
-	store := objectstore.New(nil)
+	store := memoryclient.New(nil)
 	for _, obj := range all {
 		if err := store.Put(obj); err != nil {
 			return nil, err

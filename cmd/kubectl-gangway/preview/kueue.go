@@ -6,15 +6,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // isKueueEnabled infers the chart value kueue.enabled, because users cannot read the manager's flags. Unless the stored model shows
 // otherwise, a cluster with Kueue is assumed to use it.
-func isKueueEnabled(a applied, source objectstore.Source) (bool, error) {
+func isKueueEnabled(a applied, source memoryclient.Source) (bool, error) {
 	if a.before != nil && isModel(a.before) && kueue.QueueOf(a.before) != "" {
 		old, err := decodeModel(a.before)
 		if err != nil {

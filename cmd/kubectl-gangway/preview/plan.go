@@ -13,7 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/footprint"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan"
@@ -75,7 +75,7 @@ type Object struct {
 	Room []string `json:"room,omitempty"`
 
 	steps   []*step
-	demands room.Demands
+	demands footprint.Demands
 	// takesTurns says that the model has yieldSeconds.
 	takesTurns bool
 	// wakes says that the model sleeps, and that a window of the input wakes it.
@@ -200,7 +200,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		return fmt.Errorf("forecast the rollout of ModelServing %q: %w", ms.Name, err)
 	}
 	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
-	o.demands, o.takesTurns = room.OfModelServing(in, &f), takesTurns(ms)
+	o.demands, o.takesTurns = footprint.OfModelServing(in, &f), takesTurns(ms)
 	o.needsNewQuota = kueue.QueueOf(ms) != "" && kueue.NeedsNewQuota(plan.Compute(snapshot, p.now).Status.Conditions)
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
-	"github.com/gangway-serving/gangway/internal/kube/objectkey"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
+	"github.com/gangway-serving/gangway/internal/kube/namecheck"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -23,7 +23,7 @@ const installedClass = "gangway"
 // assumePlatform adds the Namespaces, the Gateways and the GatewayClass that some objects need, if they are not among the files or
 // the user may not read them. Another team usually manages them. An assumed Gateway has each listener that a model or a policy
 // names, and accepts all routes.
-func assumePlatform(ctx context.Context, store *objectstore.Store, objects []*unstructured.Unstructured) error {
+func assumePlatform(ctx context.Context, store *memoryclient.Store, objects []*unstructured.Unstructured) error {
 	routes := routesOf(objects)
 	if len(routes) == 0 {
 		return nil
@@ -34,7 +34,7 @@ func assumePlatform(ctx context.Context, store *objectstore.Store, objects []*un
 		labels := map[string]string{corev1.LabelMetadataName: in.Owner.Namespace}
 		assumed = append(assumed, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: in.Owner.Namespace, Labels: labels}})
 		key := client.ObjectKey{Namespace: in.Ref.Namespace, Name: in.Ref.Name}
-		if gateways[key] == nil && objectkey.CanExist(key) {
+		if gateways[key] == nil && namecheck.CanExist(key) {
 			gateways[key] = &gatewayv1.Gateway{
 				ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
 				Spec:       gatewayv1.GatewaySpec{GatewayClassName: installedClass},
@@ -58,11 +58,11 @@ func assumePlatform(ctx context.Context, store *objectstore.Store, objects []*un
 }
 
 // putUnknown adds each assumed object that the user may not read, or that is not among the files. It never hides a real object.
-func putUnknown(ctx context.Context, store *objectstore.Store, assumed []client.Object) error {
+func putUnknown(ctx context.Context, store *memoryclient.Store, assumed []client.Object) error {
 	for _, obj := range assumed {
 		// The code that needs the object reports any other error.
 		err := store.Get(ctx, client.ObjectKeyFromObject(obj), obj.DeepCopyObject().(client.Object))
-		if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) && objectstore.IsOffline(store) {
+		if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) && memoryclient.IsOffline(store) {
 			if err := store.Put(obj); err != nil {
 				return err
 			}
@@ -76,9 +76,9 @@ func gatewayClass(name string, controller gatewayv1.GatewayController) *gatewayv
 }
 
 // reportingController returns the controller that has reported on a model's HTTPRoute for its Gateway. The default is Gangway's.
-func reportingController(ctx context.Context, store *objectstore.Store, in route.Input) gatewayv1.GatewayController {
+func reportingController(ctx context.Context, store *memoryclient.Store, in route.Input) gatewayv1.GatewayController {
 	var r gatewayv1.HTTPRoute
-	if key := (client.ObjectKey{Namespace: in.Owner.Namespace, Name: names.HTTPRoute(in.Owner.Name)}); objectkey.CanExist(key) {
+	if key := (client.ObjectKey{Namespace: in.Owner.Namespace, Name: names.HTTPRoute(in.Owner.Name)}); namecheck.CanExist(key) {
 		_ = store.Get(ctx, key, &r) // A route that cannot be read has no status.
 	}
 	for _, parent := range r.Status.Parents {

@@ -13,7 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
 func inKueue(manifest string) string {
@@ -49,7 +49,7 @@ func TestRunningModelsJoinAKueueQueue(t *testing.T) {
 		Allocatable: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")},
 		Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 	}}
-	withNode := inventory.NewContext(t.Context(), inventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}})
+	withNode := nodeinventory.NewContext(t.Context(), nodeinventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}})
 	planJoining := func(model string) preview.Object {
 		namespace := c.namespace(t)
 		c.kubectl(t, namespace, "apply", "--validate=false", "-f", writeFile(t, model))

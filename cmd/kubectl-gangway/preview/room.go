@@ -8,38 +8,38 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/footprint"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // demands returns what the Deployment controller asks of the nodes. existing are the Pods of the VLLMService.
-func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out room.Demands) {
+func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out footprint.Demands) {
 	if d.Created+d.Recreated == 0 {
 		return out
 	}
 	existing = slices.DeleteFunc(slices.Clone(existing), func(pod *corev1.Pod) bool { return (&state.Pod{Pod: pod}).IsFinished() })
-	pod := []*corev1.Pod{room.NewPod(namespace, d.after.Template.Labels, d.after.Template.Spec)}
+	pod := []*corev1.Pod{footprint.NewPod(namespace, d.after.Template.Labels, d.after.Template.Spec)}
 	if d.after.Paused && len(existing) > 0 { // A paused Deployment adds Pods like those that it has.
-		pod[0] = room.NewPod(namespace, existing[0].Labels, existing[0].Spec)
+		pod[0] = footprint.NewPod(namespace, existing[0].Labels, existing[0].Spec)
 	}
 	pod[0].Annotations = d.after.Template.Annotations // They can name a queue.
 	out.AtEnd.Pods = slices.Repeat(pod, d.Created+d.Recreated)
 	if d.Recreated == 0 {
-		out.AtEnd.Pods = append(out.AtEnd.Pods, room.Waiting(existing, nil)...)
+		out.AtEnd.Pods = append(out.AtEnd.Pods, footprint.Waiting(existing, nil)...)
 		return out
 	}
 	for _, old := range existing {
 		out.AtEnd.Gone = append(out.AtEnd.Gone, client.ObjectKeyFromObject(old))
 	}
-	firstStep := func(surge, unavailable int) room.Demand {
+	firstStep := func(surge, unavailable int) footprint.Demand {
 		stopped := min(unavailable+d.Deleted, len(existing))
-		return room.Demand{Pods: slices.Repeat(pod, d.Created+min(surge+unavailable, d.Recreated)), Gone: out.AtEnd.Gone[:stopped]}
+		return footprint.Demand{Pods: slices.Repeat(pod, d.Created+min(surge+unavailable, d.Recreated)), Gone: out.AtEnd.Gone[:stopped]}
 	}
-	out.AtFirst, out.WithoutSurge = firstStep(d.Surge, d.unavailable), func() room.Demand { return firstStep(0, 1) }
+	out.AtFirst, out.WithoutSurge = firstStep(d.Surge, d.unavailable), func() footprint.Demand { return firstStep(0, 1) }
 	return out
 }
 
@@ -57,7 +57,7 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, claims inp
 		o.note("you do not have permission to list nodes, so the plan does not show whether the new Pods fit")
 	}
 	view := found.WithClaims(claims.templates, claims.claims)
-	var earlier room.Demand
+	var earlier footprint.Demand
 	for i := range objects {
 		if d := objects[i].demands; len(d.AtEnd.Pods) > 0 {
 			var fits bool
@@ -72,11 +72,11 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, claims inp
 	return nil
 }
 
-func readInventory(ctx context.Context, cluster client.Reader, namespace string) (inventory.Inventory, error) {
-	if known, isKnown := inventory.FromContext(ctx); isKnown {
+func readInventory(ctx context.Context, cluster client.Reader, namespace string) (nodeinventory.Inventory, error) {
+	if known, isKnown := nodeinventory.FromContext(ctx); isKnown {
 		return known, nil
 	}
-	return inventory.Read(ctx, cluster, namespace)
+	return nodeinventory.Read(ctx, cluster, namespace)
 }
 
 func takesTurns(model client.Object) bool {
@@ -84,7 +84,7 @@ func takesTurns(model client.Object) bool {
 }
 
 // describeRoom also reports whether the Pods fit at the end. earlier is what the objects before this one in the input need.
-func describeRoom(view capacity.View, d room.Demands, earlier room.Demand, needsNewQuota bool) (lines []string, fits bool) {
+func describeRoom(view capacity.View, d footprint.Demands, earlier footprint.Demand, needsNewQuota bool) (lines []string, fits bool) {
 	noRoom := func(headline string, a capacity.Account) []string {
 		lines := append([]string{headline}, a.Why...)
 		if len(a.Ways) > 0 {
@@ -111,7 +111,7 @@ func describeRoom(view capacity.View, d room.Demands, earlier room.Demand, needs
 			return noRoom("currently insufficient for the first step of the rollout: "+view.Need(d.AtFirst.Pods), first), true
 		}
 	}
-	if !room.KnowsNodes(view) {
+	if !footprint.KnowsNodes(view) {
 		return nil, true
 	}
 	return []string{strings.Join(alone.Why, "; ")}, true

@@ -12,9 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/footprint"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -27,20 +27,20 @@ func roleWithGPUs(gpus string) workloadv1alpha1.Role {
 }
 
 // roomOn returns the lines about room on nodes with 8 GPUs each, which are named node-0 and so on.
-func roomOn(t *testing.T, nodes int, pods []*corev1.Pod, d room.Demands) string {
+func roomOn(t *testing.T, nodes int, pods []*corev1.Pod, d footprint.Demands) string {
 	t.Helper()
 	list := make([]corev1.Node, nodes)
 	for i := range list {
 		list[i].Name = fmt.Sprint("node-", i)
 		list[i].Status.Allocatable = corev1.ResourceList{gpu: resource.MustParse("8"), corev1.ResourcePods: resource.MustParse("10")}
 	}
-	cluster := inventory.Inventory{AllPods: true}
+	cluster := nodeinventory.Inventory{AllPods: true}
 	for _, pod := range pods {
 		cluster.Pods = append(cluster.Pods, *pod)
 	}
 	cluster.Cluster = capacity.New(list, cluster.Pods)
 	objects := []Object{{demands: d}}
-	if err := (&options{}).addRoom(inventory.NewContext(t.Context(), cluster), nil, inputClaims{}, objects); err != nil {
+	if err := (&options{}).addRoom(nodeinventory.NewContext(t.Context(), cluster), nil, inputClaims{}, objects); err != nil {
 		t.Fatal(err)
 	}
 	return strings.Join(objects[0].Room, "\n")
@@ -104,7 +104,7 @@ func TestRoomOfAModelServing(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := roomOn(t, tc.nodes, f.Pods, room.OfModelServing(in, &result))
+			got := roomOn(t, tc.nodes, f.Pods, footprint.OfModelServing(in, &result))
 			if !strings.HasPrefix(got, tc.first+"\n") || !strings.HasSuffix(got, "\n"+tc.last) {
 				t.Errorf("got:\n%s\nwant %q first, and %q last", got, tc.first, tc.last)
 			}
@@ -113,7 +113,7 @@ func TestRoomOfAModelServing(t *testing.T) {
 }
 
 func TestPausedDeploymentAddsPodsLikeThoseThatItHas(t *testing.T) {
-	old := room.NewPod("team", nil, roleWithGPUs("4").EntryTemplate.Spec)
+	old := footprint.NewPod("team", nil, roleWithGPUs("4").EntryTemplate.Spec)
 	old.Name, old.Spec.NodeName = "old", "node-0"
 	d := Deployment{Created: 1, Kept: 1, after: &appsv1.DeploymentSpec{Paused: true}}
 	d.after.Template.Spec = roleWithGPUs("8").EntryTemplate.Spec

@@ -20,9 +20,9 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/unreadable"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/footprint"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/forbidden"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -35,27 +35,27 @@ import (
 
 // simulator runs Gangway's planners for the models of a Store, and stores what the controllers would write.
 type simulator struct {
-	store    *objectstore.Store
+	store    *memoryclient.Store
 	observer *observe.Observer
 	// ends has the final Pods, revisions and gangs of each simulated ModelServing. No other model reads them, so they are not in the Store.
 	ends map[client.ObjectKey]state.Snapshot
 }
 
-func newSimulator(store *objectstore.Store) (*simulator, error) {
+func newSimulator(store *memoryclient.Store) (*simulator, error) {
 	observer, err := observe.New(store)
 	return &simulator{store, observer, map[client.ObjectKey]state.Snapshot{}}, err
 }
 
 // fork returns a simulator that starts in the same state, and whose changes do not affect this one.
 func (c *simulator) fork() (*simulator, error) {
-	forked, err := newSimulator(objectstore.New(c.store))
+	forked, err := newSimulator(memoryclient.New(c.store))
 	maps.Copy(forked.ends, c.ends)
 	return forked, err
 }
 
 func (c *simulator) modelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	s, err := c.observer.ModelServing(ctx, ms)
-	room.AssumePVC(&s.Weights)
+	footprint.AssumePVC(&s.Weights)
 	if end, isSimulated := c.ends[client.ObjectKeyFromObject(ms)]; isSimulated {
 		s.Weights.Job = end.Weights.Job
 		s.Revisions, s.Pods, s.Services = end.Revisions, end.Pods, end.Services
@@ -66,7 +66,7 @@ func (c *simulator) modelServing(ctx context.Context, ms *workloadv1alpha1.Model
 
 func (c *simulator) vllmService(ctx context.Context, v *aiinfrav1alpha1.VLLMService) (vllm.Snapshot, error) {
 	s, err := c.observer.VLLMService(ctx, v)
-	if s.PVC == nil && objectstore.IsOffline(c.store) { // Files rarely contain the claim.
+	if s.PVC == nil && memoryclient.IsOffline(c.store) { // Files rarely contain the claim.
 		s.PVC = &corev1.PersistentVolumeClaim{Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound}}
 	}
 	return s, err
@@ -105,9 +105,9 @@ func (c *simulator) route(ctx context.Context, obj *unstructured.Unstructured) (
 // assumeController adds the name of the Gateway controller that accepts the route in a forecast, if the GatewayClass could
 // not be read.
 func (c *simulator) assumeController(in *route.Input) {
-	isHidden := slices.ContainsFunc(c.observer.Missing(), unreadable.IsAboutGateway)
-	if isHidden || objectstore.IsOffline(c.store) {
-		room.AssumeController(in)
+	isHidden := slices.ContainsFunc(c.observer.Missing(), forbidden.IsAboutGateway)
+	if isHidden || memoryclient.IsOffline(c.store) {
+		footprint.AssumeController(in)
 	}
 }
 
@@ -227,7 +227,7 @@ func (c *simulator) write(a action.Action) error {
 	case !isObject:
 		return nil
 	case a.Verb == action.Delete:
-		kind, err := apiutil.GVKForObject(obj, objectstore.Scheme())
+		kind, err := apiutil.GVKForObject(obj, memoryclient.Scheme())
 		c.store.Delete(kind.GroupKind(), client.ObjectKeyFromObject(obj))
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -33,7 +33,7 @@ func (p *planner) applyAll(ctx context.Context, planned []*unstructured.Unstruct
 		results = append(results, result)
 	}
 	if len(p.applier.input) > 1 {
-		together := objectstore.New(p.applier.reader)
+		together := memoryclient.New(p.applier.reader)
 		if err := p.putInput(ctx, together, results); err != nil {
 			return nil, err
 		}
@@ -47,7 +47,7 @@ func (p *planner) applyAll(ctx context.Context, planned []*unstructured.Unstruct
 }
 
 // putInput adds the objects of the input to a Store, except for the rejected ones.
-func (p *planner) putInput(ctx context.Context, store *objectstore.Store, results []applied) error {
+func (p *planner) putInput(ctx context.Context, store *memoryclient.Store, results []applied) error {
 	for _, obj := range p.applier.input {
 		if id := idOf(obj); !isPlanned(obj) && !p.rejectedClaims[id] {
 			// Most of these objects are of no interest to Gangway, and the user's Secrets should not be read without need.
@@ -88,7 +88,7 @@ func (p *planner) mergeUnplanned(ctx context.Context, local *unstructured.Unstru
 
 // reconsider runs Gangway's webhooks with and without the rest of the input, and applies the difference to a result. This keeps what
 // only the API server can know, such as the errors of Pod templates and of other webhooks.
-func (p *planner) reconsider(ctx context.Context, result *applied, together *objectstore.Store) error {
+func (p *planner) reconsider(ctx context.Context, result *applied, together *memoryclient.Store) error {
 	candidate := *result
 	if result.after == nil {
 		if err := p.applier.beforeValidation(ctx, &candidate); err != nil {

@@ -6,13 +6,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/localwebhooks"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
 // validate returns what Gangway's validating webhooks respond for an object in a cluster that has the objects of source.
-func validate(ctx context.Context, a applied, source objectstore.Source) (errs, warnings []string, _ error) {
-	view := objectstore.New(source)
+func validate(ctx context.Context, a applied, source memoryclient.Source) (errs, warnings []string, _ error) {
+	view := memoryclient.New(source)
 	if err := assumePlatform(ctx, view, []*unstructured.Unstructured{a.after}); err != nil {
 		return nil, nil, err
 	}

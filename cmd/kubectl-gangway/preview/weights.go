@@ -3,14 +3,14 @@ package preview
 import (
 	"time"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/footprint"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
 // afterDownload returns the snapshot of a VLLMService whose download has succeeded, and how far that download is now.
 func afterDownload(s vllm.Snapshot, now time.Time) (after vllm.Snapshot, pending string) {
-	room.AssumePVC(&s.Weights)
+	footprint.AssumePVC(&s.Weights)
 	status := vllm.Compute(s, now).Status
 	s.VLLMService = s.VLLMService.DeepCopy()
 	s.VLLMService.Status.Weights, pending = weightsjob.AssumeComplete(status.Weights, status.Conditions)

@@ -11,7 +11,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/schedule"
+	"github.com/gangway-serving/gangway/internal/spec/scalingschedule"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -56,6 +56,6 @@ func (p *planner) openedWindow(a *gangwayv1alpha1.ModelAutoscaler) string {
 	if a.Status.Schedule != nil && a.Status.Schedule.Window != "" {
 		return ""
 	}
-	windows, _ := schedule.At(&a.Spec, p.now) // The autoscaler also ignores a window that it cannot read.
+	windows, _ := scalingschedule.At(&a.Spec, p.now) // The autoscaler also ignores a window that it cannot read.
 	return windows.Window
 }

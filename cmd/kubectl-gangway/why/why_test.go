@@ -22,8 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/why"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
@@ -149,7 +149,7 @@ func TestWhyOfVLLMServiceThatWaitsForKueue(t *testing.T) {
 		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v1", ModelPath: "Qwen/Qwen3-8B", ModelName: "qwen"},
 	}
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen-abc-defgh", Labels: map[string]string{naming.LabelVLLMService: "qwen"}},
+		ObjectMeta: metav1.ObjectMeta{Name: "qwen-abc-defgh", Labels: map[string]string{podmeta.LabelVLLMService: "qwen"}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}},
 	}
 	kueue.Submit(&pod.ObjectMeta, &pod.Spec, "serving", "")

@@ -24,7 +24,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Namespace holds the objects of one namespace that the decisions depend on. They are not modified.
@@ -43,7 +43,7 @@ type Change struct {
 	Owners   []metav1.OwnerReference
 }
 
-// Decide returns the changes for the templates that have the label naming.LabelClaimTemplateFor.
+// Decide returns the changes for the templates that have the label podmeta.LabelClaimTemplateFor.
 func Decide(ns Namespace) (changes []Change) {
 	models := make(map[string]*workloadv1alpha1.ModelServing, len(ns.Models))
 	for i := range ns.Models {
@@ -75,7 +75,7 @@ func isManaged(template *metav1.PartialObjectMetadata) bool {
 		kind := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind)
 		return kind.Group != workloadv1alpha1.GroupName || kind.Kind != workloadv1alpha1.ModelServingKind
 	}
-	return template.Labels[naming.LabelClaimTemplateFor] != "" && template.DeletionTimestamp == nil &&
+	return template.Labels[podmeta.LabelClaimTemplateFor] != "" && template.DeletionTimestamp == nil &&
 		!slices.ContainsFunc(template.OwnerReferences, isForeign)
 }
 
@@ -88,7 +88,7 @@ func currentOwners(template *metav1.PartialObjectMetadata, models map[string]*wo
 			continue
 		}
 		owners = append(owners, ref)
-		marksUse := isController(ref) || ref.Name != template.Labels[naming.LabelClaimTemplateFor]
+		marksUse := isController(ref) || ref.Name != template.Labels[podmeta.LabelClaimTemplateFor]
 		wasUsed = wasUsed || marksUse && model.DeletionTimestamp == nil
 	}
 	return owners, wasUsed
@@ -96,7 +96,7 @@ func currentOwners(template *metav1.PartialObjectMetadata, models map[string]*wo
 
 // addOwners adds the labelled model and the users of a template to its owners.
 func addOwners(owners []metav1.OwnerReference, template *metav1.PartialObjectMetadata, users []string, models map[string]*workloadv1alpha1.ModelServing) []metav1.OwnerReference {
-	labelled := template.Labels[naming.LabelClaimTemplateFor]
+	labelled := template.Labels[podmeta.LabelClaimTemplateFor]
 	for _, name := range append([]string{labelled}, users...) {
 		model := models[name]
 		if model == nil || model.DeletionTimestamp != nil {
@@ -104,7 +104,7 @@ func addOwners(owners []metav1.OwnerReference, template *metav1.PartialObjectMet
 		}
 		i := slices.IndexFunc(owners, func(ref metav1.OwnerReference) bool { return ref.UID == model.UID })
 		if i < 0 {
-			ref := naming.OwnerReference(model)
+			ref := podmeta.OwnerReference(model)
 			ref.Controller = nil
 			i, owners = len(owners), append(owners, ref)
 		}
@@ -149,11 +149,11 @@ func usersByTemplate(ns Namespace) map[string][]string {
 	}
 	for i := range ns.Revisions {
 		for _, match := range templateReference.FindAllSubmatch(ns.Revisions[i].Data.Raw, -1) {
-			add(string(match[1]), ns.Revisions[i].Labels[naming.LabelModelServing])
+			add(string(match[1]), ns.Revisions[i].Labels[podmeta.LabelModelServing])
 		}
 	}
 	for i := range ns.Pods {
-		addPod(&ns.Pods[i].Spec, ns.Pods[i].Labels[naming.LabelModelServing])
+		addPod(&ns.Pods[i].Spec, ns.Pods[i].Labels[podmeta.LabelModelServing])
 	}
 	return users
 }

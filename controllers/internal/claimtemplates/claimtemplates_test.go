@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -31,7 +31,7 @@ func model(uid, template string) workloadv1alpha1.ModelServing {
 func parseOwners(text string) (owners []metav1.OwnerReference) {
 	for word := range strings.FieldsSeq(text) {
 		uid, controls := strings.CutSuffix(word, "*")
-		ref := naming.OwnerReference(new(model(uid, "")))
+		ref := podmeta.OwnerReference(new(model(uid, "")))
 		if !controls {
 			ref.Controller = nil
 		}
@@ -88,7 +88,7 @@ func TestDecide(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			template := metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
-				Name: "gpus", Labels: map[string]string{naming.LabelClaimTemplateFor: "qwen"}, OwnerReferences: parseOwners(tt.owners),
+				Name: "gpus", Labels: map[string]string{podmeta.LabelClaimTemplateFor: "qwen"}, OwnerReferences: parseOwners(tt.owners),
 			}}
 			if tt.edit != nil {
 				tt.edit(&template)

@@ -12,7 +12,7 @@ import (
 	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 var (
@@ -43,7 +43,7 @@ var reasons = []string{
 func Report(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) {
 	standby := 0.0
 	for _, pod := range pods {
-		if pod.Annotations[servers.AnnotationStandby] != "" && pod.DeletionTimestamp == nil {
+		if pod.Annotations[podreport.AnnotationStandby] != "" && pod.DeletionTimestamp == nil {
 			standby++
 		}
 	}

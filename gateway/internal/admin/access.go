@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/gangway-serving/gangway/internal/kube/access"
+	"github.com/gangway-serving/gangway/internal/kube/accessreview"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -77,7 +77,7 @@ func (a Access) review(ctx context.Context, token, path, owner string) error {
 	if owner != "" && user.Username == owner {
 		return nil
 	}
-	review := access.About(user)
+	review := accessreview.About(user)
 	review.Spec.NonResourceAttributes = &authorizationv1.NonResourceAttributes{Verb: "get", Path: path}
 	if err := a.Reviews.Create(ctx, review); err != nil {
 		return fmt.Errorf("check the token's permissions with the API server: %w", err)

@@ -9,20 +9,20 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // With gatewayRef.weight and gatewayRef.fallback, other routes than the first that matches can answer a request.
 
-// candidate is a rule that can answer for a name. It implements bymodel.Rule.
+// candidate is a rule that can answer for a name. It implements modelrouting.Rule.
 type candidate struct {
 	comparison
-	rules     reach.Rules
-	readiness bymodel.Readiness
+	rules     routerules.Rules
+	readiness modelrouting.Readiness
 }
 
 func (c comparison) Object() string { return objectOf(c.compiled) }
@@ -34,15 +34,17 @@ func (c comparison) namespace() string { return path.Dir(c.Object()) }
 // behind returns the rules that answer for a name in the namespace of a rule, the likeliest first.
 func (e *explanation) behind(routes *routing.Routes, from comparison, name string) (found []candidate) {
 	r := e.request.Clone(e.request.Context())
-	bymodel.Select(r, name)
-	isName := func(h ir.NamedValue) bool { return strings.EqualFold(h.Name, bymodel.Header) && h.Kind == ir.Exact }
+	modelrouting.Select(r, name)
+	isName := func(h ir.NamedValue) bool {
+		return strings.EqualFold(h.Name, modelrouting.Header) && h.Kind == ir.Exact
+	}
 	for _, c := range e.compare(routes, r) {
 		if c.failed == "" && c.namespace() == from.namespace() && slices.ContainsFunc(c.source.Match.Headers, isName) {
 			rules, _ := rulesOf(c.source)
 			found = append(found, candidate{c, rules, e.gateway.readiness(c.source, rules)})
 		}
 	}
-	found = bymodel.RulesForName(found)
+	found = modelrouting.RulesForName(found)
 	slices.SortStableFunc(found, func(a, b candidate) int {
 		return cmp.Or(cmp.Compare(b.readiness, a.readiness), cmp.Compare(b.rules.Weight, a.rules.Weight))
 	})
@@ -51,18 +53,18 @@ func (e *explanation) behind(routes *routing.Routes, from comparison, name strin
 	})
 }
 
-func (g *gateway) readiness(source *ir.Route, rules reach.Rules) bymodel.Readiness {
-	readiness := bymodel.Down
+func (g *gateway) readiness(source *ir.Route, rules routerules.Rules) modelrouting.Readiness {
+	readiness := modelrouting.Down
 	if rules.Fallback != "" {
-		readiness = bymodel.FallsBack
+		readiness = modelrouting.FallsBack
 	}
 	for _, weighted := range source.Backends {
 		holdsRequests := func(b ir.Backend) bool { return b.Name == weighted.Backend && b.ScaleToZero.HoldsRequests }
 		switch b := g.backends[weighted.Backend]; {
 		case len(b.Servers) > 0 && !slices.ContainsFunc(g.snapshot.Backends, holdsRequests):
-			return bymodel.Serving
+			return modelrouting.Serving
 		case b.ScalesToZero:
-			readiness = bymodel.ScaledToZero
+			readiness = modelrouting.ScaledToZero
 		}
 	}
 	return readiness
@@ -91,12 +93,12 @@ func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
 	}
 	all := slices.DeleteFunc(e.behind(routes, chosen, rules.Fallback), func(c candidate) bool { return c.Object() == chosen.Object() })
 	e.Fallback = &adminapi.Fallback{Name: rules.Fallback, Routes: describeCandidates(all)}
-	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= bymodel.ScaledToZero {
+	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= modelrouting.ScaledToZero {
 		e.respond(0, "%s, so the request goes to the fallback %q", e.Result, rules.Fallback)
 	}
 }
 
-// describeCandidates gets the likeliest first. As in bymodel.Choose, only the readiest get requests, and equally if none has a weight.
+// describeCandidates gets the likeliest first. As in modelrouting.Choose, only the readiest get requests, and equally if none has a weight.
 func describeCandidates(all []candidate) (list []adminapi.Candidate) {
 	var readiest, weights float64
 	for _, c := range all {
@@ -124,9 +126,9 @@ func describeCandidates(all []candidate) (list []adminapi.Candidate) {
 func (c candidate) note() string {
 	var notes []string
 	switch c.readiness {
-	case bymodel.Down, bymodel.FallsBack:
+	case modelrouting.Down, modelrouting.FallsBack:
 		notes = append(notes, "no server is ready")
-	case bymodel.ScaledToZero:
+	case modelrouting.ScaledToZero:
 		notes = append(notes, "asleep")
 	}
 	for _, f := range c.source.Filters {

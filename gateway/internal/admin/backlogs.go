@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/gateway/internal/traffic"
+	"github.com/gangway-serving/gangway/gateway/internal/trafficstats"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
 // backlogTimeout is short, because the rest of an explanation needs neither the API server nor a data plane.
@@ -19,7 +19,7 @@ const backlogTimeout = 4 * time.Second
 
 // addBacklogs asks the data planes of a Gateway what they have sent to the servers of its prefix-aware backends, and which
 // servers of any backend they have ejected.
-func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminapi.WeightedBackend, name naming.Name) {
+func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminapi.WeightedBackend, name modelrenames.Name) {
 	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
 	defer cancel()
 	readNodes := sync.OnceValues(func() (map[*gateway][]adminapi.Node, error) { return s.readNodes(ctx, []*gateway{g}) })
@@ -45,7 +45,7 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 		b.DataPlanes = make([]adminapi.Backlogs, len(asked))
 		for j, n := range asked {
 			all.Go(func() {
-				servers, err := traffic.ReadBacklogs(ctx, s.adminAddress(n), b.Name, name)
+				servers, err := trafficstats.ReadBacklogs(ctx, s.adminAddress(n), b.Name, name)
 				// A data plane of an earlier release lists all servers.
 				servers = slices.DeleteFunc(servers, func(s adminapi.Backlog) bool { return slices.Contains(b.Avoided, s.Server) })
 				b.DataPlanes[j] = adminapi.Backlogs{Pod: n.Pod, Servers: servers}

@@ -12,7 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -30,7 +30,7 @@ func (s *Server) drains(ctx context.Context, model, namespace string) (drains []
 	if owner == nil {
 		return nil, nil
 	}
-	if report := servers.Read(route, owner.UID); report != nil {
+	if report := podreport.Read(route, owner.UID); report != nil {
 		for _, key := range slices.Sorted(maps.Keys(report.Draining)) {
 			if pod, _, _ := strings.Cut(key, "/"); report.Draining[key] > 0 {
 				drains = append(drains, adminapi.Drain{Model: model, Pod: pod, Open: report.Draining[key]})

@@ -8,11 +8,11 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 func TestTopListsThePodsThatFinishRequests(t *testing.T) {
-	report := &servers.Report{Draining: map[string]int{"qwen-0/uid-0/time": 0, "qwen-1/uid-1/time": 3}}
+	report := &podreport.Report{Draining: map[string]int{"qwen-0/uid-0/time": 0, "qwen-1/uid-1/time": 3}}
 	route := gangwaytesting.ReportedRoute(gangwaytesting.MakeModelServing("qwen").Namespace("ai").Obj(), report)
 	s := &Server{options: Options{Cached: new(kubetest.Cache).Put(route)}}
 	drains := []adminapi.Drain{{Model: "ai/qwen", Pod: "qwen-1", Open: 3}}

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/redact"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 	planroute "github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -25,7 +25,7 @@ type explanation struct {
 	gateway *gateway
 	request *request
 	// name is what the data plane chooses servers by. It is zero if the request is not forwarded, or if its name plays no part.
-	name naming.Name
+	name modelrenames.Name
 	// unlikely are the Others of least interest: those for another port, host or path.
 	unlikely []adminapi.Other
 	// compared are the routes of the host.

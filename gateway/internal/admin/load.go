@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/gangway-serving/gangway/gateway/internal/traffic"
+	"github.com/gangway-serving/gangway/gateway/internal/trafficstats"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
@@ -41,7 +41,7 @@ func (s *Server) readLoads(ctx context.Context, backend string, nodes []adminapi
 	answers, errs := make([][]adminapi.ServerLoad, len(nodes)), make([]error, len(nodes))
 	var all sync.WaitGroup
 	for i, n := range nodes {
-		all.Go(func() { answers[i], errs[i] = traffic.ReadLoad(ctx, s.adminAddress(n), backend) })
+		all.Go(func() { answers[i], errs[i] = trafficstats.ReadLoad(ctx, s.adminAddress(n), backend) })
 	}
 	all.Wait()
 	return answers, errs

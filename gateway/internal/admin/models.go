@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -15,7 +15,7 @@ import (
 func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 	r := e.request
 	models, decides := routes.Models(r.Request, r.path)
-	host := bymodel.Host{HasModels: len(models) > 0, Decides: decides, Matches: routes.Match(r.Request, r.path) != nil}
+	host := modelrouting.Host{HasModels: len(models) > 0, Decides: decides, Matches: routes.Match(r.Request, r.path) != nil}
 	if !host.Applies(r.Request, r.path) {
 		return false
 	}
@@ -24,22 +24,22 @@ func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 		set.Insert(m.Name)
 	}
 	names := sets.List(set.Delete(""))
-	name, asksForList := bymodel.ListEntry(r.Request, r.path)
-	outcome := bymodel.List(names, name, host.Matches)
+	name, asksForList := modelrouting.ListEntry(r.Request, r.path)
+	outcome := modelrouting.List(names, name, host.Matches)
 	if !asksForList {
-		name = bymodel.Name(r.Request, r.body())
-		bymodel.Select(r.Request, name)
-		outcome = bymodel.Unmatched(r.Request, name)
+		name = modelrouting.Name(r.Request, r.body())
+		modelrouting.Select(r.Request, name)
+		outcome = modelrouting.Unmatched(r.Request, name)
 	}
 	switch outcome {
-	case bymodel.Listed:
+	case modelrouting.Listed:
 		e.respond(http.StatusOK, "the proxy responds with those of the following models that the client can access: %s", enumerate(names))
-	case bymodel.UnknownModel:
+	case modelrouting.UnknownModel:
 		e.respond(http.StatusNotFound, "the model %q does not exist; the host serves %s", name, enumerate(names))
-	case bymodel.MissingModel:
+	case modelrouting.MissingModel:
 		e.respond(http.StatusBadRequest, "the request does not specify a model; the host serves %s", enumerate(names))
 	}
-	return outcome == bymodel.Listed
+	return outcome == modelrouting.Listed
 }
 
 // body returns that of a POST or of a request with a model, and nil for others.

@@ -5,33 +5,33 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// During a rollout, the servers of a model can differ in their names. Package naming has the rules, for data planes and for this file.
+// During a rollout, the servers of a model can differ in their names. Package modelrenames has the rules, for data planes and for this file.
 
 // name returns the model that a data plane reads from the request, on a route with these rules.
-func (r *request) name(rules reach.Rules) naming.Name {
+func (r *request) name(rules routerules.Rules) modelrenames.Name {
 	hasBody := r.body() != nil
 	switch {
 	case rules.Alias != "" && (!hasBody || r.model == rules.Alias):
-		return naming.Name{Model: rules.Model, Alias: rules.Alias}
+		return modelrenames.Name{Model: rules.Model, Alias: rules.Alias}
 	case hasBody:
-		return naming.Name{Model: r.model}
+		return modelrenames.Name{Model: r.model}
 	default:
-		return naming.Name{Model: r.URL.Query().Get("model")}
+		return modelrenames.Name{Model: r.URL.Query().Get("model")}
 	}
 }
 
 // chooseByName leaves a share the servers that can get a request for a name.
-func (g *gateway) chooseByName(share *adminapi.WeightedBackend, name naming.Name) {
+func (g *gateway) chooseByName(share *adminapi.WeightedBackend, name modelrenames.Name) {
 	at := slices.IndexFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Name == share.Name })
 	if at < 0 || g.snapshot.Backends[at].Balancing == nil {
 		return
 	}
 	settings := g.snapshot.Backends[at].Balancing
-	directory := naming.OfBackend(settings, share.Servers)
+	directory := modelrenames.OfBackend(settings, share.Servers)
 	subset := directory.Servers(name)
 	for _, address := range addressesOf(&share.Backend) {
 		if !subset.Has(address) {

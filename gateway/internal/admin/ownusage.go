@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -17,7 +17,7 @@ func (e *explanation) answerOwnUsage(routes *routing.Routes) bool {
 	if matched != nil && matched.Forward != nil {
 		backendPath = matched.Forward.Path.Apply(r.path)
 	}
-	if e.gateway.envoy || !bymodel.AsksForUsage(r.Request, r.path, backendPath) {
+	if e.gateway.envoy || !modelrouting.AsksForUsage(r.Request, r.path, backendPath) {
 		return false
 	}
 	named, _ := routes.Models(r.Request, r.path)
@@ -37,7 +37,7 @@ func (e *explanation) answerOwnUsage(routes *routing.Routes) bool {
 func (g *gateway) isOfModel(route *routing.Route) bool {
 	if route.Forward == nil {
 		return slices.ContainsFunc(route.Filters, func(ref routing.FilterRef) bool {
-			rules, _ := reach.Decode(ref.ID)
+			rules, _ := routerules.Decode(ref.ID)
 			return rules.Unlisted
 		})
 	}

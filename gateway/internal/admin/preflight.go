@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -48,7 +48,7 @@ func mostPermissive(r *http.Request, routes []*routing.Route) (allowing *routing
 		answer := http.Header{}
 		route.CORS.Apply(r, answer)
 		switch {
-		case !bymodel.PreflightPasses(r, answer):
+		case !modelrouting.PreflightPasses(r, answer):
 		case answer.Get("Access-Control-Allow-Credentials") == "true":
 			return route, true
 		case allowing == nil:

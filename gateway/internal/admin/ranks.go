@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/gangway-serving/gangway/gateway/internal/traffic"
+	"github.com/gangway-serving/gangway/gateway/internal/trafficstats"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -35,7 +35,7 @@ func (s *Server) addRanks(ctx context.Context, t *adminapi.Traffic, g *gateway, 
 	answers, errs := make([][]adminapi.Rank, len(nodes)), make([]error, len(nodes))
 	var all sync.WaitGroup
 	for i, n := range nodes {
-		all.Go(func() { answers[i], errs[i] = traffic.ReadRanks(ctx, s.adminAddress(n)) })
+		all.Go(func() { answers[i], errs[i] = trafficstats.ReadRanks(ctx, s.adminAddress(n)) })
 	}
 	all.Wait()
 	for i, err := range errs {

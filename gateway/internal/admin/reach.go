@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 // rulesOf returns what the clients of a route may reach, and whether policies come before that.
-func rulesOf(r *ir.Route) (rules reach.Rules, hasPolicies bool) {
+func rulesOf(r *ir.Route) (rules routerules.Rules, hasPolicies bool) {
 	for _, ref := range r.Filters {
-		if decoded, ok := reach.Decode(ref.ID()); ok {
+		if decoded, ok := routerules.Decode(ref.ID()); ok {
 			rules = decoded
 		} else {
 			hasPolicies = true

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/traffic"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/gateway/internal/trafficstats"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -66,7 +66,7 @@ func (s *Server) addAutoscalers(ctx context.Context, models []adminapi.Model) er
 	if len(models) == 0 {
 		return nil
 	}
-	all, err := autoscalers.Read(ctx, s.options.Live, "")
+	all, err := modelautoscalers.Read(ctx, s.options.Live, "")
 	for i := range all.Items {
 		a, subject := &all.Items[i], all.SubjectOf(&all.Items[i])
 		ready := meta.FindStatusCondition(a.Status.Conditions, gangwayv1alpha1.ConditionReady)
@@ -80,8 +80,8 @@ func (s *Server) addAutoscalers(ctx context.Context, models []adminapi.Model) er
 	return err
 }
 
-func (s *Server) measure(ctx context.Context, nodes []adminapi.Node, window time.Duration) (sum *traffic.Sum, problems []string) {
-	sum, problems = &traffic.Sum{}, make([]string, len(nodes))
+func (s *Server) measure(ctx context.Context, nodes []adminapi.Node, window time.Duration) (sum *trafficstats.Sum, problems []string) {
+	sum, problems = &trafficstats.Sum{}, make([]string, len(nodes))
 	var all sync.WaitGroup
 	for i, n := range nodes {
 		all.Go(func() {

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
@@ -71,7 +71,7 @@ func (g *gateway) namesOfModels(namespace string) map[string]sets.Set[string] {
 				names[model] = sets.New(model, path.Base(model))
 			}
 			for _, h := range r.Match.Headers {
-				if strings.EqualFold(h.Name, bymodel.Header) {
+				if strings.EqualFold(h.Name, modelrouting.Header) {
 					names[model].Insert(h.Value.Value)
 				}
 			}

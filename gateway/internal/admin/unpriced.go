@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -56,7 +56,7 @@ func unpricedModels(s *ir.Snapshot) []string {
 func modelsOfRoute(r *ir.Route, isModel map[string]bool) (models []string) {
 	matchesName := false
 	for _, h := range r.Match.Headers {
-		matchesName = matchesName || strings.EqualFold(h.Name, bymodel.Header)
+		matchesName = matchesName || strings.EqualFold(h.Name, modelrouting.Header)
 	}
 	for _, b := range r.Backends {
 		if isKnownModel, exists := isModel[b.Backend]; isKnownModel || exists && matchesName {

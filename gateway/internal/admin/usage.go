@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	"github.com/gangway-serving/gangway/internal/wire/permit"
+	"github.com/gangway-serving/gangway/internal/wire/admintoken"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -147,11 +147,11 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 		if err != nil {
 			return nil, err
 		}
-		signed, err := permit.Sign(certificate, q.Gateway, time.Now())
+		signed, err := admintoken.Sign(certificate, q.Gateway, time.Now())
 		if err != nil {
 			return nil, err
 		}
-		request.Header.Set(permit.Header, signed)
+		request.Header.Set(admintoken.Header, signed)
 	}
 	response, err := usageClient.Do(request)
 	if err != nil {

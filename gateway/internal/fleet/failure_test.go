@@ -7,14 +7,14 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
 func threeContradictions(comparison, client string) demand.Report {
-	return demand.Report{service: {Evidence: &contradiction.Evidence{
-		Comparison: comparison, New: contradiction.Counts{Requests: 4, Contradictions: 3}, Old: contradiction.Counts{Requests: 20},
+	return demand.Report{service: {Evidence: &revisionerrors.Evidence{
+		Comparison: comparison, New: revisionerrors.Counts{Requests: 4, Contradictions: 3}, Old: revisionerrors.Counts{Requests: 20},
 		Statuses: []int32{500}, Clients: []string{client},
 	}}}
 }
@@ -29,10 +29,10 @@ func TestTheEvidenceOfAllDataPlanesAddsUpToOneVerdict(t *testing.T) {
 		b.report("llm", "a", threeContradictions("second", "alice"))
 		b.report("llm", "b", threeContradictions("first", "bob"))
 		b.report("foreign", "stranger", threeContradictions("second", "eve"))
-		b.expect("with too little evidence", &servers.Report{}, b.servers())
+		b.expect("with too little evidence", &podreport.Report{}, b.servers())
 
 		b.report("llm", "b", threeContradictions("second", "bob"))
-		want := &servers.Failure{Comparison: "second", Evidence: workloadv1alpha1.RevisionFailure{
+		want := &podreport.Failure{Comparison: "second", Evidence: workloadv1alpha1.RevisionFailure{
 			Time: metav1.Now(), Requests: 8, Contradictions: 6, Statuses: []int32{500}, Clients: []string{"alice", "bob"},
 		}}
 		b.expect("with enough evidence", want, b.servers().Failure)
@@ -41,7 +41,7 @@ func TestTheEvidenceOfAllDataPlanesAddsUpToOneVerdict(t *testing.T) {
 
 		b.versions = &balancing.Versions{}
 		b.publish()
-		b.expect("when the manager has the verdict", &servers.Report{}, b.servers())
+		b.expect("when the manager has the verdict", &podreport.Report{}, b.servers())
 	})
 }
 
@@ -52,13 +52,13 @@ func TestAVerdictNamesTheSuspectPod(t *testing.T) {
 			b.publish()
 			for _, plane := range []string{"a", "b"} {
 				report := threeContradictions("second", plane)
-				report[service].Evidence.Servers = []contradiction.Server{
-					{ServerID: contradiction.ServerID{Address: address}, Counts: contradiction.Counts{Requests: 3, Contradictions: 3}},
-					{ServerID: contradiction.ServerID{Address: "10.0.0.1:8000"}, Counts: contradiction.Counts{Requests: 2}},
+				report[service].Evidence.Servers = []revisionerrors.Server{
+					{ServerID: revisionerrors.ServerID{Address: address}, Counts: revisionerrors.Counts{Requests: 3, Contradictions: 3}},
+					{ServerID: revisionerrors.ServerID{Address: "10.0.0.1:8000"}, Counts: revisionerrors.Counts{Requests: 2}},
 				}
 				b.report("llm", plane, report)
 			}
-			b.expect(address, []servers.Suspect{{Pod: want, Requests: 6, NewPodFailures: 6}}, b.servers().Failure.Suspects)
+			b.expect(address, []podreport.Suspect{{Pod: want, Requests: 6, NewPodFailures: 6}}, b.servers().Failure.Suspects)
 		})
 	}
 }

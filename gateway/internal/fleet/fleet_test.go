@@ -25,7 +25,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -44,7 +44,7 @@ type bed struct {
 	cache      *kubetest.Cache
 	pods       []*corev1.Pod
 	servings   []*workloadv1alpha1.ModelServing
-	last       *servers.Report
+	last       *podreport.Report
 	queue      balancing.Queue
 	versions   *balancing.Versions
 	ranks      *balancing.Ranks
@@ -145,7 +145,7 @@ func (b *bed) total() demand.Total {
 	return total
 }
 
-func (b *bed) servers() *servers.Report {
+func (b *bed) servers() *podreport.Report {
 	var err error
 	b.last, _, err = b.Servers(b.Context(), qwen, llm, b.last)
 	b.must(err)
@@ -154,9 +154,9 @@ func (b *bed) servers() *servers.Report {
 
 // drain begins one of the first Pod.
 func (b *bed) drain(since string) (key string) {
-	b.pods[0].Annotations = map[string]string{servers.AnnotationServedUntil: since}
+	b.pods[0].Annotations = map[string]string{podreport.AnnotationServedUntil: since}
 	b.publish()
-	return servers.DrainKey(b.pods[0])
+	return podreport.DrainKey(b.pods[0])
 }
 
 func open(n int) demand.Load { return demand.Load{Requests: [demand.Roles]demand.Requests{{Open: n}}} }
@@ -294,28 +294,28 @@ func TestMissingReportsAreNamed(t *testing.T) {
 
 func TestADrainEndsWhenAllDataPlanesConfirmIt(t *testing.T) {
 	run(t, func(b *bed) {
-		b.expect("at rest", &servers.Report{}, b.servers())
+		b.expect("at rest", &podreport.Report{}, b.servers())
 		key := b.drain("first")
 		left := func(n int) demand.Report { return demand.Report{service: {Draining: map[string]int{key: n}}} }
 		b.expect("question", map[string][]string{key: {"10.0.0.1"}}, b.report("llm", "a", nil)[service].Draining)
 		b.report("llm", "a", left(0))
-		b.expect("one answer", &servers.Report{}, b.servers())
+		b.expect("one answer", &podreport.Report{}, b.servers())
 
 		b.report("llm", "b", left(3))
-		busy := &servers.Report{Draining: map[string]int{key: 3}, Time: time.Now()}
+		busy := &podreport.Report{Draining: map[string]int{key: 3}, Time: time.Now()}
 		b.expect("open requests", busy, b.servers())
-		time.Sleep(servers.Renewal - time.Second)
+		time.Sleep(podreport.Renewal - time.Second)
 		b.expect("no write yet", busy, b.servers())
 		time.Sleep(time.Second)
 		b.expect("renewed", time.Now(), b.servers().Time)
 
 		b.write("b", "", `{"reportsLoad":true}`)
-		gone := &servers.Report{Missing: "proxy Pod ai/b is not connected to the control plane", MissingSince: time.Now()}
+		gone := &podreport.Report{Missing: "proxy Pod ai/b is not connected to the control plane", MissingSince: time.Now()}
 		b.expect("disconnected", gone, b.servers())
 		time.Sleep(time.Minute)
 		b.expect("still disconnected", gone, b.servers())
 		b.report("llm", "b", nil)
-		back := &servers.Report{Time: time.Now()}
+		back := &podreport.Report{Time: time.Now()}
 		b.expect("connected again", back, b.servers())
 		time.Sleep(time.Minute)
 		b.expect("still no answer", back, b.servers())
@@ -323,13 +323,13 @@ func TestADrainEndsWhenAllDataPlanesConfirmIt(t *testing.T) {
 		b.expect("nothing is awaited from an older release", time.Time{}, b.servers().MissingSince)
 
 		b.report("llm", "b", left(0))
-		ended := &servers.Report{Draining: map[string]int{key: 0}}
+		ended := &podreport.Report{Draining: map[string]int{key: 0}}
 		b.expect("ended", ended, b.servers())
 		b.write("b", "", `{}`)
 		b.expect("it stays ended", ended, b.servers())
 		b.report("llm", "b", left(0))
 		b.drain("second")
-		b.expect("the next drain of that Pod", &servers.Report{}, b.servers())
+		b.expect("the next drain of that Pod", &podreport.Report{}, b.servers())
 	})
 }
 
@@ -337,17 +337,17 @@ func TestAPodHangsOnlyForAllDataPlanes(t *testing.T) {
 	run(t, func(b *bed) {
 		hung := demand.Report{service: {Hung: []string{"10.0.0.2:8000", "10.9.9.9:8000", "?"}}}
 		b.report("llm", "a", hung)
-		b.expect("for one", &servers.Report{}, b.servers())
+		b.expect("for one", &podreport.Report{}, b.servers())
 		b.report("llm", "b", hung)
-		b.expect("for all", &servers.Report{Hung: []string{"qwen-1/qwen-1-uid"}, Time: time.Now()}, b.servers())
+		b.expect("for all", &podreport.Report{Hung: []string{"qwen-1/qwen-1-uid"}, Time: time.Now()}, b.servers())
 		b.Lead()
-		b.expect("for a new leader", &servers.Report{}, b.servers())
+		b.expect("for a new leader", &podreport.Report{}, b.servers())
 		time.Sleep(ReconnectTime)
 
 		b.pods[0].Status.PodIPs = b.pods[1].Status.PodIPs
 		b.publish()
 		b.report("llm", "a", hung)
-		b.expect("at an address of two Pods", &servers.Report{}, b.servers())
+		b.expect("at an address of two Pods", &podreport.Report{}, b.servers())
 	})
 }
 

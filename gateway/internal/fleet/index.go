@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -165,7 +165,7 @@ func (x *index) addPods(pods []*corev1.Pod) {
 	for _, pod := range pods {
 		if m := x.models[servedBy(pod)]; m != nil {
 			m.pods = append(m.pods, pod)
-			if key := servers.DrainKey(pod); key != "" && len(key) <= maxDrainKey && pod.DeletionTimestamp == nil {
+			if key := podreport.DrainKey(pod); key != "" && len(key) <= maxDrainKey && pod.DeletionTimestamp == nil {
 				draining = append(draining, pod)
 			}
 		}

@@ -5,10 +5,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // Data planes know servers, and the manager knows Pods. An IP address leads from one to the other, unless Pods share the network
@@ -24,7 +24,7 @@ func (m *model) addRanks(ranks *balancing.Ranks) {
 	}
 }
 
-// podAt returns the servers.Key of the Pod that has loaded a server of a report. It is empty if that can be one of several Pods,
+// podAt returns the podreport.Key of the Pod that has loaded a server of a report. It is empty if that can be one of several Pods,
 // because the wrong one must not be replaced.
 func (m *model) podAt(reported string) string {
 	server := demand.ParseServer(reported)
@@ -33,12 +33,12 @@ func (m *model) podAt(reported string) string {
 	for _, pod := range m.pods {
 		hasLoaded := isReady(pod) || podstate.HasLostReadiness(pod)
 		mayHaveIt := pod.Name == entry || entry == "" && slices.Contains(ipsOf(pod), server.IP)
-		if !hasLoaded || !mayHaveIt || slices.Contains(atAddress, servers.Key(pod)) {
+		if !hasLoaded || !mayHaveIt || slices.Contains(atAddress, podreport.Key(pod)) {
 			continue
 		}
-		atAddress = append(atAddress, servers.Key(pod))
+		atAddress = append(atAddress, podreport.Key(pod))
 		if slices.Contains(portsOf(pod), server.Port) {
-			atPort = append(atPort, servers.Key(pod))
+			atPort = append(atPort, podreport.Key(pod))
 		}
 	}
 	switch {
@@ -61,7 +61,7 @@ func (m *model) addDrain(drained *corev1.Pod) {
 	}
 	slices.Sort(ips)
 	ips = slices.Compact(ips)
-	m.draining[servers.DrainKey(drained)] = ips
+	m.draining[podreport.DrainKey(drained)] = ips
 
 	var foreign []int32
 	for _, pod := range m.pods {
@@ -83,7 +83,7 @@ func (m *model) addDrain(drained *corev1.Pod) {
 		m.foreignPorts = map[string][]int32{}
 	}
 	slices.Sort(foreign)
-	m.foreignPorts[servers.DrainKey(drained)] = slices.Compact(foreign)
+	m.foreignPorts[podreport.DrainKey(drained)] = slices.Compact(foreign)
 }
 
 func portsOf(pod *corev1.Pod) (ports []int32) {

@@ -14,7 +14,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -50,7 +50,7 @@ func TestAHungWorkerCountsForItsEntry(t *testing.T) {
 		b.report("llm", "a", demand.Report{service: {Hung: []string{"10.0.1.2:8001"}}})
 		b.expect("for one data plane", 0, len(b.servers().Hung))
 		b.report("llm", "b", demand.Report{service: {Hung: []string{"10.0.1.2:8000/1"}}})
-		b.expect("for all", []string{servers.Key(b.pods[1])}, b.servers().Hung)
+		b.expect("for all", []string{podreport.Key(b.pods[1])}, b.servers().Hung)
 	})
 }
 
@@ -58,12 +58,12 @@ func TestASurveyAddsUpThePortsOfAReplica(t *testing.T) {
 	type states = map[string]demand.ServerState
 	run(t, func(b *bed) {
 		asked, ms := time.Now(), &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen"}}
-		ms.Status.Conditions = []metav1.Condition{{Type: servers.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(asked)}}
+		ms.Status.Conditions = []metav1.Condition{{Type: podreport.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(asked)}}
 		b.servings = append(b.servings, ms)
 		b.addWorkers()
 		b.report("llm", "a", demand.Report{service: {Survey: &demand.Survey{Asked: asked, Servers: states{"10.0.0.1:8001": {Work: 2}, "10.0.1.1:8000": {Work: 3}}}}})
 		b.report("llm", "b", demand.Report{service: {Survey: &demand.Survey{Asked: asked, Servers: states{"10.0.1.2:8001": {Unresponsive: true}}}}})
-		b.expect("sum", states{servers.Key(b.pods[0]): {Work: 5}, servers.Key(b.pods[1]): {Unresponsive: true}}, b.servers().LoadQueryResult.Servers)
+		b.expect("sum", states{podreport.Key(b.pods[0]): {Work: 5}, podreport.Key(b.pods[1]): {Unresponsive: true}}, b.servers().LoadQueryResult.Servers)
 	})
 }
 

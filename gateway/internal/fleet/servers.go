@@ -8,12 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // Servers returns what to tell the manager about the Pods of a model, whose own route has this Gateway; nil if that has no data
 // planes of Gangway's. last is what it was told before, or nil. While isWatched is true, the result can change without an event.
-func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName, last *servers.Report) (_ *servers.Report, isWatched bool, _ error) {
+func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName, last *podreport.Report) (_ *podreport.Report, isWatched bool, _ error) {
 	x := v.index.Load()
 	if x == nil {
 		return last, false, nil // The first translation starts another pass.
@@ -28,7 +28,7 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 		err = v.CheckReplicas(ctx, planes)
 	}
 	if last == nil {
-		last = &servers.Report{}
+		last = &podreport.Report{}
 	}
 	all, now := reports(planes), time.Now().UTC().Truncate(time.Second)
 	next := nextReport(last, all, key, drains, now)
@@ -38,9 +38,9 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 }
 
 // nextReport is equal to the last one unless the manager has to learn something.
-func nextReport(last *servers.Report, planes []demand.Plane, model string, drains map[string][]string, now time.Time) *servers.Report {
+func nextReport(last *podreport.Report, planes []demand.Plane, model string, drains map[string][]string, now time.Time) *podreport.Report {
 	total := demand.Sum(planes, model)
-	next := &servers.Report{Hung: total.Hung}
+	next := &podreport.Report{Hung: total.Hung}
 	isOpen, hasRequests := false, false
 	for key := range drains {
 		n, known := total.Draining[key]
@@ -66,7 +66,7 @@ func nextReport(last *servers.Report, planes []demand.Plane, model string, drain
 	// A data plane that has connected again may not have been asked about a drain yet. That is no old report.
 	awaitsAnswer := isOpen && next.Missing == ""
 	switch isRenewed := hasRequests || len(next.Hung) > 0; {
-	case isRenewed && now.Sub(last.Time) >= servers.Renewal, awaitsAnswer && !last.MissingSince.IsZero():
+	case isRenewed && now.Sub(last.Time) >= podreport.Renewal, awaitsAnswer && !last.MissingSince.IsZero():
 		next.Time = now
 	case isRenewed, awaitsAnswer:
 		next.Time = last.Time

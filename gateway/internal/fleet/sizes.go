@@ -8,10 +8,10 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -58,9 +58,9 @@ func (m *model) statedPorts(role string) (ports []demand.Size, replicas int) {
 	if len(ready) == 0 {
 		ready = others
 	}
-	byTemplate := map[models.Template]int{}
+	byTemplate := map[modelbackends.Template]int{}
 	for _, pod := range ready {
-		template := models.TemplateOf(pod)
+		template := modelbackends.TemplateOf(pod)
 		if byTemplate[template] == 0 {
 			byTemplate[template] = engine.Read(&pod.Spec).ReplicaPorts()
 		}

@@ -4,7 +4,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
 // Before a scale-down, the manager asks for a demand.Survey in the status of the model. The question goes to the data planes
@@ -13,7 +13,7 @@ import (
 // addQuestions notes the models of which the manager wants a survey.
 func (x *index) addQuestions(r *translate.Resources) {
 	add := func(view modelinfo.View) {
-		asked := servers.LoadQueryTime(view.Conditions)
+		asked := podreport.LoadQueryTime(view.Conditions)
 		if asked.IsZero() {
 			return
 		}

@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -100,7 +100,7 @@ func newFullCluster(b *testing.B, running int, use demand.Use, now time.Time) *f
 	}
 	for i := range running / 10 {
 		since := now.Add(time.Duration(i)*time.Second - time.Minute)
-		waiting := turn.State{Phase: turn.Waiting, Began: since, WaitsSince: since}
+		waiting := swapstate.State{Phase: swapstate.Waiting, Began: since, WaitsSince: since}
 		ms := c.add(b, 4, demand.Wanted.Since(since), *waiting.Condition(), metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue})
 		ms.Status.Conditions = []metav1.Condition{{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue}}
 	}
@@ -122,12 +122,12 @@ func (c *fullCluster) measure(b *testing.B, now time.Time, wantAsked bool) (time
 	decisions, _, err := c.pass.Decide(b.Context(), c, now)
 	took := gangwaytesting.CPUTime() - start
 	runtime.ReadMemStats(&after)
-	count := func(phase turn.Phase) int {
+	count := func(phase swapstate.Phase) int {
 		return len(slices.DeleteFunc(slices.Clone(decisions), func(d Decision) bool { return d.Swap.Phase != phase }))
 	}
 	waiting := len(c.pods) / 10
-	if err != nil || count(turn.Waiting) != waiting || wantAsked != (count(turn.Asked) == 4*waiting) {
-		b.Fatalf("%d models are waiting and %d are asked to yield: %v", count(turn.Waiting), count(turn.Asked), err)
+	if err != nil || count(swapstate.Waiting) != waiting || wantAsked != (count(swapstate.Asked) == 4*waiting) {
+		b.Fatalf("%d models are waiting and %d are asked to yield: %v", count(swapstate.Waiting), count(swapstate.Asked), err)
 	}
 	return took, after.TotalAlloc - before.TotalAlloc
 }

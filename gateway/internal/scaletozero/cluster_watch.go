@@ -19,7 +19,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -121,7 +121,7 @@ func (w *clusterWatch) open(ctx context.Context, kind schema.GroupVersionKind) (
 	raw := &metav1.ListOptions{ResourceVersion: list.ResourceVersion, TimeoutSeconds: new(int64(watchTimeout.Seconds()))}
 	options := []client.ListOption{&client.ListOptions{Raw: raw}}
 	if kind == podList {
-		options = append(options, inventory.UnfinishedPods)
+		options = append(options, nodeinventory.UnfinishedPods)
 	}
 	return w.client.Watch(ctx, &list, options...)
 }

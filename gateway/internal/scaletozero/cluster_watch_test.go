@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -66,25 +66,25 @@ func TestTheClusterWatchReportsOnlyRelevantChanges(t *testing.T) {
 }
 
 func TestTheClusterIsListedAgainOnlyAfterAChange(t *testing.T) {
-	waiting := []swapping.Model{{Swap: turn.State{Phase: turn.Waiting}}}
+	waiting := []swapping.Model{{Swap: swapstate.State{Phase: swapstate.Waiting}}}
 	for name, tc := range map[string]struct {
-		stored     turn.Phase
+		stored     swapstate.Phase
 		input      []swapping.Model
 		hasChanged bool
 		deadline   time.Duration
 		want       time.Duration
 	}{
-		"nothing changes":                   {stored: turn.Waiting, input: waiting, want: resyncInterval},
-		"a timeout of the decision":         {stored: turn.Waiting, input: waiting, deadline: 5 * time.Second, want: 5 * time.Second},
-		"a report changes":                  {stored: turn.Waiting, input: []swapping.Model{{}}},
-		"the cluster changes":               {stored: turn.Waiting, input: waiting, hasChanged: true, want: changeInterval},
-		"the cluster changes during a swap": {stored: turn.Next, input: waiting, hasChanged: true},
+		"nothing changes":                   {stored: swapstate.Waiting, input: waiting, want: resyncInterval},
+		"a timeout of the decision":         {stored: swapstate.Waiting, input: waiting, deadline: 5 * time.Second, want: 5 * time.Second},
+		"a report changes":                  {stored: swapstate.Waiting, input: []swapping.Model{{}}},
+		"the cluster changes":               {stored: swapstate.Waiting, input: waiting, hasChanged: true, want: changeInterval},
+		"the cluster changes during a swap": {stored: swapstate.Next, input: waiting, hasChanged: true},
 	} {
 		now, recheckAt := time.Now(), time.Time{}
 		if tc.deadline > 0 {
 			recheckAt = now.Add(tc.deadline)
 		}
-		w := swapWorker{last: newCompletedPass(waiting, []Decision{{Swap: turn.State{Phase: tc.stored}}}, recheckAt, now, now)}
+		w := swapWorker{last: newCompletedPass(waiting, []Decision{{Swap: swapstate.State{Phase: tc.stored}}}, recheckAt, now, now)}
 		w.watch.changed.Store(tc.hasChanged)
 		if got := max(0, w.nextPass(tc.input).Sub(now)); got != tc.want {
 			t.Errorf("%s: the next pass is due in %s, want %s", name, got, tc.want)

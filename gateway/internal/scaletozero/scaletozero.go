@@ -23,7 +23,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -105,7 +105,7 @@ func routedModels(result *translate.Result) map[string]routedModel {
 func (l *Loop) RoutesOfProxy(_ context.Context, o client.Object) (requests []reconcile.Request) {
 	for key, m := range l.models() {
 		if !m.isSwappable() && slices.Contains(m.gateways, fleet.GatewayOf(o)) {
-			requests = append(requests, reconcile.Request{NamespacedName: models.RouteOf(key)})
+			requests = append(requests, reconcile.Request{NamespacedName: modelbackends.RouteOf(key)})
 		}
 	}
 	return requests

@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 )
 
 // ConditionSchedule is True on the route of a model that can scale to zero while a schedule of one of its autoscalers is active.
@@ -29,7 +29,7 @@ const ConditionSchedule = "gangway.dev/Window"
 // It reads the autoscalers' status instead of their spec. A model therefore scales up only after its autoscaler has tried to set
 // the schedule's replicas, and an autoscaler that is not working does not keep a model running.
 func ScheduleCondition(ctx context.Context, from client.Reader, model string, stored []metav1.Condition) (*metav1.Condition, error) {
-	all, err := autoscalers.ReadForModel(ctx, from, modelinfo.ParseKey(model))
+	all, err := modelautoscalers.ReadForModel(ctx, from, modelinfo.ParseKey(model))
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func (l *Loop) RoutesOfAutoscaler(_ context.Context, a client.Object) (requests 
 		l.hasSeenSchedule.Store(true)
 	}
 	for model := range l.models() {
-		if route := models.RouteOf(model); route.Namespace == a.GetNamespace() {
+		if route := modelbackends.RouteOf(model); route.Namespace == a.GetNamespace() {
 			requests = append(requests, reconcile.Request{NamespacedName: route})
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 func TestAModelIsSpareOnlyIfAllDataPlanesSaySo(t *testing.T) {
@@ -18,7 +18,7 @@ func TestAModelIsSpareOnlyIfAllDataPlanesSaySo(t *testing.T) {
 			{Name: "b", State: demand.Active, Use: string(other), Replica: "leader", Configured: true},
 		}
 		s := SwappableModel{Settings: demand.Settings{Idle: time.Hour}, Reports: reports}
-		if c := s.idleCondition(swapping.Decision{}, time.Now()); c.Status != metav1.ConditionFalse || want != (c.Reason == turn.ReasonSpare) {
+		if c := s.idleCondition(swapping.Decision{}, time.Now()); c.Status != metav1.ConditionFalse || want != (c.Reason == swapstate.ReasonSpare) {
 			t.Errorf("beside a data plane that says %q: %+v", other, c)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -80,24 +80,24 @@ const whenGPUsAreAvailable = "a new request scales it up once GPUs are available
 func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.Condition {
 	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue}
 	switch cause := d.Swap.Cause.Text; d.Swap.Phase {
-	case turn.Yielded:
+	case swapstate.Yielded:
 		c.Reason, c.Message = workloadv1alpha1.ReasonGaveWay, "it yielded its GPUs to another model; "+whenGPUsAreAvailable
-	case turn.Waiting:
+	case swapstate.Waiting:
 		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "requests are waiting for it, but "+cause
 		if s.isActive {
 			c.Message = s.description + " requires it to run, but " + cause
 		}
-	case turn.Next:
+	case swapstate.Next:
 		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "it is being swapped in and scales up when the Pods of other models have stopped"
-	case turn.Unneeded:
+	case swapstate.Unneeded:
 		c.Reason, c.Message = reasonIdle, "there was no capacity for it and no requests are waiting; "+whenGPUsAreAvailable
 		if cause != "" {
 			c.Message = fmt.Sprintf("it was still waiting for GPUs when its last request or schedule ended at %s (%s); %s",
 				d.Swap.Began.Format(time.RFC3339), cause, whenGPUsAreAvailable)
 		}
-	case turn.Activated:
+	case swapstate.Activated:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it is waiting for the scheduler"
-	case turn.Asked:
+	case swapstate.Asked:
 		c = m.runningCondition(s)
 		c.Message = pausedMessage
 	default:
@@ -118,7 +118,7 @@ func (m SwappableModel) runningCondition(s schedule) metav1.Condition {
 	case c.Status == metav1.ConditionTrue && !s.wasActiveWithin(m.Idle):
 		c.Reason, c.Message = reasonActive, "it just scaled up from zero"
 	case use == demand.Spare || use == demand.Released:
-		c.Reason, c.Message = turn.ReasonSpare, fmt.Sprintf("it is idle and scales to zero when another model needs its GPUs, or after %s without a request", m.Idle)
+		c.Reason, c.Message = swapstate.ReasonSpare, fmt.Sprintf("it is idle and scales to zero when another model needs its GPUs, or after %s without a request", m.Idle)
 	case c.Status == metav1.ConditionTrue:
 		return s.runningCondition(m.Idle)
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 func TestCombineReports(t *testing.T) {
@@ -47,7 +47,7 @@ func TestTheStatusMentionsAnEarlierWaitOnlyIfThereWasOne(t *testing.T) {
 		"":           "there was no capacity for it and no requests are waiting; ",
 		"it is busy": "it was still waiting for GPUs when its last request or schedule ended at 2026-01-01T12:00:00Z (it is busy); ",
 	} {
-		d := swapping.Decision{IsAtZero: true, Swap: turn.State{Phase: turn.Unneeded, Began: ended, Cause: turn.Cause{Text: cause}}}
+		d := swapping.Decision{IsAtZero: true, Swap: swapstate.State{Phase: swapstate.Unneeded, Began: ended, Cause: swapstate.Cause{Text: cause}}}
 		if got := (SwappableModel{}).idleCondition(d, ended).Message; got != want+whenGPUsAreAvailable {
 			t.Errorf("got %q, want %q", got, want+whenGPUsAreAvailable)
 		}

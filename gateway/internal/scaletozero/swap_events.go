@@ -9,7 +9,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
@@ -36,7 +36,7 @@ func (e *pauseEvents) emit(stored []swapping.Model, routes map[string]*gatewayv1
 	reported := map[string]time.Time{}
 	for i := range stored {
 		swap := &stored[i].Swap
-		if swap.Phase != turn.Asked {
+		if swap.Phase != swapstate.Asked {
 			continue
 		}
 		if wait := swap.Began.Add(longPause).Sub(now); wait > 0 {

@@ -15,11 +15,11 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
-	"github.com/gangway-serving/gangway/gateway/internal/scope"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
+	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 const (
@@ -34,7 +34,7 @@ var allSwaps = types.NamespacedName{Name: "swaps"}
 
 // swapWorker is the state of the single worker that runs each Pass.
 type swapWorker struct {
-	scope.Trigger
+	workqueues.Trigger
 	watch clusterWatch
 	// replaced contains the resourceVersion that each route had before the last pass wrote it.
 	replaced map[types.UID]string
@@ -139,12 +139,12 @@ func newCompletedPass(input []swapping.Model, decisions []Decision, recheckAt, s
 
 // isSwapInProgress reports whether a swap is waiting for Pods to be deleted, evaluated or scheduled, so any delay adds to a cold start.
 func isSwapInProgress(decisions []Decision) bool {
-	has := func(phase turn.Phase) bool {
+	has := func(phase swapstate.Phase) bool {
 		return slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Phase == phase })
 	}
 	withholds := slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Withholds })
 	awaitsVerdict := slices.ContainsFunc(decisions, func(d Decision) bool { return d.Swap.Cause == swapping.KueueEvaluates })
-	return awaitsVerdict || has(turn.Next) || has(turn.Asked) && (withholds || has(turn.Activated))
+	return awaitsVerdict || has(swapstate.Next) || has(swapstate.Asked) && (withholds || has(swapstate.Activated))
 }
 
 // readPass also returns each model's route.
@@ -154,7 +154,7 @@ func (l *Loop) readPass(ctx context.Context) (pass Pass, routes map[string]*gate
 	maps.DeleteFunc(swappable, func(_ string, m routedModel) bool { return !m.isSwappable() })
 	for _, key := range slices.Sorted(maps.Keys(swappable)) {
 		m, route := swappable[key], &gatewayv1.HTTPRoute{}
-		if err := l.cache.Get(ctx, models.RouteOf(key), route); client.IgnoreNotFound(err) != nil {
+		if err := l.cache.Get(ctx, modelbackends.RouteOf(key), route); client.IgnoreNotFound(err) != nil {
 			return nil, nil, err
 		}
 		model, entry, gateway := l.routes.Entry(route)
@@ -206,7 +206,7 @@ func (l *Loop) SwapsOfProxy(_ context.Context, o client.Object) []reconcile.Requ
 
 // SwapsOfRoute triggers a pass if a route belongs to a model with yieldSeconds.
 func (l *Loop) SwapsOfRoute(_ context.Context, route client.Object) []reconcile.Request {
-	if l.models()[models.OfRoute(route)].isSwappable() {
+	if l.models()[modelbackends.OfRoute(route)].isSwappable() {
 		return []reconcile.Request{{NamespacedName: allSwaps}}
 	}
 	return nil

@@ -21,11 +21,11 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // swapBed is the cache, the route writer and the Event recorder of a Loop with one model. It has no proxy Pods, and the routes keep
@@ -55,7 +55,7 @@ func newSwapBed(t *testing.T, kind string) *swapBed {
 
 func (b *swapBed) Get(_ context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 	route, isRoute := o.(*gatewayv1.HTTPRoute)
-	if !isRoute || key != models.RouteOf(b.key) {
+	if !isRoute || key != modelbackends.RouteOf(b.key) {
 		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 	}
 	b.route.DeepCopyInto(route)
@@ -65,7 +65,7 @@ func (b *swapBed) Get(_ context.Context, key client.ObjectKey, o client.Object, 
 func (*swapBed) List(context.Context, client.ObjectList, ...client.ListOption) error { return nil }
 
 func (*swapBed) Entry(route *gatewayv1.HTTPRoute) (string, *gatewayv1.RouteParentStatus, types.NamespacedName) {
-	return models.OfRoute(route), &route.Status.Parents[0], bedGateway
+	return modelbackends.OfRoute(route), &route.Status.Parents[0], bedGateway
 }
 
 func (b *swapBed) Store(_ context.Context, route *gatewayv1.HTTPRoute, _ Decision) (bool, error) {
@@ -81,7 +81,7 @@ func (b *swapBed) Eventf(regarding, _ runtime.Object, _, reason, _, _ string, _ 
 }
 
 // reconcile returns when the Loop wants to run again.
-func (b *swapBed) reconcile(stored turn.State) time.Duration {
+func (b *swapBed) reconcile(stored swapstate.State) time.Duration {
 	b.t.Helper()
 	b.route.Status.Parents = []gatewayv1.RouteParentStatus{{}}
 	if c := stored.Condition(); c != nil {
@@ -101,15 +101,15 @@ func TestGaugesFollowTheStoredSwapState(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			b := newSwapBed(t, kind)
 			for _, step := range []struct {
-				stored turn.State
+				stored swapstate.State
 				want   string
 			}{
-				{turn.State{Phase: turn.Waiting, Failure: turn.Failure{Pause: 10 * time.Minute}}, "paused 0, waiting 1, backoff 600"},
-				{turn.State{Phase: turn.Next}, "paused 0, waiting 1, backoff 0"},
-				{turn.State{Phase: turn.Activated}, "paused 0, waiting 0, backoff 0"},
-				{turn.State{Phase: turn.Asked}, "paused 1, waiting 0, backoff 0"},
-				{turn.State{Phase: turn.Yielded}, "paused 0, waiting 0, backoff 0"},
-				{turn.State{Phase: turn.Unneeded, WaitsSince: time.Now()}, "paused 0, waiting 0, backoff 0"},
+				{swapstate.State{Phase: swapstate.Waiting, Failure: swapstate.Failure{Pause: 10 * time.Minute}}, "paused 0, waiting 1, backoff 600"},
+				{swapstate.State{Phase: swapstate.Next}, "paused 0, waiting 1, backoff 0"},
+				{swapstate.State{Phase: swapstate.Activated}, "paused 0, waiting 0, backoff 0"},
+				{swapstate.State{Phase: swapstate.Asked}, "paused 1, waiting 0, backoff 0"},
+				{swapstate.State{Phase: swapstate.Yielded}, "paused 0, waiting 0, backoff 0"},
+				{swapstate.State{Phase: swapstate.Unneeded, WaitsSince: time.Now()}, "paused 0, waiting 0, backoff 0"},
 			} {
 				b.reconcile(step.stored)
 				got := fmt.Sprintf("paused %v, waiting %v, backoff %v", testutil.ToFloat64(pausedModels), testutil.ToFloat64(waitingModels), testutil.ToFloat64(swapBackoff))
@@ -122,7 +122,7 @@ func TestGaugesFollowTheStoredSwapState(t *testing.T) {
 			}
 
 			b.loop.byKey.Store(&map[string]routedModel{})
-			b.reconcile(turn.State{})
+			b.reconcile(swapstate.State{})
 			if n := countSeries(); n != 0 {
 				t.Errorf("%d series remain after the model was deleted", n)
 			}
@@ -141,21 +141,21 @@ func TestEachStoredSwapIsCountedOnce(t *testing.T) {
 	b := newSwapBed(t, "ModelServing")
 	before := swapping.Model{ID: modelinfo.ParseKey(b.key)}
 	b.loop.swaps.metrics.report([]swapping.Model{before})
-	first, second := turn.Failure{Until: time.Unix(300, 0)}, turn.Failure{Until: time.Unix(900, 0)}
+	first, second := swapstate.Failure{Until: time.Unix(300, 0)}, swapstate.Failure{Until: time.Unix(900, 0)}
 	for i, step := range []struct {
-		swap turn.State
+		swap swapstate.State
 		want string
 	}{
-		{turn.State{Phase: turn.Asked}, "out 0, in 0, failed 0"},
-		{turn.State{Phase: turn.Yielded}, "out 1, in 0, failed 0"},
-		{turn.State{Phase: turn.Yielded, Withholds: true}, "out 1, in 0, failed 0"},
-		{turn.State{Phase: turn.Next}, "out 1, in 0, failed 0"},
-		{turn.State{Phase: turn.Activated}, "out 1, in 1, failed 0"},
-		{turn.State{Phase: turn.Activated, Withholds: true}, "out 1, in 1, failed 0"},
-		{turn.State{Phase: turn.Waiting, Failure: first}, "out 1, in 1, failed 1"},
-		{turn.State{Phase: turn.Activated, Failure: first}, "out 1, in 2, failed 1"},
-		{turn.State{Phase: turn.Yielded, Failure: second}, "out 2, in 2, failed 2"},
-		{turn.State{Phase: turn.Yielded}, "out 2, in 2, failed 2"},
+		{swapstate.State{Phase: swapstate.Asked}, "out 0, in 0, failed 0"},
+		{swapstate.State{Phase: swapstate.Yielded}, "out 1, in 0, failed 0"},
+		{swapstate.State{Phase: swapstate.Yielded, Withholds: true}, "out 1, in 0, failed 0"},
+		{swapstate.State{Phase: swapstate.Next}, "out 1, in 0, failed 0"},
+		{swapstate.State{Phase: swapstate.Activated}, "out 1, in 1, failed 0"},
+		{swapstate.State{Phase: swapstate.Activated, Withholds: true}, "out 1, in 1, failed 0"},
+		{swapstate.State{Phase: swapstate.Waiting, Failure: first}, "out 1, in 1, failed 1"},
+		{swapstate.State{Phase: swapstate.Activated, Failure: first}, "out 1, in 2, failed 1"},
+		{swapstate.State{Phase: swapstate.Yielded, Failure: second}, "out 2, in 2, failed 2"},
+		{swapstate.State{Phase: swapstate.Yielded}, "out 2, in 2, failed 2"},
 	} {
 		for _, b.hasConflict = range []bool{true, false} {
 			routes := map[string]*gatewayv1.HTTPRoute{b.key: b.route.DeepCopy()}
@@ -163,7 +163,7 @@ func TestEachStoredSwapIsCountedOnce(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		before.Swap, before.IsAtZero = step.swap, step.swap.Phase != turn.Asked && step.swap.Phase != turn.Activated
+		before.Swap, before.IsAtZero = step.swap, step.swap.Phase != swapstate.Asked && step.swap.Phase != swapstate.Activated
 		got := fmt.Sprintf("out %v, in %v, failed %v",
 			testutil.ToFloat64(swaps.WithLabelValues(b.key, directionOut)), testutil.ToFloat64(swaps.WithLabelValues(b.key, directionIn)), testutil.ToFloat64(swapFailures))
 		if got != step.want {
@@ -177,7 +177,7 @@ func TestEachLongPauseHasOneEvent(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			b := newSwapBed(t, kind)
 			pause := func(length time.Duration) {
-				paused := turn.State{Phase: turn.Asked, Began: time.Now()}
+				paused := swapstate.State{Phase: swapstate.Asked, Began: time.Now()}
 				for time.Since(paused.Began) < length {
 					time.Sleep(b.reconcile(paused))
 				}
@@ -189,7 +189,7 @@ func TestEachLongPauseHasOneEvent(t *testing.T) {
 				}
 			}
 			pause(3 * time.Second)
-			swappedOut := turn.State{Phase: turn.Yielded, Began: time.Now()}
+			swappedOut := swapstate.State{Phase: swapstate.Yielded, Began: time.Now()}
 			time.Sleep(time.Minute)
 			b.reconcile(swappedOut)
 			expect("after an ordinary swap", 0)

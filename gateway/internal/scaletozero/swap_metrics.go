@@ -7,7 +7,7 @@ import (
 	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // The label model is a modelinfo.ID.Key, because Prometheus would rename a label called namespace. Only the leader has series.
@@ -51,8 +51,8 @@ func (s *swapMetrics) report(stored []swapping.Model) {
 	for i := range stored {
 		key, swap := stored[i].Key(), &stored[i].Swap
 		current.Insert(key)
-		pausedModels.WithLabelValues(key).Set(oneIf(swap.Phase == turn.Asked))
-		waitingModels.WithLabelValues(key).Set(oneIf(swap.Phase == turn.Waiting && swap.Cause != swapping.KueueEvaluates || swap.Phase == turn.Next))
+		pausedModels.WithLabelValues(key).Set(oneIf(swap.Phase == swapstate.Asked))
+		waitingModels.WithLabelValues(key).Set(oneIf(swap.Phase == swapstate.Waiting && swap.Cause != swapping.KueueEvaluates || swap.Phase == swapstate.Next))
 		swapBackoff.WithLabelValues(key).Set(swap.Failure.Pause.Seconds())
 		if !s.reported.Has(key) { // The counters start at 0, so that increase() includes their first increment.
 			swapFailures.WithLabelValues(key)
@@ -71,9 +71,9 @@ func (s *swapMetrics) report(stored []swapping.Model) {
 // countSwap updates the swap counters. Call it only after the decision has been stored, because a pass is repeated after a conflict.
 func countSwap(before *swapping.Model, d *Decision) {
 	switch after := d.Swap.Phase; {
-	case after == turn.Yielded && before.Swap.Phase != turn.Yielded:
+	case after == swapstate.Yielded && before.Swap.Phase != swapstate.Yielded:
 		swaps.WithLabelValues(d.Model, directionOut).Inc()
-	case after == turn.Activated && before.IsAtZero, (after == turn.Activated || after == turn.None) && !before.Swap.Submitted.IsZero():
+	case after == swapstate.Activated && before.IsAtZero, (after == swapstate.Activated || after == swapstate.None) && !before.Swap.Submitted.IsZero():
 		swaps.WithLabelValues(d.Model, directionIn).Inc()
 	}
 	if d.Swap.Failure.Until.After(before.Swap.Failure.Until) {

@@ -18,13 +18,13 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping/kueuequota"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -50,7 +50,7 @@ type Decision struct {
 	// Model is a modelinfo.ID.Key.
 	Model string
 	Idle  metav1.Condition
-	Swap  turn.State
+	Swap  swapstate.State
 }
 
 // Pass contains all models with yieldSeconds. They are decided together so that no two of them count on the same GPUs.
@@ -74,7 +74,7 @@ func (p Pass) Decide(ctx context.Context, live client.Reader, now time.Time) (_ 
 	}
 	// Victims come first, and the models that are swapped in come last. If a write fails, no model then counts on capacity that is
 	// not being freed.
-	rank := map[turn.Phase]int{turn.Yielded: -1, turn.Next: 1, turn.Activated: 1}
+	rank := map[swapstate.Phase]int{swapstate.Yielded: -1, swapstate.Next: 1, swapstate.Activated: 1}
 	slices.SortStableFunc(decisions, func(a, b Decision) int { return cmp.Compare(rank[a.Swap.Phase], rank[b.Swap.Phase]) })
 	return decisions, recheckAt, nil
 }
@@ -88,7 +88,7 @@ func (p Pass) models(now time.Time) []swapping.Model {
 	for i, m := range p {
 		all[i] = swapping.Model{
 			ID: modelinfo.ParseKey(m.Model), Pool: m.Pool, YieldAfter: m.Yield, BufferTimeout: m.Hold,
-			Swap: turn.Read(m.Conditions), IsAtZero: meta.IsStatusConditionTrue(m.Conditions, names.ConditionIdle),
+			Swap: swapstate.Read(m.Conditions), IsAtZero: meta.IsStatusConditionTrue(m.Conditions, names.ConditionIdle),
 			Demand:          readSchedule(m.Conditions, now).addTo(combineReports(m.Reports, m.Idle), m.Settings),
 			IsUnschedulable: m.Unschedulable, IsFreeingCapacity: m.FreesRoom, FailsToStart: m.FailsToStart,
 		}
@@ -106,7 +106,7 @@ func readCluster(ctx context.Context, live client.Reader, all []swapping.Model, 
 	case err != nil:
 		return nil, fmt.Errorf("list PriorityClasses: %w", err)
 	}
-	found, err := inventory.ReadAt(ctx, live, "", now)
+	found, err := nodeinventory.ReadAt(ctx, live, "", now)
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
@@ -102,11 +102,11 @@ func TestIndexFindsTheSameRivalsAsAFullList(t *testing.T) {
 		created = append(created, newAutoscaler(ns, c.name, c.kind, c.target))
 		noError(t, server.Client.Create(t.Context(), created[i]))
 	}
-	all, err := autoscalers.Read(t.Context(), server.Client, ns)
+	all, err := modelautoscalers.Read(t.Context(), server.Client, ns)
 	noError(t, err)
-	for name, reader := range map[string]client.Reader{"with index": autoscalers.Indexed(startCache(t)), "without index": server.Client} {
+	for name, reader := range map[string]client.Reader{"with index": modelautoscalers.Indexed(startCache(t)), "without index": server.Client} {
 		for i, a := range created {
-			related, err := autoscalers.ReadForAutoscaler(t.Context(), reader, a)
+			related, err := modelautoscalers.ReadForAutoscaler(t.Context(), reader, a)
 			noError(t, err)
 			rival, err := related.Competitor(t.Context(), reader, a)
 			noError(t, err)
@@ -159,7 +159,7 @@ func BenchmarkPass(b *testing.B) {
 	namespaces := [2][]ctrl.Request{createAutoscalers(b, 25), createAutoscalers(b, 250)}
 	clock := clocktesting.NewFakeClock(time.Now())
 	// The first passes write the status. They finish before the second cache starts, so the measured passes write nothing.
-	setup := NewReconciler(server.Client, autoscalers.Indexed(startCache(b)), loads{}, clock, &events.FakeRecorder{}, nil)
+	setup := NewReconciler(server.Client, modelautoscalers.Indexed(startCache(b)), loads{}, clock, &events.FakeRecorder{}, nil)
 	for _, request := range slices.Concat(namespaces[:]...) {
 		_, err := setup.Reconcile(b.Context(), request)
 		noError(b, err)
@@ -194,6 +194,6 @@ func BenchmarkPass(b *testing.B) {
 			b.ReportMetric(float64(large)/float64(small), "ratio")
 		})
 	}
-	run("indexed", autoscalers.Indexed(informers))
+	run("indexed", modelautoscalers.Indexed(informers))
 	run("unindexed", informers)
 }

@@ -24,8 +24,8 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/autoscale"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
-	"github.com/gangway-serving/gangway/internal/spec/schedule"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
+	"github.com/gangway-serving/gangway/internal/spec/scalingschedule"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -65,7 +65,7 @@ type autoscalerHistory struct {
 
 // NewReconciler returns the Reconciler of a new leader. It reads ModelAutoscalers and writes with c. It reads all else from
 // cached, whose objects may have passed Strip, and whose only Pods are those without a node. Unless cached is an
-// autoscalers.Indexed reader, each pass lists all autoscalers in the namespace. The registry can be nil.
+// modelautoscalers.Indexed reader, each pass lists all autoscalers in the namespace. The registry can be nil.
 func NewReconciler(
 	c client.Client, cached client.Reader, loads demand.Source, clock clock.PassiveClock, recorder events.EventRecorder, registry prometheus.Registerer,
 ) *Reconciler {
@@ -139,7 +139,7 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	}
 	p.split = readNameSplit(p.target, int(a.Spec.MaxReplicas))
 	p.seen.OnlyFor = p.split.requestsFor(p.seen.Requests, total)
-	p.schedule, p.ignoredWindow = schedule.At(&a.Spec, now)
+	p.schedule, p.ignoredWindow = scalingschedule.At(&a.Spec, now)
 	policy, err := p.policy(&a.Spec)
 	if err != nil {
 		return p, err
@@ -201,7 +201,7 @@ func (r *Reconciler) scale(ctx context.Context, t target, replicas int) (scaled 
 		return false, client.IgnoreNotFound(err)
 	}
 	scale.Spec.Replicas = toInt32(replicas)
-	err = scales.Update(ctx, object, client.WithSubResourceBody(scale), client.FieldOwner(autoscalers.FieldManager))
+	err = scales.Update(ctx, object, client.WithSubResourceBody(scale), client.FieldOwner(modelautoscalers.FieldManager))
 	if apierrors.IsConflict(err) {
 		return false, nil
 	}

@@ -6,11 +6,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 )
 
 // findRival returns a state if another autoscaler has the say.
-func findRival(ctx context.Context, from client.Reader, all autoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) (*readyCondition, error) {
+func findRival(ctx context.Context, from client.Reader, all modelautoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) (*readyCondition, error) {
 	rival, err := all.Competitor(ctx, from, a)
 	if rival == "" {
 		return nil, err

@@ -13,16 +13,16 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // target is what an autoscaler needs to know of the object that it scales, whatever its kind.
 type target struct {
 	object  client.Object
-	subject autoscalers.Subject
+	subject modelautoscalers.Subject
 	// modelServing is nil for a VLLMService.
 	modelServing *workloadv1alpha1.ModelServing
 	// only is set for the prefill or the decode role, which follow their own requests.
@@ -52,7 +52,7 @@ func (t target) partOf(load [demand.Roles]demand.Requests) demand.Requests {
 
 // readTarget reads only objects in the namespace of the autoscaler.
 func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler, now time.Time) (target, error) {
-	all, err := autoscalers.ReadForAutoscaler(ctx, from, a)
+	all, err := modelautoscalers.ReadForAutoscaler(ctx, from, a)
 	if err != nil {
 		return target{}, err
 	}
@@ -62,7 +62,7 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 		return t, err
 	}
 	get := func(kind, name string, into client.Object) bool {
-		if err = from.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, into); err != nil && !autoscalers.IsAbsent(err) {
+		if err = from.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, into); err != nil && !modelautoscalers.IsAbsent(err) {
 			err = fmt.Errorf("get %s %q: %w", kind, name, err)
 		} else if err != nil || into.GetDeletionTimestamp() != nil {
 			err, t.inactive = nil, failing(gangwayv1alpha1.ReasonTargetNotFound, "%s %q does not exist in this namespace: create it, or delete this ModelAutoscaler", kind, name)
@@ -94,7 +94,7 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 func roleTarget(adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha1.ModelServing) target {
 	role, groups := adapter.Spec.Role, int(ptr.Deref(ms.Spec.Replicas, 1))
 	t := target{
-		object: adapter, subject: autoscalers.Subject{Model: modelinfo.Of(ms).ID, Role: role},
+		object: adapter, subject: modelautoscalers.Subject{Model: modelinfo.Of(ms).ID, Role: role},
 		replicas: int(ptr.Deref(adapter.Spec.Replicas, 0)), modelServing: ms, conditions: ms.Status.Conditions,
 	}
 	for _, r := range ms.Status.Roles {

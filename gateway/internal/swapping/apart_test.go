@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -95,12 +95,12 @@ func TestAGangThatAwaitsItsOldPodsDelaysNoOtherTurn(t *testing.T) {
 func TestAModelWithoutRequestsDoesNotCountAsHelped(t *testing.T) {
 	w := newWorld(1, 1)
 	gave, unneeded, holder := w.add("gave", 1, 1), w.add("unneeded", 1, 1), w.add("holder", 1, 1)
-	gave.Swap, gave.Use = turn.State{Phase: turn.Yielded, Began: w.now, For: w.now.Add(-time.Minute)}, demand.Wanted
+	gave.Swap, gave.Use = swapstate.State{Phase: swapstate.Yielded, Began: w.now, For: w.now.Add(-time.Minute)}, demand.Wanted
 	unneeded.IsAtZero, unneeded.HasScaledToZero, holder.IsAtZero, holder.HasScaledToZero = false, false, false, false
 	w.replicas = []*replica{{of: unneeded, name: "pending"}, {of: holder, name: "placed", nodes: []int{0}}}
 	w.observe(unneeded)
 	got := decide([]Model{gave.Model, unneeded.Model, holder.Model}, w.cluster(), w.now)[1].Swap
-	if diff := cmp.Diff(turn.State{Phase: turn.Unneeded, Began: w.now}, got); diff != "" {
+	if diff := cmp.Diff(swapstate.State{Phase: swapstate.Unneeded, Began: w.now}, got); diff != "" {
 		t.Errorf("the turn (-want +got):\n%s", diff)
 	}
 }

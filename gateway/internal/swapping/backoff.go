@@ -6,9 +6,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping/kueuequota"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // The backoff after a failed swap doubles with each consecutive failure.
@@ -34,7 +34,7 @@ func (p *pass) clearBackoff(m *modelState) {
 	isEdited := p.cluster != nil && m.Template != m.failure.Template
 	switch {
 	case isEdited, m.Serves, m.Use == demand.Busy:
-		m.failure = turn.Failure{}
+		m.failure = swapstate.Failure{}
 	case m.isInDemand() && !p.isInBackoff(m):
 		m.failure.Until = time.Time{}
 	}
@@ -68,7 +68,7 @@ func (p *pass) recordLostCapacity(m *modelState) {
 
 func (p *pass) startBackoff(m *modelState, cause string) {
 	backoff := min(max(minBackoff, 2*m.failure.Pause), maxBackoff)
-	m.failure = turn.Failure{Cause: cause, Template: m.Template, Pause: backoff, Until: p.now.Add(backoff), NextExclusion: m.failure.NextExclusion}
+	m.failure = swapstate.Failure{Cause: cause, Template: m.Template, Pause: backoff, Until: p.now.Add(backoff), NextExclusion: m.failure.NextExclusion}
 }
 
 // hasScheduledSince reports whether a Pod of a model with yieldSeconds was scheduled on one of the nodes at t or later.

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 func TestAModelThatDoesNotStartSitsOutEverLonger(t *testing.T) {
@@ -35,7 +35,7 @@ func TestAModelThatDoesNotStartSitsOutEverLonger(t *testing.T) {
 	broken.isBroken, j.nodes = false, []int{1, 1}
 	j.run(20)
 	j.expect(good, broken)
-	if broken.Swap != (turn.State{}) {
+	if broken.Swap != (swapstate.State{}) {
 		t.Errorf("a model that serves on a free GPU still has %+v", broken.Swap)
 	}
 }

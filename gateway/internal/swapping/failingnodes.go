@@ -9,10 +9,10 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/nodestate"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/nodestate"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // A broken GPU is always free, so the scheduler would keep placing swapped-in models on it. A ModelServing therefore excludes the nodes
@@ -99,7 +99,7 @@ func (m *modelState) isStrandedOn(nodes []string) bool {
 
 // tryExclusion makes a model exclude the given nodes, provided that it can get GPUs on other nodes soon.
 func (p *pass) tryExclusion(m *modelState, nodes []string) {
-	isUnderWay := m.Swap.ExcludedNodes != "" && (p.hadClaim(m) || m.Swap.Phase == turn.Activated)
+	isUnderWay := m.Swap.ExcludedNodes != "" && (p.hadClaim(m) || m.Swap.Phase == swapstate.Activated)
 	if !isUnderWay && p.isBefore(m.failure.NextExclusion) {
 		return
 	}

@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 func TestWhichNodesCountAsFailing(t *testing.T) {
@@ -61,11 +61,11 @@ func requestBesideIdleModel() (w *world, idle, failed *simulated) {
 func TestAnExclusionEndsAfterAnHour(t *testing.T) {
 	w, idle, failed := requestBesideIdleModel()
 	got := decide([]Model{idle.Model, failed.Model}, w.cluster(), w.now.Add(exclusionTime-time.Second))
-	if got[0].Swap.Phase != turn.Asked || got[1].Swap.ExcludedNodes != "1" {
+	if got[0].Swap.Phase != swapstate.Asked || got[1].Swap.ExcludedNodes != "1" {
 		t.Errorf("within the hour, the decisions are %+v", got)
 	}
 	got = decide([]Model{idle.Model, failed.Model}, w.cluster(), w.now.Add(exclusionTime))
-	if got[0].Swap.Phase != turn.None || got[1].Swap.Phase != turn.Activated || got[1].Swap.ExcludedNodes != "" {
+	if got[0].Swap.Phase != swapstate.None || got[1].Swap.Phase != swapstate.Activated || got[1].Swap.ExcludedNodes != "" {
 		t.Errorf("after the hour, the decisions are %+v", got)
 	}
 }
@@ -74,13 +74,13 @@ func TestAnExclusionEndsIfTheSchedulerRejectsTheOtherNodes(t *testing.T) {
 	w, idle, failed := requestBesideIdleModel()
 	w.replicas, idle.IsAtZero, idle.HasScaledToZero = nil, true, true
 	failed.IsAtZero, failed.HasScaledToZero, failed.LacksCapacity = false, false, true
-	failed.Swap = turn.State{Phase: turn.Activated, Began: w.now, WaitsSince: w.now, ExcludedNodes: "1"}
+	failed.Swap = swapstate.State{Phase: swapstate.Activated, Began: w.now, WaitsSince: w.now, ExcludedNodes: "1"}
 	for _, step := range []struct {
 		after time.Duration
 		want  string
 	}{{time.Second, "1"}, {rejectionTimeout, "1"}, {schedulerTimeout, ""}, {2 * schedulerTimeout, ""}} {
 		failed.Swap = decide([]Model{idle.Model, failed.Model}, w.cluster(), w.now.Add(step.after))[1].Swap
-		if failed.Swap.Phase != turn.Activated || failed.Swap.ExcludedNodes != step.want {
+		if failed.Swap.Phase != swapstate.Activated || failed.Swap.ExcludedNodes != step.want {
 			t.Errorf("after %s, the state is %+v, want Woken without the nodes %q", step.after, failed.Swap, step.want)
 		}
 	}
@@ -92,7 +92,7 @@ func TestAnExclusionEndsIfTheSchedulerRejectsTheOtherNodes(t *testing.T) {
 func TestLeavingANodeAfterASwapCountsAsOneFailure(t *testing.T) {
 	w, idle, failed := requestBesideIdleModel()
 	earlierVictim := w.add("earlier-victim", 1, 1)
-	earlierVictim.Swap = turn.State{Phase: turn.Yielded, Began: w.now.Add(-time.Second), For: failed.Since}
+	earlierVictim.Swap = swapstate.State{Phase: swapstate.Yielded, Began: w.now.Add(-time.Second), For: failed.Since}
 	w.replicas = append(w.replicas, &replica{of: failed, name: "crashing", nodes: []int{1}})
 	failed.IsAtZero, failed.HasScaledToZero, failed.StartupFailure = false, false, "it crashes"
 	got := decide([]Model{idle.Model, failed.Model, earlierVictim.Model}, w.cluster(), w.now)[1]

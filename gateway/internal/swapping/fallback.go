@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 

@@ -8,12 +8,12 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping/kueuequota"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -248,15 +248,15 @@ func (p *pass) hasUnrelatedCompetitor(m *modelState) bool {
 const verdictTime = 10 * time.Second
 
 // kueueObstacle returns why no swap can be planned for a model, or the zero Cause if Kueue's verdict allows one.
-func (p *pass) kueueObstacle(m *modelState) turn.Cause {
+func (p *pass) kueueObstacle(m *modelState) swapstate.Cause {
 	s := m.kueue
 	switch {
 	case s == nil:
-		return turn.Cause{}
+		return swapstate.Cause{}
 	case slices.ContainsFunc(p.members, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
-		return turn.Cause{Text: earlierModels}
+		return swapstate.Cause{Text: earlierModels}
 	case s.verdict == kueuequota.Admitted, s.verdict == kueuequota.LacksCapacity:
-		return turn.Cause{}
+		return swapstate.Cause{}
 	case p.cluster.Kueue.IsForbidden:
 		return kueueForbidden
 	case s.verdict == kueuequota.Rejected:
@@ -264,7 +264,7 @@ func (p *pass) kueueObstacle(m *modelState) turn.Cause {
 	case s.verdict == kueuequota.Preempting:
 		return kueuePreempts
 	case s.lacksResourceQuota && s.clusterQueue != "":
-		return turn.Cause{}
+		return swapstate.Cause{}
 	case p.hasUnrelatedCompetitor(m):
 		return unrelatedWorkloads
 	case m.Swap.Submitted.IsZero() || p.isBefore(m.Swap.Submitted.Add(verdictTime)):
@@ -274,36 +274,36 @@ func (p *pass) kueueObstacle(m *modelState) turn.Cause {
 }
 
 // KueueEvaluates is the cause for a model that expects Kueue's verdict within seconds.
-var KueueEvaluates = turn.Cause{Text: "Kueue has not evaluated its Workload yet", IsQuota: true}
+var KueueEvaluates = swapstate.Cause{Text: "Kueue has not evaluated its Workload yet", IsQuota: true}
 
 // These causes do not quote Kueue, because the model's GangSchedulingReady condition does. They never name another Workload, because it
 // could be in another namespace.
 var (
-	kueueUndecided = turn.Cause{
+	kueueUndecided = swapstate.Cause{
 		Text: "no model is swapped out for it until Kueue has evaluated its Workload, which can be queued behind another model's Workload", IsQuota: true,
 	}
-	kueuePreempts     = turn.Cause{Text: "Kueue is preempting other Workloads for it, so no model is swapped out", IsQuota: true}
-	kueueAwaitsChecks = turn.Cause{Text: "it has quota and is waiting for Kueue's admission checks, so no model is swapped out for it", IsQuota: true}
-	kueueRejects      = turn.Cause{
+	kueuePreempts     = swapstate.Cause{Text: "Kueue is preempting other Workloads for it, so no model is swapped out", IsQuota: true}
+	kueueAwaitsChecks = swapstate.Cause{Text: "it has quota and is waiting for Kueue's admission checks, so no model is swapped out for it", IsQuota: true}
+	kueueRejects      = swapstate.Cause{
 		Text: "no model is swapped out for it, because Kueue would not admit it now even if quota were freed", IsQuota: true, IsLasting: true,
 	}
-	kueueForbidden = turn.Cause{
+	kueueForbidden = swapstate.Cause{
 		Text:    "no model is swapped out for it, because the control plane may not list Kueue's objects; upgrade the ClusterRole gangway-gateway to this release",
 		IsQuota: true, IsLasting: true,
 	}
-	unrelatedWorkloads = turn.Cause{
+	unrelatedWorkloads = swapstate.Cause{
 		Text: "no model is swapped out for it while other Workloads are waiting in its ClusterQueue, because Kueue could give them the freed quota; " +
 			"find them with kubectl get workloads -A, or give the models their own ClusterQueue",
 		IsQuota: true, IsLasting: true,
 	}
-	quotaIsReclaimed = turn.Cause{
+	quotaIsReclaimed = swapstate.Cause{
 		Text:    "no model is swapped out for it, because the quota is borrowed, and another ClusterQueue of the cohort is waiting for it",
 		IsQuota: true, IsLasting: true,
 	}
-	quotaHeldByOthers = turn.Cause{
+	quotaHeldByOthers = swapstate.Cause{
 		Text: "no model is swapped out for it, because swapping out the other models would not free enough quota", IsQuota: true, IsLasting: true,
 	}
-	flavorLacksNodes = turn.Cause{
+	flavorLacksNodes = swapstate.Cause{
 		Text: "no model is swapped out for it, because it would not fit on the nodes of its ResourceFlavor even if it had quota", IsQuota: true, IsLasting: true,
 	}
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // TestPropertiesWithKueue is TestProperties in a ClusterQueue whose quota can be smaller or larger than the nodes. With odd seeds,
@@ -45,10 +45,10 @@ func forEachStrategy(t *testing.T, test func(t *testing.T, isStrictFIFO bool)) {
 	t.Run("BestEffortFIFO", func(t *testing.T) { test(t, false) })
 }
 
-func (j *judged) expectNoSwap(running, waiting *simulated, cause turn.Cause) {
+func (j *judged) expectNoSwap(running, waiting *simulated, cause swapstate.Cause) {
 	j.t.Helper()
 	j.run(60)
-	if !j.serves(running) || slices.ContainsFunc(j.log, func(line string) bool { return strings.Contains(line, string(turn.Asked)) }) {
+	if !j.serves(running) || slices.ContainsFunc(j.log, func(line string) bool { return strings.Contains(line, string(swapstate.Asked)) }) {
 		j.fail("%s was asked to yield", running.Name)
 	}
 	if waiting.Swap.Cause != cause || len(j.staying(waiting)) != 1 {
@@ -67,7 +67,7 @@ func (j *judged) expectSwap(out, in *simulated) {
 func TestABusyModelKeepsItsKueueQuota(t *testing.T) {
 	j, first, second := runOneOfTwo(t, 8, func(w *world) { w.useKueue(1) })
 	first.isAlwaysBusy = true
-	j.expectNoSwap(first, second, turn.Cause{Text: "the GPUs that it needs are in use by a busy model: ms/first; ClusterQueue gpus is full"})
+	j.expectNoSwap(first, second, swapstate.Cause{Text: "the GPUs that it needs are in use by a busy model: ms/first; ClusterQueue gpus is full"})
 	first.isAlwaysBusy = false
 	j.expectSwap(first, second)
 }
@@ -85,7 +85,7 @@ func TestNoModelIsSwappedOutWhileAJobWaitsForTheQuota(t *testing.T) {
 func TestAJobThatArrivesDuringASwapDoesNotGetTheQuota(t *testing.T) {
 	forEachStrategy(t, func(t *testing.T, isStrictFIFO bool) {
 		j, first, second := runOneOfTwo(t, 8, func(w *world) { w.useKueue(1).isStrictFIFO = isStrictFIFO })
-		for i := 0; i < 20 && first.Swap.Phase != turn.Yielded; i++ {
+		for i := 0; i < 20 && first.Swap.Phase != swapstate.Yielded; i++ {
 			j.run(1)
 		}
 		j.kueue.addJob(1)
@@ -107,7 +107,7 @@ func TestNoModelIsSwappedOutIfQuotaWouldNotHelp(t *testing.T) {
 	for name, c := range map[string]struct {
 		quota, gpus int
 		prepare     func(*mockKueue)
-		cause       turn.Cause
+		cause       swapstate.Cause
 	}{
 		"more than the whole quota": {2, 3, func(*mockKueue) {}, kueueRejects},
 		"an admission check":        {3, 2, func(k *mockKueue) { k.hasPendingCheck = true }, kueueAwaitsChecks},

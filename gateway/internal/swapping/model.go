@@ -9,10 +9,10 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -24,22 +24,22 @@ type Model struct {
 	// YieldAfter and BufferTimeout are the model's yieldSeconds and holdSeconds.
 	YieldAfter, BufferTimeout time.Duration
 	// Swap and IsAtZero are the last Decision, as stored in the model's HTTPRoute.
-	Swap     turn.State
+	Swap     swapstate.State
 	IsAtZero bool
 	Demand
 	// IsUnschedulable is true if the scheduler or a quota has rejected all of the model's replicas.
 	IsUnschedulable bool
 	// IsFreeingCapacity is true while a rollout or a recovery stops the model's last Pods, whose capacity its new Pods need.
 	IsFreeingCapacity bool
-	// FailsToStart is true if the manager reports turn.ReasonFailedToStart.
+	// FailsToStart is true if the manager reports swapstate.ReasonFailedToStart.
 	FailsToStart bool
 
 	// Observe sets the remaining fields. Decide reads them only if it has a Cluster.
 	Workload
 	Names Names
-	// LacksCapacity is true if the manager reports turn.ReasonLacksCapacity.
+	// LacksCapacity is true if the manager reports swapstate.ReasonLacksCapacity.
 	LacksCapacity bool
-	// StartupFailure is the manager's message for turn.ReasonFailedToStart.
+	// StartupFailure is the manager's message for swapstate.ReasonFailedToStart.
 	StartupFailure string
 	// FailingNodes are the nodes on which a ModelServing has failed to start.
 	FailingNodes []workloadv1alpha1.MoveStatus
@@ -81,7 +81,7 @@ func (m *Model) hasFailed() bool { return m.StartupFailure != "" && m.Use != dem
 // NeedsCluster reports whether the decision for a model depends on the nodes and their Pods.
 func (m *Model) NeedsCluster() bool {
 	switch m.Swap.Phase {
-	case turn.Asked, turn.Waiting, turn.Next, turn.Activated:
+	case swapstate.Asked, swapstate.Waiting, swapstate.Next, swapstate.Activated:
 		return true
 	default:
 		mayLeaveNode := m.FailsToStart && m.Kind == modelinfo.ModelServing
@@ -104,14 +104,14 @@ func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []sche
 		m.Workload = OfVLLMService(o, pods, classes)
 	}
 	view := modelinfo.Of(object)
-	trouble, status := turn.StartupProblem(view.Conditions), view.SwapStatus
+	trouble, status := swapstate.StartupProblem(view.Conditions), view.SwapStatus
 	m.Names = Names{Offer: sharedalias.Of(in.Claim()), Fallback: view.GatewayRef.Fallback}
-	m.LacksCapacity, m.IsFreeingCapacity = trouble.Reason == turn.ReasonLacksCapacity, turn.FreesCapacity(status)
+	m.LacksCapacity, m.IsFreeingCapacity = trouble.Reason == swapstate.ReasonLacksCapacity, swapstate.FreesCapacity(status)
 	if status != nil && status.Start != nil && status.Start.RoomFreedTime != nil {
 		m.FreedCapacityAt = status.Start.RoomFreedTime.Time
 	}
 	// A failure of the earlier Pods must not count against an edit that the manager has not seen yet.
-	if trouble.Reason == turn.ReasonFailedToStart && trouble.ObservedGeneration == object.GetGeneration() {
+	if trouble.Reason == swapstate.ReasonFailedToStart && trouble.ObservedGeneration == object.GetGeneration() {
 		m.StartupFailure = trouble.Message
 	}
 	if ms, isModelServing := object.(*workloadv1alpha1.ModelServing); isModelServing {

@@ -9,10 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping/kueuequota"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -45,9 +45,9 @@ type pass struct {
 type modelState struct {
 	*Model
 	next Decision
-	// These fields are stored regardless of the model's next phase. See turn.State for their meanings.
-	failure       turn.Failure
-	idleness      turn.Idleness
+	// These fields are stored regardless of the model's next phase. See swapstate.State for their meanings.
+	failure       swapstate.Failure
+	idleness      swapstate.Idleness
 	withholds     bool
 	standbyNeeded time.Time
 	excluded      string
@@ -126,18 +126,18 @@ func (p *pass) isBefore(deadline time.Time) bool {
 }
 
 // enter moves a model to a phase other than None. The model keeps its place in the queue.
-func (p *pass) enter(m *modelState, phase turn.Phase) {
+func (p *pass) enter(m *modelState, phase swapstate.Phase) {
 	next := &m.next.Swap
-	next.Phase, next.Began, next.Cause, next.Submitted = phase, p.now, turn.Cause{}, time.Time{}
+	next.Phase, next.Began, next.Cause, next.Submitted = phase, p.now, swapstate.Cause{}, time.Time{}
 	if phase == m.Swap.Phase {
 		next.Began = m.Swap.Began
 	}
-	m.next.IsAtZero = phase != turn.Asked && phase != turn.Activated
+	m.next.IsAtZero = phase != swapstate.Asked && phase != swapstate.Activated
 }
 
 // isLeaving reports whether the manager is deleting a model's Pods, or is about to.
 func (m *modelState) isLeaving() bool {
-	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == turn.Yielded) || m.isLeavingFailingNode()
+	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == swapstate.Yielded) || m.isLeavingFailingNode()
 }
 
 // isHolder reports whether a model keeps its capacity unless it is swapped out. During a recovery or a rollout, it can do so

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 var (
@@ -46,7 +46,7 @@ func (j *judged) check(decisions []Decision) {
 			j.fail("%s falls asleep with an open request", m.Name)
 		}
 		isUnderWay := func(other Decision) bool {
-			return other.Swap.Phase == turn.Asked || other.Swap.Phase == turn.Next || other.Swap.Phase == turn.Activated || !other.Swap.Submitted.IsZero()
+			return other.Swap.Phase == swapstate.Asked || other.Swap.Phase == swapstate.Next || other.Swap.Phase == swapstate.Activated || !other.Swap.Submitted.IsZero()
 		}
 		if d.Swap.Withholds && !slices.ContainsFunc(decisions, isUnderWay) {
 			j.fail("%s withholds replicas although no turn is under way", m.Name)
@@ -56,7 +56,7 @@ func (j *judged) check(decisions []Decision) {
 				j.fail("%s names a model of another namespace: %s", m.Name, d.Swap.Cause.Text)
 			}
 		}
-		if d.Swap.Phase != turn.Yielded || m.Swap.Phase == turn.Yielded {
+		if d.Swap.Phase != swapstate.Yielded || m.Swap.Phase == swapstate.Yielded {
 			continue
 		}
 		helped := slices.IndexFunc(decisions, func(other Decision) bool {
@@ -109,7 +109,9 @@ func (j *judged) checkNeed(m *simulated, others []*simulated, isOnlyTurn bool) {
 		j.fail("%s has no room although models give way for it", m.Name)
 	}
 	// Beside other turns, failed models and pending replicas, more than the fewest GPUs can be needed.
-	isAlone := !slices.ContainsFunc(j.models, func(o *simulated) bool { return o != m && (len(o.held) > 0 || o.isBroken || o.Swap.Phase == turn.Next) }) &&
+	isAlone := !slices.ContainsFunc(j.models, func(o *simulated) bool {
+		return o != m && (len(o.held) > 0 || o.isBroken || o.Swap.Phase == swapstate.Next)
+	}) &&
 		!slices.ContainsFunc(j.replicas, func(r *replica) bool { return r.nodes == nil && (j.kueue == nil || r.of != m) })
 	// For a second after a Workload is deleted, Kueue's verdict still includes its quota.
 	awaitsRequeue := j.kueue != nil && !j.kueue.requeueAt.IsZero()

@@ -7,9 +7,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping/kueuequota"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 const (
@@ -27,26 +27,26 @@ func (p *pass) needsCapacity(m *modelState) bool {
 	switch phase := m.next.Swap.Phase; {
 	case p.cluster == nil, m.Replicas == 0, m.hasReplica():
 		return false
-	case phase == turn.Yielded && !m.HasScaledToZero:
+	case phase == swapstate.Yielded && !m.HasScaledToZero:
 		return false // Its requests stay buffered until the manager has scaled it to zero.
-	case phase == turn.Next:
+	case phase == swapstate.Next:
 		return true // It loads even if its requests have ended, because its victims have already been swapped out.
-	case phase == turn.Waiting:
+	case phase == swapstate.Waiting:
 		return m.isInDemand() || m.LacksReports
 	case m.next.IsAtZero:
 		return m.isInDemand()
 	default:
-		return m.LacksCapacity || phase == turn.Activated && !m.hasFailed()
+		return m.LacksCapacity || phase == swapstate.Activated && !m.hasFailed()
 	}
 }
 
 // enqueue gives a model a place in the queue, unless it already has one.
 func (p *pass) enqueue(m *modelState) {
 	next := &m.next.Swap
-	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, turn.Pause{}
+	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, swapstate.Pause{}
 	// A model that waits with gated Pods is treated as scaled to zero. At the end of the pass, submit decides whether it keeps the Pods.
 	m.next.IsAtZero = m.next.IsAtZero || !next.Submitted.IsZero()
-	if next.Phase == turn.Unneeded && !p.expectsRetry(m) {
+	if next.Phase == swapstate.Unneeded && !p.expectsRetry(m) {
 		next.WaitsSince = time.Time{}
 	}
 	switch {
@@ -58,7 +58,7 @@ func (p *pass) enqueue(m *modelState) {
 	// The victims' routes are written first, and the leader may have changed before this model's route was written.
 	for _, other := range p.members {
 		stored := &other.Swap // Use the stored state, because enqueue clears For in the next state.
-		if other.next.Swap.Phase == turn.Yielded && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
+		if other.next.Swap.Phase == swapstate.Yielded && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
 			next.OthersYieldedAt = stored.Began
 		}
 	}
@@ -67,7 +67,7 @@ func (p *pass) enqueue(m *modelState) {
 // expectsRetry reports whether a model has just left the queue because its last request ended.
 func (p *pass) expectsRetry(m *modelState) bool {
 	next := &m.next.Swap
-	return next.Phase == turn.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
+	return next.Phase == swapstate.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
 }
 
 // unusedPlace makes a place in the queue unique, because a victim identifies the waiting model by that time.
@@ -103,12 +103,12 @@ func (p *pass) serve(queue []*modelState) {
 	}
 	for i, m := range others {
 		p.claimOrWait(m)
-		if m.victims != nil && m.next.Swap.Phase != turn.Waiting {
+		if m.victims != nil && m.next.Swap.Phase != swapstate.Waiting {
 			p.offerFreedCapacity(others[:i])
 		}
 	}
 	p.swapIn()
-	waiting := slices.DeleteFunc(others, func(m *modelState) bool { return m.next.Swap.Phase != turn.Waiting || m.victims != nil })
+	waiting := slices.DeleteFunc(others, func(m *modelState) bool { return m.next.Swap.Phase != swapstate.Waiting || m.victims != nil })
 	p.recordIdleness(append(waiting, stranded...))
 }
 
@@ -117,7 +117,7 @@ func (p *pass) serve(queue []*modelState) {
 // skipped, because their Pods are deleted during the swap and they need a new verdict.
 func (p *pass) offerFreedCapacity(ahead []*modelState) {
 	for _, m := range ahead {
-		hasNoVictims := m.next.Swap.Phase == turn.Waiting && m.victims == nil && m.reserved == nil
+		hasNoVictims := m.next.Swap.Phase == swapstate.Waiting && m.victims == nil && m.reserved == nil
 		if hasNoVictims && m.kueue == nil && !p.isOverdue(m) && p.willFit(m, p.rivalsOf(m), nil) {
 			p.claim(m)
 		}
@@ -154,7 +154,7 @@ func (p *pass) placeOf(m *modelState) time.Time {
 }
 
 func (p *pass) hadClaim(m *modelState) bool {
-	return m.Swap.Phase == turn.Next || m.Swap.Phase == turn.Activated && !p.isOverdue(m) || m.next.Swap.OthersYieldedAt.After(m.Swap.Began)
+	return m.Swap.Phase == swapstate.Next || m.Swap.Phase == swapstate.Activated && !p.isOverdue(m) || m.next.Swap.OthersYieldedAt.After(m.Swap.Began)
 }
 
 // isOverdue reports whether a model should have been scheduled by now. If it seems to fit, then the scheduler applies a
@@ -164,17 +164,17 @@ func (p *pass) isOverdue(m *modelState) bool {
 	if m.LacksCapacity {
 		timeout = rejectionTimeout
 	}
-	return m.Swap.Phase == turn.Activated && !p.isBefore(m.Swap.Began.Add(timeout))
+	return m.Swap.Phase == swapstate.Activated && !p.isBefore(m.Swap.Began.Add(timeout))
 }
 
 // leaveToScheduler gives a model Pods without a claim, for as long as it may be in demand.
 func (p *pass) leaveToScheduler(m *modelState) {
 	if m.isInDemand() || m.LacksReports {
-		p.enter(m, turn.Activated)
+		p.enter(m, swapstate.Activated)
 		return
 	}
 	p.recordLostCapacity(m)
-	p.enter(m, turn.Unneeded)
+	p.enter(m, swapstate.Unneeded)
 }
 
 // claim keeps the capacity for a model's first replica from the models behind it in the queue.
@@ -182,8 +182,8 @@ func (p *pass) claim(m *modelState) {
 	p.claimants = append(p.claimants, m)
 	p.releaseStandbyFor(m)
 	if m.next.IsAtZero {
-		p.enter(m, turn.Next)
+		p.enter(m, swapstate.Next)
 	} else {
-		p.enter(m, turn.Activated)
+		p.enter(m, swapstate.Activated)
 	}
 }

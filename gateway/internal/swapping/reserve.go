@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // A large model would starve if it had to wait until all of its victims are idle at the same moment. So it reserves them one by
@@ -67,7 +67,7 @@ func (p *pass) keepPausesForRetries() {
 			continue
 		}
 		paused := slices.DeleteFunc(slices.Clone(p.members), func(v *modelState) bool {
-			wasPaused := v.Swap.Phase == turn.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
+			wasPaused := v.Swap.Phase == swapstate.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
 			return !wasPaused || !v.isHolder() || !p.canPause(v, m)
 		})
 		if p.hasPausedTooLong(m, paused) {
@@ -115,7 +115,7 @@ func (p *pass) isReservedAgainst(m, holder *modelState) bool {
 		return false
 	case owner.victims != nil:
 		return true // The holder is being swapped out.
-	case holder.next.Swap.Phase == turn.Asked:
+	case holder.next.Swap.Phase == swapstate.Asked:
 		return p.isBefore(latest(since, holder.next.Swap.Began).Add(maxDelay(hold, owner.reserved)))
 	case owner.loadingVictim != nil:
 		// The wait restarts when a model overtakes the owner, so that later models cannot overtake it one after another.
@@ -138,7 +138,7 @@ func (p *pass) takeOverReservations(victims []*modelState) {
 func (p *pass) giveUpReservation(m *modelState, victims []*modelState) {
 	for _, v := range victims {
 		if v.hasRequests() && !v.isPausedFor(m) {
-			v.idleness = turn.Idleness{IgnoredUntil: p.now.Add(reservationBackoff)}
+			v.idleness = swapstate.Idleness{IgnoredUntil: p.now.Add(reservationBackoff)}
 		}
 		if v.reservedFor == m {
 			v.reservedFor, v.next = nil, Decision{}
@@ -167,7 +167,7 @@ func (p *pass) recordIdleness(waitingModels []*modelState) {
 			at := m.idleAt(waiting)
 			isNews := at.After(m.idleness.At) && !at.Before(m.idleness.IgnoredUntil) && p.now.Sub(at) < idleMemory
 			if isNews && m.Pool == waiting.Pool && isInTheWay(m) {
-				m.idleness = turn.Idleness{At: at}
+				m.idleness = swapstate.Idleness{At: at}
 			}
 		}
 	}
@@ -179,7 +179,7 @@ func (m *modelState) idleAt(waiting *modelState) time.Time {
 	switch {
 	case m.isIdle():
 		return m.idleSince()
-	case m.next.Swap.Phase == turn.Activated && m.next.Swap.WaitsSince.After(waiting.next.Swap.WaitsSince):
+	case m.next.Swap.Phase == swapstate.Activated && m.next.Swap.WaitsSince.After(waiting.next.Swap.WaitsSince):
 		// It has overtaken the waiting model on idle GPUs. If that did not count, a stream of small models could do so forever.
 		return m.next.Swap.Began
 	}

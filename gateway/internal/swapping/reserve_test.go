@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // alternating returns a node with two GPUs that are held by two small models, and a large model that needs both. The small
@@ -137,10 +137,10 @@ func TestAReservationBacksOffAfterItWasGivenUp(t *testing.T) {
 		if second == 5 {
 			j.request(large)
 		}
-		wasPaused := map[*simulated]bool{a: a.Swap.Phase == turn.Asked, b: b.Swap.Phase == turn.Asked}
+		wasPaused := map[*simulated]bool{a: a.Swap.Phase == swapstate.Asked, b: b.Swap.Phase == swapstate.Asked}
 		j.run(1)
 		for m, was := range wasPaused {
-			switch is := m.Swap.Phase == turn.Asked; {
+			switch is := m.Swap.Phase == swapstate.Asked; {
 			case was && !is:
 				resumed[m], pauses = j.now, pauses+1
 			case is && !was && j.now.Sub(resumed[m]) < reservationBackoff:
@@ -259,7 +259,7 @@ func TestAModelWithAShortHoldIsNotPausedEarly(t *testing.T) {
 	a.BufferTimeout = 2 * time.Second
 	j.request(large)
 	j.runUntil(64, "the large model is scheduled", func() bool {
-		if a.Swap.Phase == turn.Asked && b.Swap.Phase != turn.Asked {
+		if a.Swap.Phase == swapstate.Asked && b.Swap.Phase != swapstate.Asked {
 			j.fail("the model is paused while the other victim is busy")
 		}
 		return j.isScheduled(large)
@@ -267,7 +267,7 @@ func TestAModelWithAShortHoldIsNotPausedEarly(t *testing.T) {
 }
 
 func TestTheCauseOutlivesTheRequests(t *testing.T) {
-	for want, keep := range map[turn.Cause]func(holder *simulated){
+	for want, keep := range map[swapstate.Cause]func(holder *simulated){
 		{Text: "the GPUs that it needs are in use by a busy model: ms/holder"}: func(h *simulated) { h.isAlwaysBusy = true },
 		{Text: "the GPUs that it needs are in use by a model with an active autoscaler schedule: ms/holder", IsLasting: true}: func(h *simulated) {
 			h.HasActiveSchedule, h.IsKeptBySchedule = true, true
@@ -281,7 +281,7 @@ func TestTheCauseOutlivesTheRequests(t *testing.T) {
 		j.run(10)
 		waiter.held = nil
 		j.run(600)
-		if waiter.Swap.Phase != turn.Unneeded || waiter.Swap.Cause != want {
+		if waiter.Swap.Phase != swapstate.Unneeded || waiter.Swap.Cause != want {
 			t.Errorf("got %+v, want the cause %+v", waiter.Swap, want)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -45,7 +45,7 @@ func (p *pass) rivalsOf(waiting *modelState) (rivals []competitor) {
 		for _, pods := range unscheduled {
 			// If the scheduler rejects a replica that fits, the replica is waiting for something other than capacity. The exception
 			// is a recovering model, whose own failure may just have freed that capacity.
-			if m.isRecovering() || !models.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
+			if m.isRecovering() || !modelbackends.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
 				rivals = append(rivals, competitor{len(rivals), m, pods})
 			}
 		}
@@ -79,7 +79,7 @@ func (p *pass) withUnrelatedPods(rivals []competitor) []competitor {
 func (p *pass) waitsForGPUs(pod *corev1.Pod) bool {
 	hasOtherReason := func(c corev1.PodCondition) bool {
 		lacksCapacity := strings.Contains(c.Message, "Insufficient") || strings.Contains(c.Message, "cannot allocate all claims")
-		return models.SaysUnschedulable(c) && pod.Spec.SchedulerName == corev1.DefaultSchedulerName && !lacksCapacity
+		return modelbackends.SaysUnschedulable(c) && pod.Spec.SchedulerName == corev1.DefaultSchedulerName && !lacksCapacity
 	}
 	return capacity.IsWaiting(pod) && !slices.ContainsFunc(pod.Status.Conditions, hasOtherReason) && p.cluster.DRA.Requests(pod).GPUs() > 0
 }

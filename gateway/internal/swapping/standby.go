@@ -8,8 +8,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -30,7 +30,7 @@ func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby
 	replacesGroups := slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return s.RoleID == "" })
 	for _, pod := range pods {
 		switch {
-		case pod.Annotations[servers.AnnotationStandby] == "":
+		case pod.Annotations[podreport.AnnotationStandby] == "":
 		case replacesGroups:
 			units.Insert(replicaKey{group: pod.Labels[names.LabelGroup]})
 		default:
@@ -66,7 +66,7 @@ func (m *modelState) yieldsStandbyPod(pod *corev1.Pod, waiting *modelState) bool
 // offersStandbyTo reports whether a waiting model may take the capacity of m's standby replicas. A model that is not in demand cannot
 // claim that capacity, because a standby replica might hold stored responses.
 func (m *modelState) offersStandbyTo(waiting *modelState) bool {
-	return m.Pool == waiting.Pool && (waiting.isInDemand() || waiting.Swap.Phase == turn.Next)
+	return m.Pool == waiting.Pool && (waiting.isInDemand() || waiting.Swap.Phase == swapstate.Next)
 }
 
 // releaseStandbyFor releases the standby replicas whose capacity a new claimant needs. The manager then deletes them.

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 func TestAWaitingModelGetsTheGPUsOfAStandbyReplica(t *testing.T) {
@@ -17,12 +17,12 @@ func TestAWaitingModelGetsTheGPUsOfAStandbyReplica(t *testing.T) {
 		isUnrequested bool
 		pool          string
 		wantRelease   bool
-		wantIdle      turn.Phase
+		wantIdle      swapstate.Phase
 	}{
 		"before an idle model is swapped out": {pool: "a", wantRelease: true},
 		"while it drains":                     {pool: "a", drainsFor: time.Second, wantRelease: true},
-		"unless its drain is slow":            {pool: "a", drainsFor: time.Minute, wantRelease: true, wantIdle: turn.Asked},
-		"but not in another pool":             {pool: "other", wantIdle: turn.Asked},
+		"unless its drain is slow":            {pool: "a", drainsFor: time.Minute, wantRelease: true, wantIdle: swapstate.Asked},
+		"but not in another pool":             {pool: "other", wantIdle: swapstate.Asked},
 		"but not without a request":           {pool: "a", isUnrequested: true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -43,14 +43,14 @@ func TestAWaitingModelGetsTheGPUsOfAStandbyReplica(t *testing.T) {
 			}
 
 			got := decide([]Model{owner.Model, idle.Model, waiting.Model, bystander.Model}, cluster, w.now)
-			wantClaim := test.wantRelease && test.wantIdle == turn.None
-			if got[0].Swap.ReleasesStandby() != test.wantRelease || (got[2].Swap.Phase == turn.Next) != wantClaim {
+			wantClaim := test.wantRelease && test.wantIdle == swapstate.None
+			if got[0].Swap.ReleasesStandby() != test.wantRelease || (got[2].Swap.Phase == swapstate.Next) != wantClaim {
 				t.Errorf("the owner has %+v and the waiting model %+v, want a release: %t", got[0].Swap, got[2].Swap, test.wantRelease)
 			}
 			if got[1].Swap.Phase != test.wantIdle {
 				t.Errorf("the idle model is in phase %q, want %q", got[1].Swap.Phase, test.wantIdle)
 			}
-			if phase := got[3].Swap.Phase; phase != turn.Next && phase != turn.Activated {
+			if phase := got[3].Swap.Phase; phase != swapstate.Next && phase != swapstate.Activated {
 				t.Errorf("the bystander does not get its free GPU: %+v", got[3].Swap)
 			}
 		})

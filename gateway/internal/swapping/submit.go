@@ -6,8 +6,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping/kueuequota"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // This file decides which waiting models have Pods in a Kueue queue. Normally all of them do, so that Kueue can admit them whenever quota
@@ -19,7 +19,7 @@ import (
 func (p *pass) removeAwaitingChecks(queue []*modelState) []*modelState {
 	for _, m := range queue {
 		if m.kueue != nil && m.kueue.verdict == kueuequota.AwaitsChecks && !m.IsAtZero && (m.isInDemand() || m.LacksReports) {
-			p.enter(m, turn.Waiting)
+			p.enter(m, swapstate.Waiting)
 			m.isQueued, m.next.Swap.Cause = false, kueueAwaitsChecks
 		}
 	}
@@ -33,11 +33,11 @@ func (p *pass) submit() {
 	for i, m := range inOrder {
 		next := &m.next.Swap
 		switch {
-		case next.Phase != turn.Waiting && next.Phase != turn.Next && next.Phase != turn.Activated:
+		case next.Phase != swapstate.Waiting && next.Phase != swapstate.Next && next.Phase != swapstate.Activated:
 		case slices.ContainsFunc(p.members, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
-			p.enter(m, turn.Waiting)
-			next.Cause = turn.Cause{Text: earlierModels}
-		case next.Phase != turn.Activated && next.Cause != tooLargeForQuota && p.canHavePods(m, inOrder[:i]):
+			p.enter(m, swapstate.Waiting)
+			next.Cause = swapstate.Cause{Text: earlierModels}
+		case next.Phase != swapstate.Activated && next.Cause != tooLargeForQuota && p.canHavePods(m, inOrder[:i]):
 			// The model's additional replicas are withheld, because Kueue might evaluate or admit them instead of the first one.
 			m.next.IsAtZero, m.withholds, next.Submitted = false, true, cmp.Or(m.Swap.Submitted, p.now)
 		}

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // swapIn scales up the claimants that fit now. The claims fit together, but the scheduler does not know about them. It could
@@ -26,10 +26,10 @@ func (p *pass) swapIn() {
 		if !p.present.HasRoom(with) {
 			continue // Even if it is already Woken, it cannot take any capacity yet.
 		}
-		if m.next.Swap.Phase == turn.Next && !m.hasOldPods() && !p.awaitsReleasedQuota(m) && !p.couldDisplace(m, largestFirst[:i]) {
-			p.enter(m, turn.Activated)
+		if m.next.Swap.Phase == swapstate.Next && !m.hasOldPods() && !p.awaitsReleasedQuota(m) && !p.couldDisplace(m, largestFirst[:i]) {
+			p.enter(m, swapstate.Activated)
 		}
-		if m.next.Swap.Phase == turn.Activated {
+		if m.next.Swap.Phase == swapstate.Activated {
 			starting = with
 		}
 	}
@@ -42,7 +42,7 @@ func (p *pass) wouldTakeEarlierClaim(m *modelState) bool {
 	isAtRisk := func(other *modelState) bool {
 		return other != m && !m.withholdsFor(other) && overlap(m.nodes, other.nodes)
 	}
-	return m.next.Swap.Phase == turn.Next && slices.ContainsFunc(upToIt, isAtRisk) &&
+	return m.next.Swap.Phase == swapstate.Next && slices.ContainsFunc(upToIt, isAtRisk) &&
 		!p.expected(m, nil).HasRoom(append(firstReplicas(upToIt), slices.Concat(m.Additional...)...))
 }
 

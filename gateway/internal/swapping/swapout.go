@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // swapOut pauses the victims of a waiting model. Once all of them have confirmed, it scales them to zero, and the waiting model
@@ -23,15 +23,15 @@ func (p *pass) swapOut(m *modelState, victims []*modelState) (hasClaimed bool) {
 	hasNotConfirmed := func(v *modelState) bool { return !v.next.Swap.Pause.IsConfirmed }
 	// The victims that are needed depend on where the scheduler puts a model that has just been swapped in.
 	isBeingScheduled := func(other *modelState) bool {
-		return other.next.Swap.Phase == turn.Activated && overlap(other.nodes, m.nodes) && !p.areInterchangeable(other, m)
+		return other.next.Swap.Phase == swapstate.Activated && overlap(other.nodes, m.nodes) && !p.areInterchangeable(other, m)
 	}
 	if slices.ContainsFunc(victims, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingScheduled) ||
 		p.awaitsWithheldPods(m, lastPaused) || p.awaitsWithdrawals(m) {
 		return false
 	}
 	for _, v := range victims {
-		p.enter(v, turn.Yielded)
-		v.next.Swap.Pause = turn.Pause{}
+		p.enter(v, swapstate.Yielded)
+		v.next.Swap.Pause = swapstate.Pause{}
 	}
 	m.next.Swap.OthersYieldedAt = p.now
 	p.claim(m)
@@ -40,11 +40,11 @@ func (p *pass) swapOut(m *modelState, victims []*modelState) (hasClaimed bool) {
 
 // pause tells the proxy Pods to buffer a victim's new requests, or continues an earlier pause.
 func (p *pass) pause(v, waiting *modelState) {
-	p.enter(v, turn.Asked)
+	p.enter(v, swapstate.Asked)
 	next := &v.next.Swap
-	next.For, next.Pause = waiting.next.Swap.WaitsSince, turn.Pause{}
+	next.For, next.Pause = waiting.next.Swap.WaitsSince, swapstate.Pause{}
 	switch {
-	case v.Swap.Phase != turn.Asked:
+	case v.Swap.Phase != swapstate.Asked:
 	case v.isPausedFor(waiting):
 		next.Pause = v.Swap.Pause
 		// The first time is kept, because clients that give up and retry would otherwise extend the pause indefinitely.
@@ -61,7 +61,7 @@ func (p *pass) pause(v, waiting *modelState) {
 // that they report afterwards has not reached a server.
 func (m *modelState) isPausedFor(waiting *modelState) bool {
 	stored := &m.Swap
-	return stored.Pause.IsConfirmed && stored.Phase == turn.Asked && stored.For.Equal(waiting.next.Swap.WaitsSince) && m.Serves && m.Use != demand.Busy
+	return stored.Pause.IsConfirmed && stored.Phase == swapstate.Asked && stored.For.Equal(waiting.next.Swap.WaitsSince) && m.Serves && m.Use != demand.Busy
 }
 
 func latest(a, b time.Time) time.Time {

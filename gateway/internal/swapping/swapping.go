@@ -24,7 +24,7 @@ package swapping
 import (
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // managerTimeout is how long the manager has to act on a decision.
@@ -32,7 +32,7 @@ const managerTimeout = 15 * time.Second
 
 // Decision is what to store in a model's HTTPRoute.
 type Decision struct {
-	Swap turn.State
+	Swap swapstate.State
 	// IsAtZero tells the manager to scale the model to zero.
 	IsAtZero bool
 	// IsDiverted is true for a waiting model whose requests are served by other models in the meantime.
@@ -82,7 +82,7 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 // cancelIgnoredSwapOut resumes a victim that the manager has not scaled to zero, for example because a rollout has just begun.
 // The waiting model did not get any GPUs from it, so this does not count as a failed swap.
 func (p *pass) cancelIgnoredSwapOut(m *modelState) {
-	if p.cluster == nil || m.Swap.Phase != turn.Yielded || m.HasScaledToZero {
+	if p.cluster == nil || m.Swap.Phase != swapstate.Yielded || m.HasScaledToZero {
 		return
 	}
 	if !m.CannotYield && p.isBefore(m.Swap.Began.Add(managerTimeout)) {
@@ -101,14 +101,14 @@ func (p *pass) cancelIgnoredSwapOut(m *modelState) {
 func (p *pass) decideOutsideQueue(m *modelState) {
 	waitsWithPods := !m.next.Swap.Submitted.IsZero() && p.cluster != nil && !m.hasReplica()
 	switch phase := m.next.Swap.Phase; {
-	case phase == turn.Yielded && (p.cluster != nil || !m.isInDemand()):
+	case phase == swapstate.Yielded && (p.cluster != nil || !m.isInDemand()):
 	case !m.next.IsAtZero && !waitsWithPods:
 		m.next = Decision{IsAtZero: m.IsPastIdleSeconds}
 	case m.isInDemand():
 		m.next = Decision{}
-	case phase == turn.Waiting || phase == turn.Next:
+	case phase == swapstate.Waiting || phase == swapstate.Next:
 		m.next = Decision{}
-		p.enter(m, turn.Unneeded)
+		p.enter(m, swapstate.Unneeded)
 		// People ask why after a client has reported an error, so the cause outlives the requests. So does the place in
 		// the queue, in case the client retries.
 		m.next.Swap.Cause = m.Swap.Cause

@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
+	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // start wakes some models, one after the other, and lets them become idle.
@@ -37,7 +37,7 @@ func (j *judged) expect(scheduled ...*simulated) {
 
 func (j *judged) expectWhy(m *simulated, want string) {
 	j.t.Helper()
-	if m.Swap.Phase != turn.Waiting || !strings.HasSuffix(m.why, want) {
+	if m.Swap.Phase != swapstate.Waiting || !strings.HasSuffix(m.why, want) {
 		j.fail("%s is %q because %q, want it to wait because %q", m.Name, m.Swap.Phase, m.why, want)
 	}
 }
@@ -133,7 +133,7 @@ func TestTurnThatGoesToAnotherModelIsRepeated(t *testing.T) {
 	j.run(2)
 	// The estimate has not foreseen this Pod.
 	j.replicas = []*replica{{of: holder, name: "again", nodes: []int{0}, createdAt: j.now.Add(-time.Hour), readyAt: j.now.Add(loadTime)}}
-	holder.Swap, holder.IsAtZero, holder.HasScaledToZero = turn.State{}, false, false
+	holder.Swap, holder.IsAtZero, holder.HasScaledToZero = swapstate.State{}, false, false
 	j.run(30)
 	if !j.isScheduled(waiter) {
 		t.Errorf("the model still waits:\n%s", strings.Join(j.log, "\n"))
@@ -185,7 +185,9 @@ func TestModelThatTheManagerKeepsAwakeIsLetGo(t *testing.T) {
 	j.start(a, b)
 	j.request(waiter)
 	// A rollout begins in the moment in which it gives way.
-	j.world.judge = func(decisions []Decision) { a.CannotYield = a.CannotYield || decisions[0].Swap.Phase == turn.Yielded }
+	j.world.judge = func(decisions []Decision) {
+		a.CannotYield = a.CannotYield || decisions[0].Swap.Phase == swapstate.Yielded
+	}
 	j.run(30)
 	j.expect(a, waiter)
 	if !j.serves(a) {
@@ -315,9 +317,9 @@ func TestNobodySleepsBeforeTheWithheldPodsHaveGone(t *testing.T) {
 	busy.Replicas = 2
 	j.start(idle, busy)
 	cluster := j.cluster()
-	idle.Swap, idle.Use, waiter.Use = turn.State{Phase: turn.Asked, Began: j.now}, demand.Released, demand.Wanted
+	idle.Swap, idle.Use, waiter.Use = swapstate.State{Phase: swapstate.Asked, Began: j.now}, demand.Released, demand.Wanted
 	busy.Swap.Withholds, busy.Use, busy.Additional = true, demand.Busy, [][]*corev1.Pod{{&cluster.Pods[2]}}
-	for after, want := range map[time.Duration]turn.Phase{time.Second: turn.Asked, managerTimeout: turn.Yielded} {
+	for after, want := range map[time.Duration]swapstate.Phase{time.Second: swapstate.Asked, managerTimeout: swapstate.Yielded} {
 		if got := decide([]Model{idle.Model, busy.Model, waiter.Model}, cluster, j.now.Add(after))[0].Swap.Phase; got != want {
 			t.Errorf("after %s, the idle model is %q, want %q", after, got, want)
 		}
@@ -325,7 +327,7 @@ func TestNobodySleepsBeforeTheWithheldPodsHaveGone(t *testing.T) {
 }
 
 func TestAStandInGetsATurnOnlyIfNoReplicaServes(t *testing.T) {
-	for serves, want := range map[bool]turn.Phase{false: turn.Asked, true: turn.None} {
+	for serves, want := range map[bool]swapstate.Phase{false: swapstate.Asked, true: swapstate.None} {
 		j := judge(t, newWorld(1, 1, 1))
 		lost, idle := j.add("lost", 1, 1), j.add("idle", 1, 1)
 		j.start(lost, idle)

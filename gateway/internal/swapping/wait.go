@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/gateway/internal/kueuequota"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/gateway/internal/swapping/kueuequota"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // This file contains the reasons why a model is Waiting for its GPUs. The same rules make the decision and produce the message in
@@ -25,7 +25,7 @@ func (p *pass) claimOrWait(m *modelState) {
 		// Either the scheduler rejects Pods that seem to fit, or no request is waiting. Swapping out a model would not help.
 		p.leaveToScheduler(m)
 	default:
-		p.enter(m, turn.Waiting)
+		p.enter(m, swapstate.Waiting)
 		p.recordLostCapacity(m)
 		if cause.Text == "" {
 			cause = p.swapOrExplain(m, rivals)
@@ -35,13 +35,13 @@ func (p *pass) claimOrWait(m *modelState) {
 }
 
 // swapOrExplain swaps out other models for a model that does not fit. It returns why the model has to wait, if it still does.
-func (p *pass) swapOrExplain(m *modelState, rivals []competitor) turn.Cause {
+func (p *pass) swapOrExplain(m *modelState, rivals []competitor) swapstate.Cause {
 	if p.isInBackoff(m) {
 		// The model's last swap failed. The status adds that failure and the end of the backoff to this text.
-		return turn.Cause{Text: "other models are using the GPUs", IsLasting: p.isBefore(m.backoffEnd().Add(-turn.LastingWait))}
+		return swapstate.Cause{Text: "other models are using the GPUs", IsLasting: p.isBefore(m.backoffEnd().Add(-swapstate.LastingWait))}
 	}
 	if m.LacksReports {
-		return turn.Cause{Text: missingReport}
+		return swapstate.Cause{Text: missingReport}
 	}
 	if p.hasUnrelatedCompetitor(m) {
 		return unrelatedWorkloads
@@ -61,16 +61,16 @@ func (p *pass) swapOrExplain(m *modelState, rivals []competitor) turn.Cause {
 		p.giveUpReservation(m, victims)
 	case worst == available:
 		if p.swapOut(m, victims) {
-			return turn.Cause{}
+			return swapstate.Cause{}
 		}
-		return turn.Cause{Text: swappingOut}
+		return swapstate.Cause{Text: swappingOut}
 	case worst == intermittent && !p.willFit(m, p.withUnrelatedPods(rivals), victims):
 		// Gangway cannot withhold these Pods, so the victims would be paused and then lose their GPUs for nothing.
 		note = "; the GPUs are not reserved for it, because Pending Pods of another workload would take them"
 		p.reserve(m, victims, false)
 	case worst != protected:
 		p.reserve(m, victims, worst == intermittent)
-		if slices.ContainsFunc(m.reserved, func(v *modelState) bool { return v.next.Swap.Phase == turn.Asked }) {
+		if slices.ContainsFunc(m.reserved, func(v *modelState) bool { return v.next.Swap.Phase == swapstate.Asked }) {
 			note = "; the other models that it needs are paused as they become idle"
 		}
 	}
@@ -81,7 +81,7 @@ func (p *pass) swapOrExplain(m *modelState, rivals []competitor) turn.Cause {
 
 // tooLargeForQuota is the only cause for a model that would not fit even with the pool to itself. Such a model normally has Pending
 // Pods instead of waiting, and the scheduler explains the problem.
-var tooLargeForQuota = turn.Cause{Text: "it would not fit even if the other models scaled to zero, and its Pods would use quota that another model needs"}
+var tooLargeForQuota = swapstate.Cause{Text: "it would not fit even if the other models scaled to zero, and its Pods would use quota that another model needs"}
 
 // availability says how soon a running model can be swapped out for a particular waiting model. Lower values are preferred.
 type availability int
@@ -178,14 +178,14 @@ func (p *pass) availabilityFor(waiting, holder *modelState) availability {
 }
 
 // describeObstacle returns the most severe obstacle among the victims. It names only those in the waiting model's namespace.
-func (p *pass) describeObstacle(waiting *modelState, victims []*modelState) turn.Cause {
+func (p *pass) describeObstacle(waiting *modelState, victims []*modelState) swapstate.Cause {
 	for _, o := range obstacles {
 		holders := slices.DeleteFunc(slices.Clone(victims), func(h *modelState) bool { return !o.applies(p, waiting, h) })
 		if len(holders) == 0 {
 			continue
 		}
 		if o.holder == "" {
-			return turn.Cause{Text: o.text}
+			return swapstate.Cause{Text: o.text}
 		}
 		var names []string
 		for _, h := range holders {
@@ -195,14 +195,14 @@ func (p *pass) describeObstacle(waiting *modelState, victims []*modelState) turn
 		}
 		slices.Sort(names)
 		text := "the GPUs that it needs are in use by " + o.holder + ": " + strings.Join(names, ", ")
-		return turn.Cause{Text: strings.TrimSuffix(text, ": "), IsLasting: o.isLasting}
+		return swapstate.Cause{Text: strings.TrimSuffix(text, ": "), IsLasting: o.isLasting}
 	}
 	// All victims are available, so a reservation has just ended before the swap could be completed.
-	return turn.Cause{Text: "other models have resumed serving, because their requests were buffered for too long"}
+	return swapstate.Cause{Text: "other models have resumed serving, because their requests were buffered for too long"}
 }
 
 // describeMissingVictims explains why a model would not fit even if all other models of its pool were swapped out.
-func (p *pass) describeMissingVictims(m *modelState) turn.Cause {
+func (p *pass) describeMissingVictims(m *modelState) swapstate.Cause {
 	if m.kueue != nil && m.kueue.verdict == kueuequota.LacksCapacity {
 		switch withoutOthers := p.expected(m, modelStatesOf(p.candidatesFor(m))); {
 		case !withoutOthers.WithinLimits(m.FirstReplica):
@@ -212,7 +212,7 @@ func (p *pass) describeMissingVictims(m *modelState) turn.Cause {
 		}
 	}
 	// It does not fit beside the claims of earlier models and the Pending replicas that cannot be withheld.
-	return turn.Cause{Text: earlierModels + p.describeFullLimit(m)}
+	return swapstate.Cause{Text: earlierModels + p.describeFullLimit(m)}
 }
 
 // describeFullLimit names a quota or a queue that is too full for a model. Such a model waits even if GPUs are free.

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // withholdsFor reports whether a waiting model's first replica takes precedence over a model's additional replicas.
@@ -31,7 +31,7 @@ func (p *pass) withhold() {
 
 // couldStartWithoutClaim reports whether a model is left to the scheduler, and fits within its quota beside the claimants.
 func (p *pass) couldStartWithoutClaim(m *modelState) bool {
-	return m.isQueued && m.next.Swap.Phase == turn.Activated && p.expected(m, nil).WithinLimits(p.withClaims(m, nil))
+	return m.isQueued && m.next.Swap.Phase == swapstate.Activated && p.expected(m, nil).WithinLimits(p.withClaims(m, nil))
 }
 
 // awaitsWithheldPods reports whether the manager has yet to delete the Pods that are withheld for a model. A Volcano queue would
@@ -54,13 +54,13 @@ func (p *pass) awaitsOwnCapacity(m *modelState) bool {
 // scheduled, but a quota still counts them.
 func (p *pass) freeQuotaOfTooLargeModels(m *modelState) {
 	tooLarge := slices.DeleteFunc(slices.Clone(p.members), func(other *modelState) bool {
-		return !other.isTooLarge || other.next.Swap.Phase != turn.Activated || !other.withholdsFor(m)
+		return !other.isTooLarge || other.next.Swap.Phase != swapstate.Activated || !other.withholdsFor(m)
 	})
 	if len(tooLarge) == 0 || p.expected(m, m.victims).WithinLimits(append(p.withClaims(m, nil), firstReplicas(tooLarge)...)) {
 		return
 	}
 	for _, other := range tooLarge {
-		p.enter(other, turn.Waiting)
+		p.enter(other, swapstate.Waiting)
 		other.next.Swap.Cause = tooLargeForQuota
 	}
 }

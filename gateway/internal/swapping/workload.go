@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -55,7 +55,7 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 	required, _ := m.unscheduled(slices.DeleteFunc(m.newGroups("0", false), isOptional), nil)
 	w := newWorkload(slices.Concat(required...), ms.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasAfterScaleUp(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
-	w.Template = turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
+	w.Template = swapstate.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
 	w.Standby = standbyPods(ms, pods)
 	w.MayMove = slices.ContainsFunc(ms.Status.FailedStarts, func(r workloadv1alpha1.FailedStartsStatus) bool { return modelinfo.MayMoveSoon(&r) })
 
@@ -127,7 +127,7 @@ func templateHash(v *aiinfrav1alpha1.VLLMService) string {
 	if v.Status.RestartedAt != "" {
 		hashed = append(hashed, v.Status.RestartedAt)
 	}
-	return turn.HashOfTemplate(hashed)
+	return swapstate.HashOfTemplate(hashed)
 }
 
 // replicasAfterScaleUp is 0 for a model that is being deleted, or whose first download has not finished. During a later
@@ -146,7 +146,7 @@ func newWorkload(pods []*corev1.Pod, conditions []metav1.Condition, classes []sc
 		w.Priority = max(w.Priority, priorityOf(pod, classes))
 	}
 	atZero := ptr.Deref(meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep), metav1.Condition{})
-	w.HasScaledToZero, w.CannotYield = atZero.Status == metav1.ConditionTrue, atZero.Reason == turn.ReasonCannotYield
+	w.HasScaledToZero, w.CannotYield = atZero.Status == metav1.ConditionTrue, atZero.Reason == swapstate.ReasonCannotYield
 	return w
 }
 

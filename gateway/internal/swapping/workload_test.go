@@ -18,8 +18,8 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -153,7 +153,7 @@ spec:
 		in.Installed, in.HTTPRoute = true, route.HTTPRoute(in)
 		in.HTTPRoute.Status.Parents = []gatewayv1.RouteParentStatus{{
 			ParentRef: in.HTTPRoute.Spec.ParentRefs[0], ControllerName: names.GatewayController,
-			Conditions: []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *turn.State{Withholds: true}.Condition()},
+			Conditions: []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}, *swapstate.State{Withholds: true}.Condition()},
 		}}
 		p := plan.Compute(state.Snapshot{ModelServing: ms, Route: in}, time.Unix(1e9, 0))
 		var created []*corev1.Pod

@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -250,7 +250,7 @@ func (w *world) runLeader() {
 			stored = append(stored, *c)
 		}
 		m := w.models[i]
-		m.Swap, m.IsAtZero, m.why = turn.Read(stored), d.IsAtZero, d.Swap.Cause.Text
+		m.Swap, m.IsAtZero, m.why = swapstate.Read(stored), d.IsAtZero, d.Swap.Cause.Text
 	}
 }
 

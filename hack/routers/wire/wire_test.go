@@ -16,7 +16,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 	prommodel "github.com/prometheus/common/model"
 
-	"github.com/gangway-serving/gangway/internal/inference/occupancy"
+	"github.com/gangway-serving/gangway/internal/inference/loadmetrics"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -67,7 +67,7 @@ func TestAPortReportsItsOwnRanks(t *testing.T) {
 	response := httptest.NewRecorder()
 	e.api(1).ServeHTTP(response, httptest.NewRequest(http.MethodGet, "/metrics", nil))
 
-	if got := occupancy.Signals[0].Read(response.Body.Bytes()); got.Running != 12 || got.Waiting != 3 || got.Input != 3e7 {
+	if got := loadmetrics.Signals[0].Read(response.Body.Bytes()); got.Running != 12 || got.Waiting != 3 || got.Input != 3e7 {
 		t.Errorf("Gangway reads %+v, want 12 running, 3 waiting and 3e7 tokens of input", got)
 	}
 	parser := expfmt.NewTextParser(prommodel.LegacyValidation)

@@ -10,7 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // A Pod cannot change its PodGroup, but which replicas are required changes with every failure, rollout and scaling. So:
@@ -129,7 +129,7 @@ func placeOf(group string, r *gang.Replica, mainClass string) gang.Place {
 	case isRequiredMember(*r) && classOf(r.Template) == mainClass:
 		wanted = group
 	case canJoin(r.Template):
-		wanted = naming.ReplicaGang(group, r.ID)
+		wanted = podmeta.ReplicaGang(group, r.ID)
 	}
 	return gang.Place{Gang: wanted, Misplaced: current != "" && current != wanted}
 }
@@ -167,7 +167,7 @@ func hasEnded(pod *corev1.Pod) bool {
 }
 
 func isOwnOrMain(group string, r *gang.Replica, name string) bool {
-	return name == group || name == naming.ReplicaGang(group, r.ID)
+	return name == group || name == podmeta.ReplicaGang(group, r.ID)
 }
 
 func canJoin(role *workloadv1alpha1.Role) bool {

@@ -17,7 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Scheduler implements gang.Scheduler.
@@ -72,8 +72,8 @@ func (s Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.F
 	add := func(field, message string) {
 		findings = append(findings, gang.Finding{Field: field, Message: message, Certain: true})
 	}
-	if ms.Annotations[naming.AnnotationQueue] != "" {
-		add("metadata.annotations["+naming.AnnotationQueue+"]", "the default scheduler has no queues; remove the annotation, or use Volcano")
+	if ms.Annotations[podmeta.AnnotationQueue] != "" {
+		add("metadata.annotations["+podmeta.AnnotationQueue+"]", "the default scheduler has no queues; remove the annotation, or use Volcano")
 	}
 	if t := ms.Spec.Template.NetworkTopology; t != nil && (t.GroupPolicy != nil || t.RolePolicy != nil) {
 		add("spec.template.networkTopology", "the default scheduler has no HyperNodes; use a podAffinity instead, or use Volcano")

@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // A Pod cannot change its Workload, and a Workload can shrink but not grow. A ServingGroup is therefore arranged in one of two ways.
@@ -183,7 +183,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 	}
 	workloads.closeAbandoned()
 	for _, r := range a.returnToHeldWorkloads(group, unplaced, workloads) {
-		if name := workloads.findVacancy(a.shapeOf(r).pods(r.workers()), naming.ReplicaWorkload(group, r.ID), group); name != "" {
+		if name := workloads.findVacancy(a.shapeOf(r).pods(r.workers()), podmeta.ReplicaWorkload(group, r.ID), group); name != "" {
 			a.assign(r, name)
 			workloads.count(r)
 		}
@@ -197,7 +197,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 		if r.assigned != nil {
 			continue
 		}
-		own := workloads.nameFor(naming.ReplicaWorkload(group, r.ID))
+		own := workloads.nameFor(podmeta.ReplicaWorkload(group, r.ID))
 		r.waits = workloads.isInUse(own) || lacksQuota && !r.isRequired
 		if !r.waits {
 			a.assign(r, own)

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 )
 
 func TestExplain(t *testing.T) {

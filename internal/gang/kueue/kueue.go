@@ -16,7 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // WorkloadCRD is the name of the CRD that shows whether Kueue is installed.
@@ -39,7 +39,7 @@ func (s Scheduler) IsServed() bool { return s.Served }
 // FormsGangs implements gang.Scheduler. It does not depend on Served, so that Pods wait for a missing Kueue instead of running
 // outside their quota. Volcano has its own queues, and its gangs would reserve capacity for Pods that Kueue has not admitted.
 func (s Scheduler) FormsGangs(ms *workloadv1alpha1.ModelServing, schedulerName string) bool {
-	return s.Enabled && QueueOf(ms) != "" && schedulerName != naming.SchedulerVolcano
+	return s.Enabled && QueueOf(ms) != "" && schedulerName != podmeta.SchedulerVolcano
 }
 
 // WhyNoGangs implements gang.Scheduler.
@@ -62,9 +62,9 @@ func (s Scheduler) Refusal() *gang.Refusal {
 
 // Ignored implements gang.Scheduler.
 func (Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.Finding) {
-	if ms.Annotations[naming.AnnotationQueue] != "" {
+	if ms.Annotations[podmeta.AnnotationQueue] != "" {
 		findings = append(findings, gang.Finding{
-			Field: "metadata.annotations[" + naming.AnnotationQueue + "]", Certain: true,
+			Field: "metadata.annotations[" + podmeta.AnnotationQueue + "]", Certain: true,
 			Message: "the model uses a Kueue queue, so this Volcano queue has no effect; remove the annotation",
 		})
 	}

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Kueue can hold back a Workload even if quota is free. After each waitForPodsReady timeout, Kueue doubles the backoff before it requeues
@@ -69,7 +69,7 @@ func (w *occupancy) versionRecord() string {
 	// Without waitForPodsReady, Kueue never sets the PodsReady condition.
 	needsRecord := hasTimeouts && (!w.observed.isAdmitted() || meta.FindStatusCondition(w.observed.Status.Conditions, conditionPodsReady) != nil)
 	switch {
-	case recorded == "" && !needsRecord && w.observed.Labels[naming.LabelModelServing] != "":
+	case recorded == "" && !needsRecord && w.observed.Labels[podmeta.LabelModelServing] != "":
 		return ""
 	case recorded != "" && recorded != current && hasTimeouts:
 		return inheritedTimeouts
@@ -86,7 +86,7 @@ func (w *occupancy) hasInheritedBackoff() bool {
 // take the vacant place and be held back instead.
 func (a arranger) returnToHeldWorkloads(group string, unplaced []*replica, workloads workloads) (others []*replica) {
 	for _, r := range unplaced {
-		own := naming.ReplicaWorkload(group, r.ID)
+		own := podmeta.ReplicaWorkload(group, r.ID)
 		if w := workloads[own]; w != nil && w.hasVacancy(a.shapeOf(r).pods(r.workers())) && w.observed.isHeldBack() {
 			a.assign(r, own)
 			workloads.count(r)

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 )
 
 func TestUnsupportedPodSetGroups(t *testing.T) {

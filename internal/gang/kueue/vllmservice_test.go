@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 func TestSubmissionOfAVLLMService(t *testing.T) {
@@ -20,7 +20,7 @@ func TestSubmissionOfAVLLMService(t *testing.T) {
 		"the same queue in spec.labels":   {ofModel: inQueue, ofPods: labels{LabelQueue: "team"}, queue: "team", class: "low"},
 		"another queue in spec.labels":    {ofModel: inQueue, ofPods: labels{LabelQueue: "other"}, class: "low"},
 		"a queue only in spec.labels":     {ofPods: labels{LabelQueue: "team"}},
-		"a model that Volcano schedules":  {ofModel: inQueue, scheduler: naming.SchedulerVolcano, class: "low"},
+		"a model that Volcano schedules":  {ofModel: inQueue, scheduler: podmeta.SchedulerVolcano, class: "low"},
 	} {
 		v := &aiinfrav1alpha1.VLLMService{}
 		v.Labels, v.Spec.Labels, v.Spec.SchedulerName = tc.ofModel, tc.ofPods, tc.scheduler

@@ -9,7 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // workloads are the Workloads that a ServingGroup has or will have, by name.
@@ -217,14 +217,14 @@ func isOwnedBy(w *Workload, ms *workloadv1alpha1.ModelServing) bool {
 }
 
 func isAdopted(w *Workload, ms *workloadv1alpha1.ModelServing, group string) bool {
-	return isOwnedBy(w, ms) && w.Labels[naming.LabelModelServing] == ms.Name && w.Labels[naming.LabelGroup] == group
+	return isOwnedBy(w, ms) && w.Labels[podmeta.LabelModelServing] == ms.Name && w.Labels[podmeta.LabelGroup] == group
 }
 
 func adopt(w *Workload, ms *workloadv1alpha1.ModelServing, group string) {
-	metav1.SetMetaDataLabel(&w.ObjectMeta, naming.LabelModelServing, ms.Name)
-	metav1.SetMetaDataLabel(&w.ObjectMeta, naming.LabelGroup, group)
+	metav1.SetMetaDataLabel(&w.ObjectMeta, podmeta.LabelModelServing, ms.Name)
+	metav1.SetMetaDataLabel(&w.ObjectMeta, podmeta.LabelGroup, group)
 	if !isOwnedBy(w, ms) {
-		owner := naming.OwnerReference(ms)
+		owner := podmeta.OwnerReference(ms)
 		owner.Controller, owner.BlockOwnerDeletion = nil, nil
 		w.OwnerReferences = append(w.OwnerReferences, owner)
 	}

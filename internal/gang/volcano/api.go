@@ -12,7 +12,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // API has Volcano's PodGroups as its gangs.
@@ -25,7 +25,7 @@ type PodGroup = schedulingv1beta1.PodGroup
 type PodGroupAPI struct{}
 
 // SchedulerName implements gang.API.
-func (PodGroupAPI) SchedulerName() string { return naming.SchedulerVolcano }
+func (PodGroupAPI) SchedulerName() string { return podmeta.SchedulerVolcano }
 
 // AddToScheme implements gang.API.
 func (PodGroupAPI) AddToScheme(s *runtime.Scheme) error { return schedulingv1beta1.AddToScheme(s) }
@@ -73,15 +73,17 @@ func (PodGroupAPI) MinReplicas(o gang.Object, role string, size int) int {
 
 // Join implements gang.API.
 func (PodGroupAPI) Join(pod *corev1.Pod, name string) {
-	for _, a := range Membership(name, pod.Labels[naming.LabelRole]) {
+	for _, a := range Membership(name, pod.Labels[podmeta.LabelRole]) {
 		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, a.Key, a.Value)
 	}
 }
 
 // Membership returns the annotations that make a Pod of a role a member of a PodGroup.
 func Membership(podGroup, role string) [2]struct{ Key, Value string } {
-	return [...]struct{ Key, Value string }{{naming.AnnotationGroupName, podGroup}, {naming.AnnotationTaskSpec, role}}
+	return [...]struct{ Key, Value string }{{podmeta.AnnotationGroupName, podGroup}, {podmeta.AnnotationTaskSpec, role}}
 }
 
 // GangOf implements gang.API.
-func (PodGroupAPI) GangOf(pod *corev1.Pod) string { return pod.Annotations[naming.AnnotationGroupName] }
+func (PodGroupAPI) GangOf(pod *corev1.Pod) string {
+	return pod.Annotations[podmeta.AnnotationGroupName]
+}

@@ -10,7 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Enabled reports whether ServingGroups have PodGroups: the scheduler is Volcano, and Volcano is installed.
@@ -21,17 +21,17 @@ func Enabled(ms *workloadv1alpha1.ModelServing, support gang.Support) bool {
 // Desired returns the PodGroup of a ServingGroup whose Pods are created from t. Where the installed
 // PodGroup CRD has no subGroupPolicy, minTaskMember holds the number of Pods of each role instead.
 func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, support gang.Support) *schedulingv1beta1.PodGroup {
-	name := naming.Group(ms.Name, group)
+	name := podmeta.Group(ms.Name, group)
 	pg := &schedulingv1beta1.PodGroup{
 		TypeMeta:   metav1.TypeMeta{APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup"},
 		ObjectMeta: gang.Metadata(ms, t.Revision, name, name),
 		Spec: schedulingv1beta1.PodGroupSpec{
-			Queue:             cmp.Or(ms.Annotations[naming.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue),
+			Queue:             cmp.Or(ms.Annotations[podmeta.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue),
 			PriorityClassName: priorityClassName(t),
 		},
 	}
 	setGroup(pg.Labels, name)
-	pg.Annotations = map[string]string{naming.AnnotationGroupName: ms.Name}
+	pg.Annotations = map[string]string{podmeta.AnnotationGroupName: ms.Name}
 	var rolePolicy *workloadv1alpha1.NetworkTopologySpec
 	if nt := ms.Spec.Template.NetworkTopology; nt != nil {
 		pg.Spec.NetworkTopology = topology(nt.GroupPolicy)
@@ -72,14 +72,14 @@ func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, supp
 // ModelServing and revision.
 func ForGroup(desired *schedulingv1beta1.PodGroup, ms *workloadv1alpha1.ModelServing, group int) *schedulingv1beta1.PodGroup {
 	pg := desired.DeepCopy()
-	pg.Name = naming.Group(ms.Name, group)
+	pg.Name = podmeta.Group(ms.Name, group)
 	setGroup(pg.Labels, pg.Name)
 	return pg
 }
 
 func setGroup(labels map[string]string, group string) {
-	labels[naming.LabelGroup] = group
-	labels[naming.LabelModelInfer] = group
+	labels[podmeta.LabelGroup] = group
+	labels[podmeta.LabelModelInfer] = group
 }
 
 // MinReplicas returns how many replicas of a role, of size Pods each, a PodGroup requires.
@@ -98,10 +98,10 @@ func subGroup(ms *workloadv1alpha1.ModelServing, role string, size, required int
 		SubGroupSize: ptr.To(size),
 		MinSubGroups: ptr.To(required),
 		LabelSelector: &metav1.LabelSelector{MatchLabels: map[string]string{
-			naming.LabelModelServing: ms.Name,
-			naming.LabelRole:         role,
+			podmeta.LabelModelServing: ms.Name,
+			podmeta.LabelRole:         role,
 		}},
-		MatchLabelKeys:  []string{naming.LabelRoleID},
+		MatchLabelKeys:  []string{podmeta.LabelRoleID},
 		NetworkTopology: topology(policy),
 	}
 }

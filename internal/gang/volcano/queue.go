@@ -19,7 +19,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 type (
@@ -75,7 +75,7 @@ const (
 )
 
 func queueName(annotations map[string]string, support gang.Support) string {
-	return cmp.Or(annotations[naming.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue)
+	return cmp.Or(annotations[podmeta.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue)
 }
 
 func (q *Queue) read(ctx context.Context, get gang.Get, name string) error {
@@ -151,7 +151,7 @@ func (q *Queue) refusal() *gang.Refusal {
 		return nil
 	}
 	return &gang.Refusal{Queue: q.Name, Reason: reason, Message: fmt.Sprintf(
-		"queue %.253q %s, or name another one in the annotation %s", q.Name, problem, naming.AnnotationQueue)}
+		"queue %.253q %s, or name another one in the annotation %s", q.Name, problem, podmeta.AnnotationQueue)}
 }
 
 // obstacles names what the queue lacks for the waiting Pods of a gang or, if that is nothing, what holds it.

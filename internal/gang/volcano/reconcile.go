@@ -12,7 +12,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Reconcile compares an observed PodGroup with the desired one in the fields that Gangway sets.
@@ -70,7 +70,7 @@ func equalSelector(a, b *metav1.LabelSelector) bool {
 
 func hasLabels(current, desired *schedulingv1beta1.PodGroup) bool {
 	for key, value := range desired.Labels {
-		if key == naming.LabelGroup || key == naming.LabelModelInfer {
+		if key == podmeta.LabelGroup || key == podmeta.LabelModelInfer {
 			value = current.Name
 		}
 		if current.Labels[key] != value {

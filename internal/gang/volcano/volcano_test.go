@@ -20,7 +20,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	. "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -196,7 +196,7 @@ func TestQueues(t *testing.T) {
 		"fits": "", "cycle": "", "default": "", "forbidden": "", "no-crd": "", "down": "", "full": full, "child": full,
 		"closing": "is not open", "new": "is not open", "typo": "does not exist", "a/b": "does not exist",
 	} {
-		s, err := volcano.Observe(t.Context(), get, v114, map[string]string{naming.AnnotationQueue: name})
+		s, err := volcano.Observe(t.Context(), get, v114, map[string]string{podmeta.AnnotationQueue: name})
 		got := describe(s)
 		if (err != nil) != (name == "down") || (got == "") != (want == "") || !strings.Contains(got, want) {
 			t.Errorf("%s: got %q (%v), want %q", name, got, err, want)

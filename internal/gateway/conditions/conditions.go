@@ -38,7 +38,7 @@ const (
 	// do not have it.
 	Closed = "gangway.dev/Closed"
 	// StoreUnavailable is True on a TokenPolicy while a data plane cannot use the store of its limits. Otherwise a policy
-	// does not have it. Package storefailure has its reasons.
+	// does not have it. Package valkeyerror has its reasons.
 	StoreUnavailable = "gangway.dev/StoreUnavailable"
 	// UsageAtRisk is True on a TokenPolicy whose usage and budgets can be lost. Otherwise a policy does not have it.
 	UsageAtRisk = "gangway.dev/UsageAtRisk"

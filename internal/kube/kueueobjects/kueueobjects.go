@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // HasQueue reports whether a LocalQueue exists. Pass a reader without a cache, because a queue and its models are often applied together.
@@ -46,7 +46,7 @@ const workloadSample = 50
 // AdmittedWorkloads returns a sample of a ModelServing's admitted Workloads.
 func AdmittedWorkloads(ctx context.Context, from client.Reader, ms metav1.Object) (*[]kueue.Workload, error) {
 	var list kueue.WorkloadList
-	ofModel := client.MatchingLabels{naming.LabelModelServing: ms.GetName()}
+	ofModel := client.MatchingLabels{podmeta.LabelModelServing: ms.GetName()}
 	if err := from.List(ctx, &list, client.InNamespace(ms.GetNamespace()), ofModel, client.Limit(workloadSample)); err != nil {
 		return nil, fmt.Errorf("list the Workloads of ModelServing %q: %w", ms.GetName(), err)
 	}

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // Field is the name of the index. Its value is the UID of the ModelServing that controls an object, or else OrphansOf.
@@ -41,7 +41,7 @@ func ownerUID(obj client.Object) []string {
 		return []string{string(ref.UID)}
 	}
 	if metav1.GetControllerOfNoCopy(obj) == nil {
-		return []string{OrphansOf(obj.GetLabels()[naming.LabelModelServing])}
+		return []string{OrphansOf(obj.GetLabels()[podmeta.LabelModelServing])}
 	}
 	return nil
 }

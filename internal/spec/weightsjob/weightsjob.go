@@ -53,7 +53,7 @@ type Observed struct {
 	Log string
 	// PerNode can be nil. It is a pointer because released snapshots have an Observed, which must stay comparable.
 	PerNode *PerNode
-	// PodLog is the end of the log of the init container in the Pod that weightsfetch.FirstRunning returns.
+	// PodLog is the end of the log of the init container in the Pod that initcontainer.FirstRunning returns.
 	PodLog string
 	// Warning is the latest Event of that type about JobPod, or else Job, while that is late to start. ClaimWarning is the
 	// one about an unbound Claim.

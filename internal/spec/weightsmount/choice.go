@@ -5,7 +5,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // annotationChoice has a Choice as ASKED/FOUND on a ControllerRevision or a Deployment, beside the commit.

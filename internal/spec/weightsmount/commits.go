@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // Commits has the commits of weights.additional, as NAME@COMMIT with commas between them. It is a string because a Choice must

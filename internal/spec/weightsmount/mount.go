@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // Pods outlive an upgrade of Gangway, so nothing that this file gives them may change. A golden file pins it.

@@ -11,8 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/devices"
-	"github.com/gangway-serving/gangway/internal/devices/celselector"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
+	"github.com/gangway-serving/gangway/internal/capacity/dra/celselector"
 )
 
 // LabelProduct is the node label that comes with the device plugin.
@@ -30,7 +30,7 @@ type Objects struct {
 
 // Read returns what an administrator reads.
 func (o *Objects) Read() capacity.DRAObjects {
-	return capacity.DRAObjects{Catalog: devices.NewCatalog(o.Slices, o.Classes, celselector.Compile), Claims: o.Claims, Templates: o.Templates}
+	return capacity.DRAObjects{Catalog: dra.NewCatalog(o.Slices, o.Classes, celselector.Compile), Claims: o.Claims, Templates: o.Templates}
 }
 
 // Migrate rewrites nodes and Pods that use the device plugin, so that they use DRA for the same GPUs. The Pods need unique names.
@@ -71,9 +71,9 @@ func (o *Objects) Request(namespace string, pod *corev1.PodSpec) int64 {
 	if limit.Value() == 0 {
 		return 0
 	}
-	name, spec := fmt.Sprint("gpus-", limit.Value()), ClaimSpec(devices.ClassGPU, limit.Value())
+	name, spec := fmt.Sprint("gpus-", limit.Value()), ClaimSpec(dra.ClassGPU, limit.Value())
 	if product := pod.NodeSelector[LabelProduct]; product != "" {
-		name, spec = name+"-"+strings.ToLower(product), ClaimSpec(devices.ClassGPU, limit.Value(), Has("productName", strings.ReplaceAll(product, "-", " ")))
+		name, spec = name+"-"+strings.ToLower(product), ClaimSpec(dra.ClassGPU, limit.Value(), Has("productName", strings.ReplaceAll(product, "-", " ")))
 		pod.NodeSelector = maps.Clone(pod.NodeSelector)
 		delete(pod.NodeSelector, LabelProduct)
 	}

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // Product is a GPU model. The versions are semantic versions, and Memory is a quantity.
@@ -32,13 +32,13 @@ const RequestName = "gpu"
 // Slice returns a node's slice with whole GPUs, which are named gpu-0, gpu-1 and so on.
 func Slice(node string, p Product, gpus int) *resourcev1.ResourceSlice {
 	s := &resourcev1.ResourceSlice{
-		ObjectMeta: metav1.ObjectMeta{Name: node + "-" + devices.Driver},
+		ObjectMeta: metav1.ObjectMeta{Name: node + "-" + dra.Driver},
 		Spec: resourcev1.ResourceSliceSpec{
-			Driver: devices.Driver, NodeName: &node, Pool: resourcev1.ResourcePool{Name: node, Generation: 1, ResourceSliceCount: 1},
+			Driver: dra.Driver, NodeName: &node, Pool: resourcev1.ResourcePool{Name: node, Generation: 1, ResourceSliceCount: 1},
 		},
 	}
 	for i := range gpus {
-		d := p.device(fmt.Sprint("gpu-", i), devices.TypeGPU, resource.MustParse(p.Memory))
+		d := p.device(fmt.Sprint("gpu-", i), dra.TypeGPU, resource.MustParse(p.Memory))
 		d.Attributes["uuid"] = text(fmt.Sprintf("GPU-%s-%d", node, i))
 		d.Attributes["resource.kubernetes.io/pciBusID"] = text(fmt.Sprintf("0000:%02x:00.0", i+1))
 		s.Spec.Devices = append(s.Spec.Devices, d)
@@ -58,7 +58,7 @@ func MIGSlice(node string, p Product, profiles ...string) *resourcev1.ResourceSl
 		}
 		// A MIG device has slightly less memory than its name says.
 		memory := resource.NewQuantity(gigabytes<<30-256<<20, resource.BinarySI)
-		d := p.device(fmt.Sprintf("gpu-0-mig-%s-%d", strings.ReplaceAll(profile, ".", ""), i), devices.TypeMIG, *memory)
+		d := p.device(fmt.Sprintf("gpu-0-mig-%s-%d", strings.ReplaceAll(profile, ".", ""), i), dra.TypeMIG, *memory)
 		d.Attributes["uuid"], d.Attributes["parentUUID"] = text(fmt.Sprintf("MIG-%s-%d", node, i)), text("GPU-"+node+"-0")
 		d.Attributes["profile"] = text(profile)
 		s.Spec.Devices = append(s.Spec.Devices, d)
@@ -99,7 +99,7 @@ func DynamicMIGSlice(node string) *resourcev1.ResourceSlice {
 	for _, profile := range h100Profiles {
 		for _, start := range profile.starts {
 			name := fmt.Sprintf("gpu-0-mig-%s-%d", strings.ReplaceAll(profile.name, ".", ""), start)
-			d := p.device(name, devices.TypeMIG, resource.MustParse(profile.memory))
+			d := p.device(name, dra.TypeMIG, resource.MustParse(profile.memory))
 			d.Attributes["profile"], d.Attributes["parentUUID"] = text(profile.name), s.Spec.Devices[0].Attributes["uuid"]
 			d.ConsumesCounters = []resourcev1.DeviceCounterConsumption{{CounterSet: set, Counters: counters(start, profile.size)}}
 			s.Spec.Devices = append(s.Spec.Devices, d)
@@ -141,15 +141,15 @@ func text(s string) resourcev1.DeviceAttribute { return resourcev1.DeviceAttribu
 func Classes() []resourcev1.DeviceClass {
 	class := func(name, kind string, extendedResource *string) resourcev1.DeviceClass {
 		return resourcev1.DeviceClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: resourcev1.DeviceClassSpec{
-			Selectors: Selectors(fmt.Sprintf("device.driver == '%s' && %s", devices.Driver, Has("type", kind))), ExtendedResourceName: extendedResource,
+			Selectors: Selectors(fmt.Sprintf("device.driver == '%s' && %s", dra.Driver, Has("type", kind))), ExtendedResourceName: extendedResource,
 		}}
 	}
-	return []resourcev1.DeviceClass{class(devices.ClassGPU, devices.TypeGPU, new("nvidia.com/gpu")), class(devices.ClassMIG, devices.TypeMIG, nil)}
+	return []resourcev1.DeviceClass{class(dra.ClassGPU, dra.TypeGPU, new("nvidia.com/gpu")), class(dra.ClassMIG, dra.TypeMIG, nil)}
 }
 
 // Has returns an expression that compares an attribute with a string.
 func Has(attribute, value string) string {
-	return fmt.Sprintf("device.attributes['%s'].%s == '%s'", devices.Driver, attribute, value)
+	return fmt.Sprintf("device.attributes['%s'].%s == '%s'", dra.Driver, attribute, value)
 }
 
 // Selectors returns a selector for each CEL expression.
@@ -179,9 +179,9 @@ func Template(namespace, name string, spec resourcev1.ResourceClaimSpec) *resour
 
 // Allocated returns a claim that holds some devices of a node, and is reserved for some Pods.
 func Allocated(namespace, name, node string, deviceNames []string, pods ...*corev1.Pod) *resourcev1.ResourceClaim {
-	class := devices.ClassGPU
+	class := dra.ClassGPU
 	if strings.Contains(deviceNames[0], "-mig-") {
-		class = devices.ClassMIG
+		class = dra.ClassMIG
 	}
 	claim := &resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: ClaimSpec(class, int64(len(deviceNames)))}
 	onNode := corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
@@ -190,7 +190,7 @@ func Allocated(namespace, name, node string, deviceNames []string, pods ...*core
 	}
 	for _, device := range deviceNames {
 		claim.Status.Allocation.Devices.Results = append(claim.Status.Allocation.Devices.Results,
-			resourcev1.DeviceRequestAllocationResult{Request: RequestName, Driver: devices.Driver, Pool: node, Device: device})
+			resourcev1.DeviceRequestAllocationResult{Request: RequestName, Driver: dra.Driver, Pool: node, Device: device})
 	}
 	for _, pod := range pods {
 		claim.Status.ReservedFor = append(claim.Status.ReservedFor, resourcev1.ResourceClaimConsumerReference{Resource: "pods", Name: pod.Name, UID: pod.UID})

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 // Interval is the time between two Reports of a data plane.
@@ -81,7 +81,7 @@ type Load struct {
 	// Survey is nil unless the advice asks for one. Add leaves it out.
 	Survey *Survey `json:"survey,omitempty"`
 	// Evidence is nil unless requests have failed during a rollout. Add leaves it out.
-	Evidence *contradiction.Evidence `json:"evidence,omitempty"`
+	Evidence *revisionerrors.Evidence `json:"evidence,omitempty"`
 }
 
 // ConcernsPods reports whether the Load has something for the manager.
@@ -141,9 +141,9 @@ type Stored struct {
 	// TooLarge says that ByModel is nil because it does not fit into the Lease.
 	TooLarge bool `json:"loadTooLarge,omitempty"`
 	// StoreFailure says why the data plane cannot use the store of rate limits.
-	StoreFailure storefailure.Reason `json:"storeFailure,omitempty"`
+	StoreFailure valkeyerror.Reason `json:"storeFailure,omitempty"`
 	// UsageStore says how well that store keeps usage.
-	UsageStore storefailure.Usage `json:"usageStore,omitzero"`
+	UsageStore valkeyerror.Usage `json:"usageStore,omitzero"`
 	// AuditLog is zero if the proxy Pod has no audit log. It is only meaningful with CanReport.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`
 	// Features and the booleans below store the features that the proxy Pod has announced. Access them through package proxyfeature.

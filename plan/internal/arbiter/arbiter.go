@@ -18,8 +18,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/badnodemoves"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
@@ -72,7 +72,7 @@ type Proposal struct {
 	// Recovery, unless nil, is the new state of the recoveries in the group.
 	Recovery *recovery.Output
 	// Move, unless nil, is the role replica that leaves its node with this deletion.
-	Move *moves.Entry
+	Move *badnodemoves.Entry
 	// For are the groups to which a Withhold leaves the nodes.
 	For []string
 

@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/backoff"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/hungengines"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/recovery"
@@ -34,7 +34,7 @@ func admitHang(o *Outcome, p *Proposal) bool {
 		return false
 	}
 	next, records := *g.Recovery, backoff.New(g.Recovery.Records)
-	wait := action.Wait{RoleID: unit, Cause: hang.Cause(p.Hung.Entry().Name)}
+	wait := action.Wait{RoleID: unit, Cause: hungengines.Cause(p.Hung.Entry().Name)}
 	if at := records.NotBefore(unit); o.Clock.IsBefore(at) {
 		wait.Reason, wait.Until = action.WaitBackOff, at
 	} else if awaited := awaitedHangs(o, p); len(awaited) > 0 {

@@ -8,8 +8,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/badnodemoves"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -30,7 +30,7 @@ type Outcome struct {
 	// Withheld is the new status.turn.withheld.
 	Withheld []string
 	// Moves has the failed starts, and includes the move that begins.
-	Moves moves.Ledger
+	Moves badnodemoves.Ledger
 	// Events report replacements that cannot happen in place.
 	Events []action.Event
 
@@ -64,7 +64,7 @@ type Group struct {
 
 func newOutcome(t *target.Model) *Outcome {
 	o := &Outcome{
-		Model: t, Groups: make([]*Group, len(t.Groups)), Unproven: t.Unproven.Clone(), Moves: moves.Analyze(t),
+		Model: t, Groups: make([]*Group, len(t.Groups)), Unproven: t.Unproven.Clone(), Moves: badnodemoves.Analyze(t),
 		progress: map[*target.Pool]*target.Progress{}, pods: map[*Group][]Proposal{},
 	}
 	groups, none := make([]Group, len(t.Groups)), &recovery.Output{}

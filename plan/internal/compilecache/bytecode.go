@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 //go:embed link_bytecode.py
@@ -34,9 +34,9 @@ func keepBytecode(pod *corev1.PodSpec, c *corev1.Container, model string) {
 	folder := weightsmount.CacheFolder(pod, c, model) + "/bytecode"
 	c.Env = append(slices.Clip(c.Env), corev1.EnvVar{Name: envBytecode, Value: folder})
 
-	linker := weightsfetch.ContainerBefore(c, weightsfetch.CachesContainer)
+	linker := initcontainer.ContainerBefore(c, initcontainer.CachesContainer)
 	// Without -B, Python could create __pycache__ directories and change the times by which the script recognizes the image.
 	linker.Command = []string{"python3", "-B", "-c", runAndSucceed, linkBytecode, folder}
-	linker.Env, linker.VolumeMounts = []corev1.EnvVar{weightsfetch.NoGPUs}, []corev1.VolumeMount{caches}
+	linker.Env, linker.VolumeMounts = []corev1.EnvVar{initcontainer.NoGPUs}, []corev1.VolumeMount{caches}
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{linker})
 }

@@ -15,9 +15,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 //go:embed seed.py
@@ -35,7 +35,7 @@ except Exception:
 )
 
 // SeparateNodes moves the caches that weightsmount has given a Pod to the folder of its node, if they are on a claim.
-func SeparateNodes(pod *corev1.PodSpec, model string, scripts weightsfetch.Scripts) {
+func SeparateNodes(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts) {
 	server := engine.Read(pod)
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
@@ -80,8 +80,8 @@ func compiles(server *engine.Server) bool {
 	})
 }
 
-func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string, scripts weightsfetch.Scripts) corev1.Container {
-	c := weightsfetch.ContainerBefore(server, weightsfetch.CachesContainer)
+func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string, scripts initcontainer.Scripts) corev1.Container {
+	c := initcontainer.ContainerBefore(server, initcontainer.CachesContainer)
 	c.Command = []string{"python3", "-c", runAndSucceed}
 	if scripts.UseShell {
 		c.Command = []string{"sh", "-c", `python3 -c "$0" "$@" || true`}

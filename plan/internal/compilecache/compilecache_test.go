@@ -10,17 +10,17 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 func podWith(image string, spec workloadv1alpha1.WeightsSpec) *corev1.PodSpec {
 	pod := &corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: image}}}
 	spec.Model = "org/m"
 	weightsmount.Mount(pod, weightsmount.Files{Spec: &spec})
-	SeparateNodes(pod, spec.Model, weightsfetch.Scripts{DownloadImage: spec.Image})
+	SeparateNodes(pod, spec.Model, initcontainer.Scripts{DownloadImage: spec.Image})
 	return pod
 }
 
@@ -84,7 +84,7 @@ func TestANodeGetsWhatOthersHaveCompiled(t *testing.T) {
 
 // A change would restart the models of that release at an upgrade.
 func TestPodsOfGangway05KeepTheirCommand(t *testing.T) {
-	got := seeder(&corev1.Container{}, corev1.VolumeMount{}, "/folder", weightsfetch.Scripts{UseShell: true}).Command
+	got := seeder(&corev1.Container{}, corev1.VolumeMount{}, "/folder", initcontainer.Scripts{UseShell: true}).Command
 	must(t, gangwaytesting.Equal([]string{"sh", "-c", `python3 -c "$0" "$@" || true`, seed, "/folder", "$(GANGWAY_NODE_NAME)"}, got))
 }
 

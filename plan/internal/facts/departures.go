@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/internal/pod/nodestate"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 

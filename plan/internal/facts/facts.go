@@ -15,14 +15,14 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
+	"github.com/gangway-serving/gangway/internal/engine/pairing"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/pairing"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
-	"github.com/gangway-serving/gangway/plan/internal/judged"
-	"github.com/gangway-serving/gangway/plan/internal/survey"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/plan/internal/hungengines"
+	"github.com/gangway-serving/gangway/plan/internal/loadquery"
+	"github.com/gangway-serving/gangway/plan/internal/rolloutanalysis"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
@@ -62,21 +62,21 @@ type Model struct {
 	Deadline time.Duration
 
 	// Servers is what Gangway's own Gateway reports of the Pods; nil behind any other.
-	Servers *servers.Report
+	Servers *podreport.Report
 	// Hung are the Pods whose engines hang, by a recent report.
 	Hung []*corev1.Pod
 	// LoadQuery is what the Gateway has found out for a scale-down.
-	LoadQuery survey.Query
+	LoadQuery loadquery.Query
 	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
 	DrainLimit time.Duration
 	// AnalyzedRevisions is the new status.judgedRevisions. Held is true if it says that the update revision, or one of its Pods, fails requests.
-	AnalyzedRevisions []judged.Entry
+	AnalyzedRevisions []rolloutanalysis.Entry
 	Held              bool
 	// HasSuspect is true if the hold is due to a single Pod, and the update revision itself works.
 	HasSuspect bool
 
 	// failing are the Pods of the entries of AnalyzedRevisions that have a failure.
-	failing    servers.AnalyzedPods
+	failing    podreport.AnalyzedPods
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
 	// troubledNodes are the names of the nodes that may go away. suspectsNetwork is true if most nodes are unreachable.
@@ -134,13 +134,13 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	m.readWeights(&s)
 	m.readPairs()
 	m.readDepartures()
-	m.Servers = servers.Read(s.Route.HTTPRoute, ms.UID)
+	m.Servers = podreport.Read(s.Route.HTTPRoute, ms.UID)
 	if m.Servers != nil {
 		m.DrainLimit = modelinfo.DrainLimit(ms.Spec.GatewayRef)
 	}
-	m.LoadQuery = survey.Read(ms.Status.Conditions, m.Servers, now)
-	m.Hung = slices.DeleteFunc(hang.Pods(m.Servers, s.Pods, now), m.waitsForOthers)
-	clock.RequeueAt(hang.Expiry(m.Servers, now))
+	m.LoadQuery = loadquery.Read(ms.Status.Conditions, m.Servers, now)
+	m.Hung = slices.DeleteFunc(hungengines.Pods(m.Servers, s.Pods, now), m.waitsForOthers)
+	clock.RequeueAt(hungengines.Expiry(m.Servers, now))
 	for _, r := range ms.Status.Recoveries {
 		r.HungPod = hungPodOf(r)
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)

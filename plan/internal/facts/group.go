@@ -10,8 +10,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/plan/internal/ended"
+	"github.com/gangway-serving/gangway/internal/podmeta"
+	"github.com/gangway-serving/gangway/plan/internal/terminated"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -96,7 +96,7 @@ func (g *Group) GangHash() string {
 // UnexpectedGangs returns the gangs whose names belong to no group.
 func (m *Model) UnexpectedGangs() []gang.Object {
 	return append(schedulers.Gangs(m.View.UnexpectedPodGroups, nil), slices.DeleteFunc(slices.Clone(m.Schedulers.Others), func(o gang.Object) bool {
-		_, expected := naming.GroupOfGang(m.Name, o.GetName())
+		_, expected := podmeta.GroupOfGang(m.Name, o.GetName())
 		return expected
 	})...)
 }
@@ -160,7 +160,7 @@ func (g *Group) IsUpdating() bool {
 // IsUntroubled reports whether no Pod of the group has failed or restarted, or is being deleted or updated.
 func (g *Group) IsUntroubled() bool {
 	hasFailed := func(p *state.Pod) bool {
-		return ended.Pod(p) || HasRestarted(p.Status.ContainerStatuses) || HasRestarted(p.Status.InitContainerStatuses)
+		return terminated.Pod(p) || HasRestarted(p.Status.ContainerStatuses) || HasRestarted(p.Status.InitContainerStatuses)
 	}
 	return g.TerminatingPods == 0 && !g.IsUpdating() && (g.Remembered || !g.HasPod(hasFailed))
 }

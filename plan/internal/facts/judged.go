@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/plan/internal/judged"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/plan/internal/rolloutanalysis"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -33,7 +33,7 @@ func runningVersion(r *state.Replica) podVersion {
 	return podVersion{r.Revision, r.Role, r.RoleHash}
 }
 
-func (v podVersion) isAmong(pods servers.AnalyzedPods) bool {
+func (v podVersion) isAmong(pods podreport.AnalyzedPods) bool {
 	return len(pods) > 0 && pods.Include(labels.Set{names.LabelRevision: v.revision, names.LabelRole: v.role, names.LabelRoleTemplateHash: v.roleHash})
 }
 
@@ -71,11 +71,11 @@ func (m *Model) readJudged(byRole bool) {
 	if m.Spec.GatewayRef == nil {
 		return
 	}
-	judge := judged.Analyzer{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers, Replica: m.replicaOfEntryPod, Now: m.Clock.Now}
+	judge := rolloutanalysis.Analyzer{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers, Replica: m.replicaOfEntryPod, Now: m.Clock.Now}
 	failed, open := judge.Review(m.Status.JudgedRevisions)
 	outdated := m.outdatedVersions(byRole)
 	m.AnalyzedRevisions = m.lastingFailures(failed, outdated, byRole)
-	m.failing, m.Held = servers.PodsOf(m.AnalyzedRevisions...), judged.FailureOf(m.AnalyzedRevisions, m.Update.Name) != nil
+	m.failing, m.Held = podreport.PodsOf(m.AnalyzedRevisions...), rolloutanalysis.FailureOf(m.AnalyzedRevisions, m.Update.Name) != nil
 
 	// No version is compared with Pods that fail requests, or these Pods could hold an undo.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
@@ -90,14 +90,14 @@ func (m *Model) readJudged(byRole bool) {
 		open.PodSelector = selectorOf(successors, old, byRole)
 	}
 	// A suspect stays on record after the last old Pod has gone, so that it still gets no requests.
-	m.HasSuspect = len(judged.Suspects([]judged.Entry{*open}, m.Update.Name)) > 0
+	m.HasSuspect = len(rolloutanalysis.Suspects([]rolloutanalysis.Entry{*open}, m.Update.Name)) > 0
 	m.Held = m.HasSuspect
 	if m.Held || len(successors) > 0 {
 		m.AnalyzedRevisions = append(m.AnalyzedRevisions, *open)
 	}
 }
 
-// replicaOfEntryPod implements judged.Analyzer.Replica.
+// replicaOfEntryPod implements rolloutanalysis.Analyzer.Replica.
 func (m *Model) replicaOfEntryPod(name string) (pods []*corev1.Pod) {
 	for _, g := range m.View.Groups {
 		for _, r := range g.Replicas {
@@ -132,9 +132,9 @@ func (m *Model) outdatedVersions(byRole bool) (outdated []podVersion) {
 
 // lastingFailures keeps the entry of the update revision, and other entries while outdated Pods have their versions or may
 // recover with them. If the spec has kept the template of one role, that role leaves the entry and is judged anew.
-func (m *Model) lastingFailures(failed []judged.Entry, outdated []podVersion, byRole bool) (lasting []judged.Entry) {
+func (m *Model) lastingFailures(failed []rolloutanalysis.Entry, outdated []podVersion, byRole bool) (lasting []rolloutanalysis.Entry) {
 	for _, e := range failed {
-		pods := servers.PodsOf(e)
+		pods := podreport.PodsOf(e)
 		left := slices.DeleteFunc(slices.Concat(outdated, m.recoveringVersions()), func(v podVersion) bool {
 			return !v.isAmong(pods) || !m.isOutdated(v, byRole)
 		})
@@ -187,7 +187,7 @@ func (m *Model) successorsOf(old []podVersion, byRole bool) (successors []podVer
 
 // FailsRequests reports whether a role replica, or its version, has failed requests that an older version served.
 func (m *Model) FailsRequests(r *state.Replica) bool {
-	isSuspect := m.HasSuspect && r.Entry() != nil && servers.IsSuspect(m.AnalyzedRevisions, r.Entry().Pod)
+	isSuspect := m.HasSuspect && r.Entry() != nil && podreport.IsSuspect(m.AnalyzedRevisions, r.Entry().Pod)
 	return isSuspect || r.HasPods() && podVersion{r.Revision, r.Role, r.RoleHash}.isAmong(m.failing)
 }
 

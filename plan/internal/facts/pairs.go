@@ -4,9 +4,9 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/pairing"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/internal/engine/pairing"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -29,7 +29,7 @@ func (m *Model) readPairs() {
 	}
 	m.pairs = pairing.New(hashes, func(hash string) *pairing.Revision {
 		if rev := m.Revisions.Get(hash); rev != nil {
-			return served.ForPairing(m.ModelServing, rev.Template)
+			return modelnames.ForPairing(m.ModelServing, rev.Template)
 		}
 		return nil
 	})

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/compilecache"
-	"github.com/gangway-serving/gangway/plan/internal/content"
+	"github.com/gangway-serving/gangway/plan/internal/templatematch"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -94,7 +94,7 @@ func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 		if size := 1 + rev.Workers(r.Role); p.Index >= size || cmp.Or(p.GroupSize(), len(r.Pods)) != size || !m.couldBeOf(r, p, rev) {
 			return 0
 		}
-		n := content.Match(essentialPod(r, p, rev), p.Pod)
+		n := templatematch.Match(essentialPod(r, p, rev), p.Pod)
 		if n == 0 {
 			return 0
 		}
@@ -114,6 +114,6 @@ func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.P
 	maps.DeleteFunc(pod.Labels, func(key, _ string) bool { return slices.Contains(names.ReservedLabels(), key) })
 	maps.DeleteFunc(pod.Annotations, func(key, _ string) bool { return slices.Contains(names.ReservedAnnotations(), key) })
 	pod.Spec.Hostname, pod.Spec.Subdomain = "", ""
-	content.RemoveReservedEnv(&pod.Spec)
+	templatematch.RemoveReservedEnv(&pod.Spec)
 	return pod
 }

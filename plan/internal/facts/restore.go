@@ -12,7 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
-	"github.com/gangway-serving/gangway/plan/internal/content"
+	"github.com/gangway-serving/gangway/plan/internal/templatematch"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -123,7 +123,7 @@ func (m *Model) restoreRole(role *workloadv1alpha1.Role, replicas []*state.Repli
 			if p.Index == 0 {
 				seen = &entry
 			}
-			template := content.Template(p.Pod, essentialPod(r, p, m.Update), r.Group.Name)
+			template := templatematch.Template(p.Pod, essentialPod(r, p, m.Update), r.Group.Name)
 			own := cmp.Or(p.GroupSize(), len(r.Pods))
 			agrees := cmp.Or(size, own) == own && equality.Semantic.DeepEqual(cmp.Or(*seen, template), template)
 			if template == nil || !agrees {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -12,11 +12,11 @@ import (
 func MustWithhold(in *route.Input) bool { return SwapState(in).Withholds }
 
 // SwapState returns the control plane's last decision for a model. It is zero for a model without yieldSeconds.
-func SwapState(in *route.Input) turn.State {
+func SwapState(in *route.Input) swapstate.State {
 	if !modelinfo.UsesSwapping(in.ScaleToZero) || in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) {
-		return turn.State{}
+		return swapstate.State{}
 	}
-	return turn.Of(in.HTTPRoute)
+	return swapstate.Of(in.HTTPRoute)
 }
 
 // WasWithheld reports whether the last plan withheld a role replica or its group.

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -47,7 +47,7 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 		in.KnownCommit, in.KnownChoice, in.IsKnownForPod = known.Commit, known.Choice, update.Commit != ""
 	}
 	if in.Spec != nil && in.Spec.ClaimName == "" {
-		idle := weightsfetch.RolesWithoutFiles(update.Roles, in.Spec)
+		idle := initcontainer.RolesWithoutFiles(update.Roles, in.Spec)
 		in.Pods = slices.DeleteFunc(slices.Clone(s.Pods), func(p *corev1.Pod) bool { return slices.Contains(idle, p.Labels[names.LabelRole]) })
 	}
 	return weights.Decide(in)
@@ -67,9 +67,9 @@ func (m *Model) readWeights(s *state.Snapshot) {
 	}
 }
 
-// engineTemplate returns weightsfetch.EnginePod with its labels and annotations.
+// engineTemplate returns initcontainer.EnginePod with its labels and annotations.
 func engineTemplate(t revision.Template) *corev1.PodTemplateSpec {
-	pod := weightsfetch.EnginePod(t.Roles)
+	pod := initcontainer.EnginePod(t.Roles)
 	template := &corev1.PodTemplateSpec{Spec: *pod}
 	for i := range t.Roles {
 		for _, own := range []*workloadv1alpha1.PodTemplateSpec{&t.Roles[i].EntryTemplate, t.Roles[i].WorkerTemplate} {
@@ -112,13 +112,13 @@ func recordedBytes(hash string, stored []*appsv1.ControllerRevision) int64 {
 func (m *Model) PlaceNearWeights(pod *corev1.Pod, rev *state.Revision) {
 	source := rev.Template.Weights
 	switch {
-	case source == nil || source.ClaimName != "" || weightsfetch.Of(&pod.Spec) == nil:
+	case source == nil || source.ClaimName != "" || initcontainer.Of(&pod.Spec) == nil:
 	case source.HostPath != "":
-		weightsfetch.PreferNodes(&pod.Spec, weights.PreferredNodes(m.Download.Records, source, m.hasPodOn))
+		initcontainer.PreferNodes(&pod.Spec, weights.PreferredNodes(m.Download.Records, source, m.hasPodOn))
 	case rev == m.Update:
-		weightsfetch.RequestDiskSpace(&pod.Spec, m.Download.Bytes)
+		initcontainer.RequestDiskSpace(&pod.Spec, m.Download.Bytes)
 	default:
-		weightsfetch.RequestDiskSpace(&pod.Spec, recordedBytes(rev.Hash, m.History.Objects))
+		initcontainer.RequestDiskSpace(&pod.Spec, recordedBytes(rev.Hash, m.History.Objects))
 	}
 }
 
@@ -138,7 +138,7 @@ func (m *Model) hasPodOn(node string) bool {
 
 // DeadlineFor returns when a Pod that has been starting since some time has missed the progress deadline.
 func (m *Model) DeadlineFor(p *state.Pod, since time.Time) time.Time {
-	return weightsfetch.AfterDownload(p.Pod, since, m.Clock.Now).Add(m.Deadline)
+	return initcontainer.AfterDownload(p.Pod, since, m.Clock.Now).Add(m.Deadline)
 }
 
 // recordCommit gives the update revision its commit. The stage write stores the changed object.

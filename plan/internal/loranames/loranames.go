@@ -14,9 +14,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 //go:embed resolver.py
@@ -42,14 +42,14 @@ printf '[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:regi
 )
 
 // AcceptBoth adds the plugin to a Pod that has the weights of a model, if its server uses the resolver.
-func AcceptBoth(pod *corev1.PodSpec, model string, scripts weightsfetch.Scripts) {
+func AcceptBoth(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts) {
 	server, c, folder := withResolver(pod)
 	scratch := mountAt(server.Container(), weightsmount.ScratchPath)
 	if c == nil || scratch == nil {
 		return
 	}
 	c.Env = append(withPluginFolder(c), corev1.EnvVar{Name: "GANGWAY_BASE_MODEL_NAMES", Value: model + " " + folder})
-	installer := weightsfetch.ContainerBefore(c, weightsfetch.AdaptersContainer)
+	installer := initcontainer.ContainerBefore(c, initcontainer.AdaptersContainer)
 	if image := scripts.ImageFor(c); image != c.Image {
 		installer.Image, installer.ImagePullPolicy = image, ""
 	}

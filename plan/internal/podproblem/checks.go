@@ -10,14 +10,14 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/internal/words"
-	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/terminated"
 	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -94,7 +94,7 @@ func PrependNeed(reason, requests string, pods ...*corev1.Pod) string {
 
 // ImagePull reports a container whose image cannot be pulled.
 func ImagePull(p *state.Pod) *Problem {
-	return waitingFor(p, ended.PullReasons, workloadv1alpha1.ReasonImagePullFailed)
+	return waitingFor(p, terminated.PullReasons, workloadv1alpha1.ReasonImagePullFailed)
 }
 
 // ConfigError reports a container that the kubelet cannot create, or whose devices it cannot prepare.
@@ -102,7 +102,7 @@ func ConfigError(p *state.Pod) *Problem {
 	if failure := podstate.DeviceFailureOf(p.Pod); failure != nil {
 		return &Problem{Reason: workloadv1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf("Pod %q: %.1000s", p.Name, words.Printable(failure.Message))}
 	}
-	return waitingFor(p, ended.ConfigReasons, workloadv1alpha1.ReasonContainerConfigError)
+	return waitingFor(p, terminated.ConfigReasons, workloadv1alpha1.ReasonContainerConfigError)
 }
 
 func waitingFor(p *state.Pod, reasons []string, reason string) *Problem {
@@ -129,7 +129,7 @@ func DownloadFailed(p *state.Pod) *Problem {
 
 // Downloading reports a Pod whose init container is downloading the weights.
 func Downloading(p *state.Pod) *Problem {
-	if !weightsfetch.IsRunning(p.Pod) {
+	if !initcontainer.IsRunning(p.Pod) {
 		return nil
 	}
 	return &Problem{Reason: workloadv1alpha1.ReasonWeightsPending, Message: weights.PodDownloads(p.Pod), Transient: true}
@@ -139,7 +139,7 @@ const crashLoopBackOff = "CrashLoopBackOff"
 
 // InitFailed reports an init container that has crashed.
 func InitFailed(p *state.Pod) *Problem {
-	if weightsfetch.IsRunning(p.Pod) {
+	if initcontainer.IsRunning(p.Pod) {
 		return nil // It tries again, and no other init container has run yet.
 	}
 	return crashed(p, p.Status.InitContainerStatuses, "init container", workloadv1alpha1.ReasonInitContainerFailed)
@@ -190,7 +190,7 @@ func isCrash(p *state.Pod, c *corev1.ContainerStatus, last *corev1.ContainerStat
 // example Evicted, comes before the exit codes of its containers.
 func PodFailed(p *state.Pod) *Problem {
 	if !p.IsFinished() {
-		if c := ended.Container(p.Pod); c != nil {
+		if c := terminated.Container(p.Pod); c != nil {
 			return &Problem{Reason: workloadv1alpha1.ReasonPodFailed, Message: fmt.Sprintf(
 				"Pod %q, container %q terminated and will not be restarted: %s", p.Name, c.Name, exitlog.Describe(c.State.Terminated))}
 		}

@@ -7,16 +7,16 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/backoff"
+	"github.com/gangway-serving/gangway/plan/internal/badnodemoves"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
 
-// The rules for moves are in package moves. A move is a recovery, so its replica keeps its revision under a pause or a
+// The rules for moves are in package badnodemoves. A move is a recovery, so its replica keeps its revision under a pause or a
 // partition, and its claim to the free nodes.
 
 // recreateForMove returns the recovery that moves a replica.
-func recreateForMove(o *outcome, g *arbiter.Group, e *moves.Entry) proposal {
+func recreateForMove(o *outcome, g *arbiter.Group, e *badnodemoves.Entry) proposal {
 	r, out := e.Replica, *g.Recovery
 	p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r, Recovery: &out, Move: e}
 	event, hash := recovery.Event{Reason: workloadv1alpha1.EventRoleRecreating, RoleID: r.ID}, r.Revision

@@ -34,7 +34,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
-	"github.com/gangway-serving/gangway/plan/internal/avoid"
+	"github.com/gangway-serving/gangway/plan/internal/avoidnodes"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
@@ -293,7 +293,7 @@ func regroup(o *outcome) (all []proposal) {
 // reschedule recreates the pending role replicas whose exclusion of a node has ended, because a Pod's affinity cannot be changed.
 func reschedule(o *outcome) (all []proposal) {
 	isOutdated := func(p *state.Pod) bool {
-		return facts.IsUnschedulable(p) && avoid.ExcludesOthers(p.Pod, facts.SwapState(&o.View.Route).Excluded())
+		return facts.IsUnschedulable(p) && avoidnodes.ExcludesOthers(p.Pod, facts.SwapState(&o.View.Route).Excluded())
 	}
 	for g, r := range o.KeptReplicas() {
 		if r.Available || g.Gone(r.Replica) {

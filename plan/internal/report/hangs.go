@@ -8,7 +8,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/hungengines"
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
@@ -18,7 +18,7 @@ func AddHungEngines(o *arbiter.Outcome, out *status.Output) {
 		meta.RemoveStatusCondition(&out.Status.Conditions, workloadv1alpha1.ConditionEnginesHung)
 		return
 	}
-	c := hang.Condition(o.Hung)
+	c := hungengines.Condition(o.Hung)
 	c.ObservedGeneration, c.LastTransitionTime = o.Generation, metav1.NewTime(o.Clock.Now.Truncate(time.Second))
 	meta.SetStatusCondition(&out.Status.Conditions, c)
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/badnodemoves"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/moves"
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
@@ -27,7 +27,7 @@ var reportedStates = []string{
 func AddFailingStarts(o *arbiter.Outcome, out *status.Output) {
 	const t = workloadv1alpha1.ConditionStartsFailing
 	for _, reason := range reportedStates {
-		i := slices.IndexFunc(o.Moves.Entries, func(e *moves.Entry) bool { return e.Replica != nil && e.Record.State == reason })
+		i := slices.IndexFunc(o.Moves.Entries, func(e *badnodemoves.Entry) bool { return e.Replica != nil && e.Record.State == reason })
 		if i < 0 {
 			continue
 		}
@@ -45,8 +45,8 @@ func AddFailingStarts(o *arbiter.Outcome, out *status.Output) {
 	meta.RemoveStatusCondition(&out.Status.Conditions, t)
 }
 
-func describeMove(e *moves.Entry) string {
-	unit, nodes := facts.DescribeUnit(e.Record.Group, e.Record.RoleID), moves.Nodes(e.Record.Moves)
+func describeMove(e *badnodemoves.Entry) string {
+	unit, nodes := facts.DescribeUnit(e.Record.Group, e.Record.RoleID), badnodemoves.Nodes(e.Record.Moves)
 	left := words.Plural(len(nodes), "node ", "nodes ") + words.Join(nodes)
 	switch state := e.Record.State; {
 	case state == workloadv1alpha1.ReasonNoOtherNode:
@@ -63,7 +63,7 @@ func describeMove(e *moves.Entry) string {
 }
 
 // lastError returns the suffix for the error of the last move. A move that Gangway 0.7.0 recorded has none.
-func lastError(e *moves.Entry) string {
+func lastError(e *badnodemoves.Entry) string {
 	if n := len(e.Record.Moves); n > 0 && e.Record.Moves[n-1].Error != "" {
 		return ": " + e.Record.Moves[n-1].Error
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
-	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/swapstartup"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -38,20 +38,20 @@ func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
 	if !modelinfo.UsesSwapping(o.View.Route.ScaleToZero) || o.Pool.Wanted == 0 {
 		return
 	}
-	var verdict start.Analysis
+	var verdict swapstartup.Analysis
 	if !slices.ContainsFunc(o.Groups, o.Serves) {
 		last := ptr.Deref(o.Status.Turn, workloadv1alpha1.TurnStatus{})
-		verdict = start.Analyze(last.Start, observeStart(o, in), o.Clock)
+		verdict = swapstartup.Analyze(last.Start, observeStart(o, in), o.Clock)
 	}
 	in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: verdict.Record, Withheld: o.Withheld, Wanted: wantedReplicas(o)}
 	in.Asleep = new(verdict.Describe(*in.Asleep))
-	if start.CannotStart(*in.Asleep) != start.CannotStart(o.Status.Conditions...) {
+	if swapstartup.CannotStart(*in.Asleep) != swapstartup.CannotStart(o.Status.Conditions...) {
 		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may sleep depends on the stored reason.
 	}
 }
 
-func observeStart(o *arbiter.Outcome, in *status.Input) start.Observed {
-	seen := start.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
+func observeStart(o *arbiter.Outcome, in *status.Input) swapstartup.Observed {
+	seen := swapstartup.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
 	problems := status.Problems(*in)
 	groups, anyRefused := startingGroups(o, problems)
 	var anyComplete, anyUndecided bool

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -17,8 +17,8 @@ func FallbackResolved(in route.Input) *metav1.Condition {
 	if c == nil {
 		return nil
 	}
-	routed := in.HTTPRoute.Annotations[reach.AnnotationFallback]
-	if routed == "" || routed != route.HTTPRoute(in).Annotations[reach.AnnotationFallback] {
+	routed := in.HTTPRoute.Annotations[routerules.AnnotationFallback]
+	if routed == "" || routed != route.HTTPRoute(in).Annotations[routerules.AnnotationFallback] {
 		return nil
 	}
 	return c

@@ -9,9 +9,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/spec/coordination"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/rolecoordination"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/position"
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
@@ -29,7 +29,7 @@ type Model struct {
 	// ScaleToZeroCondition is the Asleep condition, or nil if the model does not scale to zero.
 	ScaleToZeroCondition *metav1.Condition
 	// Coordination is nil unless a valid roleCoordination applies.
-	Coordination       *coordination.Policy
+	Coordination       *rolecoordination.Policy
 	CoordinationErrors field.ErrorList
 	// Replacements is the new status.standIns, which records the positions of replacement replicas.
 	Replacements []workloadv1alpha1.StandInStatus

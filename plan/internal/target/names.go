@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -22,7 +22,7 @@ func (m *Model) MissingNames(u *Unit) int {
 	missing, isKnown := m.missingNames[u.target]
 	if !isKnown {
 		namesOf := func(rev *state.Revision) engine.Names {
-			return served.Entry(m.ModelServing, rev.Template, m.View.RequestRole).Names()
+			return modelnames.Entry(m.ModelServing, rev.Template, m.View.RequestRole).Names()
 		}
 		own, newest := namesOf(u.target), namesOf(m.Update)
 		missing = facts.Count(engine.RouteOf(m.ModelServing).Models, func(name string) bool { return newest.Lists(name) && own.MayLack(name, newest) })

@@ -5,7 +5,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
@@ -81,7 +81,7 @@ func rankReplicas(m *Model, g *Group) {
 	held := g.BlockedGangs()
 	progress := func(r *Replica) int {
 		switch {
-		case len(held) > 0 && !facts.IsScheduled(r.Replica) && slices.Contains(held, naming.ReplicaWorkload(g.Name, r.ID)):
+		case len(held) > 0 && !facts.IsScheduled(r.Replica) && slices.Contains(held, podmeta.ReplicaWorkload(g.Name, r.ID)):
 			return -1 // The group must not wait for a replica that is held back in its own gang.
 		case r.ReplacementFor.IsLost && !facts.IsScheduled(r.Replica):
 			return 2 // It precedes the evicted replica, which cannot get new Pods yet.

@@ -8,9 +8,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/start"
+	"github.com/gangway-serving/gangway/plan/internal/swapstartup"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -23,7 +23,7 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 		return nil
 	}
 	observed := m.Status.Conditions
-	if start.CannotStart(observed...) && !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Serving }) {
+	if swapstartup.CannotStart(observed...) && !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Serving }) {
 		return route.Asleep(m.View.Route, observed, false)
 	}
 	rollingOut := meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionUpdateInProgress) || m.Strategy.hasCanary(m.Model)
@@ -38,7 +38,7 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 	switch why := coldStartObstacle(m); {
 	case why == "":
 	case modelinfo.UsesSwapping(m.View.Route.ScaleToZero):
-		c.Status, c.Reason = metav1.ConditionFalse, turn.ReasonCannotYield
+		c.Status, c.Reason = metav1.ConditionFalse, swapstate.ReasonCannotYield
 		c.Message = "the model does not scale to zero or yield its GPUs, because it would be unable to scale up again: " + why
 	default:
 		c.Status, c.Reason = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/coordination"
+	"github.com/gangway-serving/gangway/internal/spec/rolecoordination"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -22,7 +22,7 @@ type Strategy interface {
 	UnitsOf(roleIDs []string) []string
 
 	// coordination returns the roleCoordination that applies, or the reasons why it is invalid.
-	coordination(*facts.Model) (*coordination.Policy, field.ErrorList)
+	coordination(*facts.Model) (*rolecoordination.Policy, field.ErrorList)
 	// hasCanary reports whether any role has old Pods, which keep the model from scaling to zero.
 	hasCanary(*facts.Model) bool
 	// groupOrigin and replicaOrigin describe a unit for version.Decide.
@@ -47,7 +47,9 @@ func (byGroup) RollsRoles() bool            { return false }
 func (byGroup) UnitsOf([]string) []string   { return []string{""} }
 func (byGroup) hasCanary(*facts.Model) bool { return false }
 
-func (byGroup) coordination(*facts.Model) (*coordination.Policy, field.ErrorList) { return nil, nil }
+func (byGroup) coordination(*facts.Model) (*rolecoordination.Policy, field.ErrorList) {
+	return nil, nil
+}
 
 // groupOrigin compares revisions, so that a group never gets a second revision. If the group already has several, it compares the
 // role templates instead, so that changing the rollout type does not restart Pods.
@@ -82,8 +84,8 @@ type byRole struct{}
 func (byRole) RollsRoles() bool                  { return true }
 func (byRole) UnitsOf(roleIDs []string) []string { return roleIDs }
 
-func (byRole) coordination(f *facts.Model) (*coordination.Policy, field.ErrorList) {
-	return coordination.Parse(&f.Spec)
+func (byRole) coordination(f *facts.Model) (*rolecoordination.Policy, field.ErrorList) {
+	return rolecoordination.Parse(&f.Spec)
 }
 
 func (byRole) hasCanary(f *facts.Model) bool {

@@ -8,9 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // eachDownload calls check with the Pod and the container of each kind of download, for the engine in a Pod.
@@ -37,9 +37,9 @@ func eachDownload(t *testing.T, secretName, podYAML string, check func(*testing.
 	t.Run("init container", func(t *testing.T) {
 		m := input(t)
 		m.Spec.ClaimName = ""
-		weightsfetch.AddWeights(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
-		weightsfetch.AddHubAccess(weightsfetch.Of(&m.Pod.Spec), &m.Pod.Spec, secretName)
-		check(t, &m.Pod.Spec, weightsfetch.Of(&m.Pod.Spec))
+		initcontainer.AddWeights(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
+		initcontainer.AddHubAccess(initcontainer.Of(&m.Pod.Spec), &m.Pod.Spec, secretName)
+		check(t, &m.Pod.Spec, initcontainer.Of(&m.Pod.Spec))
 	})
 }
 
@@ -101,8 +101,8 @@ func TestADownloadGetsTheEnginesTokenBesideASecret(t *testing.T) {
 
 func TestADownloadFollowsTheInitContainerThatWritesItsAuthorities(t *testing.T) {
 	for command, wantOrder := range map[string][]string{
-		"update-ca-certificates": {"trust", weightsfetch.Container, "later"},
-		"ls $(MODEL_PATH)":       {weightsfetch.Container, "trust", "later"},
+		"update-ca-certificates": {"trust", initcontainer.Container, "later"},
+		"ls $(MODEL_PATH)":       {initcontainer.Container, "trust", "later"},
 	} {
 		m := newModel(t)
 		m.Spec.ClaimName, m.Pod.Spec = "", corev1.PodSpec{}
@@ -112,9 +112,9 @@ func TestADownloadFollowsTheInitContainerThatWritesItsAuthorities(t *testing.T) 
 		if err := yaml.UnmarshalStrict([]byte(text), pod); err != nil {
 			t.Fatal(err)
 		}
-		weightsfetch.AddWeights(pod, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
-		weightsfetch.AddHubAccess(weightsfetch.Of(pod), pod, "")
+		initcontainer.AddWeights(pod, weightsmount.Files{Spec: m.Spec, Commit: first}, "")
+		initcontainer.AddHubAccess(initcontainer.Of(pod), pod, "")
 		want(t, wantOrder, []string{pod.InitContainers[0].Name, pod.InitContainers[1].Name, pod.InitContainers[2].Name})
-		want(t, wantOrder[0] == "trust", len(weightsfetch.Of(pod).VolumeMounts) == 2)
+		want(t, wantOrder[0] == "trust", len(initcontainer.Of(pod).VolumeMounts) == 2)
 	}
 }

@@ -8,10 +8,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 var draftAtSecond = weightsmount.Commits("org/draft@" + second)
@@ -39,7 +39,7 @@ func wantRevisions(t *testing.T, o weightsjob.Observed, revisions ...string) {
 func TestWhatPodsGetWithAdditionalWeights(t *testing.T) {
 	m := withDraft(t)
 	pod := corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm/vllm-openai"}}}
-	weightsfetch.AddWeights(&pod, weightsmount.Files{Spec: m.Spec, Commit: first, Additional: draftAtSecond}, "")
+	initcontainer.AddWeights(&pod, weightsmount.Files{Spec: m.Spec, Commit: first, Additional: draftAtSecond}, "")
 	wantGolden(t, "testdata/additional.yaml", pod)
 }
 

@@ -11,9 +11,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/exitlog"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 type phase int

@@ -7,7 +7,7 @@
 // commit. That Job holds no Pod back, and calls the hub only if the files are gone.
 //
 // Without a claim, that Job only resolves the commit and checks the access, and none follows it. The init container of
-// package weightsfetch downloads the files. nodes.go says how nodes get them before a rollout.
+// package initcontainer downloads the files. nodes.go says how nodes get them before a rollout.
 package weights
 
 import (

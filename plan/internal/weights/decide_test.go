@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 

@@ -4,9 +4,9 @@ import (
 	"strings"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // Mistral publishes its weights in two formats, and the engine's flags say which it needs. So one Source can have two

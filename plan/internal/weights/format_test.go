@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 func (m *model) setFlags(flags string) {

@@ -11,12 +11,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -125,12 +125,12 @@ func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 func jobPod(in *Input) corev1.PodSpec {
 	from := in.Pod.Spec.DeepCopy()
 	server := engine.Read(from).Container()
-	c := weightsfetch.NewDownload(weightsjob.Container, from, in.Spec.SecretName)
+	c := initcontainer.NewDownload(weightsjob.Container, from, in.Spec.SecretName)
 	c.TerminationMessagePolicy = "" // Another policy would change the settingsHash of existing Jobs.
 	if image := jobImage(in); image != c.Image {
 		c.Image, c.ImagePullPolicy = image, ""
 	}
-	weightsfetch.AddHubAccess(&c, from, in.Spec.SecretName)
+	initcontainer.AddHubAccess(&c, from, in.Spec.SecretName)
 	pod := corev1.PodSpec{
 		Containers:                   []corev1.Container{c},
 		RestartPolicy:                corev1.RestartPolicyNever,

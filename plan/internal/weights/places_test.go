@@ -13,11 +13,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -34,8 +34,8 @@ func withoutClaim(t *testing.T, hostPath string) *model {
 func TestWhatPodsGetWithoutAClaim(t *testing.T) {
 	for name, hostPath := range map[string]string{"in-pod": "", "on-node": "/mnt/models/"} {
 		m := withoutClaim(t, hostPath)
-		weightsfetch.AddWeights(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Namespace: "team", Commit: first}, "")
-		m.Pod.Spec = weightsfetch.WithoutScript(m.Pod.Spec)
+		initcontainer.AddWeights(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Namespace: "team", Commit: first}, "")
+		m.Pod.Spec = initcontainer.WithoutScript(m.Pod.Spec)
 		wantGolden(t, "testdata/"+name+".yaml", m.Pod)
 	}
 }
@@ -182,7 +182,7 @@ func TestNodeWithoutRoomForTheJob(t *testing.T) {
 func TestProgressOfAPod(t *testing.T) {
 	m := withoutClaim(t, "")
 	pod := &podOn("a").Pod
-	pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: weightsfetch.Container, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
+	pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: initcontainer.Container, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
 	m.Pods, m.PodLog = []*corev1.Pod{pod}, fmt.Sprintf(`{"commit": %q, "bytes": 4000000000, "total": 16000000000}`, first)
 	const progress = `Pod "on-a" downloads the weights: 25% of 16.0 GB`
 	want(t, m.Now.Add(weightsjob.ProgressInterval), m.pass("", ReasonResolved, progress).RequeueAt)
@@ -201,9 +201,9 @@ func TestRoomForTheFilesIsAddedToThatOfTheContainers(t *testing.T) {
 		{"", "", "2Gi", "0"}, {"1Gi", "", "3Gi", "0"}, {"", "4Gi", "6Gi", "6Gi"}, {"1Gi", "4Gi", "3Gi", "6Gi"},
 	} {
 		pod := &corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Requests: storage(c.request), Limits: storage(c.limit)}}}}
-		weightsfetch.AddWeights(pod, weightsmount.Files{Spec: &workloadv1alpha1.WeightsSpec{Model: "org/model"}, Commit: first}, "")
-		weightsfetch.RequestDiskSpace(pod, 2<<30-1)
-		got := weightsfetch.Of(pod).Resources
+		initcontainer.AddWeights(pod, weightsmount.Files{Spec: &workloadv1alpha1.WeightsSpec{Model: "org/model"}, Commit: first}, "")
+		initcontainer.RequestDiskSpace(pod, 2<<30-1)
+		got := initcontainer.Of(pod).Resources
 		want(t, []string{c.wantRequest, c.wantLimit}, []string{got.Requests.StorageEphemeral().String(), got.Limits.StorageEphemeral().String()})
 	}
 }
@@ -212,8 +212,8 @@ func TestKnownNodesAreBoundedAndIdleOnesPreferred(t *testing.T) {
 	record := workloadv1alpha1.WeightsStatus{Model: "org/model", Revision: "main", HostPath: "/mnt/models", Commit: first}
 	for i := range 3 * maxKnownNodes {
 		pod := &podOn(fmt.Sprint("node-", i)).Pod
-		weightsfetch.AddWeights(&pod.Spec, filesOf(&record, "team", first), "")
-		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: weightsfetch.Container, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}}}}
+		initcontainer.AddWeights(&pod.Spec, filesOf(&record, "team", first), "")
+		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: initcontainer.Container, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}}}}
 		noteNodes(&record, "team", []*corev1.Pod{pod})
 	}
 	want(t, maxKnownNodes, len(record.Nodes))
@@ -226,7 +226,7 @@ func TestKnownNodesAreBoundedAndIdleOnesPreferred(t *testing.T) {
 func TestPreferenceYieldsOnlyToThatOfTheUser(t *testing.T) {
 	weightBeside := func(own ...corev1.PreferredSchedulingTerm) int32 {
 		nodes := &corev1.NodeAffinity{PreferredDuringSchedulingIgnoredDuringExecution: own}
-		weightsfetch.PreferNodes(&corev1.PodSpec{Affinity: &corev1.Affinity{NodeAffinity: nodes}}, []string{"a"})
+		initcontainer.PreferNodes(&corev1.PodSpec{Affinity: &corev1.Affinity{NodeAffinity: nodes}}, []string{"a"})
 		return nodes.PreferredDuringSchedulingIgnoredDuringExecution[len(own)].Weight
 	}
 	want(t, 100, weightBeside())

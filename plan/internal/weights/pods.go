@@ -6,10 +6,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/exitlog"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // Without a claim, a Pod downloads what it lacks. That is a part of its start: WeightsReady stays True, since one Pod on a
@@ -22,7 +22,7 @@ func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Ou
 		place = fmt.Sprintf("%s on each node", record.HostPath)
 	}
 	message := fmt.Sprintf("%s is downloaded to %s, at commit %s", describeRepositories(record), place, record.Commit)
-	pod := weightsfetch.FirstRunning(in.Pods)
+	pod := initcontainer.FirstRunning(in.Pods)
 	if pod == nil {
 		return message
 	}
@@ -45,7 +45,7 @@ func PodDownloads(pod *corev1.Pod) string {
 
 // PodFailure returns why the init container of a Pod has failed, with the way out; "" if it has not, or runs again.
 func PodFailure(pod *corev1.Pod) string {
-	c := weightsfetch.Status(pod)
+	c := initcontainer.Status(pod)
 	if c == nil || c.State.Running != nil {
 		return ""
 	}
@@ -66,5 +66,5 @@ func causeOf(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) string {
 	case "StartError", "ContainerCannotRun":
 		return exitlog.Describe(exit) + "; " + adviceImage
 	}
-	return fmt.Sprintf("%s; see kubectl logs -n %s %s -c %s", exitlog.Describe(exit), pod.Namespace, pod.Name, weightsfetch.Container)
+	return fmt.Sprintf("%s; see kubectl logs -n %s %s -c %s", exitlog.Describe(exit), pod.Namespace, pod.Name, initcontainer.Container)
 }

@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // The status remembers which nodes have the files under hostPath, so that no node needs a label. If it is wrong, a Pod
@@ -31,9 +31,9 @@ func noteNodes(record *workloadv1alpha1.WeightsStatus, namespace string, pods []
 	isFolder := func(v corev1.Volume) bool { return v.HostPath != nil && v.HostPath.Path == folder }
 	inUse := map[string]bool{}
 	for _, pod := range pods {
-		fetch := weightsfetch.Of(&pod.Spec)
-		hasModel := fetch != nil && weightsfetch.HasFiles(pod) && slices.Contains(fetch.Env, modelPath)
-		if hasModel && weightsfetch.HasAdditional(&pod.Spec, files) && slices.ContainsFunc(pod.Spec.Volumes, isFolder) {
+		fetch := initcontainer.Of(&pod.Spec)
+		hasModel := fetch != nil && initcontainer.HasFiles(pod) && slices.Contains(fetch.Env, modelPath)
+		if hasModel && initcontainer.HasAdditional(&pod.Spec, files) && slices.ContainsFunc(pod.Spec.Volumes, isFolder) {
 			inUse[pod.Spec.NodeName] = true
 		}
 	}

@@ -9,9 +9,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/spec/kueuepod"
+	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 const waiting = workloadv1alpha1.ReasonWaitingForQuota

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/spec/settings"
+	"github.com/gangway-serving/gangway/internal/spec/undosettings"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -57,9 +57,9 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 	// Upgrading Gangway must not cause writes, so a revision from an earlier release gets these annotations with the model's next
 	// edit.
 	isEdited := o.Status.ObservedGeneration != o.Generation
-	hasSettings := o.History.Update.Annotations[settings.Annotation] != ""
+	hasSettings := o.History.Update.Annotations[undosettings.Annotation] != ""
 	if isEdited || hasSettings || o.History.IsNew {
-		update = settings.Write(update, o.ModelServing, o.History.WasUpdate())
+		update = undosettings.Write(update, o.ModelServing, o.History.WasUpdate())
 	}
 	keepsRecord := facts.HasProgress(o.History.Update) || hasSettings || isEdited
 	switch {

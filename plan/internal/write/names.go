@@ -5,7 +5,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -19,7 +19,7 @@ func (w *Writes) addRoute(o *arbiter.Outcome) {
 		return
 	}
 	lineup := readLineup(o, &w.Selection)
-	*served.ServedRevisionsIn(&in), in.AwaitsWeights = lineup, o.Interim != nil
+	*modelnames.ServedRevisionsIn(&in), in.AwaitsWeights = lineup, o.Interim != nil
 	w.Route = route.Decide(in)
 
 	// Aliases are left out, because each Pod gets them under its own name.
@@ -37,12 +37,12 @@ type server struct {
 	role     string
 }
 
-func readLineup(o *arbiter.Outcome, selection *Selection) served.ServedRevisions {
+func readLineup(o *arbiter.Outcome, selection *Selection) modelnames.ServedRevisions {
 	namesOf := func(s server) engine.Names {
-		return served.Entry(o.ModelServing, s.revision.Template, s.role).NamesAt(portOf(o, s.revision, s.role))
+		return modelnames.Entry(o.ModelServing, s.revision.Template, s.role).NamesAt(portOf(o, s.revision, s.role))
 	}
 	replicas, newestServes := frontReplicas(o, selection)
-	lineup := served.NewServedRevisions(server{o.Update, o.View.RequestRole}, replicas, namesOf)
+	lineup := modelnames.NewServedRevisions(server{o.Update, o.View.RequestRole}, replicas, namesOf)
 	lineup.NewestServes = newestServes
 	if o.Interim != nil { // The route has the names of that revision, even if a partition has kept it from all replicas.
 		lineup.AddWithoutReplicas(namesOf(server{o.Interim, o.View.RequestRole}))
@@ -51,8 +51,8 @@ func readLineup(o *arbiter.Outcome, selection *Selection) served.ServedRevisions
 }
 
 // frontReplicas describes the replicas of the role that gets requests.
-func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.Replica[server], newestServes bool) {
-	add := func(rev *state.Revision, role string, r served.Replica[server]) {
+func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []modelnames.Replica[server], newestServes bool) {
+	add := func(rev *state.Revision, role string, r modelnames.Replica[server]) {
 		if rev != nil && (rev != o.Update || role == o.View.RequestRole) {
 			r.Revision = server{rev, role}
 			replicas = append(replicas, r)
@@ -61,23 +61,23 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []served.
 	for _, g := range o.Groups {
 		for _, r := range g.Replicas {
 			if selection.valueOf(r.Entry()) == names.EntryValue {
-				add(o.Revisions.Get(r.Revision), r.Role, served.Replica[server]{IsAvailable: r.Available, HasServed: r.Entry().HasBeenReady()})
+				add(o.Revisions.Get(r.Revision), r.Role, modelnames.Replica[server]{IsAvailable: r.Available, HasServed: r.Entry().HasBeenReady()})
 				newestServes = newestServes || servesNewest(o, r)
 			}
 		}
 		for r := range g.WantedReplicas() {
 			if r.Role == o.View.RequestRole || o.View.IsFront(r.Replica) {
-				add(r.Target(), r.Role, served.Replica[server]{IsWanted: true})
+				add(r.Target(), r.Role, modelnames.Replica[server]{IsWanted: true})
 			}
 		}
 	}
 	// A name that the route has lost does not come back, so the revisions with which the model would wake count too.
 	sleeps := o.Pool.Wanted == 0 && o.View.Route.ScaleToZero != nil
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
-		add(rev, o.View.RequestRole, served.Replica[server]{IsWanted: sleeps})
+		add(rev, o.View.RequestRole, modelnames.Replica[server]{IsWanted: sleeps})
 	}
 	if sleeps || o.Held {
-		add(o.FallbackFromZero(o.View.RequestRole), o.View.RequestRole, served.Replica[server]{IsWanted: true})
+		add(o.FallbackFromZero(o.View.RequestRole), o.View.RequestRole, modelnames.Replica[server]{IsWanted: true})
 	}
 	return replicas, newestServes
 }

@@ -6,9 +6,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
-	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -63,7 +63,7 @@ func hasOtherGateway(o *arbiter.Outcome) bool {
 // portOf returns the port on which the entry Pods of a revision take requests.
 func portOf(o *arbiter.Outcome, rev *state.Revision, role string) int32 {
 	in := &o.View.Route
-	own, newest := served.Entry(o.ModelServing, rev.Template, role), served.Entry(o.ModelServing, o.Update.Template, o.View.RequestRole)
+	own, newest := modelnames.Entry(o.ModelServing, rev.Template, role), modelnames.Entry(o.ModelServing, o.Update.Template, o.View.RequestRole)
 	declares := func(number int32) bool {
 		return own.DeclaresPort(func(p corev1.ContainerPort) bool { return p.ContainerPort == number })
 	}

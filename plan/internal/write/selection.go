@@ -11,8 +11,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -270,7 +270,7 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 		serving = names.EntryValue
 	}
 	selectionChanges := func() bool {
-		changesStandby := w.selection.standby[p] != p.Annotations[servers.AnnotationStandby]
+		changesStandby := w.selection.standby[p] != p.Annotations[podreport.AnnotationStandby]
 		return serving != p.Labels[names.LabelServing] || changesStandby || stays && counted != hasLabel(p, names.LabelCounted)
 	}
 	switch {
@@ -286,14 +286,14 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 // writeSelection updates a Pod to a copy of it with a value of names.LabelServing; "" for none.
 func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
 	delete(pod.Labels, names.LabelServing)
-	delete(pod.Annotations, servers.AnnotationStandby)
+	delete(pod.Annotations, podreport.AnnotationStandby)
 	switch standby := w.selection.standby[p]; {
 	case serving != "":
 		pod.Labels[names.LabelServing] = serving
 		delete(pod.Annotations, names.AnnotationServedUntil)
 	case standby != "":
 		// The Gateway can still send requests to this Pod, so the time limit of a drain does not start yet.
-		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, servers.AnnotationStandby, standby)
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, podreport.AnnotationStandby, standby)
 		delete(pod.Annotations, names.AnnotationServedUntil)
 	case getsRequests(p) && (isSelected(p) || w.o.Spec.GatewayRef != nil):
 		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationServedUntil, w.o.Clock.Now.UTC().Format(time.RFC3339))

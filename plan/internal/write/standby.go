@@ -6,7 +6,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
@@ -15,10 +15,10 @@ import (
 
 // A replica on a terminating node is kept unless it blocks something (../target/standby.go). If nothing evicts it, its responses
 // are interrupted when the machine stops. It therefore goes on standby while its replacement serves: its entry Pod loses the serving
-// label, as in any drain, and gets servers.AnnotationStandby. Every plan decides this again, so the replica receives requests again
+// label, as in any drain, and gets podreport.AnnotationStandby. Every plan decides this again, so the replica receives requests again
 // as soon as the taint is removed or the replacement fails.
 
-func isStandby(p *state.Pod) bool { return p.Annotations[servers.AnnotationStandby] != "" }
+func isStandby(p *state.Pod) bool { return p.Annotations[podreport.AnnotationStandby] != "" }
 
 // replacement pairs a unit's role replicas with those of the replacement replica (standIn) that waits to take over from it.
 type replacement struct{ original, standIn []*state.Replica }

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
-	"github.com/gangway-serving/gangway/plan/internal/avoid"
+	"github.com/gangway-serving/gangway/plan/internal/avoidnodes"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -279,8 +279,8 @@ func (w *writer) createPods(r *target.Replica) {
 		w.o.Join(w.g.Group, r, pod)
 		w.o.PlaceNearWeights(pod, r.Target())
 		w.o.Moves.AvoidNodes(pod, r)
-		avoid.Nodes(pod, w.o.NodesToAvoid(pod))
-		avoid.Exclude(pod, facts.SwapState(&w.o.View.Route).Excluded())
+		avoidnodes.Nodes(pod, w.o.NodesToAvoid(pod))
+		avoidnodes.Exclude(pod, facts.SwapState(&w.o.View.Route).Excluded())
 		setLabel(pod, names.LabelServing, w.servesAlone(r.Replica, r.Target()))
 		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
 		w.Creates++

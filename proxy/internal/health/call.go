@@ -11,8 +11,8 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
@@ -23,7 +23,7 @@ type Call struct {
 	// number is its place among the calls to the server. lastBeforeEnd is the number of the latest call when this call ended.
 	number, lastBeforeEnd uint64
 	// answer and client are set only for a request to a model.
-	answer *engine.Response
+	answer *responsewatch.Response
 	client string
 	// heard is the time from the creation of the Server until the call began, or last had output.
 	heard time.Duration
@@ -87,14 +87,14 @@ func (c *Call) ranks() []*Server {
 }
 
 // Expect says what a request to a model asks for.
-func (c *Call) Expect(asked *engine.Call, r *http.Request, ofPrefill bool) {
+func (c *Call) Expect(asked *responsewatch.Call, r *http.Request, ofPrefill bool) {
 	c.awaitsEngine, c.client = c.server.group.isModel && asked.AwaitsEngine(), asked.Client
 	c.hasStandIn = asked.HasFallback
 	c.waits.first = waitKindOf(asked, r, ofPrefill)
 }
 
 // Follow names the answer that shows whether the engine has had output.
-func (c *Call) Follow(answer *engine.Response) { c.answer = answer }
+func (c *Call) Follow(answer *responsewatch.Response) { c.answer = answer }
 
 // End ends the call. The caller holds the mutex.
 func (c *Call) End() {

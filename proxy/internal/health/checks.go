@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
 )
 
 // maxCheckBody is how much of the response to a check is read.
@@ -46,7 +46,7 @@ func (g *Group) StopChecks(last, next Checks) {
 				s.noteCheck(failsTokenCheck, s.tokenCheck.Result.IsFailure(), false)
 			}
 			s.stopChecks, s.failsPathCheck = nil, false
-			s.tokenCheck, s.owed = tokencheck.ResultWithStatus{}, nil
+			s.tokenCheck, s.owed = inferenceprobe.ResultWithStatus{}, nil
 			g.load.SetHung(s.port.Loads[s.rank], false)
 		}
 	}
@@ -69,7 +69,7 @@ func (g *Group) StartChecks(checks Checks) {
 			go s.checkPath(ctx, checks.Settings)
 		}
 		if checks.Settings.Generate {
-			s.tokenCheck, s.owed = tokencheck.ResultWithStatus{Result: tokencheck.Working}, map[*Call]time.Time{}
+			s.tokenCheck, s.owed = inferenceprobe.ResultWithStatus{Result: inferenceprobe.Working}, map[*Call]time.Time{}
 			go s.checkToken(ctx, checks.Settings)
 		}
 	}
@@ -143,25 +143,25 @@ func (s *Server) checkToken(ctx context.Context, settings balancing.HealthCheck)
 			}
 			s.noteCheck(failsTokenCheck, s.tokenCheck.Result.IsFailure(), verdict.Result.IsFailure())
 			s.tokenCheck = verdict
-			g.load.SetHung(p.Loads[s.rank], verdict.Result == tokencheck.Hung)
+			g.load.SetHung(p.Loads[s.rank], verdict.Result == inferenceprobe.Hung)
 		}
 		g.mu.Unlock()
 	}
 }
 
-func (s *Server) newTokenCheck(settings balancing.HealthCheck) *tokencheck.Check {
-	check := &tokencheck.Check{Settings: settings, Server: checkedServer{s}, Proven: &s.group.checkProven}
+func (s *Server) newTokenCheck(settings balancing.HealthCheck) *inferenceprobe.Check {
+	check := &inferenceprobe.Check{Settings: settings, Server: checkedServer{s}, Proven: &s.group.checkProven}
 	if p := s.port; len(p.servers) > 1 {
-		check.Rank = &tokencheck.Rank{Engine: p.Stated.Engine, Local: s.rank, Global: p.Stated.First + s.rank}
+		check.Rank = &inferenceprobe.Rank{Engine: p.Stated.Engine, Local: s.rank, Global: p.Stated.First + s.rank}
 	}
 	return check
 }
 
 // TokenChecks returns the verdicts of the check for one token, by address. An address with several ranks has their worst verdict.
-func (g *Group) TokenChecks(servers []*Server) map[string]tokencheck.ResultWithStatus {
+func (g *Group) TokenChecks(servers []*Server) map[string]inferenceprobe.ResultWithStatus {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	all := map[string]tokencheck.ResultWithStatus{}
+	all := map[string]inferenceprobe.ResultWithStatus{}
 	for _, s := range servers {
 		if s.tokenCheck.Result.IsWorseThan(all[s.port.Address].Result) {
 			all[s.port.Address] = s.tokenCheck
@@ -172,10 +172,10 @@ func (g *Group) TokenChecks(servers []*Server) map[string]tokencheck.ResultWithS
 
 // IgnoresRanks asks the engine of the server whether it ignores the rank that a request names.
 func (s *Server) IgnoresRanks(ctx context.Context, model string) bool {
-	return tokencheck.IgnoresRanks(ctx, checkedServer{s}, model, s.port.Stated.Count)
+	return inferenceprobe.IgnoresRanks(ctx, checkedServer{s}, model, s.port.Stated.Count)
 }
 
-// checkedServer implements tokencheck.Server.
+// checkedServer implements inferenceprobe.Server.
 type checkedServer struct{ *Server }
 
 func (s checkedServer) Send(r *http.Request) (*http.Response, error) { return s.port.Client.Send(r) }

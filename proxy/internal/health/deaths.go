@@ -8,7 +8,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 

@@ -21,7 +21,7 @@
 // of the servers. An ejection for the other two faults covers a whole Pod. Since a request can be to blame, a model's failure
 // before any output is at first only a doubt, which counts as a failure when another server has answered the same request.
 //
-// An avoided server still gets requests if no better server is left. Package picking decides that. But if all servers of a
+// An avoided server still gets requests if no better server is left. Package balancer decides that. But if all servers of a
 // model have faults, the model is down for each request that another model can take (outage.go).
 //
 // # Why have the keep-alives of this request stopped?
@@ -62,7 +62,7 @@
 //   - doubts.go decides whether the server or the request is to blame.
 //   - silence.go finds a frozen engine, and latency.go says which waits are unusual. watch.go finds it behind keep-alives.
 //   - stuck.go examines a server that has lost a worker.
-//   - checks.go runs the checks of a BackendLBPolicy. Package tokencheck has the check for one token.
+//   - checks.go runs the checks of a BackendLBPolicy. Package inferenceprobe has the check for one token.
 //   - deaths.go confirms deaths for the quarantine, and trials.go finds the servers for its trials.
 //
 // # The mutex

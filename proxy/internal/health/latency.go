@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
 // A healthy engine can be silent for 20 ms or for minutes, depending on the model, its hardware and the request. So the data
@@ -46,7 +46,7 @@ type waitKind struct {
 func classOf(n int64) uint8 { return uint8((bits.Len64(uint64(max(0, n))) + 1) / 2) }
 
 // waitKindOf returns the kind of a request's wait for its first output.
-func waitKindOf(call *engine.Call, r *http.Request, ofPrefill bool) waitKind {
+func waitKindOf(call *responsewatch.Call, r *http.Request, ofPrefill bool) waitKind {
 	kind := waitKind{size: classOf(r.ContentLength / smallBody)}
 	switch {
 	case call.Streams, call.MaxTokens == 1, ofPrefill:

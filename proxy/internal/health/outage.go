@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
 )
 
 // The last servers of a model are not ejected, since its requests have no better server. But a request with a fallback or a
@@ -41,7 +41,7 @@ func (s *Server) examine(settings WatchSettings) {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
 	s.isExamined = false
-	if found == tokencheck.Responds || found == tokencheck.Progresses {
+	if found == inferenceprobe.Responds || found == inferenceprobe.Progresses {
 		s.noteSignOfWork()
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/chance"
-	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/random"
 )
 
 // penaltyTime is how long failures count as open requests. A server that fails at once has no open requests, and would look idle.
@@ -22,7 +22,7 @@ const penaltyTime = 2 * time.Second
 type Group struct {
 	load    *load.Backend
 	isModel bool
-	// checkProven is shared by the checks for one token. See tokencheck.Check.Proven.
+	// checkProven is shared by the checks for one token. See inferenceprobe.Check.Proven.
 	checkProven atomic.Bool
 	// abortCalls counts the requests that have asked a server to abort other answers.
 	abortCalls atomic.Uint32
@@ -93,7 +93,7 @@ type Port struct {
 	Log *CallLog
 	// ReadySince is zero for servers without a slow start.
 	ReadySince time.Time
-	Seed       chance.Seed
+	Seed       random.Seed
 }
 
 // port is a Port with its servers. It does not change.
@@ -163,7 +163,7 @@ type Server struct {
 	// stopChecks is nil unless the server is checked.
 	stopChecks     func()
 	failsPathCheck bool
-	tokenCheck     tokencheck.ResultWithStatus
+	tokenCheck     inferenceprobe.ResultWithStatus
 	// owed has the start of each call without output. It is nil without the check for one token.
 	owed map[*Call]time.Time
 	// watch is nil unless the client of an open call gets keep-alives.

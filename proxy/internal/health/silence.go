@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
 // An engine can freeze while its API server accepts requests and stays Ready. Only its clients notice: they give up while it
@@ -51,7 +51,7 @@ func (c *Call) waitKind() waitKind {
 func (c *Call) RestartWait() { c.heard = time.Since(c.server.created) }
 
 // SilenceObserver returns a Call with which another goroutine can judge the server by its silence from now on. It counts as ended.
-func (c *Call) SilenceObserver(asked *engine.Call, r *http.Request, ofPrefill bool) Call {
+func (c *Call) SilenceObserver(asked *responsewatch.Call, r *http.Request, ofPrefill bool) Call {
 	return Call{
 		server: c.server, draining: c.draining, number: c.number, ended: true,
 		awaitsEngine: true, heard: time.Since(c.server.created), waits: waits{first: waitKindOf(asked, r, ofPrefill)},

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
 )
 
 // IsPortStuck examines all ranks at the address of the server, which has lost a worker. It reports whether some rank shows no
@@ -21,14 +21,14 @@ func (s *Server) IsPortStuck(timeout time.Duration) bool {
 	defer cancel()
 
 	began, ranks := time.Now(), s.port.servers
-	found := make([]tokencheck.Activity, len(ranks))
+	found := make([]inferenceprobe.Activity, len(ranks))
 	var examinations sync.WaitGroup
 	for i, rank := range ranks {
 		examinations.Go(func() { found[i] = rank.newTokenCheck(settings).Examine(ctx) })
 	}
 	examinations.Wait()
 	hasOutput := slices.ContainsFunc(ranks, func(rank *Server) bool { return checkedServer{rank}.HeardSince(began) })
-	return !hasOutput && (slices.Contains(found, tokencheck.Frozen) || slices.Contains(found, tokencheck.Unknown))
+	return !hasOutput && (slices.Contains(found, inferenceprobe.Frozen) || slices.Contains(found, inferenceprobe.Unknown))
 }
 
 // EjectPort ejects all ranks of a stuck port. New requests would otherwise wait there until the next examination has ended.

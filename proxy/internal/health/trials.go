@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 )
 
 // Package quarantine says which requests need a trial. This file finds the servers on which such a request may begin.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
@@ -44,7 +44,7 @@ type watch struct {
 	// stalls counts the examinations in a row that have found no work. Keep-alives stop while it is above 0.
 	stalls int
 	// check belongs to the examination. stop ends the examination, and is nil before the first.
-	check *tokencheck.Check
+	check *inferenceprobe.Check
 	stop  context.CancelFunc
 }
 
@@ -145,14 +145,14 @@ func (w *watch) look() {
 	}
 }
 
-func (w *watch) judge(found tokencheck.Activity) {
-	if found == tokencheck.Frozen || found == tokencheck.Unknown {
-		w.stall(found == tokencheck.Frozen)
+func (w *watch) judge(found inferenceprobe.Activity) {
+	if found == inferenceprobe.Frozen || found == inferenceprobe.Unknown {
+		w.stall(found == inferenceprobe.Frozen)
 		return
 	}
 	w.quietSince = time.Now()
 	w.server.noteSignOfWork()
-	if found == tokencheck.Progresses { // That explains why the calls wait.
+	if found == inferenceprobe.Progresses { // That explains why the calls wait.
 		for _, call := range w.calls {
 			call.keepAlives.NoteProgress()
 		}
@@ -178,7 +178,7 @@ func (w *watch) stall(isFrozen bool) {
 		call := w.calls[c]
 		canMove := hasSubstitute || c.hasStandIn
 		if call.end != nil && (canMove && !call.hasOutput || w.stalls >= lastExamination) {
-			call.end(engine.ErrFrozen)
+			call.end(responsewatch.ErrFrozen)
 		}
 	}
 }

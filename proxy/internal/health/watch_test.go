@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
@@ -74,7 +74,7 @@ func (m *model) expectAfter(wait time.Duration, c *keptCall, want string, ejecte
 	time.Sleep(wait)
 	synctest.Wait()
 	got := muted
-	if errors.Is(context.Cause(c.ctx), engine.ErrFrozen) {
+	if errors.Is(context.Cause(c.ctx), responsewatch.ErrFrozen) {
 		got = ended
 	} else if c.gate.IsOpen(c.silentSince) {
 		got = keptAlive

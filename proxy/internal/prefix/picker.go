@@ -20,7 +20,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 )
 
 const (

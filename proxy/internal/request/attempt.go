@@ -6,13 +6,13 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -31,13 +31,13 @@ type Attempt struct {
 	RespondForHost func() (*http.Response, error)
 
 	// Call is nil unless the request can run a model, and Pair unless that model has prefill and decode.
-	Call *engine.Call
-	Pair *pair.Request
+	Call *responsewatch.Call
+	Pair *prefilldecode.Request
 	// Weight is what the request counts for at a server.
 	load.Weight
 
 	// Affinity is what ties the request to a server, and Preferred are the addresses that an endpoint picker has named.
-	picking.Affinity
+	balancer.Affinity
 	Preferred []string
 	// SessionID is 0 unless the request continues a persistent session.
 	SessionID uint64
@@ -103,7 +103,7 @@ func (a *Attempt) beginLike(req *Request, earlier *Attempt, to *routing.Destinat
 	a.begin(req, to)
 	a.Decompress, a.Sequences, a.Name = earlier.Decompress, earlier.Sequences, earlier.Name
 	if c := earlier.Call; c != nil {
-		a.Call = &engine.Call{
+		a.Call = &responsewatch.Call{
 			Operation: c.Operation, Streams: c.Streams, Background: c.Background, MaxTokens: c.MaxTokens, HasAddedOption: c.HasAddedOption,
 			BuffersUntilOutput: c.BuffersUntilOutput, HasFallback: c.HasFallback, Client: c.Client, Quarantine: c.Quarantine,
 		}

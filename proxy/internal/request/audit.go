@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // ErrNotRecorded is for a request that the audit log cannot record, with auditLogOnFailure: Reject.
@@ -25,7 +25,7 @@ type Audit struct {
 // ReleaseBody frees the body once no backend can get it any more. The audit log has its last chance to read the prompt here.
 func (req *Request) ReleaseBody() {
 	if a := req.Audit; a != nil && a.IsRequired.Load() {
-		a.ReleaseBody(pool.OwnerOf(req.Attempt.Backend()))
+		a.ReleaseBody(fairshare.OwnerOf(req.Attempt.Backend()))
 	} else if a != nil {
 		a.Discard()
 	}

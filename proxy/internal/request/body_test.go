@@ -4,12 +4,12 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/middlewaretest"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
 )
 
 func TestEachVersionOfABodyIsScannedOnceAndReleased(t *testing.T) {
-	bed, r := linktest.New(t), linktest.Chat()
+	bed, r := middlewaretest.New(t), middlewaretest.Chat()
 	req := bed.Begin(r)
 	original, err := req.Body.Payload(r)
 	if err != nil {
@@ -40,8 +40,8 @@ func TestEachVersionOfABodyIsScannedOnceAndReleased(t *testing.T) {
 }
 
 func TestAnUnreadableBodyIsScannedOnce(t *testing.T) {
-	r := linktest.Post("/v1/completions", "no JSON")
-	req := linktest.New(t).Begin(r)
+	r := middlewaretest.Post("/v1/completions", "no JSON")
+	req := middlewaretest.New(t).Begin(r)
 	_, first := req.Body.Payload(r)
 	_, second := req.Body.Payload(r)
 	if !request.IsUnreadable(first) || !errors.Is(second, first) {

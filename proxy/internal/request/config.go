@@ -7,14 +7,14 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/proxy/internal/chance"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/internal/random"
 	"github.com/gangway-serving/gangway/proxy/internal/request/responseid"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -24,11 +24,11 @@ type Config struct {
 	Clusters map[string]*upstream.Cluster
 	// Latest returns the version that is in force now.
 	Latest func() *Config
-	Seed   chance.Seed
+	Seed   random.Seed
 	// ResponseKey seals the ids of stored responses. It can be nil.
 	ResponseKey *responseid.Key
 
-	// rules maps a *routing.Route to its *reach.Rules. It is filled on demand, because every change of an endpoint creates a new
+	// rules maps a *routing.Route to its *routerules.Rules. It is filled on demand, because every change of an endpoint creates a new
 	// Config, and a Gateway can have thousands of routes.
 	rules sync.Map
 }
@@ -47,7 +47,7 @@ func (c *Config) Filters(route *routing.Route, name string) []*routing.Filter {
 // Provider returns the settings of a cluster that is an AIService, or nil.
 func (c *Config) Provider(cluster string) *routing.Filter {
 	if settings := c.Table.Clusters[cluster]; settings != nil {
-		if f := c.Table.Filters[settings.Filter]; f != nil && f.Name == filter.Provider {
+		if f := c.Table.Filters[settings.Filter]; f != nil && f.Name == knownfilters.Provider {
 			return f
 		}
 	}
@@ -79,22 +79,22 @@ func (c *Config) HasReadyServer(cluster string) bool {
 }
 
 // Readiness returns how soon the model of a cluster can answer, by the latest endpoints and the health of its servers.
-func (c *Config) Readiness(name string) bymodel.Readiness {
+func (c *Config) Readiness(name string) modelrouting.Readiness {
 	latest, cluster := c.Latest(), c.Clusters[name]
 	if cluster != nil && latest != c {
 		cluster = latest.successorOf(cluster)
 	}
 	if cluster == nil {
-		return bymodel.Down
+		return modelrouting.Down
 	}
 	sleep := latest.Table.Clusters[cluster.Name()].ScaleToZero
 	switch isReady := latest.HasReadyServer(cluster.Name()) && !sleep.HoldsRequests; {
 	case isReady && cluster.Picker().HasHealthyServer() && !cluster.IsDown():
-		return bymodel.Serving
+		return modelrouting.Serving
 	case !isReady && sleep.Model != "":
-		return bymodel.ScaledToZero
+		return modelrouting.ScaledToZero
 	}
-	return bymodel.Down
+	return modelrouting.Down
 }
 
 // successorOf returns the present version of a cluster of an earlier Config, or nil. The name of a cluster has a port, so a model
@@ -139,7 +139,7 @@ func (c *Config) destination(f *routing.Forward, r *http.Request) *routing.Desti
 
 // Rules returns which paths and names of its model a route offers. They are decoded once for each Config and then shared, so the
 // caller must not modify them.
-func (c *Config) Rules(route *routing.Route) *reach.Rules {
+func (c *Config) Rules(route *routing.Route) *routerules.Rules {
 	if len(route.Filters) == 0 {
 		return &defaultRules
 	}
@@ -147,14 +147,14 @@ func (c *Config) Rules(route *routing.Route) *reach.Rules {
 	if !isCached {
 		rules, _ = c.rules.LoadOrStore(route, decodeRules(route))
 	}
-	return rules.(*reach.Rules)
+	return rules.(*routerules.Rules)
 }
 
-var defaultRules reach.Rules
+var defaultRules routerules.Rules
 
-func decodeRules(route *routing.Route) *reach.Rules {
+func decodeRules(route *routing.Route) *routerules.Rules {
 	for _, ref := range route.Filters {
-		if rules, ok := reach.Decode(ref.ID); ok {
+		if rules, ok := routerules.Decode(ref.ID); ok {
 			return &rules
 		}
 	}

@@ -3,7 +3,7 @@ package request_test
 import (
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -11,17 +11,17 @@ import (
 // Decoding allocates, so a lookup without allocations has not decoded anything.
 func TestRouteRulesAreDecodedOncePerConfig(t *testing.T) {
 	policy := routing.FilterRef{ID: "token-policy/TokenPolicy/team/keys"}
-	alias, unlisted := reach.Rules{Alias: "fast", Model: "meta/llama"}, reach.Rules{Unlisted: true}
+	alias, unlisted := routerules.Rules{Alias: "fast", Model: "meta/llama"}, routerules.Rules{Unlisted: true}
 	config := &request.Config{}
 	for name, c := range map[string]struct {
 		filters []routing.FilterRef
-		want    reach.Rules
+		want    routerules.Rules
 	}{
 		"no filters":    {},
 		"only a policy": {filters: []routing.FilterRef{policy}},
-		"an alias":      {[]routing.FilterRef{policy, {ID: reach.Filter + "/" + alias.Encode()}}, alias},
-		"unlisted path": {[]routing.FilterRef{{ID: reach.Filter + "/" + unlisted.Encode()}}, unlisted},
-		"invalid JSON":  {filters: []routing.FilterRef{{ID: reach.Filter + `/{"open":"/","weight":"x"}`}}},
+		"an alias":      {[]routing.FilterRef{policy, {ID: routerules.Filter + "/" + alias.Encode()}}, alias},
+		"unlisted path": {[]routing.FilterRef{{ID: routerules.Filter + "/" + unlisted.Encode()}}, unlisted},
+		"invalid JSON":  {filters: []routing.FilterRef{{ID: routerules.Filter + `/{"open":"/","weight":"x"}`}}},
 	} {
 		route := &routing.Route{Filters: c.filters}
 		if got := *config.Rules(route); got != c.want {

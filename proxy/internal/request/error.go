@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
@@ -188,7 +188,7 @@ func forClient(err error) *Error {
 		return e
 	}
 	_, routeTimedOut := errors.AsType[*routeTimeoutError](err)
-	_, engineTimedOut := errors.AsType[*engine.TimeoutError](err)
+	_, engineTimedOut := errors.AsType[*responsewatch.TimeoutError](err)
 	switch {
 	case routeTimedOut, engineTimedOut:
 		return ErrTimeout

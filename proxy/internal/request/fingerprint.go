@@ -4,8 +4,8 @@ import (
 	"hash/maphash"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 var fingerprintSeed = maphash.MakeSeed()

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
 // IDHeader has the ID of a request.
@@ -116,7 +116,7 @@ func (req *Request) Respond(r *http.Response) {
 	req.Log.Status = cmp.Or(req.Log.Status, r.StatusCode)
 	maps.Copy(r.Header, req.responseHeaders)
 	if req.Log.RespondingModel != "" {
-		r.Header[bymodel.RespondingModelHeader] = []string{req.Log.RespondingModel}
+		r.Header[modelrouting.RespondingModelHeader] = []string{req.Log.RespondingModel}
 	}
 	req.responseHeaders = nil // A stream would keep them for long.
 }
@@ -136,7 +136,7 @@ func (req *Request) CountedStatus() int {
 func (req *Request) ErrorType() string {
 	switch status := req.CountedStatus(); {
 	case status >= http.StatusBadRequest:
-		return engine.ErrorType(status)
+		return responsewatch.ErrorType(status)
 	case errors.Is(req.Err, ErrDisconnected):
 		return "499"
 	case req.Err != nil:

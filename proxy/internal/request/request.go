@@ -19,8 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request/responseid"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -97,7 +97,7 @@ type Listener interface {
 // PooledResources is what a request has of the pools of the data plane.
 type PooledResources interface {
 	// Assign makes them count for an owner. It returns an Error if a pool is full and that owner holds the most.
-	Assign(pool.Owner) error
+	Assign(fairshare.Owner) error
 }
 
 // Connection leads to the client.

@@ -7,14 +7,14 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/middlewaretest"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 func TestTheOperationFollowsRouteAndPath(t *testing.T) {
-	r := linktest.Post("/completions", "")
-	req := linktest.New(t, "prefix_rewrite: /v1/chat/").Begin(r)
+	r := middlewaretest.Post("/completions", "")
+	req := middlewaretest.New(t, "prefix_rewrite: /v1/chat/").Begin(r)
 	want := func(name string) {
 		t.Helper()
 		if got := req.Operation().Name; got != name {
@@ -22,7 +22,7 @@ func TestTheOperationFollowsRouteAndPath(t *testing.T) {
 		}
 	}
 	want("chat/completions")
-	req.SetRoute(linktest.New(t, "prefix_rewrite: /v1/").Route, r)
+	req.SetRoute(middlewaretest.New(t, "prefix_rewrite: /v1/").Route, r)
 	want("completions")
 	req.SetTarget(http.MethodPost, "/embeddings")
 	want("embeddings")
@@ -31,10 +31,10 @@ func TestTheOperationFollowsRouteAndPath(t *testing.T) {
 }
 
 func TestANewAttemptTakesNothingOfWhatHasHappened(t *testing.T) {
-	bed, reserve := linktest.New(t), &routing.Destination{Cluster: "AIService/team/reserve"}
+	bed, reserve := middlewaretest.New(t), &routing.Destination{Cluster: "AIService/team/reserve"}
 	bed.Table.Clusters[reserve.Cluster] = &routing.Cluster{Name: reserve.Cluster}
-	req := bed.Begin(linktest.Chat())
-	facts := engine.Call{Operation: *req.Operation(), Streams: true, Background: true, MaxTokens: 7, BuffersUntilOutput: true, Client: "search"}
+	req := bed.Begin(middlewaretest.Chat())
+	facts := responsewatch.Call{Operation: *req.Operation(), Streams: true, Background: true, MaxTokens: 7, BuffersUntilOutput: true, Client: "search"}
 	earlier := req.Attempt
 	earlier.Call, earlier.Decompress, earlier.Sequences = new(facts), true, 3
 	want := req.NewAttempt(earlier, reserve)

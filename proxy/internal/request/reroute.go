@@ -7,8 +7,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -37,7 +37,7 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 	req.atReroute = nil
 
 	req.Route, req.Usage, req.HasFallback, req.HasAlternativeBackend = to, nil, false, false
-	req.Log.Route, req.Log.Record = to.Name, pair.Record{}
+	req.Log.Route, req.Log.Record = to.Name, prefilldecode.Record{}
 	req.operation.isCurrent = false
 	req.Attempt = &Attempt{Decompress: attempt.Decompress}
 	req.Attempt.begin(req, req.Config.destination(to.Forward, r))

@@ -9,7 +9,7 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// This file has the answers of an engine in each API. Their events have the order and the fields of those in package recorded.
+// This file has the answers of an engine in each API. Their events have the order and the fields of those in package enginerecordings.
 
 // apiPath names an API.
 type apiPath string

@@ -18,10 +18,10 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/relay"
+	"github.com/gangway-serving/gangway/internal/wire/peerrelay"
 	"github.com/gangway-serving/gangway/proxy"
-	"github.com/gangway-serving/gangway/proxy/internal/chance"
-	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
+	"github.com/gangway-serving/gangway/proxy/internal/random"
+	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 )
 
 const (
@@ -55,7 +55,7 @@ func startControlPlane(t *testing.T, n *network, models []*model) *controlPlane 
 	}
 	server, l := grpc.NewServer(), n.listen(controlPlaneAddress)
 	exchange.Register(server, c.serve)
-	relay.Register(server, new(relayHub).serve)
+	peerrelay.Register(server, new(relayHub).serve)
 	go func() { _ = server.Serve(l) }()
 	t.Cleanup(server.Stop)
 	return c
@@ -147,9 +147,9 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 	if s.FollowsEjections {
 		options.Log = w.followEjections(pod % planes)
 	}
-	*twin.Of(&options) = twin.Settings{
+	*testhooks.Of(&options) = testhooks.Settings{
 		LacksRules: s.WithoutRules,
-		Seed:       chance.Seed(w.order.placeOf(planeName(pod))),
+		Seed:       random.Seed(w.order.placeOf(planeName(pod))),
 		BeforePick: func(r *http.Request, slotsAt uint64) {
 			w.order.pass(w.order.placeOf(r.Header.Get(numberHeader), r.ContentLength, slotsAt))
 		},

@@ -14,7 +14,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 // This file describes a life as manifests and commands.
@@ -193,7 +193,7 @@ func (s *setup) keysAndClients() (keys, clients string) {
 func (s *setup) fallbackManifests() []string {
 	metadata := "name: " + ownRoute
 	if s.Alias != "" {
-		metadata += fmt.Sprintf(", annotations: {%s: '%v'}", reach.AnnotationAliases, reach.Aliases{s.Alias: modelName})
+		metadata += fmt.Sprintf(", annotations: {%s: '%v'}", routerules.AnnotationAliases, routerules.Aliases{s.Alias: modelName})
 	}
 	return []string{
 		manifest("gangway.dev/v1alpha1", "AIService", "name: provider",

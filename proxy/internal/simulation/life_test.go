@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 )
 
 var (
@@ -28,7 +28,7 @@ type life struct {
 
 // TestLives prints the life with the fewest features that it finds for each kind of violation.
 func TestLives(t *testing.T) {
-	exceptions.Report(t)
+	invariantexceptions.Report(t)
 	hasFailed, count := map[string]bool{}, 0
 	for seed := range seedsFor(uint64(len(troubles)), 2*uint64(len(troubles)), soakOfLives) {
 		for _, l := range livesToRun(t, seed) {

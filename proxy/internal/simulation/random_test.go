@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/testing/exceptions"
+	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 )
 
 // busyTime is the part of a random scenario in which clients come and go, and engines freeze.
@@ -15,7 +15,7 @@ const busyTime = 30 * time.Second
 var bothPlanes = []int{0, 1}
 
 func TestRandomScenarios(t *testing.T) {
-	exceptions.Report(t)
+	invariantexceptions.Report(t)
 	for seed := range seedsFor(6, 24, soakOfScenarios) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			run(t, randomScenario(rand.New(rand.NewPCG(seed, 1))), seed)

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/relay"
+	"github.com/gangway-serving/gangway/internal/wire/peerrelay"
 )
 
 // inboxSize is more than the messages that a data plane gets in one step.
@@ -18,14 +18,14 @@ const relayDelay = 10 * time.Millisecond
 // relayHub passes the messages of each data plane on to the others, as the leader of the control plane does.
 type relayHub struct {
 	mu      sync.Mutex
-	inboxes []chan relay.Delivery
+	inboxes []chan peerrelay.Delivery
 }
 
-func (h *relayHub) serve(ctx context.Context, stream relay.Stream) error {
+func (h *relayHub) serve(ctx context.Context, stream peerrelay.Stream) error {
 	if _, err := stream.Receive(); err != nil { // The first message names the data plane.
 		return err
 	}
-	inbox := make(chan relay.Delivery, inboxSize)
+	inbox := make(chan peerrelay.Delivery, inboxSize)
 	h.mu.Lock()
 	h.inboxes = append(h.inboxes, inbox)
 	h.mu.Unlock()
@@ -50,20 +50,20 @@ func (h *relayHub) serve(ctx context.Context, stream relay.Stream) error {
 	}
 }
 
-func (h *relayHub) remove(inbox chan relay.Delivery) {
+func (h *relayHub) remove(inbox chan peerrelay.Delivery) {
 	h.mu.Lock()
-	h.inboxes = slices.DeleteFunc(h.inboxes, func(other chan relay.Delivery) bool { return other == inbox })
+	h.inboxes = slices.DeleteFunc(h.inboxes, func(other chan peerrelay.Delivery) bool { return other == inbox })
 	h.mu.Unlock()
 	h.deliver(nil, nil)
 }
 
 // deliver sends a message to all but its sender. Like the real relay, it drops what a data plane does not read.
-func (h *relayHub) deliver(message []byte, sender chan relay.Delivery) {
+func (h *relayHub) deliver(message []byte, sender chan peerrelay.Delivery) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, inbox := range h.inboxes {
 		if inbox != sender && len(inbox) < inboxSize {
-			inbox <- relay.Delivery{Peers: len(h.inboxes) - 1, Message: message}
+			inbox <- peerrelay.Delivery{Peers: len(h.inboxes) - 1, Message: message}
 		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
 const (
@@ -178,7 +178,7 @@ func (r *request) exchange() *result {
 		return failure(err)
 	}
 	result := r.readResponse(response, in)
-	r.told.header, r.told.trailer = response.Header.Get(bymodel.RespondingModelHeader), response.Trailer.Get(bymodel.RespondingModelHeader)
+	r.told.header, r.told.trailer = response.Header.Get(modelrouting.RespondingModelHeader), response.Trailer.Get(modelrouting.RespondingModelHeader)
 	return result
 }
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -72,12 +72,12 @@ func (m *model) addRoutes(s *ir.Snapshot) {
 	}
 	if m.Fallback {
 		m.addProvider(s)
-		addRoute(s, m.host(), newRoute(m.Team+"/"+providerName+"/0/0", m.providerBackend(), filters, providerName, reach.Rules{}))
+		addRoute(s, m.host(), newRoute(m.Team+"/"+providerName+"/0/0", m.providerBackend(), filters, providerName, routerules.Rules{}))
 	}
 	for _, f := range m.privatePolicy() {
 		s.Filters, filters = append(s.Filters, f), append(filters, ir.FilterRef{Name: f.Name, Policy: f.Policy})
 	}
-	var rules reach.Rules
+	var rules routerules.Rules
 	if m.Alias != "" {
 		rules.Alias, rules.Model = m.Alias, m.name()
 	}
@@ -88,7 +88,7 @@ func (m *model) addRoutes(s *ir.Snapshot) {
 	}
 	rule := m.Team + "/" + m.name() + "/0/"
 	if m.SharesHost {
-		addRoute(s, m.host(), newRoute(rule+"1", m.backendName(), filters, m.name(), reach.Rules{Fallback: m.FallsBackTo}))
+		addRoute(s, m.host(), newRoute(rule+"1", m.backendName(), filters, m.name(), routerules.Rules{Fallback: m.FallsBackTo}))
 	}
 	if m.Alias != "" || !m.SharesHost {
 		rules.SharesAlias, rules.Weight, rules.Fallback = m.SharesAlias, m.Weight, m.FallsBackTo
@@ -97,7 +97,7 @@ func (m *model) addRoutes(s *ir.Snapshot) {
 }
 
 // newRoute returns a route for the requests that ask for a name, or for all requests if askedFor is empty.
-func newRoute(name, backend string, filters []ir.FilterRef, askedFor string, rules reach.Rules) *ir.Route {
+func newRoute(name, backend string, filters []ir.FilterRef, askedFor string, rules routerules.Rules) *ir.Route {
 	route := &ir.Route{
 		Name:     name,
 		Match:    ir.Match{Path: ir.Value{Kind: ir.Prefix, Value: "/"}},
@@ -105,10 +105,10 @@ func newRoute(name, backend string, filters []ir.FilterRef, askedFor string, rul
 		Filters:  slices.Clone(filters),
 	}
 	if askedFor != "" {
-		route.Match.Headers = []ir.NamedValue{{Name: strings.ToLower(bymodel.Header), Value: ir.Value{Kind: ir.Exact, Value: askedFor}}}
+		route.Match.Headers = []ir.NamedValue{{Name: strings.ToLower(modelrouting.Header), Value: ir.Value{Kind: ir.Exact, Value: askedFor}}}
 	}
-	if rules != (reach.Rules{}) {
-		route.Filters = append(route.Filters, ir.FilterRef{Name: reach.Filter, Policy: rules.Encode(), Optional: true})
+	if rules != (routerules.Rules{}) {
+		route.Filters = append(route.Filters, ir.FilterRef{Name: routerules.Filter, Policy: rules.Encode(), Optional: true})
 	}
 	return route
 }

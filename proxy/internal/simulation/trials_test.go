@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 )
 
 // A list of prompts begins on two engines. During that trial, its other parts hold slots that no engine sees.

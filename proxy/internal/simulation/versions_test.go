@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
 // This file has the versions of a rollout: how their engines fail, and what the control plane and the manager make of that.
@@ -33,7 +33,7 @@ var engineError = defect{Status: http.StatusInternalServerError, InEvent: true}
 // hold is the verdict on the new version of a deployment.
 type hold struct {
 	// evidence is nil until there is enough. The rollout is held from heldSince on.
-	evidence  *contradiction.Evidence
+	evidence  *revisionerrors.Evidence
 	heldSince time.Duration
 	// isBlamed says that there has been any evidence.
 	isBlamed bool
@@ -50,18 +50,18 @@ func (e *engine) isNew() bool { return e.Rollout > 0 && e.created >= e.Rollout }
 func (d *deployment) oldEngines() []*engine { return slices.DeleteFunc(d.routed(), (*engine).isNew) }
 
 // judgeVersion is for each second. The evidence can be nil.
-func (d *deployment) judgeVersion(e *contradiction.Evidence, now time.Duration) {
+func (d *deployment) judgeVersion(e *revisionerrors.Evidence, now time.Duration) {
 	d.isBlamed = d.isBlamed || e != nil && e.New.Contradictions > 0
 	if d.evidence == nil && e.IsEnough() {
 		d.evidence, d.heldSince = e, now+verdictDelay
 	}
 }
 
-func (c *controlPlane) evidence(m *model) (sum *contradiction.Evidence) {
+func (c *controlPlane) evidence(m *model) (sum *revisionerrors.Evidence) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.leases {
-		sum = contradiction.Sum(comparisonKey, sum, p.Report[m.backendName()].Evidence)
+		sum = revisionerrors.Sum(comparisonKey, sum, p.Report[m.backendName()].Evidence)
 	}
 	return sum
 }

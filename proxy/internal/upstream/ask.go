@@ -4,7 +4,7 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 )
 
 // maxQuestions is how many calls of Ask can be open at the servers of one Cluster. Further calls wait.
@@ -27,7 +27,7 @@ func (c *Cluster) Ask(r *http.Request, maxBody int64) (*AskResponse, error) {
 		return nil, r.Context().Err()
 	}
 	i := c.picker.PickAny()
-	if i == picking.None {
+	if i == balancer.None {
 		return nil, ErrNoServer
 	}
 	response, err := c.servers[i].port.SendWithoutKey(r)

@@ -13,9 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer/prefixsync"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -31,7 +31,7 @@ func promptOfBody(t *testing.T, body string) *prefix.Prompt {
 
 // isCached reports whether the picture of the only server has a prompt, and leaves it so.
 func isCached(c *Cluster, p *prefix.Prompt) bool {
-	l, _ := c.pick(&Delivery{request: Request{Affinity: picking.Affinity{Prompt: p}}}, 0)
+	l, _ := c.pick(&Delivery{request: Request{Affinity: balancer.Affinity{Prompt: p}}}, 0)
 	defer l.release()
 	l.prompt.Failed(false)
 	return l.prompt.Uncached() < 2000
@@ -50,7 +50,7 @@ func TestAnEngineThatTakesAPromptIsAskedAboutItsCache(t *testing.T) {
 	}))
 	prompt := longPrompt(t, "first ")
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody)
-	response, err := new(Delivery).Send(c, Request{Affinity: picking.Affinity{Prompt: prompt}}, r)
+	response, err := new(Delivery).Send(c, Request{Affinity: balancer.Affinity{Prompt: prompt}}, r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,11 +65,11 @@ func TestTheCallsOfLostPeersEnd(t *testing.T) {
 	c, prompt := cluster(routing.Cluster{Model: true}, nil, numbered(1)...), longPrompt(t, "first ")
 	s := &c.servers[0]
 	c.picks.DescribeCache(s.Record, prefix.Engine{Tokens: 10_000})
-	c.metrics.Hear(peers.Notice{Cluster: "llm", Server: s.ID, ID: 2, Prompt: prompt, TellsEnd: true})
+	c.metrics.Hear(prefixsync.Notice{Cluster: "llm", Server: s.ID, ID: 2, Prompt: prompt, TellsEnd: true})
 	c.metrics.LosePeers()
 	wasCached := isCached(c, prompt)
 	for i := range 10 {
-		c.metrics.Hear(peers.Notice{Cluster: "llm", Server: s.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})
+		c.metrics.Hear(prefixsync.Notice{Cluster: "llm", Server: s.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})
 	}
 	if stays := isCached(c, prompt); !wasCached || stays {
 		t.Errorf("the prompt of a lost peer is cached: %t, and after other prompts have filled the cache: %t", wasCached, stays)
@@ -78,7 +78,7 @@ func TestTheCallsOfLostPeersEnd(t *testing.T) {
 
 func TestAServerThatRefusesConnectionsHasAnEmptyCache(t *testing.T) {
 	c, prompt := cluster(routing.Cluster{Model: true}, nil, routing.Server{Address: gangwaytesting.FreeAddress(t)}), longPrompt(t, "first ")
-	c.picker.Hear(peers.Notice{Server: c.servers[0].ID, ID: 2, Prompt: prompt})
+	c.picker.Hear(prefixsync.Notice{Server: c.servers[0].ID, ID: 2, Prompt: prompt})
 	if !isCached(c, prompt) {
 		t.Fatal("the prompt of a peer is not cached")
 	}
@@ -93,9 +93,9 @@ func TestAPromptThatAStreamRefusesIsNotCached(t *testing.T) {
 		w.Header().Set("Content-Type", "text/event-stream")
 		fmt.Fprint(w, `data: {"error":{"message":"The input is longer than the model's context length","type":"BadRequestError","code":400}}`+"\n\n")
 	}))
-	prompt, call := longPrompt(t, "first "), &engine.Call{Operation: inference.Of("POST", "/v1/chat/completions"), Streams: true}
+	prompt, call := longPrompt(t, "first "), &responsewatch.Call{Operation: inference.Of("POST", "/v1/chat/completions"), Streams: true}
 	r, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://llm/v1/chat/completions", nil) //nolint:gocritic // The transports take nil for no body.
-	response, err := new(Delivery).Send(c, Request{Call: call, Affinity: picking.Affinity{Prompt: prompt}}, r)
+	response, err := new(Delivery).Send(c, Request{Call: call, Affinity: balancer.Affinity{Prompt: prompt}}, r)
 	if err != nil {
 		t.Fatal(err)
 	}

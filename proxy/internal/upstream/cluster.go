@@ -13,11 +13,11 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -41,13 +41,13 @@ type Cluster struct {
 	// departed are the ports that have left the endpoints, and still had connections when this Cluster was made.
 	departed []*port
 	metrics  *Metrics
-	picker   *picking.Picker
+	picker   *balancer.Picker
 	// role is empty unless the model has prefill and decode. prefill is nil unless the role is decode.
 	role    string
 	prefill *Cluster
 	load    *load.Backend
 	// names is the same for both roles.
-	names *naming.Directory
+	names *modelrenames.Directory
 	*shared
 }
 
@@ -67,19 +67,19 @@ type shared struct {
 	// mu is the mutex of health and picks, so that a server is chosen and its call begins in one step.
 	mu     sync.Mutex
 	health *health.Group
-	picks  *picking.SharedState
+	picks  *balancer.SharedState
 	sizes  *waiting.Sizes
 }
 
 func newShared(settings *routing.Cluster, work *load.Backend) *shared {
 	s := &shared{connections: settings, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
-	s.health, s.picks, s.sizes = health.NewGroup(&s.mu, work, settings.Model), picking.NewSharedState(&s.mu, work), waiting.NewSizes(work)
+	s.health, s.picks, s.sizes = health.NewGroup(&s.mu, work, settings.Model), balancer.NewSharedState(&s.mu, work), waiting.NewSizes(work)
 	return s
 }
 
 // server is one server of a Cluster.
 type server struct {
-	picking.Server
+	balancer.Server
 	// port is shared by the ranks at the address, and by the versions of the Cluster.
 	port          *port
 	bootstrapPort int
@@ -215,10 +215,10 @@ func (c *Cluster) Model() bool { return c.settings.Model }
 func (c *Cluster) Load() *load.Backend { return c.load }
 
 // Picker returns what chooses among the servers.
-func (c *Cluster) Picker() *picking.Picker { return c.picker }
+func (c *Cluster) Picker() *balancer.Picker { return c.picker }
 
 // Names is nil unless the servers differ in their names.
-func (c *Cluster) Names() *naming.Directory { return c.names }
+func (c *Cluster) Names() *modelrenames.Directory { return c.names }
 
 // CanEjectSilent reports whether the Cluster is a model with another server to take the place of a silent server.
 func (c *Cluster) CanEjectSilent() bool { return c.Model() && len(c.servers) > 1 }
@@ -261,11 +261,11 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 	} else {
 		var addresses []server
 		for _, s := range cmp.Or(endpoints, &routing.Endpoints{}).Servers {
-			addresses = append(addresses, server{Server: picking.Server{Address: s.Address, Draining: s.Draining}})
+			addresses = append(addresses, server{Server: balancer.Server{Address: s.Address, Draining: s.Draining}})
 		}
 		c = newVersion(settings, "", addresses, last, m)
 	}
-	c.endpoints, c.names = endpoints, naming.OfBackend(&settings.Balancing, c.routed())
+	c.endpoints, c.names = endpoints, modelrenames.OfBackend(&settings.Balancing, c.routed())
 	if c.prefill != nil {
 		c.prefill.names = c.names
 		c.prefill.picker = c.prefill.newPicker()
@@ -276,9 +276,9 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 
 // addressesOfRole returns the servers of a role, without their ports and records.
 func addressesOfRole(all []balancing.Server, role string) (addresses []server) {
-	for i, pool := range picking.Pools(all) {
+	for i, pool := range balancer.Pools(all) {
 		if s := all[i]; s.Role == role {
-			addresses = append(addresses, server{Server: picking.Server{Address: s.Address, Draining: s.Draining, Pool: pool}, bootstrapPort: s.BootstrapPort})
+			addresses = append(addresses, server{Server: balancer.Server{Address: s.Address, Draining: s.Draining, Pool: pool}, bootstrapPort: s.BootstrapPort})
 		}
 	}
 	return addresses
@@ -324,10 +324,10 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 	return c
 }
 
-func (c *Cluster) newPicker() *picking.Picker {
-	config := picking.Config{
+func (c *Cluster) newPicker() *balancer.Picker {
+	config := balancer.Config{
 		Name: c.Name(), IsModel: c.Model(), Settings: &c.settings.Balancing, Names: c.names, Peers: c.metrics.Peers(),
-		Servers: make([]picking.Server, len(c.servers)), Seed: c.metrics.twin().Seed,
+		Servers: make([]balancer.Server, len(c.servers)), Seed: c.metrics.twin().Seed,
 	}
 	for i, s := range c.servers {
 		config.Servers[i] = s.Server

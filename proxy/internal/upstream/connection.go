@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"net"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 )
 
 // Connection is a connection to a server. Until it is closed, it counts as an open request.
@@ -52,7 +52,7 @@ func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int
 
 // deliveryFor returns the Delivery of a connection, of which only the address of the client is known.
 func deliveryFor(client string) *Delivery {
-	return &Delivery{request: Request{Affinity: picking.Affinity{Key: affinity.Hash(client)}}}
+	return &Delivery{request: Request{Affinity: balancer.Affinity{Key: affinity.Hash(client)}}}
 }
 
 // Session returns a socket for datagrams to a server.

@@ -7,11 +7,11 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // Delivery takes one request to the servers of a backend, and remembers those that have had it. So each further Send goes to
@@ -22,7 +22,7 @@ type Delivery struct {
 	request Request
 
 	// tried are the servers that are skipped, and triedPrefill the prefill servers that have failed the request.
-	tried, triedPrefill []*picking.Record
+	tried, triedPrefill []*balancer.Record
 	// count is how often the request was sent, and last the address of the server that got it last.
 	count int
 	last  string
@@ -105,7 +105,7 @@ func (d *Delivery) skipAllButPinned() {
 }
 
 // skip makes further servers of both roles count as tried, until restore is called.
-func (d *Delivery) skip(servers, prefill []*picking.Record) (restore func()) {
+func (d *Delivery) skip(servers, prefill []*balancer.Record) (restore func()) {
 	tried, triedPrefill := d.tried, d.triedPrefill
 	d.tried, d.triedPrefill = slices.Concat(tried, servers), slices.Concat(triedPrefill, prefill)
 	return func() { d.tried, d.triedPrefill = tried, triedPrefill }

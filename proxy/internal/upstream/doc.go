@@ -1,6 +1,6 @@
 // Package upstream answers the question: how does a request get to a server, and its answer back?
 //
-// It only sends. It asks package picking for a server, and reports what happens there to package health. Package waiting has
+// It only sends. It asks package balancer for a server, and reports what happens there to package health. Package waiting has
 // decided before that it is the request's turn, and package resend says whether a further server may get the request.
 //
 //   - cluster.go builds a Cluster for each version of a backend, and connects those packages. ports.go has its addresses.

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // result is what has come back from one server, or from one pair. It has a response or an error.
@@ -46,7 +46,7 @@ func endingOfError(err error) resend.Ending {
 	if isUnsent(err) && !errors.Is(err, http1.ErrStale) {
 		return resend.Unsent
 	}
-	if _, noToken := errors.AsType[*engine.TimeoutError](err); noToken {
+	if _, noToken := errors.AsType[*responsewatch.TimeoutError](err); noToken {
 		return resend.TimedOut
 	}
 	return resend.Broken

@@ -14,13 +14,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/contradiction"
+	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// This file counts what happens to requests during a rollout. Package contradiction draws the conclusions. A request counts only
+// This file counts what happens to requests during a rollout. Package revisionerrors draws the conclusions. A request counts only
 // if some server serves it, or if it fails with a server error on both versions. So invalid requests do not dilute the failure rates.
 
 // versionFailure is an error that a server returned instead of any output.
@@ -34,7 +34,7 @@ type versionFailure struct {
 
 // description contains the attributes of a request that the version comparison uses.
 type description struct {
-	contradiction.Request
+	revisionerrors.Request
 	// mayFetchURL says that the client could steer the outcome with a URL that fails only the first time.
 	mayFetchURL bool
 }
@@ -68,10 +68,10 @@ func (d *round) noteServerError(l *assignment) {
 		l.cluster.picker.NoteErrorOfNewServer(l.Record, time.Now())
 	}
 	hasFailedOnNew := slices.ContainsFunc(d.failures, func(f versionFailure) bool { return f.version == balancing.NewVersion })
-	if hasFailedOnNew && d.version == balancing.OldVersion && d.isFirst(engine.FailedAtBothVersions) {
+	if hasFailedOnNew && d.version == balancing.OldVersion && d.isFirst(responsewatch.FailedAtBothVersions) {
 		sample := d.countRequest(balancing.NewVersion)
 		sample.Old, sample.FailedOnBoth = d.countRequest(balancing.OldVersion).Old, 1
-		d.cluster.observe(&contradiction.Observation{Request: d.description().Request, Sample: sample})
+		d.cluster.observe(&revisionerrors.Observation{Request: d.description().Request, Sample: sample})
 	}
 }
 
@@ -113,14 +113,14 @@ func (d *round) compareAnswer(r result) {
 }
 
 // isFirst reports whether no other part or attempt of the request has noted a fact.
-func (d *round) isFirst(fact engine.Fact) bool { return d.request.Call.Note(fact) }
+func (d *round) isFirst(fact responsewatch.Fact) bool { return d.request.Call.Note(fact) }
 
 // countRequest returns a Sample with one request on a version, or an empty Sample if the request has already been counted there.
-func (d *round) countRequest(version balancing.Version) (sample contradiction.Sample) {
+func (d *round) countRequest(version balancing.Version) (sample revisionerrors.Sample) {
 	switch {
-	case version == balancing.NewVersion && d.isFirst(engine.MetNewVersion):
+	case version == balancing.NewVersion && d.isFirst(responsewatch.MetNewVersion):
 		sample.New.Requests = 1
-	case version == balancing.OldVersion && d.isFirst(engine.MetOldVersion):
+	case version == balancing.OldVersion && d.isFirst(responsewatch.MetOldVersion):
 		sample.Old.Requests = 1
 	}
 	return sample
@@ -128,39 +128,39 @@ func (d *round) countRequest(version balancing.Version) (sample contradiction.Sa
 
 // countSuccess credits the servers that have served the request, and turns its earlier failures into contradictions.
 func (d *round) countSuccess(l *assignment) {
-	d.cluster.observe(&contradiction.Observation{
+	d.cluster.observe(&revisionerrors.Observation{
 		Request: d.description().Request, Sample: d.countRequest(d.version),
-		Servers: d.newServers(d.serversOf(l)), OnServers: contradiction.Counts{Requests: 1},
+		Servers: d.newServers(d.serversOf(l)), OnServers: revisionerrors.Counts{Requests: 1},
 	})
 	for _, f := range d.failures {
 		switch {
-		case f.version == balancing.OldVersion && d.isFirst(engine.FailedAtOldVersion):
-			o := &contradiction.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
+		case f.version == balancing.OldVersion && d.isFirst(responsewatch.FailedAtOldVersion):
+			o := &revisionerrors.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
 			o.Old.Contradictions = 1
 			go d.cluster.observeUnlessCrashed(f, o)
-		case f.version == balancing.NewVersion && d.version == balancing.OldVersion && d.isFirst(engine.FailedAtNewVersion):
+		case f.version == balancing.NewVersion && d.version == balancing.OldVersion && d.isFirst(responsewatch.FailedAtNewVersion):
 			go d.cluster.observeUnlessCrashed(f, d.contradictionOfNew(f))
 		}
 	}
 }
 
-func (d *round) contradictionOfNew(f versionFailure) *contradiction.Observation {
-	o := &contradiction.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
+func (d *round) contradictionOfNew(f versionFailure) *revisionerrors.Observation {
+	o := &revisionerrors.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
 	o.New.Contradictions = 1
 	o.Status, o.ClientName, o.RequestID = f.status, asInAccessLog(o.Client), d.message.Header.Get(idHeader)
 	// A faulty GPU or node does not make an engine reject requests as invalid, so only server errors count against single servers.
 	if isServerError(f.status) {
-		o.Servers, o.OnServers = d.newServers(f.servers), contradiction.Counts{Requests: 1, Contradictions: 1}
+		o.Servers, o.OnServers = d.newServers(f.servers), revisionerrors.Counts{Requests: 1, Contradictions: 1}
 	}
 	return o
 }
 
-func (d *round) newServers(servers []*server) (ids []contradiction.ServerID) {
+func (d *round) newServers(servers []*server) (ids []revisionerrors.ServerID) {
 	for _, s := range servers {
 		if s.Version != balancing.NewVersion {
 			continue
 		}
-		role, id := d.cluster, contradiction.ServerID{Address: s.Address}
+		role, id := d.cluster, revisionerrors.ServerID{Address: s.Address}
 		if p := d.cluster.prefill; p != nil && slices.ContainsFunc(p.servers, func(other server) bool { return other.Record == s.Record }) {
 			role, id.Role = p, balancing.Prefill
 		}
@@ -185,14 +185,14 @@ func asInAccessLog(client string) string {
 
 // observeUnlessCrashed counts a failure unless one of its servers has crashed. An engine that crashes can fail all of its open
 // requests with a plain 500, and a decode engine returns 500 for each request whose KV cache was lost with its prefill engine.
-func (c *Cluster) observeUnlessCrashed(f versionFailure, o *contradiction.Observation) {
+func (c *Cluster) observeUnlessCrashed(f versionFailure, o *revisionerrors.Observation) {
 	hasCrashed := slices.ContainsFunc(f.servers, func(s *server) bool { return s.Health.HasCrashedSince(f.pickedAt) })
 	if !hasCrashed {
 		c.observe(o)
 	}
 }
 
-func (c *Cluster) observe(o *contradiction.Observation) {
+func (c *Cluster) observe(o *revisionerrors.Observation) {
 	o.Comparison = c.settings.Balancing.Versions.Comparison
 	c.load.Tally.Add(o, time.Now())
 }
@@ -206,7 +206,7 @@ func (d *round) description() *description {
 
 func (d *round) describe() *description {
 	call, p := d.request.Call, scanLoaded(d.message, d.content)
-	described := &description{Request: contradiction.Request{Client: call.Client, Kind: call.Name}, mayFetchURL: p == nil || p.HasURLs()}
+	described := &description{Request: revisionerrors.Request{Client: call.Client, Kind: call.Name}, mayFetchURL: p == nil || p.HasURLs()}
 	user := d.request.User
 	if p != nil {
 		described.Kind, user = kindOf(call.Name, p), cmp.Or(user, account.UserInBody(p))

@@ -4,13 +4,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer/prefixsync"
 )
 
-// index implements peers.Index for the current Clusters.
+// index implements prefixsync.Index for the current Clusters.
 type index struct{ *Metrics }
 
-func (x index) Servers() (servers []peers.Server) {
+func (x index) Servers() (servers []prefixsync.Server) {
 	clusters := *x.clusters.Load()
 	for _, name := range slices.Sorted(maps.Keys(clusters)) {
 		servers = append(servers, clusters[name].picker.IndexedServers()...)
@@ -18,14 +18,14 @@ func (x index) Servers() (servers []peers.Server) {
 	return servers
 }
 
-func (x index) Export(server peers.Server, number int) (peers.Segment, bool) {
+func (x index) Export(server prefixsync.Server, number int) (prefixsync.Segment, bool) {
 	if c := (*x.clusters.Load())[server.Cluster]; c != nil {
 		return c.picker.Export(server.ID, number)
 	}
-	return peers.Segment{}, false
+	return prefixsync.Segment{}, false
 }
 
-func (x index) Import(server peers.Server, segment peers.Segment) (prefixes int, _ error) {
+func (x index) Import(server prefixsync.Server, segment prefixsync.Segment) (prefixes int, _ error) {
 	if c := (*x.clusters.Load())[server.Cluster]; c != nil {
 		return c.picker.Import(server.ID, segment)
 	}

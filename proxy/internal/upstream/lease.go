@@ -8,16 +8,16 @@ import (
 	"syscall"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // assignment is one request or connection at a server. It passes what happens there on to the three records of the call: for load,
-// for health and for picking. It implements engine.Observer.
+// for health and for picking. It implements responsewatch.Observer.
 type assignment struct {
 	*server
 	cluster *Cluster
@@ -25,7 +25,7 @@ type assignment struct {
 	work    *load.Work
 	ownWork load.Work
 	call    health.Call
-	prompt  picking.SentPrompt
+	prompt  balancer.SentPrompt
 	// namedRank says that the data plane has told the engine which rank is to compute the request.
 	namedRank bool
 	// spreads says that the request has several sequences, and that the engine is left to spread them over its ranks.
@@ -35,14 +35,14 @@ type assignment struct {
 	// failure is the error that the server has reported, in an event or with its status, or nil.
 	failure *inference.Failure
 	// answer is set only for a request to a model.
-	answer *engine.Response
+	answer *responsewatch.Response
 	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
 	prefill *assignment
 	output  func()
 }
 
-func (l *assignment) target() picking.Target {
-	return picking.Target{Picker: l.cluster.picker, Server: l.Record, Work: l.work}
+func (l *assignment) target() balancer.Target {
+	return balancer.Target{Picker: l.cluster.picker, Server: l.Record, Work: l.work}
 }
 
 // release ends the lease. It can be called again.
@@ -107,7 +107,7 @@ func (l *assignment) noteDeathOfRank() (hasDied bool) {
 // noteError is for a call that has ended with an error. A broken body of the client, or an interruption by the data plane itself,
 // says nothing about the server.
 func (l *assignment) noteError(ctx context.Context, request *body.Body, err error) {
-	if request.Err() != nil || engine.Interrupted(ctx) != nil {
+	if request.Err() != nil || responsewatch.Interrupted(ctx) != nil {
 		return
 	}
 	if ctx.Err() == nil && isUnsent(err) {
@@ -128,10 +128,10 @@ func (l *assignment) noteRefusal(r *http.Response) *http.Response {
 	case l.call.HasVerdict():
 		return r
 	case r.StatusCode == http.StatusServiceUnavailable, r.StatusCode == http.StatusInternalServerError, r.StatusCode == http.StatusBadRequest:
-		text, r = engine.Refusal(r)
+		text, r = responsewatch.Refusal(r)
 	case r.StatusCode == http.StatusTooManyRequests:
 	case r.StatusCode >= http.StatusBadRequest && l.cluster.settings.Balancing.Versions != nil:
-		text, r = engine.Refusal(r)
+		text, r = responsewatch.Refusal(r)
 		l.failure = inference.ReadError(r.StatusCode, text)
 		return r
 	default:
@@ -179,7 +179,7 @@ func (b *responseBody) Read(p []byte) (int, error) {
 		l.prompt.Computed(l.target())
 	}
 	switch {
-	case err == nil, l.call.HasVerdict(), engine.Interrupted(b.ctx) != nil:
+	case err == nil, l.call.HasVerdict(), responsewatch.Interrupted(b.ctx) != nil:
 	case errors.Is(err, io.EOF):
 		l.call.Succeeded()
 	case b.ctx.Err() != nil: // A response that is too long for a time-out is no failure of the server.

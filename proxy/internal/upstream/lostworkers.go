@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
 // If the node of a worker is lost, the engine waits for that worker for minutes, while its API server keeps all requests open.
@@ -56,7 +56,7 @@ func (p *port) endRequestsIfStuck(pause time.Duration) {
 		isStuck := p.pool.IsInUse() && p.records[0].Health.IsPortStuck(pause)
 		if isStuck && hasLostWorker() {
 			p.records[0].Health.EjectPort()
-			p.pool.Abort(engine.ErrFrozen)
+			p.pool.Abort(responsewatch.ErrFrozen)
 		}
 		time.Sleep(pause)
 	}

@@ -9,10 +9,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer/prefixsync"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
-	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 )
 
 // Metrics are the metrics of all Clusters.
@@ -25,14 +25,14 @@ type Metrics struct {
 	// MinWatchPeriod replaces health.MinWatchPeriod in tests with a real clock.
 	MinWatchPeriod time.Duration
 	// TestHooks is zero outside of the simulation.
-	TestHooks twin.Settings
+	TestHooks testhooks.Settings
 	// Handoff copies the index of cached prefixes between proxy Pods.
-	Handoff *peers.Handoff
+	Handoff *prefixsync.Handoff
 
 	connectionFailures, resends prometheus.Counter
 	// clusters are the Clusters in force, including the Clusters of prefill.
 	clusters atomic.Pointer[map[string]*Cluster]
-	peers    *peers.Exchange
+	peers    *prefixsync.Exchange
 	load     load.Counts
 }
 
@@ -47,8 +47,8 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		resends:            counter("upstream_resends_total", "Number of requests resent because a server closed a reused keep-alive connection."),
 	}
 	m.clusters.Store(new(map[string]*Cluster))
-	m.peers = peers.NewExchange(m)
-	m.Handoff = peers.NewHandoff(m.peers, index{m}, registry)
+	m.peers = prefixsync.NewExchange(m)
+	m.Handoff = prefixsync.NewHandoff(m.peers, index{m}, registry)
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_peers", Help: "Number of other proxy Pods with which this Pod shares prefix cache information.",
 	}, func() float64 { return float64(m.peers.Peers()) })
@@ -67,7 +67,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 }
 
 // Peers returns the exchange of all Clusters with the other data planes. It is nil if the Metrics are.
-func (m *Metrics) Peers() *peers.Exchange {
+func (m *Metrics) Peers() *prefixsync.Exchange {
 	if m == nil {
 		return nil
 	}
@@ -83,9 +83,9 @@ func (m *Metrics) minWatchPeriod() time.Duration {
 }
 
 // twin is also for nil Metrics.
-func (m *Metrics) twin() twin.Settings {
+func (m *Metrics) twin() testhooks.Settings {
 	if m == nil {
-		return twin.Settings{}
+		return testhooks.Settings{}
 	}
 	return m.TestHooks
 }
@@ -98,14 +98,14 @@ func (m *Metrics) Load() *load.Counts {
 	return &m.load
 }
 
-// Hear implements peers.Listener.
-func (m *Metrics) Hear(n peers.Notice) {
+// Hear implements prefixsync.Listener.
+func (m *Metrics) Hear(n prefixsync.Notice) {
 	if c := (*m.clusters.Load())[n.Cluster]; c != nil {
 		c.picker.Hear(n)
 	}
 }
 
-// LosePeers implements peers.Listener.
+// LosePeers implements prefixsync.Listener.
 func (m *Metrics) LosePeers() {
 	for _, c := range *m.clusters.Load() {
 		c.picker.LosePeers()

@@ -6,12 +6,12 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// During a rollout, the servers of a model can differ in their names. Package naming has the rules, and this file renames a
+// During a rollout, the servers of a model can differ in their names. Package modelrenames has the rules, and this file renames a
 // request for its server.
 
 // ErrNoServerForName says that a Cluster has servers, but none for the model of a request.
@@ -38,7 +38,7 @@ func (d *Delivery) sendAs(name string, r *http.Request, content *body.Body, s *s
 		return d.sendOrResend(r, content, s, harmless)
 	}
 	r = r.Clone(r.Context())
-	naming.RenameOutsideBody(r, d.request.Name.Written, name)
+	modelrenames.RenameOutsideBody(r, d.request.Name.Written, name)
 	if data := renamedBody(r, content, d.request.Name.Written, name); data != nil {
 		content = body.ConcatAnyway(content.Budget(), data)
 		defer content.Close()

@@ -6,24 +6,24 @@ import (
 	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/dataparallel"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
-// pairCalls implements pair.Servers.
+// pairCalls implements prefilldecode.Servers.
 type pairCalls struct {
 	// delivery belongs to the goroutine of the request, which makes the call to decode.
 	delivery   *Delivery
 	cluster    *Cluster
-	request    *pair.Request
+	request    *prefilldecode.Request
 	span       *spans.Request
-	name       naming.Name
+	name       modelrenames.Name
 	keepAlives *keepalive.Gate
 	// refusedRank is what Delivery.refusedRank was when the calls began.
 	refusedRank *port
@@ -48,17 +48,17 @@ func newPairCalls(d *Delivery, r *http.Request, l *assignment) *pairCalls {
 }
 
 // detached returns the Delivery of a call that can outlive the request, and so must not use the Delivery of the request.
-func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Delivery {
-	request := Request{Call: call, Span: p.span, Pair: p.request, Affinity: picking.Affinity{Name: p.name}, Decompress: true}
+func (p *pairCalls) detached(c *Cluster, call *responsewatch.Call) *Delivery {
+	request := Request{Call: call, Span: p.span, Pair: p.request, Affinity: balancer.Affinity{Name: p.name}, Decompress: true}
 	return &Delivery{cluster: c, request: request, refusedRank: p.refusedRank}
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
-func (l *assignment) witness(call *engine.Call, r *http.Request) *assignment {
+func (l *assignment) witness(call *responsewatch.Call, r *http.Request) *assignment {
 	return &assignment{server: l.server, cluster: l.cluster, call: l.call.SilenceObserver(call, r, l.cluster.role == balancing.Prefill)}
 }
 
-func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response, error) {
+func (p *pairCalls) Prefill(call *responsewatch.Call, r *http.Request) (*http.Response, error) {
 	d := p.detached(p.cluster.prefill, call)
 	d.request.KeepAlives = p.keepAlives
 	return d.tryInRole(r, body.Of(r), p.prefill, true)
@@ -73,11 +73,11 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 	})
 }
 
-func (p *pairCalls) DecodeOnAnyServer(call *engine.Call, r *http.Request) (*http.Response, error) {
+func (p *pairCalls) DecodeOnAnyServer(call *responsewatch.Call, r *http.Request) (*http.Response, error) {
 	d := p.detached(p.cluster, call)
-	d.request.Rank = ranks.Unknown // Any rank can free the blocks, also of an engine that has just refused to be told a rank.
+	d.request.Rank = dataparallel.Unknown // Any rank can free the blocks, also of an engine that has just refused to be told a rank.
 	// The request's own decode server comes last, since it may have refused the request for lack of room.
-	l := p.cluster.pickPartner(d, p.prefill.Pool, []*picking.Record{p.decodeWitness.Load().Record})
+	l := p.cluster.pickPartner(d, p.prefill.Pool, []*balancer.Record{p.decodeWitness.Load().Record})
 	if l == nil {
 		l = p.cluster.pickPartner(d, p.prefill.Pool, nil)
 	}

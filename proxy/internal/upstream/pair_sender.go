@@ -5,11 +5,11 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // pairSender sends to a model with prefill and decode. A request goes to decode alone if it does not suit
@@ -56,7 +56,7 @@ func (s pairSender) tryPair(r *http.Request, l *assignment) result {
 	s.request.Decompress = true // The usage of prefill is written into the answer.
 	countBefore, triedBefore := s.count, len(s.tried)
 	calls := newPairCalls(s.Delivery, r, l)
-	sent := s.request.Pair.Send(r, pair.Pair{
+	sent := s.request.Pair.Send(r, prefilldecode.Pair{
 		Servers: calls, PrefillAddress: l.prefill.Address, BootstrapPort: l.prefill.bootstrapPort,
 		PrefillRank: l.prefill.Rank, PrefillRanks: len(l.prefill.port.records),
 		FirstToken: s.cluster.settings.Balancing.Timeouts.FirstToken,

@@ -13,9 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -32,7 +32,7 @@ func paired(protocol string, last *Cluster, names ...string) *Cluster {
 	return cluster(routing.Cluster{Model: true, Balancing: balancing.Settings{PrefillDecode: roles}}, last)
 }
 
-var pairSeries = pair.NewMetrics(promauto.With(nil)).Series("llm", "llm")
+var pairSeries = prefilldecode.NewMetrics(promauto.With(nil)).Series("llm", "llm")
 
 // chatFor returns the Delivery of a chat.
 func chatFor(t testing.TB, c *Cluster, text []byte) *Delivery {
@@ -41,9 +41,9 @@ func chatFor(t testing.TB, c *Cluster, text []byte) *Delivery {
 	if err != nil {
 		t.Fatal(err)
 	}
-	call, a := &engine.Call{Operation: inference.Of(http.MethodPost, "/v1/chat/completions")}, &Delivery{cluster: c}
+	call, a := &responsewatch.Call{Operation: inference.Of(http.MethodPost, "/v1/chat/completions")}, &Delivery{cluster: c}
 	r := (&http.Request{Body: body.New(http.NoBody, 0, &body.Budget{})}).WithContext(t.Context())
-	a.request.Pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p)
+	a.request.Pair, err = (prefilldecode.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p)
 	if err != nil {
 		t.Fatal(err)
 	}

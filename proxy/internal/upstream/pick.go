@@ -5,13 +5,13 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
 )
 
-// pickRequest returns what package picking needs to know. first is the ID of a server that goes before its equals, or 0.
-func (d *Delivery) pickRequest(first uint64) picking.Request {
-	return picking.Request{
+// pickRequest returns what package balancer needs to know. first is the ID of a server that goes before its equals, or 0.
+func (d *Delivery) pickRequest(first uint64) balancer.Request {
+	return balancer.Request{
 		Affinity: &d.request.Affinity, Preferred: d.request.Preferred, First: first,
 		Tried: d.tried, TriedPrefill: d.triedPrefill, AvoidsFailing: len(d.doubts) > 0, IsPart: d.standing().IsPart,
 		SlotsAt: d.request.Ticket.Server(), Work: d.request.Ticket.Work(),
@@ -27,7 +27,7 @@ func (c *Cluster) pick(d *Delivery, first uint64) (*assignment, error) {
 		return nil, ErrOverloaded
 	}
 	i := c.picker.Pick(&request, now)
-	if i == picking.None {
+	if i == balancer.None {
 		return nil, c.noServerFor(d)
 	}
 	l := c.lease(i, d, now)
@@ -50,7 +50,7 @@ func (c *Cluster) pickPair(d *Delivery, first uint64) (*assignment, error) {
 	c.prefill.mu.Lock()
 	defer c.prefill.mu.Unlock()
 	prefill, decode := c.picker.PickPair(&request, d.request.Pair.NeedsPair(), now)
-	if prefill == picking.None {
+	if prefill == balancer.None {
 		return nil, c.noServerFor(d)
 	}
 	ofPrefill := c.prefill.lease(prefill, d, now)
@@ -63,12 +63,12 @@ func (c *Cluster) pickPair(d *Delivery, first uint64) (*assignment, error) {
 }
 
 // pickPartner leases a decode server of a pool, or returns nil. No limit applies, because nothing may wait between the two calls.
-func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*picking.Record) *assignment {
+func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*balancer.Record) *assignment {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	i := c.picker.PickInPool(&d.request.Affinity, pool, tried, now)
-	if i == picking.None {
+	if i == balancer.None {
 		return nil
 	}
 	l := c.lease(i, d, now)
@@ -112,12 +112,12 @@ func (l *assignment) beginPrompt(d *Delivery, now time.Time) {
 		}
 		return
 	}
-	output := picking.WithResponse
+	output := balancer.WithResponse
 	switch call := d.request.Call; {
 	case l.cluster.role == balancing.Prefill, call != nil && call.Streams:
-		output = picking.AfterPrompt
+		output = balancer.AfterPrompt
 	case call != nil && call.Background:
-		output = picking.BeforePrompt
+		output = balancer.BeforePrompt
 	}
 	l.prompt.Begin(l.target(), d.request.Prompt, output, now)
 	d.prompted = l

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 // Each data-parallel rank has a cache and a queue of its own, so each rank is a server: with its prefixes, its slots and its check
@@ -29,7 +29,7 @@ type port struct {
 	pool    *http1.Pool
 	log     *health.CallLog
 	// records, loads and ranks have an element for each rank, or one element for all ranks together.
-	records []*picking.Record
+	records []*balancer.Record
 	loads   []*load.Server
 	ranks   []rankState
 	// ignoresRanks says that the engine has ignored or refused the rank of a request. The next version has one server for the port.
@@ -146,7 +146,7 @@ func (all *ports) at(address string) *port {
 	}
 	seed := c.metrics.twin().Seed
 	healths := c.health.NewServers(health.Port{Address: address, Client: p, Stated: stated, Loads: p.loads, Log: p.log, ReadySince: all.readySince, Seed: seed})
-	p.records = picking.NewRecords(picking.Port{Address: address, Stated: stated, Engine: p, Loads: p.loads, Health: healths, Seed: seed})
+	p.records = balancer.NewRecords(balancer.Port{Address: address, Stated: stated, Engine: p, Loads: p.loads, Health: healths, Seed: seed})
 	all.byAddress[address] = p
 	return p
 }
@@ -174,7 +174,7 @@ func unrouted(checked *balancing.Checked, role string, routed []server) (address
 	isRouted := addressesOf(routed)
 	for _, s := range checked.Servers {
 		if s.Role == role && !isRouted[s.Address] {
-			addresses = append(addresses, server{Server: picking.Server{Address: s.Address}})
+			addresses = append(addresses, server{Server: balancer.Server{Address: s.Address}})
 		}
 	}
 	return addresses

@@ -7,8 +7,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/simulation/prompts"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -22,7 +22,7 @@ func TestTheReceiptOfABackgroundJobShowsNoSpeed(t *testing.T) {
 	}
 	for _, background := range []bool{false, true} {
 		withModel(t, 2, func(c *Cluster) {
-			l, _ := c.pick(&Delivery{request: Request{Affinity: picking.Affinity{Prompt: prefix.Of(&chat, nil, body)}, Call: &engine.Call{Background: background}}}, 0)
+			l, _ := c.pick(&Delivery{request: Request{Affinity: balancer.Affinity{Prompt: prefix.Of(&chat, nil, body)}, Call: &responsewatch.Call{Background: background}}}, 0)
 			time.Sleep(time.Millisecond)
 			l.Worked()
 			l.release()
@@ -49,7 +49,7 @@ func BenchmarkPick(b *testing.B) {
 			c := cluster(routing.Cluster{Model: true}, nil, numbered(servers)...)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
-				l, _ := c.pick(&Delivery{request: Request{Affinity: picking.Affinity{Prompt: prefix.Of(chat, nil, bodies[i%len(bodies)])}}}, 0)
+				l, _ := c.pick(&Delivery{request: Request{Affinity: balancer.Affinity{Prompt: prefix.Of(chat, nil, bodies[i%len(bodies)])}}}, 0)
 				l.Worked()
 				l.release()
 			}

@@ -4,11 +4,11 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // This file asks the quarantine before each server gets a request, and tells it of failures. Package health has the rules.
@@ -56,7 +56,7 @@ func (d *round) leaseApart(first uint64) (*assignment, error) {
 	barred, barredPrefill := d.barredIn(d.cluster), d.barredIn(d.cluster.prefill)
 	// A part that left its slot would overfill another server, although nothing has failed.
 	keepsSlot := d.count == 0 && d.standing().IsPart
-	if keepsSlot && slices.ContainsFunc(barred, func(s *picking.Record) bool { return s.ID == d.request.Ticket.Server() }) {
+	if keepsSlot && slices.ContainsFunc(barred, func(s *balancer.Record) bool { return s.ID == d.request.Ticket.Server() }) {
 		return nil, errBarred
 	}
 	// If the trial has only new servers, a second try waits for an old server. After a further failure, the request gets no more tries.
@@ -75,7 +75,7 @@ func (d *round) leaseApart(first uint64) (*assignment, error) {
 }
 
 // barredIn returns the servers of a role from which a trial keeps the request. The Cluster can be nil.
-func (d *round) barredIn(c *Cluster) (barred []*picking.Record) {
+func (d *round) barredIn(c *Cluster) (barred []*balancer.Record) {
 	if c == nil {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (d *round) reportToQuarantine(r result, e resend.Ending) {
 }
 
 // reportAbandoned is for a call that nobody waits for any more. The Call can be nil.
-func reportAbandoned(call *engine.Call, r result) {
+func reportAbandoned(call *responsewatch.Call, r result) {
 	if call != nil && call.Quarantine.IsPartOfFailedList() {
 		call.Quarantine.Abandoned(r.asFailures(quarantine.Failure{}, &call.Quarantine)...)
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/dataparallel"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
@@ -40,7 +40,7 @@ func (d *Delivery) namesRank(s *server, r *http.Request) bool {
 	}
 	runsModel := d.request.Call != nil && d.request.Call.Work != inference.NoWork
 	// The copy for a mirror has passed no link.
-	return runsModel && !d.request.Rank.Made && !ranks.InHeader(r.Header).Made
+	return runsModel && !d.request.Rank.Made && !dataparallel.InHeader(r.Header).Made
 }
 
 // sendToRank is sendUnderOwnName with the rank of the lease's server.
@@ -53,7 +53,7 @@ func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *assignment
 	r = copyWithHeader(r, balancing.RankHeader, strconv.Itoa(s.Rank))
 	if s.port.Engine == balancing.SGLang && d.request.Call.Name == "generate" {
 		if p := scanLoaded(r, content); p != nil && !p.Form && !p.Has(payload.RoutedDPRank) {
-			data := slices.Concat(ranks.WithField(p, s.Rank)...)
+			data := slices.Concat(dataparallel.WithField(p, s.Rank)...)
 			content = body.ConcatAnyway(content.Budget(), data)
 			defer content.Close()
 			r.Body, r.ContentLength = content, int64(len(data))
@@ -85,7 +85,7 @@ func (d *round) isRefusal(r result) bool {
 func (d *round) sendAgainWithoutRank(r result) uint64 {
 	_ = r.response.Body.Close() // Nobody reads it.
 	d.refusedRank = r.lease.port
-	d.tried = slices.DeleteFunc(d.tried, func(s *picking.Record) bool { return s == r.lease.Record })
+	d.tried = slices.DeleteFunc(d.tried, func(s *balancer.Record) bool { return s == r.lease.Record })
 	return r.lease.ID
 }
 

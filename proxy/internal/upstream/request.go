@@ -4,12 +4,12 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
@@ -18,9 +18,9 @@ type Request struct {
 	// Operation is what the request asks of a model. It decides whether a second server may get the request.
 	Operation *inference.Operation
 	// Call lets the Delivery follow the answer of an engine, and tells the caller how that has ended.
-	Call *engine.Call
+	Call *responsewatch.Call
 	// Pair is the plan for a model with prefill and decode.
-	Pair *pair.Request
+	Pair *prefilldecode.Request
 	// Weight is what the request counts for at a server.
 	Weight load.Weight
 
@@ -28,7 +28,7 @@ type Request struct {
 	// Send has returned a stream that has not begun.
 	Ticket *queue.Ticket
 	// Affinity chooses the server if no queue has, and each further server.
-	picking.Affinity
+	balancer.Affinity
 	// SessionID identifies the persistent session, and User the authenticated user. A rollout uses them to tell conversations apart.
 	SessionID uint64
 	User      string

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
 // vLLM 0.10 makes X-Request-Id the ID of a request in its engine. It refuses an ID that is in use, and with prefill and decode it
@@ -34,7 +34,7 @@ func (d *Delivery) withUniqueID(r *http.Request) *http.Request {
 	if id == "" {
 		return r
 	}
-	return copyWithHeader(r, idHeader, engine.UniqueID(id[:min(len(id), maxIDPrefix)]))
+	return copyWithHeader(r, idHeader, responsewatch.UniqueID(id[:min(len(id), maxIDPrefix)]))
 }
 
 // withResendID returns the request for a server that has closed the connection, and may still run the first copy.

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // This file handles two peculiarities of the Responses API. The body decides whether a request can be retried, and engines open
@@ -31,7 +31,7 @@ func (d *round) noteEffects(e resend.Ending) {
 	}
 }
 
-// endingOf is result.ending, but it also recognizes a stream that failed before any output and still has status 200. Package engine
+// endingOf is result.ending, but it also recognizes a stream that failed before any output and still has status 200. Package responsewatch
 // keeps that status for a response.failed event that might report an invalid request. If no other server takes the request, the
 // client gets the stream unchanged.
 func (d *round) endingOf(r result) resend.Ending {

@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // round is one Send of a Delivery. It goes from server to server, until a server answers or the rules allow no further server.

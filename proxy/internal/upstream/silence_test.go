@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -21,13 +21,13 @@ func withModel(t *testing.T, servers int, test func(*Cluster)) {
 
 // awaitFirstToken lets a stream wait for its first token for a second.
 func awaitFirstToken(l *assignment) {
-	l.call.Expect(&engine.Call{Operation: inference.Of(http.MethodPost, "/v1/completions"), Streams: true}, &http.Request{}, false)
+	l.call.Expect(&responsewatch.Call{Operation: inference.Of(http.MethodPost, "/v1/completions"), Streams: true}, &http.Request{}, false)
 	time.Sleep(time.Second)
 }
 
 func TestNothingLeadsToASilentServer(t *testing.T) {
 	for name, request := range map[string]Request{
-		"a session":          {Affinity: picking.Affinity{Session: affinity.Hash("0")}},
+		"a session":          {Affinity: balancer.Affinity{Session: affinity.Hash("0")}},
 		"an endpoint picker": {Preferred: []string{"0"}},
 	} {
 		withModel(t, 2, func(c *Cluster) {

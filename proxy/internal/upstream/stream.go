@@ -8,10 +8,10 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
 // stream is the body of an answer whose server can still fail.
@@ -21,7 +21,7 @@ import (
 type stream struct {
 	io.ReadCloser
 	ctx   context.Context
-	call  *engine.Call
+	call  *responsewatch.Call
 	lease *assignment
 	// pending is nil unless the request can still move. It has its own reader of the body then.
 	pending *round
@@ -103,17 +103,17 @@ func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 	if err == nil && r.StatusCode/100 == 2 && sse.Is(r.Header) {
 		return r.Body
 	}
-	failure := &inference.Failure{Status: http.StatusBadGateway, Code: "no_event", Message: engine.ErrNoEvent.Error()}
+	failure := &inference.Failure{Status: http.StatusBadGateway, Code: "no_event", Message: responsewatch.ErrNoEvent.Error()}
 	if err == nil {
 		var text string
-		text, r = engine.Refusal(r)
+		text, r = responsewatch.Refusal(r)
 		_ = r.Body.Close() // Nobody reads the rest.
 		if r.StatusCode >= http.StatusBadRequest {
 			failure = inference.ReadError(r.StatusCode, text)
 		}
 	}
 	s.call.Failure = failure
-	return failedStream{&engine.StreamError{Failure: *failure}}
+	return failedStream{&responsewatch.StreamError{Failure: *failure}}
 }
 
 // failedStream is a body that has nothing but an error.
@@ -131,7 +131,7 @@ func (s *stream) end(err error) {
 		reportAbandoned(s.call, result{lease: s.lease})
 	case failure != nil && !failure.ByClient() && !failure.Full():
 		s.reportToQuarantine(failure.EngineEnded() || s.lease.reported == resend.Dead)
-	case s.call.AbortStatus() == engine.AbortedByServer:
+	case s.call.AbortStatus() == responsewatch.AbortedByServer:
 		s.reportToQuarantine(false)
 	case s.call.FailureStatus() != 0:
 	case errors.Is(err, io.EOF):

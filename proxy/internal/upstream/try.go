@@ -6,10 +6,10 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // try sends a request to the server of a lease, and marks that server as tried. The lease ends with the response or
@@ -33,7 +33,7 @@ func (d *Delivery) try(r *http.Request, content *body.Body, l *assignment, harml
 
 	response, err := d.sendToRank(r, content, l, harmless)
 	if err == nil && d.needsPlain(response) {
-		engine.Decompress(response)
+		responsewatch.Decompress(response)
 	}
 	if l.answer != nil {
 		response, err = l.answer.Follow(response, err, c.Model())

@@ -6,9 +6,9 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
 // During a rollout, a request that fails on a new server is retried on an old server. This file steers that retry, and
@@ -73,7 +73,7 @@ func (d *round) leaseSampleOrNext(first uint64) (*assignment, error) {
 }
 
 // drawSample returns the new server that should get the request, or nil if the balancer should choose.
-func (d *round) drawSample(picker *picking.Picker, now time.Time) *picking.Record {
+func (d *round) drawSample(picker *balancer.Picker, now time.Time) *balancer.Record {
 	tally := &d.cluster.load.Tally
 	if sample := picker.DrawAvoidedNewServer(now); sample != nil || !tally.HasRetests() {
 		return sample
@@ -91,7 +91,7 @@ func (d *round) drawSample(picker *picking.Picker, now time.Time) *picking.Recor
 }
 
 // allBut returns the Cluster's other servers, or nil if the server is not one of them. The Cluster can be nil.
-func (c *Cluster) allBut(kept *picking.Record) (others []*picking.Record) {
+func (c *Cluster) allBut(kept *balancer.Record) (others []*balancer.Record) {
 	if c == nil || !slices.ContainsFunc(c.servers, func(s server) bool { return s.Record == kept }) {
 		return nil
 	}
@@ -118,7 +118,7 @@ func (d *round) hasOldServer() bool {
 }
 
 // allButOld returns the servers of new and failed versions. The Cluster can be nil.
-func (c *Cluster) allButOld() (records []*picking.Record) {
+func (c *Cluster) allButOld() (records []*balancer.Record) {
 	for i := 0; c != nil && i < len(c.servers); i++ {
 		if c.servers[i].Version != balancing.OldVersion {
 			records = append(records, c.servers[i].Record)

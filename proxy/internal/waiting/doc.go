@@ -19,28 +19,28 @@
 //   - The slot is in the reserve, and the request's priority has no right to the reserve (queue/vacancy.go).
 //   - The server has fewer slots than its flag says, because its cache is full, or because it has a limit that Gangway cannot
 //     read (sizing/estimate.go).
-//   - The server is avoided, or draining beside servers that stay (picking/queued.go). While it awaits its probe, it has one slot.
+//   - The server is avoided, or draining beside servers that stay (balancer/queued.go). While it awaits its probe, it has one slot.
 //   - Retries have overfilled another server, and as many slots stay empty elsewhere (queue/vacancy.go).
 //   - The request has more sequences than the server has free slots. Or the server keeps its slots for such a request, which
 //     has had its turn (queue/vacancy.go).
 //   - The next part of a list with a higher priority is expected at once (queue/parts.go).
 //   - The server does not know the name of the request's model, as during a rollout (queue/names.go).
-//   - A session, a stored response, a hash key or a chosen rank ties the request to another server (picking/queued.go).
+//   - A session, a stored response, a hash key or a chosen rank ties the request to another server (balancer/queued.go).
 //   - Another server has the prompt in its cache, which is worth a wait in proportion to the prompt. Beside an empty server, that
 //     wait takes at most 1.5 seconds (queue/placement.go).
 //   - The model has just woken, and its servers are not yet known to stay (queue/queue.go).
 //
-// A request can also wait for reasons that are unrelated to slots. It can wait for its client's token quota (package clients/quota),
+// A request can also wait for reasons that are unrelated to slots. It can wait for its client's token quota (package clients/ratelimit),
 // or so that short prompts can go first (queue/shortfirst.go). A suspect request or a part of a new list can wait for a quarantine
-// trial, and keeps its slot meanwhile (package health/quarantine).
+// trial, and keeps its slot meanwhile (package quarantine).
 //
 // # Where to look
 //
 //   - Package queue has the order of the requests, and gives them their slots. It knows the servers only through queue.Servers.
-//   - sizes.go gives each server its slots and its window, which package sizing finds.
+//   - sizes.go gives each server its slots and its window, which package concurrency finds.
 //   - Package load has the record of each piece of work. The sums of these records say which slots are taken, and which
 //     prompts are in a window. load/backlog.go divides the windows among the data planes.
-//   - Package hold tracks the demand for models that scale to zero.
+//   - Package coldstart tracks the demand for models that scale to zero.
 //
-// The queue calls package picking only to find usable servers, measure the uncached part of a prompt, and select a server.
+// The queue calls package balancer only to find usable servers, measure the uncached part of a prompt, and select a server.
 package waiting

@@ -5,11 +5,11 @@ import (
 	"sync"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/load/concurrency"
 )
 
-// Sizes gives the servers of a backend their slots and windows. It runs package sizing for each port, and writes the results to package load,
+// Sizes gives the servers of a backend their slots and windows. It runs package concurrency for each port, and writes the results to package load,
 // where the queue and the autoscaler read them. It outlives changes of the servers.
 type Sizes struct {
 	load *load.Backend
@@ -17,19 +17,19 @@ type Sizes struct {
 	// mu guards the rest. It is taken before the mutex of load.
 	mu sync.Mutex
 	// siblings has the sizes that new servers begin with.
-	siblings sizing.Siblings
-	watches  map[sizing.Sender]*watch
+	siblings concurrency.Siblings
+	watches  map[concurrency.Sender]*watch
 }
 
 // NewSizes returns Sizes that watch no port yet.
 func NewSizes(work *load.Backend) *Sizes {
-	return &Sizes{load: work, siblings: sizing.Siblings{}, watches: map[sizing.Sender]*watch{}}
+	return &Sizes{load: work, siblings: concurrency.Siblings{}, watches: map[concurrency.Sender]*watch{}}
 }
 
 // Port is an address whose size is needed.
 type Port struct {
 	// Engine is asked for the size. It also tells the port from others, so it must be comparable.
-	Engine sizing.Sender
+	Engine concurrency.Sender
 	// Flag is the size that the container states, or zero.
 	Flag demand.Size
 	// Servers has an element for each server behind the address. FirstRank is the number of the first in the engine's answers.
@@ -37,9 +37,9 @@ type Port struct {
 	FirstRank int
 }
 
-// watch implements sizing.Port.
+// watch implements concurrency.Port.
 type watch struct {
-	sizing.Sender
+	concurrency.Sender
 	sizes       *Sizes
 	port        Port
 	stop        context.CancelFunc
@@ -48,7 +48,7 @@ type watch struct {
 
 // Keep stops the watches of all other ports, and of the ports whose flag has changed.
 func (all *Sizes) Keep(ports []Port) {
-	flags := make(map[sizing.Sender]demand.Size, len(ports))
+	flags := make(map[concurrency.Sender]demand.Size, len(ports))
 	for _, p := range ports {
 		flags[p.Engine] = p.Flag
 	}
@@ -77,14 +77,14 @@ func (all *Sizes) Watch(ports []Port) {
 		ctx, stop := context.WithCancel(context.Background())
 		w := &watch{Sender: p.Engine, sizes: all, port: p, stop: stop, fullWindows: make(chan struct{}, 1)}
 		all.watches[p.Engine] = w
-		var watched []sizing.Watched
+		var watched []concurrency.Watched
 		for rank, s := range p.Servers {
 			estimate := all.siblings.NewEstimate(p.Flag.Part(len(p.Servers)))
 			all.load.SetSize(s, estimate.Slots(), estimate.Size())
-			all.load.SetWindow(s, sizing.FirstWindow, w.fullWindows)
-			watched = append(watched, sizing.Watched{Server: sizedServer{w, s}, Estimate: estimate, Rank: p.FirstRank + rank})
+			all.load.SetWindow(s, concurrency.FirstWindow, w.fullWindows)
+			watched = append(watched, concurrency.Watched{Server: sizedServer{w, s}, Estimate: estimate, Rank: p.FirstRank + rank})
 		}
-		go sizing.Watch(ctx, w, watched...)
+		go concurrency.Watch(ctx, w, watched...)
 	}
 }
 
@@ -101,7 +101,7 @@ func (w *watch) unlessStopped(f func()) {
 	}
 }
 
-// sizedServer implements sizing.Server.
+// sizedServer implements concurrency.Server.
 type sizedServer struct {
 	watch  *watch
 	server *load.Server

@@ -12,8 +12,8 @@ import (
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/load/concurrency"
 )
 
 // mute is an engine that answers no question.
@@ -70,7 +70,7 @@ func TestANewServerBeginsWithWhatWasMeasuredForItsFlag(t *testing.T) {
 
 			w := sizes.watches[full.Engine]
 			measured := measuredAtTen{w, sizedServer{w, full.Servers[0]}}
-			go sizing.Watch(t.Context(), measured, sizing.Watched{Server: measured, Estimate: sizes.siblings.NewEstimate(full.Flag)})
+			go concurrency.Watch(t.Context(), measured, concurrency.Watched{Server: measured, Estimate: sizes.siblings.NewEstimate(full.Flag)})
 			gangwaytesting.Eventually(t, "the size is inherited", func(context.Context) error {
 				return gangwaytesting.Equal(10, sizes.siblings.NewEstimate(full.Flag).Slots())
 			})

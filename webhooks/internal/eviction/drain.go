@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/nodestate"
+	"github.com/gangway-serving/gangway/internal/pod/nodestate"
 	"github.com/gangway-serving/gangway/plan"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -43,6 +43,6 @@ func OfVLLMService(written *aiinfrav1alpha1.VLLMService) *corev1.PodSpec {
 	weights.Model = cmp.Or(weights.Model, s.ModelPath)
 	v.Spec.ModelPath = weightsmount.ModelPath(&weights, someCommit)
 	pod := &vllm.Deployment(v).Spec.Template.Spec
-	weightsfetch.AddWeights(pod, weightsmount.Files{Spec: &weights, Namespace: v.Namespace, Commit: someCommit}, s.Image)
+	initcontainer.AddWeights(pod, weightsmount.Files{Spec: &weights, Namespace: v.Namespace, Commit: someCommit}, s.Image)
 	return pod
 }

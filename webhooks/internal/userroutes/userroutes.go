@@ -8,9 +8,9 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -25,10 +25,10 @@ func HasFallback(r *gatewayv1.HTTPRoute, model route.Input) bool {
 	if modelinfo.ControllerOf(r).IsModel() || r.Namespace != model.Owner.Namespace || !isOnHost(r, *model.Ref) {
 		return false
 	}
-	name := route.HTTPRoute(model).Annotations[reach.AnnotationFallback]
+	name := route.HTTPRoute(model).Annotations[routerules.AnnotationFallback]
 	matchesName := func(h gatewayv1.HTTPHeaderMatch) bool {
 		isExact := ptr.Deref(h.Type, gatewayv1.HeaderMatchExact) == gatewayv1.HeaderMatchExact
-		return isExact && strings.EqualFold(string(h.Name), bymodel.Header) && h.Value == name
+		return isExact && strings.EqualFold(string(h.Name), modelrouting.Header) && h.Value == name
 	}
 	for _, rule := range r.Spec.Rules {
 		for _, match := range rule.Matches {

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
@@ -19,14 +19,14 @@ import (
 type adminAPI struct {
 	options *cli.Options
 	// clients has one client, as soon as the cluster has a control plane.
-	clients *recent.Cache[struct{}, *admin.Client]
+	clients *ttlcache.Cache[struct{}, *adminclient.Client]
 }
 
-func newAdminAPI(ctx context.Context, o *cli.Options, connection admin.Connection) adminAPI {
-	return adminAPI{o, recent.New(ctx, func(ctx context.Context, _ struct{}) (*admin.Client, error) { return connection.Connect(ctx, o) })}
+func newAdminAPI(ctx context.Context, o *cli.Options, connection adminclient.Connection) adminAPI {
+	return adminAPI{o, ttlcache.New(ctx, func(ctx context.Context, _ struct{}) (*adminclient.Client, error) { return connection.Connect(ctx, o) })}
 }
 
-func (a adminAPI) client(ctx context.Context) (*admin.Client, error) {
+func (a adminAPI) client(ctx context.Context) (*adminclient.Client, error) {
 	return a.clients.Get(ctx, struct{}{}, time.Hour)
 }
 
@@ -35,7 +35,7 @@ func (a adminAPI) measure(ctx context.Context, window time.Duration) ([]adminapi
 	if err != nil {
 		return nil, err
 	}
-	return admin.List[adminapi.Traffic](ctx, c, "/v1/top", url.Values{"window": {window.String()}, "namespace": {*a.options.Config.Namespace}})
+	return adminclient.List[adminapi.Traffic](ctx, c, "/v1/top", url.Values{"window": {window.String()}, "namespace": {*a.options.Config.Namespace}})
 }
 
 // load returns the backends of the model NAMESPACE/NAME, with the load of their servers.
@@ -44,7 +44,7 @@ func (a adminAPI) load(ctx context.Context, model string) ([]adminapi.Backend, e
 	if err != nil {
 		return nil, err
 	}
-	return admin.List[adminapi.Backend](ctx, c, "/v1/backends", url.Values{"load": {model}})
+	return adminclient.List[adminapi.Backend](ctx, c, "/v1/backends", url.Values{"load": {model}})
 }
 
 // usage returns that of the month with a first day. It fails only if no Gateway answers.
@@ -93,7 +93,7 @@ func (a adminAPI) users(ctx context.Context, of gatewayMonth) (sums page.Sums, _
 	}
 	sums.Query = queryOf(of.month)
 	sums.Query.ByClient, sums.Query.ByUser = true, true
-	sums.ByClient, err = c.ReadUsage(ctx, admin.Accounts{of.gateway: account}, sums.Query)
+	sums.ByClient, err = c.ReadUsage(ctx, adminclient.Accounts{of.gateway: account}, sums.Query)
 	sums.Time = time.Now()
 	return sums, err
 }

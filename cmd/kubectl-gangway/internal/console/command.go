@@ -14,8 +14,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/guard"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/localauth"
 )
 
 const long = `Start a local web console that shows your models, including their problems, traffic, rollouts, and usage. You can also chat
@@ -26,7 +26,7 @@ The command prints a URL that includes the access token for the console.`
 
 // flags are those of the command.
 type flags struct {
-	connection admin.Connection
+	connection adminclient.Connection
 	port       int
 	noBrowser  bool
 }
@@ -69,7 +69,7 @@ func (f *flags) run(ctx context.Context, o *cli.Options) error {
 	if err != nil {
 		return fmt.Errorf("--port=%d cannot be used: %w; choose another port, or omit the flag to use a free port", f.port, err)
 	}
-	g := guard.New(listener.Addr().(*net.TCPAddr))
+	g := localauth.New(listener.Addr().(*net.TCPAddr))
 	server := &http.Server{Handler: protect(g, views), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
 	context.AfterFunc(ctx, func() { server.Close() })
 

@@ -20,28 +20,28 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/chat"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/guard"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/localauth"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/markdown"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watched"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/traffichistory"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watchcache"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 )
 
 // start begins the watches and the measurements, which end with ctx, and returns the views. It fails if there is nothing to show.
-func start(ctx context.Context, o *cli.Options, connection admin.Connection) (http.Handler, error) {
+func start(ctx context.Context, o *cli.Options, connection adminclient.Connection) (http.Handler, error) {
 	c, err := connect(o)
 	if err != nil {
 		return nil, err
 	}
-	objects, pulse, traffic := watched.New(ctx, c.client), &watched.Heartbeat{}, &meter.Meter{}
-	lister := fleet.Lister{Reader: objects, Namespace: *o.Config.Namespace, Fallback: c.namespace}
+	objects, pulse, traffic := watchcache.New(ctx, c.client), &watchcache.Heartbeat{}, &traffichistory.Meter{}
+	lister := modellist.Lister{Reader: objects, Namespace: *o.Config.Namespace, Fallback: c.namespace}
 	if _, err := lister.List(ctx); err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 	go pulse.Run(ctx, c.ping, objects.Interruption)
 	go traffic.Run(ctx, api.measure)
 
-	inspections := fleet.NewInspector(ctx, objects.Source(observe.Cluster(c.client, c.discovery)), c.logs, pulse.Now)
+	inspections := modellist.NewInspector(ctx, objects.Source(observe.Cluster(c.client, c.discovery)), c.logs, pulse.Now)
 	relay := chat.Relay{Cluster: c.config.Host, Reader: objects, Dial: c.dial}
 	// The commands on the page name the context, because the user may have chosen another since the start.
 	commands := shell.Cluster{Kubeconfig: *o.Config.KubeConfig, Context: c.context}
@@ -57,10 +57,10 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 
 	mux := http.NewServeMux()
 	mux.Handle("GET /{$}", frame.serve(modelsView(inspections, traffic)))
-	mux.Handle("GET /models/{namespace}/{kind}/{name}", frame.serve(modelView(inspections, traffic, recent.New(ctx, api.load), podlog.NewFollower(ctx, c.openLog))))
+	mux.Handle("GET /models/{namespace}/{kind}/{name}", frame.serve(modelView(inspections, traffic, ttlcache.New(ctx, api.load), podlog.NewFollower(ctx, c.openLog))))
 	mux.Handle("GET /gpus", frame.serve(gpusView(ctx, objects, c.namespace)))
-	mux.Handle("GET /usage", frame.serve(usageView(recent.New(ctx, api.usage))))
-	mux.Handle("GET "+page.UsersPath, frame.serve(usersView(recent.New(ctx, api.users))))
+	mux.Handle("GET /usage", frame.serve(usageView(ttlcache.New(ctx, api.usage))))
+	mux.Handle("GET "+page.UsersPath, frame.serve(usersView(ttlcache.New(ctx, api.users))))
 	mux.Handle("GET /chat", frame.serve(chatView(relay)))
 	mux.Handle("GET /chat/{namespace}/{kind}/{name}", frame.serve(chatView(relay)))
 	mux.Handle("POST /chat/{namespace}/{kind}/{name}", ask(lister, relay))
@@ -70,7 +70,7 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 }
 
 // protect lets anyone on this machine have the script and the style sheet, and only the holder of the token the views.
-func protect(g *guard.Authenticator, views http.Handler) http.Handler {
+func protect(g *localauth.Authenticator, views http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /static/", page.Static)
 	mux.Handle("/", g.RequireToken(views, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { page.Write(w, page.Frame{}, page.Locked()) })))

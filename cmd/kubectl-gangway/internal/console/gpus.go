@@ -8,16 +8,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 )
 
 const censusAge = time.Second
 
 // gpusView shows what kubectl gangway gpus shows in a namespace.
 func gpusView(ctx context.Context, objects client.Reader, namespace string) view {
-	censuses := recent.New(ctx, func(ctx context.Context, namespace string) (census.Report, error) {
+	censuses := ttlcache.New(ctx, func(ctx context.Context, namespace string) (allocation.Report, error) {
 		return gpus.Read(ctx, objects, namespace)
 	})
 	return func(r *http.Request, frame page.Frame) page.View {

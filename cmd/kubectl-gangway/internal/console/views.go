@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/chat"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/guard"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/localauth"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watched"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/traffichistory"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watchcache"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
@@ -45,8 +45,8 @@ type view func(*http.Request, page.Frame) page.View
 
 // framer adds what all views show.
 type framer struct {
-	lister   fleet.Lister
-	pulse    *watched.Heartbeat
+	lister   modellist.Lister
+	pulse    *watchcache.Heartbeat
 	context  string
 	commands shell.Cluster
 }
@@ -56,7 +56,7 @@ func (f framer) serve(v view) http.Handler {
 		listing, err := f.lister.List(r.Context()) // Without the models there is nothing to show, so this has all the time.
 		frame := page.Frame{
 			Listing: listing, Context: f.context, Kubectl: f.commands.Kubectl,
-			Now: f.pulse.Now(), Outage: f.pulse.Outage(), Token: guard.TokenForPage(r),
+			Now: f.pulse.Now(), Outage: f.pulse.Outage(), Token: localauth.TokenForPage(r),
 		}
 		if err != nil {
 			page.Write(w, frame, page.Unreadable(err))
@@ -72,14 +72,14 @@ func idOf(r *http.Request) modelinfo.ID {
 	return modelinfo.ID{Namespace: r.PathValue("namespace"), Kind: r.PathValue("kind"), Name: r.PathValue("name")}
 }
 
-func modelsView(inspections *recent.Cache[modelinfo.ID, fleet.Inspection], traffic *meter.Meter) view {
+func modelsView(inspections *ttlcache.Cache[modelinfo.ID, modellist.Inspection], traffic *traffichistory.Meter) view {
 	return func(r *http.Request, frame page.Frame) page.View {
 		v := page.Models{Traffic: traffic.Read(), Filter: r.FormValue("q"), ShowsAll: r.FormValue("all") != "", Causes: map[modelinfo.ID][]explain.Finding{}}
 		var mu sync.Mutex
 		var all sync.WaitGroup
 		for i, m := range page.Matching(frame.Models, v.Filter) {
 			// The first one is inspected in any state, because its findings say whether Gangway runs.
-			if i == maxInspected || i > 0 && m.Phase.Tone > fleet.Changing {
+			if i == maxInspected || i > 0 && m.Phase.Tone > modellist.Changing {
 				break
 			}
 			all.Go(func() {
@@ -99,7 +99,7 @@ func modelsView(inspections *recent.Cache[modelinfo.ID, fleet.Inspection], traff
 	}
 }
 
-func modelView(inspections *recent.Cache[modelinfo.ID, fleet.Inspection], traffic *meter.Meter, loads *recent.Cache[string, []adminapi.Backend], logs *podlog.Follower) view {
+func modelView(inspections *ttlcache.Cache[modelinfo.ID, modellist.Inspection], traffic *traffichistory.Meter, loads *ttlcache.Cache[string, []adminapi.Backend], logs *podlog.Follower) view {
 	return func(r *http.Request, frame page.Frame) page.View {
 		m, exists := frame.Find(idOf(r))
 		if !exists {
@@ -131,7 +131,7 @@ func monthOf(r *http.Request) (time.Time, error) {
 	return month, nil
 }
 
-func usageView(months *recent.Cache[time.Time, page.Sums]) view {
+func usageView(months *ttlcache.Cache[time.Time, page.Sums]) view {
 	return func(r *http.Request, frame page.Frame) page.View {
 		month, err := monthOf(r)
 		if err != nil {
@@ -143,7 +143,7 @@ func usageView(months *recent.Cache[time.Time, page.Sums]) view {
 	}
 }
 
-func usersView(months *recent.Cache[gatewayMonth, page.Sums]) view {
+func usersView(months *ttlcache.Cache[gatewayMonth, page.Sums]) view {
 	return func(r *http.Request, frame page.Frame) page.View {
 		month, err := monthOf(r)
 		if err != nil {
@@ -178,7 +178,7 @@ func chatView(relay chat.Relay) view {
 }
 
 // ask passes a question of the chat to its model.
-func ask(lister fleet.Lister, relay chat.Relay) http.Handler {
+func ask(lister modellist.Lister, relay chat.Relay) http.Handler {
 	running := make(chan struct{}, maxQuestions)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		select {

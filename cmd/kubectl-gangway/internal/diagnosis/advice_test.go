@@ -19,11 +19,11 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -35,7 +35,7 @@ type fullCluster struct {
 	*fixture.Fixture
 }
 
-func (c fullCluster) Inventory(_ context.Context, namespace string) (inventory.Inventory, error) {
+func (c fullCluster) Inventory(_ context.Context, namespace string) (nodeinventory.Inventory, error) {
 	view := capacity.View{Cluster: capacity.New(nil, nil)}
 	for _, pod := range c.Pods {
 		pod.ResourceVersion = "1"
@@ -44,7 +44,7 @@ func (c fullCluster) Inventory(_ context.Context, namespace string) (inventory.I
 	quota := corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "team"}}
 	quota.Spec.Hard = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("1")}
 	view.Limits = capacity.NewLimits(capacity.Rules{Quotas: []corev1.ResourceQuota{quota}}, view.Pods)
-	return inventory.Inventory{View: view}, nil
+	return nodeinventory.Inventory{View: view}, nil
 }
 
 func TestAdviceNamesTheFieldThatDecides(t *testing.T) {
@@ -89,7 +89,7 @@ func TestAdviceNamesTheFieldThatDecides(t *testing.T) {
 		// A model that takes turns also says whether it could give way.
 		f.Route.Ref = &route.Ref{Namespace: f.ModelServing.Namespace, Name: "gateway"}
 		f.Route.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 30}
-		f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &servers.Report{})
+		f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &podreport.Report{})
 		f.Route.HTTPRoute.Status.Parents[0].Conditions = []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
 	}
 	quota := func(f *fixture.Fixture) {

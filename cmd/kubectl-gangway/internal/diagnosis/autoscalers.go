@@ -15,8 +15,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -27,7 +27,7 @@ const overdueAfter = time.Minute
 // this repeats the status of the ModelAutoscalers.
 func (a *Result) addAutoscalers(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := m.View().ID
-	all, err := autoscalers.Read(ctx, c, model.Namespace)
+	all, err := modelautoscalers.Read(ctx, c, model.Namespace)
 	if apierrors.IsForbidden(err) {
 		if !slices.Contains(a.Missing, err.Error()) {
 			a.Missing = append(a.Missing, err.Error())
@@ -90,7 +90,7 @@ func holderScalers(ctx context.Context, c client.Reader) capacity.ScalerLookup {
 	return func(holder modelinfo.ID) map[string]capacity.Scaler {
 		if holder.IsModel() && known[holder] == nil {
 			// A user often may not read the holder's namespace. The advice then names only the holder.
-			known[holder], _ = autoscalers.ReadScalers(ctx, c, holder)
+			known[holder], _ = modelautoscalers.ReadScalers(ctx, c, holder)
 		}
 		return known[holder]
 	}

@@ -14,8 +14,8 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
-	"github.com/gangway-serving/gangway/internal/spec/podstate"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -30,7 +30,7 @@ func readDevices(ctx context.Context, c client.Reader, m *evidence.Model) error 
 	if i < 0 {
 		return nil
 	}
-	dra, err := inventory.ReadDevices(ctx, c, pods[i].Namespace, *pods[i])
+	dra, err := nodeinventory.ReadDevices(ctx, c, pods[i].Namespace, *pods[i])
 	if dra != nil && !dra.IsUnused && !dra.Catalog.IsDenied {
 		m.Capacity = &capacity.View{DRA: dra}
 	}

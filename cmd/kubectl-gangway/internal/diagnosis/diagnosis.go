@@ -13,8 +13,8 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -69,7 +69,7 @@ func readRoom(ctx context.Context, c client.Reader, m *evidence.Model) error {
 	if !lacksNodes && !lacksQuota {
 		return readDevices(ctx, c, m)
 	}
-	found, err := inventory.Read(ctx, c, model.ID.Namespace)
+	found, err := nodeinventory.Read(ctx, c, model.ID.Namespace)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func readRoom(ctx context.Context, c client.Reader, m *evidence.Model) error {
 		m.Missing = slices.Concat(m.Missing, found.Missing)
 	}
 	m.Capacity.HolderScalers = holderScalers(ctx, c)
-	m.Capacity.Scalers, err = autoscalers.ReadScalers(ctx, c, model.ID)
+	m.Capacity.Scalers, err = modelautoscalers.ReadScalers(ctx, c, model.ID)
 	if apierrors.IsForbidden(err) {
 		m.Missing = append(slices.Clip(m.Missing), err.Error())
 		return nil

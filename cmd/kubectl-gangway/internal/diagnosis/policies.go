@@ -14,8 +14,8 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -35,7 +35,7 @@ func (a *Result) addPolicies(ctx context.Context, c client.Reader, m evidence.Mo
 		for _, namespace := range namespaces {
 			list := kind.NewList()
 			switch err := c.List(ctx, list, client.InNamespace(namespace)); {
-			case apierrors.IsForbidden(err), autoscalers.IsAbsent(err):
+			case apierrors.IsForbidden(err), modelautoscalers.IsAbsent(err):
 				continue // RouteReady still names a policy that closes the model.
 			case err != nil:
 				return fmt.Errorf("list %s: %w", kind.CRD, err)

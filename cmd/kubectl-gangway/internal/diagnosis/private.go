@@ -16,9 +16,9 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/kube/objectkey"
+	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
+	"github.com/gangway-serving/gangway/internal/kube/namecheck"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -96,7 +96,7 @@ func (a *Result) listRoutes(ctx context.Context, c client.Reader, namespace stri
 
 // unlessUnreadable returns the error of a read, or nil if the cluster lacks the kind or the user may not read it.
 func unlessUnreadable(what string, err error) error {
-	if err == nil || apierrors.IsForbidden(err) || autoscalers.IsAbsent(err) {
+	if err == nil || apierrors.IsForbidden(err) || modelautoscalers.IsAbsent(err) {
 		return nil
 	}
 	return fmt.Errorf("read %s: %w", what, err)
@@ -122,7 +122,7 @@ func gatewayOf(ctx context.Context, c client.Reader, parent policies.Level) (cli
 	if parent.Kind == "Gateway" {
 		return parent.NamespacedName, nil
 	}
-	if parent.Kind != "ListenerSet" || !objectkey.CanExist(parent.NamespacedName) {
+	if parent.Kind != "ListenerSet" || !namecheck.CanExist(parent.NamespacedName) {
 		return client.ObjectKey{}, nil
 	}
 	var set gatewayv1.ListenerSet

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -54,7 +54,7 @@ type view[T any] struct {
 	path, noun string
 	print      func(*cli.Options, []T)
 
-	connection      admin.Connection
+	connection      adminclient.Connection
 	gateway, output string
 	allNamespaces   bool
 }
@@ -76,7 +76,7 @@ func (v *view[T]) show(ctx context.Context, o *cli.Options, values url.Values, e
 	if !v.allNamespaces {
 		values.Set("namespace", *o.Config.Namespace)
 	}
-	items, err := admin.List[T](ctx, c, v.path, values, explained...)
+	items, err := adminclient.List[T](ctx, c, v.path, values, explained...)
 	switch {
 	case err != nil:
 		return err

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/words"
 )
@@ -80,19 +80,19 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 	// 4XX comes last, because scripts read the other columns by their positions.
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "OPEN", "WAITING", "REQ/S", "ERRORS", "LIMITED", "IN TOK/S", "CACHED", "OUT TOK/S", "TTFT", "TTFT P95", "TPOT", "4XX")}
 	for _, g := range gateways {
-		for _, warning := range figures.Warnings(g) {
+		for _, warning := range metricformat.Warnings(g) {
 			fmt.Fprintln(o.ErrOut, "Warning:", words.Printable(warning))
 		}
 		slices.SortStableFunc(g.Models, func(a, b adminapi.Model) int {
 			return cmp.Or(cmp.Compare(b.Open, a.Open), cmp.Compare(b.RequestsPerSecond, a.RequestsPerSecond))
 		})
 		for _, m := range g.Models {
-			first, firstP95 := figures.Latency(m.TimeToFirstToken)
-			each, _ := figures.Latency(m.TimePerOutputToken)
+			first, firstP95 := metricformat.Latency(m.TimeToFirstToken)
+			each, _ := metricformat.Latency(m.TimePerOutputToken)
 			table.Add(cli.Cells(words.Printable(m.Name), g.Gateway, strconv.Itoa(m.Open), strconv.Itoa(m.Waiting),
-				fmt.Sprintf("%.2f", m.RequestsPerSecond), figures.Percent(m.ErrorsPerSecond, m.RequestsPerSecond), figures.Percent(m.LimitedPerSecond, m.RequestsPerSecond),
-				fmt.Sprintf("%.0f", m.InputTokensPerSecond), figures.Percent(m.CachedTokensPerSecond, m.InputTokensPerSecond),
-				fmt.Sprintf("%.0f", m.OutputTokensPerSecond), first, firstP95, each, figures.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond))...)
+				fmt.Sprintf("%.2f", m.RequestsPerSecond), metricformat.Percent(m.ErrorsPerSecond, m.RequestsPerSecond), metricformat.Percent(m.LimitedPerSecond, m.RequestsPerSecond),
+				fmt.Sprintf("%.0f", m.InputTokensPerSecond), metricformat.Percent(m.CachedTokensPerSecond, m.InputTokensPerSecond),
+				fmt.Sprintf("%.0f", m.OutputTokensPerSecond), first, firstP95, each, metricformat.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond))...)
 		}
 	}
 	if len(table) == 1 {
@@ -113,15 +113,15 @@ func printAliases(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("ALIAS", "HOST", "MODEL", "GATEWAY", "SERVERS", "WEIGHT", "SHARE", "REQ/S", "ERRORS", "4XX", "TTFT", "TTFT P95", "TPOT")}
 	for _, g := range gateways {
 		for _, alias := range g.Aliases {
-			for _, m := range figures.Compare(alias, g.Models) {
-				table.Add(cli.Cells(figures.QuoteUnprintable(alias.Name), words.Printable(alias.Host), words.Printable(m.Model), g.Gateway, m.Servers, m.Weight, m.Share, m.Requests,
+			for _, m := range metricformat.Compare(alias, g.Models) {
+				table.Add(cli.Cells(metricformat.QuoteUnprintable(alias.Name), words.Printable(alias.Host), words.Printable(m.Model), g.Gateway, m.Servers, m.Weight, m.Share, m.Requests,
 					m.Errors, m.Refused, m.FirstToken, m.FirstTokenP95, m.PerToken)...)
 			}
 		}
 	}
 	printFurther(o, table)
 	if len(table) > 1 {
-		fmt.Fprintln(o.Out, figures.ComparisonNote)
+		fmt.Fprintln(o.Out, metricformat.ComparisonNote)
 	}
 }
 
@@ -130,7 +130,7 @@ func printQueues(o *cli.Options, gateways []adminapi.Traffic) {
 	for _, g := range gateways {
 		for _, m := range g.Models {
 			if q := m.Queue; q != nil {
-				mean, p95 := figures.Latency(q.Wait)
+				mean, p95 := metricformat.Latency(q.Wait)
 				table.Add(cli.Cells(words.Printable(m.Name), g.Gateway, strconv.Itoa(q.UsedSlots), mean, p95)...)
 			}
 		}
@@ -144,8 +144,8 @@ func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 	for _, g := range gateways {
 		for _, m := range g.Models {
 			if r := m.Roles; r != nil {
-				mean, _ := figures.Latency(r.PrefillTime)
-				share := func(part float64) string { return figures.Percent(part, r.RequestsPerSecond) }
+				mean, _ := metricformat.Latency(r.PrefillTime)
+				share := func(part float64) string { return metricformat.Percent(part, r.RequestsPerSecond) }
 				table.Add(cli.Cells(words.Printable(m.Name), g.Gateway, strconv.Itoa(r.PrefillOpen), strconv.Itoa(r.DecodeOpen), mean,
 					share(r.TransferredPerSecond), share(r.NoHandOverPerSecond), share(r.NoPrefillPerSecond))...)
 			}
@@ -190,9 +190,9 @@ func printClients(o *cli.Options, gateways []adminapi.Traffic) {
 	for _, g := range gateways {
 		shown := min(len(g.Clients), maxClients)
 		omitted += len(g.Clients) - shown
-		for _, c := range figures.BusiestFirst(g.Clients)[:shown] {
-			table.Add(cli.Cells(figures.QuoteUnprintable(figures.OrNone(c.Name)), words.Printable(c.Model), g.Gateway, words.Printable(c.Policy), fmt.Sprintf("%.0f", c.InputTokensPerSecond),
-				figures.Percent(c.CachedTokensPerSecond, c.InputTokensPerSecond), fmt.Sprintf("%.0f", c.OutputTokensPerSecond))...)
+		for _, c := range metricformat.BusiestFirst(g.Clients)[:shown] {
+			table.Add(cli.Cells(metricformat.QuoteUnprintable(metricformat.OrNone(c.Name)), words.Printable(c.Model), g.Gateway, words.Printable(c.Policy), fmt.Sprintf("%.0f", c.InputTokensPerSecond),
+				metricformat.Percent(c.CachedTokensPerSecond, c.InputTokensPerSecond), fmt.Sprintf("%.0f", c.OutputTokensPerSecond))...)
 		}
 	}
 	printFurther(o, table)

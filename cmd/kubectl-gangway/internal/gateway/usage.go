@@ -10,15 +10,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
 // usageFlags are the flags of the command usage.
 type usageFlags struct {
-	connection      admin.Connection
+	connection      adminclient.Connection
 	month, day, by  string
 	gateway, output string
 	allNamespaces   bool
@@ -81,9 +81,9 @@ func (f *usageFlags) run(cmd *cobra.Command, o *cli.Options) error {
 	case "csv":
 		err = sheet.writeCSV(o.Out)
 	default:
-		err = cli.Encode(o.Out, f.output, adminapi.Page[admin.GatewayUsage]{Items: all, Total: len(all)})
+		err = cli.Encode(o.Out, f.output, adminapi.Page[adminclient.GatewayUsage]{Items: all, Total: len(all)})
 	}
-	for _, note := range figures.UsageNotes(q, all) {
+	for _, note := range metricformat.UsageNotes(q, all) {
 		fmt.Fprintln(o.ErrOut, note)
 	}
 	return cmp.Or(err, failures)

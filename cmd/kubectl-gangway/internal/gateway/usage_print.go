@@ -12,15 +12,15 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
 // usageSheet is the answer to a query, for a terminal or a spreadsheet.
 type usageSheet struct {
 	query    spending.Query
-	gateways []admin.GatewayUsage
+	gateways []adminclient.GatewayUsage
 	now      time.Time
 }
 
@@ -49,7 +49,7 @@ func (s usageSheet) nameColumns() []nameColumn {
 			nameColumn{"policy", func(l usageLine) string { return l.Policy }, true}, nameColumn{"client", func(l usageLine) string { return l.Client }, false})
 	}
 	if s.query.ByUser {
-		columns = append(columns, nameColumn{"user", func(l usageLine) string { return figures.User(l.User) }, false})
+		columns = append(columns, nameColumn{"user", func(l usageLine) string { return metricformat.User(l.User) }, false})
 	}
 	if s.query.ByModel {
 		columns = append(columns, nameColumn{"model", func(l usageLine) string { return l.Model }, false})
@@ -100,14 +100,14 @@ func (s usageSheet) writeTable(w io.Writer) {
 	for _, l := range lines {
 		total.Add(*l.Row)
 	}
-	decimals, showsBudgets := figures.DecimalsFor(total.Cost), s.showsBudgets()
+	decimals, showsBudgets := metricformat.DecimalsFor(total.Cost), s.showsBudgets()
 	table := cli.Table{cli.Cells(strings.Fields(strings.ToUpper(strings.Join(append(headings(columns), "budget", "estimated"), " ")))...)}
 	for _, l := range lines {
 		var texts []string
 		for _, c := range columns {
-			texts = append(texts, figures.QuoteUnprintable(figures.OrNone(c.of(l))))
+			texts = append(texts, metricformat.QuoteUnprintable(metricformat.OrNone(c.of(l))))
 		}
-		texts = append(texts, numbers(l.Totals, figures.Rounded(l.Cost, decimals))...)
+		texts = append(texts, numbers(l.Totals, metricformat.Rounded(l.Cost, decimals))...)
 		budgets := ""
 		if showsBudgets {
 			budgets = describeBudgets(l)
@@ -117,7 +117,7 @@ func (s usageSheet) writeTable(w io.Writer) {
 	if len(lines) > 1 {
 		texts := make([]string, len(columns))
 		texts[0] = "(total)"
-		texts = append(texts, numbers(total.Totals, figures.Rounded(total.Cost, decimals))...)
+		texts = append(texts, numbers(total.Totals, metricformat.Rounded(total.Cost, decimals))...)
 		table.Add(cli.Cells(append(texts, "", describeEstimated(total.Estimated, decimals))...)...)
 	}
 	out := bufio.NewWriter(w)
@@ -174,14 +174,14 @@ func describeEstimated(t spending.Totals, decimals int) string {
 	if t.Requests == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s for %d tokens", figures.Rounded(t.Cost, decimals), t.Tokens())
+	return fmt.Sprintf("%s for %d tokens", metricformat.Rounded(t.Cost, decimals), t.Tokens())
 }
 
 // describeBudgets returns texts such as "12.50 of 500 this month (2%)".
 func describeBudgets(l usageLine) string {
 	var texts []string
 	for _, b := range l.budgets {
-		words := figures.OfBudget(b)
+		words := metricformat.OfBudget(b)
 		texts = append(texts, fmt.Sprintf("%s %s (%s)", words.Amounts, words.Period, words.State))
 	}
 	return strings.Join(texts, "; ")
@@ -200,7 +200,7 @@ const monthName = `(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug
 
 // asText puts an apostrophe before what a spreadsheet would compute or convert.
 func asText(name string) string {
-	name = figures.QuoteUnprintable(name)
+	name = metricformat.QuoteUnprintable(name)
 	if number.MatchString(name) || dateOrTruth.MatchString(name) {
 		return "'" + name
 	}

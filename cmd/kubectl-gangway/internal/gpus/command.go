@@ -1,4 +1,4 @@
-// Package gpus implements kubectl gangway gpus. The package census does the counting.
+// Package gpus implements kubectl gangway gpus. The package allocation does the counting.
 package gpus
 
 import (
@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 )
 
 const example = `  # Show free, allocated, and requested GPUs
@@ -51,7 +51,7 @@ show how many GPUs are free.`,
 	return cmd
 }
 
-func write(o *cli.Options, output string, c census.Report) error {
+func write(o *cli.Options, output string, c allocation.Report) error {
 	for _, gap := range c.Gaps {
 		fmt.Fprintln(o.ErrOut, "note:", gap)
 	}

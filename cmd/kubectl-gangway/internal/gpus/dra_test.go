@@ -11,10 +11,10 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
@@ -61,9 +61,9 @@ func TestBothMechanismsInOneCluster(t *testing.T) {
 func TestAUserWhoMayNotListSlicesGetsANote(t *testing.T) {
 	c := gpustest.Small().WithDRA()
 	in, objects := c.Input(), c.DRA.Read()
-	objects.Catalog = &devices.Catalog{IsDenied: true}
+	objects.Catalog = &dra.Catalog{IsDenied: true}
 	in.View = capacity.NewView(&corev1.NodeList{Items: c.Nodes}, c.Pods, capacity.Rules{DRA: capacity.NewDRA(objects, c.Pods)})
-	got := census.Of(in)
+	got := allocation.Of(in)
 	want := []string{"the numbers of total and free DRA devices are unknown because you do not have permission to list ResourceSlices and DeviceClasses"}
 	if !slices.Equal(got.Gaps, want) || len(got.Pools) != 1 || got.Pools[0].Held != 20 || got.Pools[0].Free != nil {
 		t.Errorf("got the notes %q and the types %+v", got.Gaps, got.Pools)
@@ -103,7 +103,7 @@ func TestAGPUCountsOnceWhateverOffersIt(t *testing.T) {
 			c.Node("node", gpustest.NVIDIA, 8)
 			c.Pod("chat/ms/llama", "node", gpustest.NVIDIA, 2)
 			tc.edit(c.WithDRA())
-			counted := census.Of(c.Input())
+			counted := allocation.Of(c.Input())
 			got := counts{types: len(counted.Pools), isContested: strings.Contains(strings.Join(counted.Gaps, ""), "device plugin")}
 			for _, pool := range counted.Pools {
 				got.total, got.held, got.free = got.total+*pool.Total, got.held+pool.Held, got.free+*pool.Free

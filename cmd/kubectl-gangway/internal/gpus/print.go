@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 )
 
 // maxRows is the number of holders of one type, and of waiters, without --output=wide.
@@ -23,7 +23,7 @@ type printer struct {
 	isWide bool
 }
 
-func (p *printer) census(c census.Report) {
+func (p *printer) census(c allocation.Report) {
 	if c.WithoutGPUs != "" {
 		fmt.Fprintln(p, c.WithoutGPUs)
 	}
@@ -50,7 +50,7 @@ func (p *printer) table(t cli.Table) {
 	t.Write(p, 0)
 }
 
-func (p *printer) types(c census.Report) {
+func (p *printer) types(c allocation.Report) {
 	t := cli.Table{cli.Cells("TYPE", "TOTAL", "HELD", "UNAVAILABLE", "FREE", "LARGEST POD")}
 	for _, pool := range c.Pools {
 		held := figure(&pool.Held)
@@ -63,7 +63,7 @@ func (p *printer) types(c census.Report) {
 	p.table(t)
 }
 
-func (p *printer) holders(pools []census.Pool) {
+func (p *printer) holders(pools []allocation.Pool) {
 	t := cli.Table{cli.Cells("HELD BY", "NAMESPACE", "GPUS", "PODS", "TYPE", "STATE")}
 	for _, pool := range pools {
 		shown := p.limit(len(pool.Holders))
@@ -72,8 +72,8 @@ func (p *printer) holders(pools []census.Pool) {
 			t.Add(append(row, cli.Cell{Text: h.State(), Paint: p.style.Warn})...)
 		}
 		if rest := pool.Holders[shown:]; len(rest) > 0 {
-			sum, state := census.Sum(rest), ""
-			if idle := census.CountIdle(rest); idle > 0 {
+			sum, state := allocation.Sum(rest), ""
+			if idle := allocation.CountIdle(rest); idle > 0 {
 				state = fmt.Sprintf("%d idle", idle)
 			}
 			t.Add(cli.Cells(more(len(rest)), "", figure(&sum.GPUs), strconv.Itoa(sum.Pods), typeAmong(pools, pool), state)...)
@@ -82,7 +82,7 @@ func (p *printer) holders(pools []census.Pool) {
 	p.table(t)
 }
 
-func (p *printer) waiters(waiters []census.Waiter) {
+func (p *printer) waiters(waiters []allocation.Waiter) {
 	t := cli.Table{cli.Cells("WAITING", "NAMESPACE", "SINCE", "STATE", "NEEDS")}
 	shown := p.limit(len(waiters))
 	for _, w := range waiters[:shown] {
@@ -94,7 +94,7 @@ func (p *printer) waiters(waiters []census.Waiter) {
 	p.table(t)
 }
 
-func (p *printer) nodes(pools []census.Pool) {
+func (p *printer) nodes(pools []allocation.Pool) {
 	t := cli.Table{cli.Cells("NODE", "TYPE", "TOTAL", "FREE", "STATE", "TAINTS", "HELD BY")}
 	for _, pool := range pools {
 		for _, n := range pool.Nodes {
@@ -120,17 +120,17 @@ func (p *printer) limit(rows int) int {
 func more(rows int) string { return fmt.Sprintf("%d more (-o wide)", rows) }
 
 // typeAmong returns a short name that tells a pool from the others, or "" if there is no other.
-func typeAmong(pools []census.Pool, pool census.Pool) string {
+func typeAmong(pools []allocation.Pool, pool allocation.Pool) string {
 	if len(pools) == 1 {
 		return ""
 	}
-	isOnly := func(isAlike func(census.Pool) bool) bool {
-		return !slices.ContainsFunc(pools, func(other census.Pool) bool { return other.Type != pool.Type && isAlike(other) })
+	isOnly := func(isAlike func(allocation.Pool) bool) bool {
+		return !slices.ContainsFunc(pools, func(other allocation.Pool) bool { return other.Type != pool.Type && isAlike(other) })
 	}
 	switch {
-	case pool.Product != "" && isOnly(func(other census.Pool) bool { return other.Product == pool.Product }):
+	case pool.Product != "" && isOnly(func(other allocation.Pool) bool { return other.Product == pool.Product }):
 		return pool.Product
-	case isOnly(func(other census.Pool) bool { return other.Resource == pool.Resource }):
+	case isOnly(func(other allocation.Pool) bool { return other.Resource == pool.Resource }):
 		return string(pool.Resource)
 	}
 	return pool.String()

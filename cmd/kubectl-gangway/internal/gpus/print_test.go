@@ -10,7 +10,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -20,7 +20,7 @@ func output(t *testing.T, c *gpustest.Cluster, format string) string {
 	var out bytes.Buffer
 	o := cli.NewOptions(genericiooptions.IOStreams{Out: &out, ErrOut: &out})
 	o.Clock = clocktesting.NewFakePassiveClock(gpustest.Now)
-	if err := write(o, format, census.Of(c.Input())); err != nil {
+	if err := write(o, format, allocation.Of(c.Input())); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()

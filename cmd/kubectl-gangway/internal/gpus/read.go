@@ -11,18 +11,18 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // Read counts the GPUs of the cluster. For a user who may not list all Pods, it reads nothing of another namespace than one.
-func Read(ctx context.Context, from client.Reader, namespace string) (census.Report, error) {
-	found, err := inventory.Read(ctx, from, namespace)
+func Read(ctx context.Context, from client.Reader, namespace string) (allocation.Report, error) {
+	found, err := nodeinventory.Read(ctx, from, namespace)
 	if err != nil {
-		return census.Report{}, err
+		return allocation.Report{}, err
 	}
-	in := census.Input{Inventory: found}
+	in := allocation.Input{Inventory: found}
 	scopes := []string{"", namespace}
 	if !found.AllPods {
 		scopes = scopes[1:]
@@ -36,12 +36,12 @@ func Read(ctx context.Context, from client.Reader, namespace string) (census.Rep
 	}{{&modelServings, nil}, {&vllmServices, nil}, {&routes, client.MatchingLabels{names.LabelManagedBy: names.ManagedByGangway}}} {
 		refusals, err := listWidest(ctx, from, kind.list, kind.labels, scopes)
 		if err != nil {
-			return census.Report{}, fmt.Errorf("list the models and their routes: %w", err)
+			return allocation.Report{}, fmt.Errorf("list the models and their routes: %w", err)
 		}
 		in.MissingOfModels = append(in.MissingOfModels, refusals...)
 	}
 	in.ModelServings, in.VLLMServices, in.Routes = modelServings.Items, vllmServices.Items, routes.Items
-	return census.Of(in), nil
+	return allocation.Of(in), nil
 }
 
 // listWidest lists the first of some namespaces that the user may read, and returns the last refusal if there is one. A

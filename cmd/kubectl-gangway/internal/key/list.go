@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
-	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
+	"github.com/gangway-serving/gangway/internal/suggest"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -95,7 +95,7 @@ func rowsOfClient(all []row, client string) (rows []row, hint string) {
 			others = append(others, r.Client)
 		}
 	}
-	if best, isSimilar := nearest.Name(client, slices.Compact(others)); isSimilar && len(rows) == 0 {
+	if best, isSimilar := suggest.Name(client, slices.Compact(others)); isSimilar && len(rows) == 0 {
 		hint = fmt.Sprintf("note: did you mean the client %q?", best)
 	}
 	return rows, hint
@@ -188,7 +188,7 @@ func table(rows []row) cli.Table {
 		} else if r.Plain {
 			status += ", not hashed"
 		}
-		user := figures.User(r.User)
+		user := metricformat.User(r.User)
 		if r.ForUsers {
 			user = "(for users)"
 		}

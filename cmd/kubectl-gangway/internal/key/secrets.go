@@ -20,7 +20,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/origin"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gitops"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -177,10 +177,10 @@ func sourceOf(secret *corev1.Secret) string {
 	if owner := metav1.GetControllerOf(secret); owner != nil {
 		return fmt.Sprintf("the %s %s", words.Printable(owner.Kind), words.Printable(owner.Name))
 	}
-	if tool := cmp.Or(origin.Tool(secret), secret.Labels["app.kubernetes.io/managed-by"]); tool != "" {
+	if tool := cmp.Or(gitops.Tool(secret), secret.Labels["app.kubernetes.io/managed-by"]); tool != "" {
 		return tool
 	}
-	if origin.Applier(secret) != "" {
+	if gitops.Applier(secret) != "" {
 		return "a manifest"
 	}
 	return ""

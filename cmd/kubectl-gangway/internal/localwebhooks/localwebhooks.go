@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
@@ -26,7 +26,7 @@ import (
 type Request struct {
 	Object, Old *unstructured.Unstructured
 	// Source has the other objects of the cluster.
-	Source objectstore.Source
+	Source memoryclient.Source
 	// Options are the manager's settings.
 	Options webhooks.Options
 }

@@ -16,14 +16,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
 // newHandlers returns the webhooks' handlers by path.
 func newHandlers(ctx context.Context, r Request) (map[string]http.Handler, error) {
 	live := &reader{ctx: ctx, source: r.Source, namespace: r.Object.GetNamespace()}
-	m := &manager{cache: &indexedCache{live: live, indexes: objectstore.Indexes{}}, server: &server{handlers: map[string]http.Handler{}}}
+	m := &manager{cache: &indexedCache{live: live, indexes: memoryclient.Indexes{}}, server: &server{handlers: map[string]http.Handler{}}}
 	return m.server.handlers, webhooks.SetupWithManager(m, r.Options)
 }
 
@@ -40,7 +40,7 @@ func (m *manager) GetCache() cache.Cache                { return m.cache }
 func (m *manager) GetFieldIndexer() client.FieldIndexer { return m.cache.indexes }
 func (m *manager) GetAPIReader() client.Reader          { return m.cache.live }
 func (m *manager) GetWebhookServer() webhook.Server     { return m.server }
-func (*manager) GetScheme() *runtime.Scheme             { return objectstore.Scheme() }
+func (*manager) GetScheme() *runtime.Scheme             { return memoryclient.Scheme() }
 func (*manager) GetRESTMapper() meta.RESTMapper         { return meta.NewDefaultRESTMapper(nil) }
 func (*manager) GetConfig() *rest.Config                { return &rest.Config{QPS: -1} }
 func (*manager) GetHTTPClient() *http.Client            { return &http.Client{Transport: acceptAll{}} }
@@ -56,7 +56,7 @@ func (s *server) Register(at string, handler http.Handler) { s.handlers[at] = ha
 type indexedCache struct {
 	cache.Informers
 	live    client.Reader
-	indexes objectstore.Indexes
+	indexes memoryclient.Indexes
 }
 
 func (*indexedCache) GetInformer(context.Context, client.Object, ...cache.InformerGetOption) (cache.Informer, error) {

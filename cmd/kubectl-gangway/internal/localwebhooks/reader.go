@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/objectstore"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
@@ -22,7 +22,7 @@ import (
 type reader struct {
 	// ctx replaces the webhooks' short deadlines, which suit a manager with a cache inside the cluster.
 	ctx    context.Context
-	source objectstore.Source
+	source memoryclient.Source
 	// namespace is the namespace of the request.
 	namespace string
 }
@@ -32,7 +32,7 @@ type reader struct {
 var errUnknown = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("it is not among the files"))
 
 func (r *reader) Get(_ context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
-	kind, err := apiutil.GVKForObject(into, objectstore.Scheme())
+	kind, err := apiutil.GVKForObject(into, memoryclient.Scheme())
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (r *reader) Get(_ context.Context, key client.ObjectKey, into client.Object
 	}
 	err = r.source.Get(r.ctx, key, into, opts...)
 	isOfScheduler := kind.Group == volcano.API.GangKind().Group || kind.Group == kueue.GroupVersion.Group
-	if apierrors.IsNotFound(err) && isOfScheduler && objectstore.IsOffline(r.source) {
+	if apierrors.IsNotFound(err) && isOfScheduler && memoryclient.IsOffline(r.source) {
 		return errUnknown
 	}
 	return err
@@ -54,7 +54,7 @@ func (r *reader) List(_ context.Context, list client.ObjectList, opts ...client.
 		// Most conflicts are with the user's own models.
 		return r.source.List(r.ctx, list, options, client.InNamespace(r.namespace))
 	}
-	if claims, isClaims := list.(*corev1.PersistentVolumeClaimList); isClaims && len(claims.Items) == 0 && objectstore.IsOffline(r.source) {
+	if claims, isClaims := list.(*corev1.PersistentVolumeClaimList); isClaims && len(claims.Items) == 0 && memoryclient.IsOffline(r.source) {
 		return errUnknown
 	}
 	return err

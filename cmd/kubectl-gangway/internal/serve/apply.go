@@ -23,7 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
 // apply writes nothing until it knows that the model is accepted.
@@ -68,7 +68,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	// The template is created before the plan is printed, so that admission can check the model against it.
 	err = r.withTemplate(ctx, d, needsTemplate, func() error {
 		if len(changes) > 0 {
-			if err := r.printPlan(inventory.NewContext(ctx, d.inventory), before, after); err != nil {
+			if err := r.printPlan(nodeinventory.NewContext(ctx, d.inventory), before, after); err != nil {
 				return err
 			}
 		}

@@ -16,12 +16,12 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -109,13 +109,13 @@ func TestWaitingEndsWhenAPodCannotDownload(t *testing.T) {
 	w := newWorld(t)
 	c := w.start(t.Context(), qwen)
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "server", Labels: map[string]string{naming.LabelModelServing: w.model().Name}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}, InitContainers: []corev1.Container{{Name: weightsfetch.Container, Image: "vllm"}}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "server", Labels: map[string]string{podmeta.LabelModelServing: w.model().Name}},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}, InitContainers: []corev1.Container{{Name: initcontainer.Container, Image: "vllm"}}},
 	}
 	w.must(server.Client.Create(t.Context(), pod))
 	fail := func(code int32, message string) {
 		pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{
-			Name: weightsfetch.Container, LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: code}},
+			Name: initcontainer.Container, LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: code}},
 		}}
 		w.must(server.Client.Status().Update(t.Context(), pod))
 		w.report("Ready/WeightsFailed/" + message)
@@ -138,8 +138,8 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 
 	route, parent := &gatewayv1.HTTPRoute{}, gatewayv1.RouteParentStatus{ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController}
 	w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(w.model()), route))
-	failure := turn.Failure{Cause: "the engine exits", Template: turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(w.model())).RoleHashes)}
-	meta.SetStatusCondition(&parent.Conditions, *turn.State{Phase: turn.Yielded, Failure: failure}.Condition())
+	failure := swapstate.Failure{Cause: "the engine exits", Template: swapstate.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(w.model())).RoleHashes)}
+	meta.SetStatusCondition(&parent.Conditions, *swapstate.State{Phase: swapstate.Yielded, Failure: failure}.Condition())
 	route.Status.Parents = append(route.Status.Parents, parent)
 	w.must(server.Client.Status().Update(t.Context(), route))
 	w.serve(qwen, "--share-gpus").fails("its last startup failed: the engine exits", "kubectl gangway why")

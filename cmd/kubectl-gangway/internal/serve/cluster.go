@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/spec/poduser"
+	"github.com/gangway-serving/gangway/internal/pod/runasuser"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -78,7 +78,7 @@ func (r *runner) readModels(ctx context.Context, c *manifest.Cluster) error {
 func (r *runner) readNamespace(ctx context.Context, c *manifest.Cluster) error {
 	var namespace corev1.Namespace
 	err := r.client.Get(ctx, client.ObjectKey{Name: c.Namespace}, &namespace)
-	c.NamespaceLabels, c.User = namespace.Labels, poduser.In(&namespace)
+	c.NamespaceLabels, c.User = namespace.Labels, runasuser.In(&namespace)
 	if err != nil {
 		c.NamespaceLabels = map[string]string{corev1.LabelMetadataName: c.Namespace}
 	}

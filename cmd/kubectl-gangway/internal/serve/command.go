@@ -23,10 +23,10 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/namespacecheck"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -155,8 +155,8 @@ type decision struct {
 	template         *resourcev1.ResourceClaimTemplate
 	// neighbours are the models of its namespace.
 	neighbours []route.Input
-	inventory  inventory.Inventory
-	quotas     tenancy.Quotas
+	inventory  nodeinventory.Inventory
+	quotas     namespacecheck.Quotas
 }
 
 // documents returns all manifests, in the order in which they must be applied.
@@ -242,7 +242,7 @@ func (r *runner) render(choices *manifest.Choices, cluster manifest.Cluster) (_ 
 }
 
 func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model, err error) {
-	r.wish.Source, err = source.Parse(argument)
+	r.wish.Source, err = weightsurl.Parse(argument)
 	if err != nil {
 		return nil, err
 	}

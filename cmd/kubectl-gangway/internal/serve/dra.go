@@ -19,18 +19,18 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/internal/devices"
-	"github.com/gangway-serving/gangway/internal/devices/celselector"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
+	"github.com/gangway-serving/gangway/internal/capacity/dra/celselector"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
 func (r *runner) readDevices(ctx context.Context, c *manifest.Cluster) (err error) {
 	if r.wish.CPU {
 		return nil
 	}
-	c.Devices, err = inventory.Catalog(ctx, r.client)
+	c.Devices, err = nodeinventory.Catalog(ctx, r.client)
 	if err != nil || len(c.Devices.Devices) > 0 {
 		return err
 	}
@@ -40,11 +40,11 @@ func (r *runner) readDevices(ctx context.Context, c *manifest.Cluster) (err erro
 	}
 	// If the slices are hidden, or a node pool is scaled to zero, only the class shows that the cluster uses DRA.
 	var class resourcev1.DeviceClass
-	if err := r.client.Get(ctx, client.ObjectKey{Name: devices.ClassGPU}, &class); err != nil {
+	if err := r.client.Get(ctx, client.ObjectKey{Name: dra.ClassGPU}, &class); err != nil {
 		c.Devices.IsDenied = isDenied || apierrors.IsForbidden(err)
 		return ifAllowed("the DeviceClass", err)
 	}
-	c.Devices = devices.NewCatalog(nil, []resourcev1.DeviceClass{class}, celselector.Compile)
+	c.Devices = dra.NewCatalog(nil, []resourcev1.DeviceClass{class}, celselector.Compile)
 	c.Devices.IsDenied = isDenied
 	return nil
 }
@@ -103,7 +103,7 @@ func (r *runner) needsTemplate(ctx context.Context, template *resourcev1.Resourc
 // of --dry-run and keeps the name. Other differences, such as tolerations that a policy has added, do not affect the sizing.
 func (r *runner) checkExisting(existing, wanted *resourcev1.ResourceClaimTemplate) error {
 	claimsSameGPUs := func(a, b resourcev1.DeviceRequest) bool {
-		return slices.EqualFunc(devices.Alternatives(&a), devices.Alternatives(&b), func(a, b resourcev1.DeviceSubRequest) bool {
+		return slices.EqualFunc(dra.Alternatives(&a), dra.Alternatives(&b), func(a, b resourcev1.DeviceSubRequest) bool {
 			return a.DeviceClassName == b.DeviceClassName && a.Count == b.Count && equality.Semantic.DeepEqual(a.Selectors, b.Selectors)
 		})
 	}

@@ -17,10 +17,10 @@ import (
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/internal/testing/realnodes"
@@ -98,7 +98,7 @@ func (c *call) claims(count int64, want map[string]int) *call {
 	c.Helper()
 	template, ms := c.printed()
 	request := template.Spec.Spec.Devices.Requests[0].Exactly
-	catalog, err := inventory.Catalog(c.Context(), server.Client)
+	catalog, err := nodeinventory.Catalog(c.Context(), server.Client)
 	c.must(err)
 	selected, err := catalog.Select(request.DeviceClassName, request.Selectors)
 	c.must(err)
@@ -136,7 +136,7 @@ func TestDRAClaimsTheGPUsThatTheModelWasSizedFor(t *testing.T) {
 	l4, h100 := map[string]int{"l4": 4}, map[string]int{"h100-a": 8, "h100-b": 8}
 
 	template, ms := w.onOwnNodes(quickStart).succeeds("Prune=false", "prune: disabled", "maxSurge").lacks("must wait", "nvidia.com/gpu").claims(1, l4).printed()
-	w.must(gangwaytesting.Equal(ms.Name, template.Labels[naming.LabelClaimTemplateFor]))
+	w.must(gangwaytesting.Equal(ms.Name, template.Labels[podmeta.LabelClaimTemplateFor]))
 	// A new hash for the same claim would restart the Pods when a user applies the output of an unchanged command.
 	w.must(gangwaytesting.Equal("qwen3-8b-gpus-ec9419fe", template.Name))
 
@@ -181,7 +181,7 @@ func TestDRADevicesThatCannotBeUsed(t *testing.T) {
 		message string
 	}{
 		"vfio": {func(s *resourcev1.ResourceSlice) {
-			s.Spec.Devices[0].Attributes["type"] = resourcev1.DeviceAttribute{StringValue: new(devices.TypeVFIO)}
+			s.Spec.Devices[0].Attributes["type"] = resourcev1.DeviceAttribute{StringValue: new(dra.TypeVFIO)}
 		}, "only virtual machines can use"},
 		"amd":       {func(s *resourcev1.ResourceSlice) { s.Spec.Driver = "gpu.amd.com" }, "serve supports only gpu.nvidia.com"},
 		"no-memory": {func(s *resourcev1.ResourceSlice) { s.Spec.Devices[0].Capacity = nil }, "the ResourceSlices of no-memory do not specify its GPU memory"},
@@ -219,9 +219,9 @@ func TestDRAKeepsTextFromSlicesAsText(t *testing.T) {
 			w.addDRANode(nvidia.Slice("odd", product, 1))
 			c := w.onOwnNodes(quickStart).succeeds()
 			template, _ := c.printed()
-			catalog, err := inventory.Catalog(t.Context(), server.Client)
+			catalog, err := nodeinventory.Catalog(t.Context(), server.Client)
 			w.must(err)
-			selected, err := catalog.Select(devices.ClassGPU, template.Spec.Spec.Devices.Requests[0].Exactly.Selectors)
+			selected, err := catalog.Select(dra.ClassGPU, template.Spec.Spec.Devices.Requests[0].Exactly.Selectors)
 			if err != nil || len(selected) != 1 || selected[0].Node != "odd" {
 				t.Errorf("want only the odd device, got %v, %v:\n%s", selected, err, c.stdout.String())
 			}

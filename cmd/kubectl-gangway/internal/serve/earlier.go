@@ -13,7 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // chooseOrRepeat sizes the model for the current cluster. If that would change an existing model but repeating the model's earlier
@@ -121,6 +121,6 @@ func keepAdapterDownload(a *model.Adapter, earlier, pod *corev1.PodSpec) {
 		if strings.HasPrefix(arg, "--lora-modules=") {
 			arg = strings.TrimSuffix(arg, a.Model) + folder
 		}
-		engine.Args[i] = strings.Replace(arg, weightsfetch.AdditionalFolder(a.Model, a.Commit), folder, 1)
+		engine.Args[i] = strings.Replace(arg, initcontainer.AdditionalFolder(a.Model, a.Commit), folder, 1)
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 // addFlags returns a function that completes and checks the wish, once the flags are parsed.
@@ -168,7 +168,7 @@ func (r *runner) checkQueue(name string) error {
 	case name == "":
 	case len(validation.IsDNS1123Subdomain(name)) > 0 || len(name) > validation.LabelValueMaxLength:
 		return fmt.Errorf("--queue=%+.100q is invalid: use a name from kubectl get localqueues that has at most %d characters", name, validation.LabelValueMaxLength)
-	case r.wish.Scheduler == naming.SchedulerVolcano:
+	case r.wish.Scheduler == podmeta.SchedulerVolcano:
 		return errors.New("--queue is for Kueue, which cannot admit a model that Volcano schedules: remove --scheduler to use Kueue, or --queue to use Volcano")
 	}
 	return nil

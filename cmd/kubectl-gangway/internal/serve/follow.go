@@ -19,10 +19,10 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
-	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/podmeta"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -81,8 +81,8 @@ func (r *runner) failedTurn(ctx context.Context, ms *workloadv1alpha1.ModelServi
 	if err := r.client.Get(ctx, client.ObjectKey{Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name)}, route); err != nil {
 		return step{} // A user who may not read routes sees the failure in the message of Ready.
 	}
-	failure := turn.Of(route).Failure
-	template := turn.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
+	failure := swapstate.Of(route).Failure
+	template := swapstate.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
 	if failure.Template != template { // The route learns of an edit a moment later.
 		return step{}
 	}
@@ -96,10 +96,10 @@ func (r *runner) podCannotDownload(ctx context.Context, ms *workloadv1alpha1.Mod
 		return false
 	}
 	var pods corev1.PodList
-	if err := r.client.List(ctx, &pods, client.InNamespace(ms.Namespace), client.MatchingLabels{naming.LabelModelServing: ms.Name}); err != nil {
+	if err := r.client.List(ctx, &pods, client.InNamespace(ms.Namespace), client.MatchingLabels{podmeta.LabelModelServing: ms.Name}); err != nil {
 		return false
 	}
-	return slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return weightsfetch.NeedsUser(&pod) })
+	return slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return initcontainer.NeedsUser(&pod) })
 }
 
 func (r *runner) howToGoOn(ms *workloadv1alpha1.ModelServing) string {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/testing/manual"
+	"github.com/gangway-serving/gangway/internal/testing/docpages"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
 
@@ -21,7 +21,7 @@ func TestCommandsOfTheManual(t *testing.T) {
 		t.Fatal(err)
 	}
 	commandsIn := map[string]int{}
-	for _, page := range append(manual.Pages(t), manual.Page{Path: "../README.md", Text: string(readme)}) {
+	for _, page := range append(docpages.Pages(t), docpages.Page{Path: "../README.md", Text: string(readme)}) {
 		for _, match := range documentedCall.FindAllStringSubmatch(strings.ReplaceAll(page.Text, "\\\n", ""), -1) {
 			commandsIn[filepath.Dir(page.Path)]++
 			t.Run(page.Path, func(t *testing.T) {

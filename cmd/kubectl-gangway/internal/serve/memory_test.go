@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/devices"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 )
@@ -103,12 +103,12 @@ func (w *world) wantGPUOn(node *corev1.Node, want bool) {
 	template := &resourcev1.ResourceClaimTemplate{}
 	for _, claim := range pod.Spec.ResourceClaims {
 		w.must(server.Client.Get(w.Context(), client.ObjectKey{Namespace: w.namespace, Name: *claim.ResourceClaimTemplateName}, template))
-		catalog, err := inventory.Catalog(w.Context(), server.Client)
+		catalog, err := nodeinventory.Catalog(w.Context(), server.Client)
 		w.must(err)
 		request := template.Spec.Spec.Devices.Requests[0].Exactly
 		selected, err := catalog.Select(request.DeviceClassName, request.Selectors)
 		w.must(err)
-		got = got && slices.ContainsFunc(selected, func(d *devices.Device) bool { return d.Node == node.Name })
+		got = got && slices.ContainsFunc(selected, func(d *dra.Device) bool { return d.Node == node.Name })
 	}
 	if got != want {
 		w.Errorf("a Pod can get a GPU on %s: %t, want %t; it has %v, %v and %v", node.Name, got, want, pod.Spec.NodeSelector, pod.Spec.Affinity, template.Spec)

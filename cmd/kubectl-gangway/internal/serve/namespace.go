@@ -7,8 +7,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/namespacecheck"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
 // readRoom completes a decision with the Pods and the quotas beside which the model must fit.
@@ -17,14 +17,14 @@ func (r *runner) readRoom(ctx context.Context, d *decision) error {
 	if err != nil {
 		return fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	d.inventory, err = inventory.Read(ctx, r.client, d.Namespace)
+	d.inventory, err = nodeinventory.Read(ctx, r.client, d.Namespace)
 	if err != nil {
 		return err
 	}
 	if d.template != nil {
 		d.inventory.View = d.inventory.WithTemplates(*d.template)
 	}
-	d.quotas, err = tenancy.QuotasOf(ctx, config, r.client, d.inventory, d.object, int64(d.Model.FileBytes))
+	d.quotas, err = namespacecheck.QuotasOf(ctx, config, r.client, d.inventory, d.object, int64(d.Model.FileBytes))
 	return err
 }
 
@@ -34,14 +34,14 @@ func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloa
 	if err != nil {
 		return nil, fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	change := tenancy.Change{Model: d.object, FileBytes: int64(d.Model.FileBytes), Quotas: d.quotas, Attempts: 10}
+	change := namespacecheck.Change{Model: d.object, FileBytes: int64(d.Model.FileBytes), Quotas: d.quotas, Attempts: 10}
 	if r.dryRun {
 		change.Attempts = 1
 	}
 	if before != nil {
 		change.Model, change.Exists = withManifest(before, d), true
 	}
-	unchecked, err := tenancy.Check(ctx, config, r.client, change)
+	unchecked, err := namespacecheck.Check(ctx, config, r.client, change)
 	if unchecked != "" {
 		notes = []string{fmt.Sprintf("could not check whether namespace %s accepts the model's Pods: %s; if no Pods are created, run %s",
 			d.Namespace, unchecked, r.kubectl(d.Namespace, "gangway", "why", cli.ModelServing.Argument(d.Name)))}
@@ -53,7 +53,7 @@ func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloa
 // model, so only a refusal is worth a note.
 func (r *runner) noteNamespace(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing) {
 	_, err := r.checkNamespace(ctx, d, before)
-	if refusal, isRefused := errors.AsType[*tenancy.Refusal](err); isRefused {
+	if refusal, isRefused := errors.AsType[*namespacecheck.Refusal](err); isRefused {
 		r.printNotes([]string{refusal.Error()})
 	}
 }

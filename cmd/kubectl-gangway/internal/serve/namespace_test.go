@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -124,7 +124,7 @@ spec: {containers: [{name: main, image: notebook, resources: {limits: {nvidia.co
 	w.setQuota("{}", "{}")
 	for name, phase := range map[string]corev1.PodPhase{"server": corev1.PodRunning, "evicted": corev1.PodFailed} {
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: name, Labels: map[string]string{naming.LabelModelServing: ms.Name}},
+			ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: name, Labels: map[string]string{podmeta.LabelModelServing: ms.Name}},
 			Spec:       ms.Spec.Template.Roles[0].EntryTemplate.Spec,
 		}
 		gangwaytesting.Eventually(t, "the quota admits the Pod", func(ctx context.Context) error { return server.Client.Create(ctx, pod) })

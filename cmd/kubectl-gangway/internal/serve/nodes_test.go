@@ -12,7 +12,7 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -106,7 +106,7 @@ func (w *world) hold(node *corev1.Node, model string) {
 	w.Helper()
 	gpus := corev1.ResourceRequirements{Limits: corev1.ResourceList{"nvidia.com/gpu": node.Status.Allocatable["nvidia.com/gpu"]}}
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: model, Labels: map[string]string{naming.LabelModelServing: model}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: model, Labels: map[string]string{podmeta.LabelModelServing: model}},
 		Spec:       corev1.PodSpec{NodeName: node.Name, Containers: []corev1.Container{{Name: "vllm", Image: "vllm", Resources: gpus}}},
 	}
 	w.must(server.Client.Create(w.Context(), pod))

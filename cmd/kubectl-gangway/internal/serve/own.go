@@ -13,7 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 )
 
 // localPath matches what cannot be a name on the hub, because it begins as a path does.
@@ -32,9 +32,9 @@ func (r *runner) checkSource(argument string) error {
 	case w.Source.IsOwn():
 		return r.checkOwnSource()
 	case localPath.MatchString(argument):
-		return fmt.Errorf("the cluster cannot read a directory on this machine: copy it to %s, serve that URL, and specify the directory with --like", source.Forms)
+		return fmt.Errorf("the cluster cannot read a directory on this machine: copy it to %s, serve that URL, and specify the directory with --like", weightsurl.Forms)
 	case r.like != "":
-		return fmt.Errorf("--like applies only to your own weights: remove it, or serve %s", source.Forms)
+		return fmt.Errorf("--like applies only to your own weights: remove it, or serve %s", weightsurl.Forms)
 	}
 	return nil
 }
@@ -51,7 +51,7 @@ func (r *runner) checkOwnSource() error {
 			"for a revision of the base model, use --like=OWNER/NAME@REVISION")
 	case r.storeToken:
 		return fmt.Errorf("--store-token applies only to weights from the Hugging Face Hub, but the Pods read only %s: remove the flag", w.Source)
-	case w.Source.Scheme == source.PVC && w.Secret != "":
+	case w.Source.Scheme == weightsurl.PVC && w.Secret != "":
 		return errors.New("--secret provides credentials for a bucket or a registry, and a claim does not need them: remove the flag")
 	}
 	return nil
@@ -87,7 +87,7 @@ func (r *runner) readFolderOrHub(ctx context.Context, like string) (*hub.Reposit
 	case err == nil || localPath.MatchString(like):
 		return hub.ReadFolder(like)
 	}
-	if s, err := source.Parse(like); err != nil || s.IsOwn() {
+	if s, err := weightsurl.Parse(like); err != nil || s.IsOwn() {
 		return nil, errors.New("the value must be a model on Hugging Face or a local directory: " +
 			"copy your model's config.json to a directory, and specify it as in --like=./my-model")
 	}

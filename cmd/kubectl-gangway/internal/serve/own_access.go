@@ -14,27 +14,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 )
 
 // secretForms say what the Secret for each source has: a key that matches, which the arguments of kubectl create secret give it.
-var secretForms = map[source.Scheme]struct {
+var secretForms = map[weightsurl.Scheme]struct {
 	key             *regexp.Regexp
 	kind, arguments string
 }{
-	source.S3: {
+	weightsurl.S3: {
 		regexp.MustCompile(`^(AWS|RUNAI_STREAMER)_`), "generic",
 		`--from-literal=AWS_ACCESS_KEY_ID="$AWS_ACCESS_KEY_ID" --from-literal=AWS_SECRET_ACCESS_KEY="$AWS_SECRET_ACCESS_KEY"`,
 	},
-	source.Google: {
+	weightsurl.Google: {
 		regexp.MustCompile(`^` + regexp.QuoteMeta(manifest.GoogleKey) + `$`), "generic",
 		`--from-file=` + manifest.GoogleKey + `="$GOOGLE_APPLICATION_CREDENTIALS"`,
 	},
-	source.Azure: {
+	weightsurl.Azure: {
 		regexp.MustCompile(`^AZURE_`), "generic",
 		`--from-literal=AZURE_STORAGE_ACCOUNT_NAME="$AZURE_STORAGE_ACCOUNT_NAME" --from-literal=AZURE_STORAGE_ACCOUNT_KEY="$AZURE_STORAGE_ACCOUNT_KEY"`,
 	},
-	source.Image: {
+	weightsurl.Image: {
 		regexp.MustCompile(`^\.docker(configjson|cfg)$`), "docker-registry",
 		`--docker-server="$REGISTRY" --docker-username="$REGISTRY_USER" --docker-password="$REGISTRY_PASSWORD"`,
 	},
@@ -42,7 +42,7 @@ var secretForms = map[source.Scheme]struct {
 
 // readClaim reads how many nodes can mount the claim of the user's own weights.
 func (r *runner) readClaim(ctx context.Context, c *manifest.Cluster) error {
-	if r.wish.Source.Scheme != source.PVC {
+	if r.wish.Source.Scheme != weightsurl.PVC {
 		return nil
 	}
 	var claim corev1.PersistentVolumeClaim
@@ -75,7 +75,7 @@ func (r *runner) missingAccess(ctx context.Context, c *manifest.Choices) (missin
 		object          client.Object
 	}{
 		{c.ServiceAccount != "", "ServiceAccount", c.ServiceAccount, "create it, or correct --service-account", &corev1.ServiceAccount{}},
-		{c.Source.Scheme == source.PVC, "PersistentVolumeClaim", c.Source.Holder, "correct the URL or --namespace", &corev1.PersistentVolumeClaim{}},
+		{c.Source.Scheme == weightsurl.PVC, "PersistentVolumeClaim", c.Source.Holder, "correct the URL or --namespace", &corev1.PersistentVolumeClaim{}},
 		{c.Source.IsOwn() && c.Secret != "", "Secret", c.Secret, "correct --secret, or run " + create, secret},
 	} {
 		if !needed.isNeeded {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
@@ -46,8 +46,8 @@ func (r *runner) printChoices(c *manifest.Choices) {
 	if c.ShareGPUs {
 		row("GPUs", "shared: the model is swapped out when it is idle and another model needs the GPUs, and a request swaps it back in")
 	}
-	if assigned := flavors.Of(c.Hardware.Assigned); len(assigned) > 0 {
-		row("Queue", "%s, a LocalQueue of Kueue, with %s", c.QueueName, flavors.Describe(assigned))
+	if assigned := kueueflavors.Of(c.Hardware.Assigned); len(assigned) > 0 {
+		row("Queue", "%s, a LocalQueue of Kueue, with %s", c.QueueName, kueueflavors.Describe(assigned))
 	} else if c.QueueName != "" {
 		row("Queue", "%s, a LocalQueue of Kueue", c.QueueName)
 	}

@@ -12,11 +12,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/capacitycheck"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/waiting"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/namespacecheck"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
@@ -26,7 +26,7 @@ func (r *runner) readQueue(ctx context.Context, m *model.Model, c *manifest.Clus
 	if name == "" {
 		return nil
 	}
-	c.Queue, err = flavors.Read(ctx, r.client, client.ObjectKey{Namespace: c.Namespace, Name: name})
+	c.Queue, err = kueueflavors.Read(ctx, r.client, client.ObjectKey{Namespace: c.Namespace, Name: name})
 	// Admission reports that Kueue is not installed.
 	if errors.As(err, &c.UnreadableQueue) || meta.IsNoMatchError(err) {
 		return nil
@@ -43,7 +43,7 @@ func (r *runner) checkKueue(ctx context.Context, d decision) (warnings []string,
 	if err != nil {
 		return nil, fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	warnings, err = tenancy.QueueWarnings(ctx, config, r.client, d.object)
+	warnings, err = namespacecheck.QueueWarnings(ctx, config, r.client, d.object)
 	if i := slices.IndexFunc(warnings, kueue.CannotAdmit); i >= 0 && d.Queue != nil {
 		return nil, fmt.Errorf("--queue=%s cannot be used: %s", d.QueueName, warnings[i])
 	}
@@ -70,7 +70,7 @@ func (r *runner) updateWarnings(ctx context.Context, d decision) ([]string, erro
 	if err != nil {
 		return nil, fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	return tenancy.QueueWarningsOf(config, r.client, func(dryRun client.Client) error {
+	return namespacecheck.QueueWarningsOf(config, r.client, func(dryRun client.Client) error {
 		_, _, err := r.writeModel(ctx, d, dryRun)
 		return err
 	})
@@ -92,7 +92,7 @@ func (r *runner) keepAffinity(d *decision, before, after *workloadv1alpha1.Model
 
 // withQueue adjusts a change for Kueue. It gives the Pods the tolerations and node labels of their flavors, and records whether the queue
 // lacks quota for a replica or for the surge. before is nil for a new model.
-func (r *runner) withQueue(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing, change waiting.Change) (waiting.Change, error) {
+func (r *runner) withQueue(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing, change capacitycheck.Change) (capacitycheck.Change, error) {
 	queue, assigned := d.Hardware.Queue, d.Hardware.Assigned
 	if queue == nil {
 		return change, nil
@@ -109,17 +109,17 @@ func (r *runner) withQueue(ctx context.Context, d decision, before *workloadv1al
 	requests := d.ReplicaRequests()
 	switch {
 	case len(used) == 0: // The model has no quota to lose.
-	case flavors.Replicas(assigned, requests, flavors.Borrowed, nil) == 0:
+	case kueueflavors.Replicas(assigned, requests, kueueflavors.Borrowed, nil) == 0:
 		change.QuotaForReplica = d.DescribeQuota(nil)
-	case change.QuotaForSurge == "" && len(change.Surge()) > 0 && flavors.Replicas(assigned, requests, flavors.Borrowed, used) == 0:
+	case change.QuotaForSurge == "" && len(change.Surge()) > 0 && kueueflavors.Replicas(assigned, requests, kueueflavors.Borrowed, used) == 0:
 		change.QuotaForSurge = d.DescribeQuota(used) + ", including what the old Pods use"
 	}
 	return change, nil
 }
 
-func asAdmitted(pods []*corev1.Pod, assigned []flavors.Assignment) (admitted []*corev1.Pod) {
+func asAdmitted(pods []*corev1.Pod, assigned []kueueflavors.Assignment) (admitted []*corev1.Pod) {
 	for _, pod := range pods {
-		admitted = append(admitted, flavors.Apply(pod, assigned))
+		admitted = append(admitted, kueueflavors.Apply(pod, assigned))
 	}
 	return admitted
 }

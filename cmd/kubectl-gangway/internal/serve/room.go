@@ -14,16 +14,16 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/waiting"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/footprint"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/capacitycheck"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
 
-// checkRoom returns notes on what the Pods must wait for, or a waiting.Refusal. What is free has no effect on the manifest, so
+// checkRoom returns notes on what the Pods must wait for, or a capacitycheck.Refusal. What is free has no effect on the manifest, so
 // the same command gives the same model in a full cluster. before is nil for a new model.
 func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workloadv1alpha1.ModelServing) (notes []string, err error) {
-	change := waiting.Change{Model: after, Demands: waiting.OfNewModel(after), Neighbours: d.neighbours, AllowsDowntime: d.AllowDowntime, IsNoted: d.LacksNodes}
+	change := capacitycheck.Change{Model: after, Demands: capacitycheck.OfNewModel(after), Neighbours: d.neighbours, AllowsDowntime: d.AllowDowntime, IsNoted: d.LacksNodes}
 	if before != nil {
 		change.Demands, err = r.forecastDemands(ctx, after)
 	}
@@ -35,31 +35,31 @@ func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workl
 	if err != nil {
 		return nil, err
 	}
-	return waiting.Analyze(change, d.inventory.View)
+	return capacitycheck.Analyze(change, d.inventory.View)
 }
 
 // forecastDemands runs the planner, which alone knows which Pods a change replaces, and in which order.
-func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.ModelServing) (room.Demands, error) {
+func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.ModelServing) (footprint.Demands, error) {
 	discovery, err := r.Config.ToDiscoveryClient()
 	if err != nil {
-		return room.Demands{}, fmt.Errorf("read the APIs of the cluster: %w", err)
+		return footprint.Demands{}, fmt.Errorf("read the APIs of the cluster: %w", err)
 	}
 	observer, err := observe.New(observe.Cluster(r.client, discovery))
 	if err != nil {
-		return room.Demands{}, err
+		return footprint.Demands{}, err
 	}
 	snapshot, err := observer.ModelServing(ctx, ms)
 	if err != nil {
-		return room.Demands{}, err
+		return footprint.Demands{}, err
 	}
-	room.AssumePVC(&snapshot.Weights)
-	room.AssumeController(&snapshot.Route)
+	footprint.AssumePVC(&snapshot.Weights)
+	footprint.AssumeController(&snapshot.Route)
 	in := forecast.Input{Snapshot: snapshot, Now: r.Clock.Now()}
 	f, err := forecast.Run(in)
 	if err != nil {
-		return room.Demands{}, fmt.Errorf("forecast the rollout: %w", err)
+		return footprint.Demands{}, fmt.Errorf("forecast the rollout: %w", err)
 	}
-	return room.OfModelServing(in, &f), nil
+	return footprint.OfModelServing(in, &f), nil
 }
 
 // notePods is checkPods for a dry run, which prints its manifest whatever it finds.
@@ -75,7 +75,7 @@ func (r *runner) notePods(ctx context.Context, d decision) {
 	if err == nil {
 		notes, err = r.checkRoom(ctx, d, before, after)
 	}
-	if refusal, isRefused := errors.AsType[waiting.Refusal](err); isRefused {
+	if refusal, isRefused := errors.AsType[capacitycheck.Refusal](err); isRefused {
 		notes = []string{refusal.Error()}
 	} else if err := ifAllowed("the cluster", err); err != nil {
 		notes = []string{unknown + err.Error()}

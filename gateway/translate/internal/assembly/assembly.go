@@ -14,14 +14,14 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/hosts"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
@@ -30,22 +30,22 @@ import (
 
 // Input is what the step reads.
 type Input struct {
-	Cluster     *cluster.Cluster
+	Cluster     *objectindex.Cluster
 	Gateways    *listeners.Gateways
 	Backends    *backends.Backends
-	Servers     *servers.Finder
+	Servers     *backendservers.Finder
 	Attachments *attachment.Attachments
 	Policies    *targets.Policies
 	Hosts       *hosts.Hosts
 	Controller  gatewayv1.GatewayController
-	// DifferingAccessPolicies is the result of package aliasguards.
-	DifferingAccessPolicies *memo.Table[cluster.Ref, *report.Problem]
+	// DifferingAccessPolicies is the result of package aliaspolicycheck.
+	DifferingAccessPolicies *memo.Table[objectindex.Ref, *report.Problem]
 }
 
 // Assembly has the results of the step.
 type Assembly struct {
 	// RouteStatus and PoolStatus have the parents in the status of routes and InferencePools.
-	RouteStatus *memo.Table[cluster.Ref, *[]gatewayv1.RouteParentStatus]
+	RouteStatus *memo.Table[objectindex.Ref, *[]gatewayv1.RouteParentStatus]
 	PoolStatus  *memo.Table[types.NamespacedName, *[]gatewayv1.RouteParentStatus]
 
 	in Input
@@ -145,7 +145,7 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 		return &all
 	}
 	add := func(f ir.Filter) {
-		f.Policy = cluster.Gateway + "/" + name.String()
+		f.Policy = objectindex.Gateway + "/" + name.String()
 		i, _ := slices.BinarySearchFunc(all, f, targets.CompareFilters)
 		all = slices.Insert(slices.Clip(all), i, f)
 	}

@@ -7,37 +7,37 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/hosts"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 // newSnapshots returns a function that gives the Snapshot of the Gateway for some objects.
-func newSnapshots() func(*cluster.Objects) *ir.Snapshot {
-	c := cluster.New()
-	in := Input{Cluster: c, Gateways: listeners.New(c, clustertest.Controller, 0), Backends: backends.New(c)}
-	in.Servers = servers.New(c, in.Backends)
+func newSnapshots() func(*objectindex.Objects) *ir.Snapshot {
+	c := objectindex.New()
+	in := Input{Cluster: c, Gateways: listeners.New(c, translatetest.Controller, 0), Backends: backends.New(c)}
+	in.Servers = backendservers.New(c, in.Backends)
 	in.Attachments = attachment.New(attachment.Input{Cluster: c, Gateways: in.Gateways, Routes: routes.New(c, in.Gateways, in.Backends, routes.Limits{})})
 	in.Policies = targets.New(targets.Input{Cluster: c, Gateways: in.Gateways, Attachments: in.Attachments})
 	in.Hosts = hosts.New(c, in.Gateways, in.Attachments, in.Policies)
 	a := New(in)
-	return func(objects *cluster.Objects) *ir.Snapshot {
+	return func(objects *objectindex.Objects) *ir.Snapshot {
 		c.Update(objects)
-		return a.Snapshot(in.Gateways.All.Get(cluster.NameOf(objects.Gateways[0])))
+		return a.Snapshot(in.Gateways.All.Get(objectindex.NameOf(objects.Gateways[0])))
 	}
 }
 
-var gateway = clustertest.Gateway("name: http, port: 80, protocol: HTTP")
+var gateway = translatetest.Gateway("name: http, port: 80, protocol: HTTP")
 
 func TestAnotherEndpointLeavesTheRestOfASnapshotAlone(t *testing.T) {
 	snapshotOf := newSnapshots()
-	objects := clustertest.Parse(t, gateway, clustertest.Service("a", "10.0.0.1"), clustertest.Route("HTTPRoute", "a", "a"))
+	objects := translatetest.Parse(t, gateway, translatetest.Service("a", "10.0.0.1"), translatetest.Route("HTTPRoute", "a", "a"))
 	before := snapshotOf(objects)
-	objects.EndpointSlices = clustertest.Parse(t, clustertest.Service("a", "10.0.0.2")).EndpointSlices
+	objects.EndpointSlices = translatetest.Parse(t, translatetest.Service("a", "10.0.0.2")).EndpointSlices
 	after := snapshotOf(objects)
 	if was, is := before.Endpoints[0].Addresses[0].Address, after.Endpoints[0].Addresses[0].Address; was != "10.0.0.1" || is != "10.0.0.2" {
 		t.Errorf("the earlier Snapshot has %s, and the later one %s", was, is)
@@ -49,11 +49,11 @@ func TestAnotherEndpointLeavesTheRestOfASnapshotAlone(t *testing.T) {
 
 func TestAModelIsOneBackendWithAndWithoutItsPort(t *testing.T) {
 	route := func(name, port string) string {
-		return clustertest.GatewayAPI("HTTPRoute", name,
+		return translatetest.GatewayAPI("HTTPRoute", name,
 			"parentRefs: [{name: gateway}], rules: [{backendRefs: [{group: "+aiinfrav1alpha1.GroupName+", kind: VLLMService, name: a"+port+"}]}]")
 	}
-	model := clustertest.Manifest(aiinfrav1alpha1.GroupVersion.String(), "VLLMService", "a", "spec: {}")
-	s := newSnapshots()(clustertest.Parse(t, gateway, model, route("with", ", port: 8000"), route("without", "")))
+	model := translatetest.Manifest(aiinfrav1alpha1.GroupVersion.String(), "VLLMService", "a", "spec: {}")
+	s := newSnapshots()(translatetest.Parse(t, gateway, model, route("with", ", port: 8000"), route("without", "")))
 	if len(s.Backends) != 1 || len(s.Endpoints) != 1 {
 		t.Errorf("the backends are %+v, and the endpoints %+v", s.Backends, s.Endpoints)
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -65,7 +65,7 @@ func withRoles(settings *balancing.Settings, roles *balancing.PrefillDecode) *ba
 }
 
 // withPods adds what the Pods of a model show of its servers.
-func withPods(settings *balancing.Settings, found *servers.Servers) *balancing.Settings {
+func withPods(settings *balancing.Settings, found *backendservers.Servers) *balancing.Settings {
 	if found.Names == nil && found.Ranks == nil && found.Versions == nil && found.LostWorkers == nil {
 		return settings
 	}
@@ -80,7 +80,7 @@ func (in Input) withSizes(settings *balancing.Settings, b *backends.Backend) *ba
 	watchesEngines := in.watchesEngines(own.Queue, b)
 	// With prefill and decode, the balancer chooses among prefill servers, which have no slots.
 	picksBySlots := hasRequests(b) && cmp.Or(own.Type, balancing.PrefixAware) == balancing.PrefixAware && own.PrefillDecode == nil
-	var sizes servers.Sizes
+	var sizes backendservers.Sizes
 	if b.OfModel.Model.IsModel() && (watchesEngines || picksBySlots) {
 		sizes = *in.Servers.Sizes(b.OfModel)
 	}

@@ -9,8 +9,8 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
@@ -28,7 +28,7 @@ func (a *Assembly) ListenerSetStatus(s *listeners.Parent) *gatewayv1.ListenerSet
 }
 
 // routeStatus adds what later steps have found out about a route. The manager reads it from the route of a model.
-func (in Input) routeStatus(_ cluster.Ref, a *attachment.Attachment) *[]gatewayv1.RouteParentStatus {
+func (in Input) routeStatus(_ objectindex.Ref, a *attachment.Attachment) *[]gatewayv1.RouteParentStatus {
 	var ofPolicies []metav1.Condition
 	if a.Route.IsOfModel {
 		ofPolicies = in.Policies.ModelConditions(a)
@@ -49,7 +49,7 @@ func (in Input) routeStatus(_ cluster.Ref, a *attachment.Attachment) *[]gatewayv
 // poolStatus has an entry for each Gateway whose routes refer to an InferencePool. It is nil without one.
 func (in Input) poolStatus(name types.NamespacedName, pool *inferencev1.InferencePool) *[]gatewayv1.RouteParentStatus {
 	var parents []gatewayv1.RouteParentStatus
-	for _, gateway := range in.Attachments.GatewaysReferringTo(cluster.Ref{Kind: cluster.InferencePool, NamespacedName: name}) {
+	for _, gateway := range in.Attachments.GatewaysReferringTo(objectindex.Ref{Kind: objectindex.InferencePool, NamespacedName: name}) {
 		parents = append(parents, gatewayv1.RouteParentStatus{
 			ParentRef: report.Gateway(gateway), ControllerName: in.Controller, Conditions: in.Backends.PoolConditions(pool, gateway),
 		})

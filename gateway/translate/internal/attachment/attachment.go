@@ -14,12 +14,12 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
 )
 
 // Attachment is where a route is served.
@@ -62,13 +62,13 @@ type BackendUse struct {
 
 // Attachments are the results of the step.
 type Attachments struct {
-	Routes *memo.Table[cluster.Ref, *Attachment]
+	Routes *memo.Table[objectindex.Ref, *Attachment]
 	Uses   *memo.Table[BackendUse, []struct{}]
 
 	// accepted counts the routes with valid rules, by the ID of their listener.
 	accepted *memo.Table[string, []struct{}]
 	// referrers have a Gateway once for each route that refers to an object.
-	referrers *memo.Table[cluster.Ref, []types.NamespacedName]
+	referrers *memo.Table[objectindex.Ref, []types.NamespacedName]
 }
 
 // Limits protect the data planes. Beyond one, the youngest routes are not accepted.
@@ -78,28 +78,28 @@ type Limits struct {
 
 // Input is what the step reads.
 type Input struct {
-	Cluster    *cluster.Cluster
+	Cluster    *objectindex.Cluster
 	Gateways   *listeners.Gateways
-	Servers    *servers.Finder
-	Routes     *memo.Table[cluster.Ref, *routes.Route]
+	Servers    *backendservers.Finder
+	Routes     *memo.Table[objectindex.Ref, *routes.Route]
 	Controller gatewayv1.GatewayController
 	Limits     Limits
 }
 
 // New adds the step.
 func New(in Input) *Attachments {
-	claimants := memo.Each(in.Routes, func(_ cluster.Ref, r *routes.Route) *routeCandidate {
+	claimants := memo.Each(in.Routes, func(_ objectindex.Ref, r *routes.Route) *routeCandidate {
 		return routeCandidateOf(in.Cluster, in.Gateways, r)
 	})
 	setbacks := findReducedRequests(claimants, in.Servers, in.Limits)
 
 	a := &Attachments{}
-	a.Routes = memo.Each(claimants, func(name cluster.Ref, c *routeCandidate) *Attachment {
+	a.Routes = memo.Each(claimants, func(name objectindex.Ref, c *routeCandidate) *Attachment {
 		return attach(c, setbacks.Get(name), in.Controller)
 	})
 	a.Uses = memo.Count(a.Routes, (*Attachment).uses)
 	a.accepted = memo.Count(a.Routes, (*Attachment).acceptingListeners)
-	a.referrers = memo.Group(a.Routes, cluster.CompareNames, referredObjects)
+	a.referrers = memo.Group(a.Routes, objectindex.CompareNames, referredObjects)
 	return a
 }
 
@@ -107,7 +107,7 @@ func New(in Input) *Attachments {
 func (a *Attachments) AttachedRoutes(l *listeners.AttachPoint) int { return len(a.accepted.Get(l.ID)) }
 
 // GatewaysReferringTo returns the Gateways whose routes have a backend that is an object, or belongs to it.
-func (a *Attachments) GatewaysReferringTo(object cluster.Ref) []types.NamespacedName {
+func (a *Attachments) GatewaysReferringTo(object objectindex.Ref) []types.NamespacedName {
 	return slices.Compact(slices.Clone(a.referrers.Get(object)))
 }
 
@@ -153,7 +153,7 @@ func (a *Attachment) acceptingListeners(put func(string)) {
 	}
 }
 
-func referredObjects(_ cluster.Ref, a *Attachment, put func(cluster.Ref, types.NamespacedName)) {
+func referredObjects(_ objectindex.Ref, a *Attachment, put func(objectindex.Ref, types.NamespacedName)) {
 	for _, gateway := range a.Gateways {
 		for _, b := range a.Route.Backends {
 			put(b.Object(), gateway)

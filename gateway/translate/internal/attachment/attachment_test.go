@@ -8,15 +8,15 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 func TestOlderRoutesComeFirst(t *testing.T) {
-	route, service := clustertest.Route, clustertest.Service
+	route, service := translatetest.Route, translatetest.Service
 	for name, tc := range map[string]struct {
 		limits Limits
 		routes []string
@@ -45,19 +45,19 @@ func TestOlderRoutesComeFirst(t *testing.T) {
 		},
 		"two parentRefs to a listener count once": {
 			limits: Limits{Routes: 1, RoutesPerListener: 1},
-			routes: []string{clustertest.GatewayAPI("HTTPRoute", "a", "parentRefs: [{name: gateway}, {name: gateway, port: 80}]"), route("HTTPRoute", "b", "one")},
+			routes: []string{translatetest.GatewayAPI("HTTPRoute", "a", "parentRefs: [{name: gateway}, {name: gateway, port: 80}]"), route("HTTPRoute", "b", "one")},
 			want:   []string{"Accepted Accepted [*]", "LimitExceeded"},
 		},
 	} {
-		c := cluster.New()
-		gateways, all := listeners.New(c, clustertest.Controller, 0), backends.New(c)
-		a := New(Input{Cluster: c, Gateways: gateways, Servers: servers.New(c, all), Routes: routes.New(c, gateways, all, routes.Limits{}), Limits: tc.limits})
-		objects := clustertest.Parse(t, append(tc.routes,
-			clustertest.Gateway("name: http, port: 80, protocol: HTTP", "name: tls, port: 443, protocol: TLS, tls: {mode: Passthrough}"),
+		c := objectindex.New()
+		gateways, all := listeners.New(c, translatetest.Controller, 0), backends.New(c)
+		a := New(Input{Cluster: c, Gateways: gateways, Servers: backendservers.New(c, all), Routes: routes.New(c, gateways, all, routes.Limits{}), Limits: tc.limits})
+		objects := translatetest.Parse(t, append(tc.routes,
+			translatetest.Gateway("name: http, port: 80, protocol: HTTP", "name: tls, port: 443, protocol: TLS, tls: {mode: Passthrough}"),
 			service("one", "10.0.0.1"), service("two", "10.0.0.2", "10.0.0.3"), service("other", "10.0.0.4"))...)
 		c.Update(objects)
 		var got []string
-		for _, name := range clustertest.RouteNames(objects) {
+		for _, name := range translatetest.RouteNames(objects) {
 			var words []string
 			for _, parent := range a.Routes.Get(name).Status {
 				words = append(words, parent.Conditions[0].Reason)

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
@@ -57,7 +57,7 @@ func (c parentRequest) refused(why report.Problem) parentRequest {
 	return c
 }
 
-func routeCandidateOf(c *cluster.Cluster, gateways *listeners.Gateways, r *routes.Route) *routeCandidate {
+func routeCandidateOf(c *objectindex.Cluster, gateways *listeners.Gateways, r *routes.Route) *routeCandidate {
 	result := &routeCandidate{route: r}
 	for i := range r.ParentRefs {
 		ref := &r.ParentRefs[i]
@@ -71,7 +71,7 @@ func routeCandidateOf(c *cluster.Cluster, gateways *listeners.Gateways, r *route
 	return result
 }
 
-func parentRequestFor(c *cluster.Cluster, parent *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference) parentRequest {
+func parentRequestFor(c *objectindex.Cluster, parent *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference) parentRequest {
 	result := parentRequest{ref: ref, gateway: parent.Gateway}
 	if r.TooLarge != "" {
 		return result.unread(report.New(ReasonLimitExceeded, r.TooLarge))
@@ -131,7 +131,7 @@ func describeListeners(p *listeners.Parent) string {
 func refusedDefaults(defaults []types.NamespacedName, r *routes.Route) (claims []parentRequest) {
 	for _, name := range defaults {
 		isNamed := slices.ContainsFunc(r.ParentRefs, func(ref gatewayv1.ParentReference) bool {
-			return listeners.ParentOf(&ref, r.Namespace) == cluster.Ref{Kind: cluster.Gateway, NamespacedName: name}
+			return listeners.ParentOf(&ref, r.Namespace) == objectindex.Ref{Kind: objectindex.Gateway, NamespacedName: name}
 		})
 		if !isNamed {
 			claims = append(claims, parentRequest{ref: new(report.Gateway(name))}.unread(report.New(gatewayv1.RouteReasonUnsupportedValue, routes.NoDefaultGateways)))

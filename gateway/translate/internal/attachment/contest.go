@@ -10,27 +10,27 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // reducedRequest is what is left of a claim after the older routes of its Gateway have had their turn.
 type reducedRequest struct {
-	route cluster.Ref
+	route objectindex.Ref
 	// position is that of the claim in its claimant.
 	position int
 	left     parentRequest
 }
 
 // findReducedRequests returns those of each route. Most routes have none, so a new route concerns only those that it displaces.
-func findReducedRequests(claimants *memo.Table[cluster.Ref, *routeCandidate], finder *servers.Finder, limits Limits) *memo.Table[cluster.Ref, []reducedRequest] {
+func findReducedRequests(claimants *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limits Limits) *memo.Table[objectindex.Ref, []reducedRequest] {
 	byGateway := memo.Group(claimants, func(a, b *routeCandidate) int { return routes.CompareAge(a.route, b.route) },
-		func(_ cluster.Ref, c *routeCandidate, put func(types.NamespacedName, *routeCandidate)) {
+		func(_ objectindex.Ref, c *routeCandidate, put func(types.NamespacedName, *routeCandidate)) {
 			for gateway := range c.gateways {
 				put(gateway, c)
 			}
@@ -44,7 +44,7 @@ func findReducedRequests(claimants *memo.Table[cluster.Ref, *routeCandidate], fi
 		return new(allocateGateway(gateway, oldestFirst, relevant, func(b *backends.Backend) int { return finder.Of(b.ID).Count }))
 	})
 	return memo.Group(contests, func(a, b reducedRequest) int { return cmp.Compare(a.position, b.position) },
-		func(_ types.NamespacedName, all *[]reducedRequest, put func(cluster.Ref, reducedRequest)) {
+		func(_ types.NamespacedName, all *[]reducedRequest, put func(objectindex.Ref, reducedRequest)) {
 			for _, s := range *all {
 				put(s.route, s)
 			}
@@ -53,7 +53,7 @@ func findReducedRequests(claimants *memo.Table[cluster.Ref, *routeCandidate], fi
 
 // findCrowding has an entry for each Gateway whose claimants have more endpoints together than the limit. Only there does the
 // contest depend on endpoints, which change all the time.
-func findCrowding(claimants *memo.Table[cluster.Ref, *routeCandidate], finder *servers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
+func findCrowding(claimants *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
 	wanted := memo.Count(claimants, func(c *routeCandidate, put func(BackendUse)) {
 		if limit == 0 {
 			return
@@ -105,7 +105,7 @@ type listenerAllocation struct {
 
 func allocateGateway(gateway types.NamespacedName, oldestFirst []*routeCandidate, limits Limits, countServers func(*backends.Backend) int) (setbacks []reducedRequest) {
 	c := &gatewayAllocation{limits: limits, listeners: map[string]*listenerAllocation{}, countServers: countServers, backends: sets.New[string]()}
-	c.hasGRPC = slices.ContainsFunc(oldestFirst, func(c *routeCandidate) bool { return c.route.Kind == cluster.GRPCRoute })
+	c.hasGRPC = slices.ContainsFunc(oldestFirst, func(c *routeCandidate) bool { return c.route.Kind == objectindex.GRPCRoute })
 	for _, claimant := range oldestFirst {
 		for i := range claimant.claims {
 			if claimant.claims[i].gateway != gateway {
@@ -157,7 +157,7 @@ func (c *gatewayAllocation) allocationOf(p ListenerBinding) *listenerAllocation 
 }
 
 // rivals have the other kind, because the specification allows either HTTPRoutes or GRPCRoutes on a host name.
-var rivals = map[string]string{cluster.HTTPRoute: cluster.GRPCRoute, cluster.GRPCRoute: cluster.HTTPRoute}
+var rivals = map[string]string{objectindex.HTTPRoute: objectindex.GRPCRoute, objectindex.GRPCRoute: objectindex.HTTPRoute}
 
 // withoutRivals leaves out the listeners on which an older route of the other kind has one of the host names.
 func (c *gatewayAllocation) withoutRivals(r *routes.Route, places []ListenerBinding) []ListenerBinding {

@@ -18,14 +18,14 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
 // ID identifies a backend.
 type ID struct {
-	cluster.Ref
+	objectindex.Ref
 	Port     int32
 	Protocol ir.Protocol
 }
@@ -45,16 +45,16 @@ type Backend struct {
 	ID ID
 
 	// Service is the Service or ServiceImport whose EndpointSlices have the servers, on the port with the name PortName.
-	Service  cluster.Ref
+	Service  objectindex.Ref
 	PortName string
 	// ClusterSet is the virtual address of a ServiceImport. Not all implementations import EndpointSlices.
 	ClusterSet ir.Endpoint
 	// Pods are the servers if there is no Service. Each of their PodPorts is a server of its own.
-	Pods     cluster.Selector
+	Pods     objectindex.Selector
 	PodPorts []int32
 
 	// Owner is the model that a Service belongs to, whose policies apply to it.
-	Owner cluster.Ref
+	Owner objectindex.Ref
 	// OfModel is set if the backend is a ModelServing or VLLMService, or the Service of its route.
 	OfModel ModelPort
 	// HasTLSPolicy: the protocol is TCP, and a BackendTLSPolicy applies to the port.
@@ -67,7 +67,7 @@ type Backend struct {
 }
 
 // Object returns the object that the backend is a port of.
-func (b *Backend) Object() cluster.Ref { return cmp.Or(b.Service, b.ID.Ref) }
+func (b *Backend) Object() objectindex.Ref { return cmp.Or(b.Service, b.ID.Ref) }
 
 // NameWithTLS returns the name of the ir.Backend for connections that are encrypted again after a listener has terminated TLS.
 // Other listeners can forward to the same port as it is.
@@ -75,7 +75,7 @@ func (b *Backend) NameWithTLS() string { return b.Name + "/TLS" }
 
 // Backends finds backends.
 type Backends struct {
-	cluster *cluster.Cluster
+	cluster *objectindex.Cluster
 	// tlsPolicies counts the BackendTLSPolicies of a port, and without its name those of the whole Service.
 	tlsPolicies *memo.Table[servicePort, []struct{}]
 	find        func(ID) lookupResult
@@ -88,7 +88,7 @@ type lookupResult struct {
 }
 
 // New adds the step.
-func New(c *cluster.Cluster) *Backends {
+func New(c *objectindex.Cluster) *Backends {
 	b := &Backends{cluster: c, tlsPolicies: memo.Count(c.Policies, portsWithTLS)}
 	b.find = memo.Func(c.Graph, func(wanted ID) lookupResult {
 		backend, problem := b.read(wanted)
@@ -99,22 +99,22 @@ func New(c *cluster.Cluster) *Backends {
 
 // groups have the API group of each kind that a route can refer to.
 var groups = map[string]gatewayv1.Group{
-	cluster.Service:       corev1.GroupName,
-	cluster.ServiceImport: mcsv1alpha1.GroupName,
-	cluster.ModelServing:  workloadv1alpha1.GroupName,
-	cluster.VLLMService:   aiinfrav1alpha1.GroupName,
-	cluster.AIService:     gangwayv1alpha1.GroupName,
-	cluster.InferencePool: inferencev1.GroupName,
+	objectindex.Service:       corev1.GroupName,
+	objectindex.ServiceImport: mcsv1alpha1.GroupName,
+	objectindex.ModelServing:  workloadv1alpha1.GroupName,
+	objectindex.VLLMService:   aiinfrav1alpha1.GroupName,
+	objectindex.AIService:     gangwayv1alpha1.GroupName,
+	objectindex.InferencePool: inferencev1.GroupName,
 }
 
 // Resolve returns what a route refers to, or why that is nothing.
-func (b *Backends) Resolve(from cluster.Ref, ref *gatewayv1.BackendObjectReference) (*Backend, report.Problem) {
+func (b *Backends) Resolve(from objectindex.Ref, ref *gatewayv1.BackendObjectReference) (*Backend, report.Problem) {
 	group := ptr.Deref(ref.Group, "")
-	to := cluster.NewRef(string(ptr.Deref(ref.Kind, cluster.Service)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
+	to := objectindex.NewRef(string(ptr.Deref(ref.Kind, objectindex.Service)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
 	if own, isKnown := groups[to.Kind]; !isKnown || own != group {
 		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is in the API group %q, which is not supported for this kind; use a Service, %s, %s, %s, %s or %s",
-			group, withGroup(cluster.ServiceImport), withGroup(cluster.ModelServing), withGroup(cluster.VLLMService),
-			withGroup(cluster.AIService), withGroup(cluster.InferencePool))
+			group, withGroup(objectindex.ServiceImport), withGroup(objectindex.ModelServing), withGroup(objectindex.VLLMService),
+			withGroup(objectindex.AIService), withGroup(objectindex.InferencePool))
 	}
 	// Whether the object exists is not disclosed to other namespaces.
 	if !b.cluster.Granted(from, string(group), to) {
@@ -132,15 +132,15 @@ func (b *Backends) Get(id ID) *Backend { return b.find(id).backend }
 // ID of the result has the actual values, and leads to the same result.
 func (b *Backends) read(wanted ID) (*Backend, report.Problem) {
 	switch wanted.Kind {
-	case cluster.Service:
+	case objectindex.Service:
 		return b.service(wanted)
-	case cluster.ServiceImport:
+	case objectindex.ServiceImport:
 		return b.serviceImport(wanted)
-	case cluster.InferencePool:
+	case objectindex.InferencePool:
 		return b.pool(wanted)
 	case kindEndpointPicker:
 		return b.picker(wanted.NamespacedName, wanted.Port)
-	case cluster.AIService:
+	case objectindex.AIService:
 		return b.provider(wanted)
 	default:
 		return b.model(wanted)
@@ -153,15 +153,15 @@ func newBackend(id ID, isModel bool) *Backend {
 
 func withGroup(kind string) string { return kind + "." + string(groups[kind]) }
 
-func problemOf(object cluster.Ref, reason gatewayv1.RouteConditionReason, format string, args ...any) report.Problem {
+func problemOf(object objectindex.Ref, reason gatewayv1.RouteConditionReason, format string, args ...any) report.Problem {
 	return report.Newf(reason, "%s %s %s", object.Kind, object.NamespacedName, fmt.Sprintf(format, args...))
 }
 
-func notFound(object cluster.Ref) report.Problem {
+func notFound(object objectindex.Ref) report.Problem {
 	return problemOf(object, gatewayv1.RouteReasonBackendNotFound, "does not exist")
 }
 
-func onlyForHTTPRoutes(object cluster.Ref) report.Problem {
+func onlyForHTTPRoutes(object objectindex.Ref) report.Problem {
 	return problemOf(object, gatewayv1.RouteReasonUnsupportedProtocol, "is not supported for this kind of route; use an HTTPRoute")
 }
 

@@ -8,19 +8,19 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
-	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // ModelPort is a port of the servers of a ModelServing or VLLMService.
 type ModelPort struct {
-	Model cluster.Ref
+	Model objectindex.Ref
 	Port  int32
 	// IsOfRoute: it is the port of the model's Service or of its spec, and so stands for the one on which each Pod takes requests.
 	IsOfRoute bool
@@ -29,8 +29,8 @@ type ModelPort struct {
 }
 
 // ModelOf returns the entry Pods of a ModelServing or VLLMService, or nil if it does not exist.
-func ModelOf(c *cluster.Cluster, model cluster.Ref) *route.Input {
-	if model.Kind == cluster.ModelServing {
+func ModelOf(c *objectindex.Cluster, model objectindex.Ref) *route.Input {
+	if model.Kind == objectindex.ModelServing {
 		if ms := c.ModelServings.Get(model.NamespacedName); ms != nil {
 			return new(route.ForModelServing(ms))
 		}
@@ -59,15 +59,15 @@ func (b *Backends) model(wanted ID) (*Backend, report.Problem) {
 		return nil, problemOf(id.Ref, gatewayv1.RouteReasonUnsupportedProtocol, "has no UDP ports; use a TCPRoute")
 	}
 	result := newBackend(id, true)
-	result.Pods, result.PodPorts = cluster.Selector{Namespace: id.Namespace, Labels: model.Backend.Selector}, []int32{id.Port}
+	result.Pods, result.PodPorts = objectindex.Selector{Namespace: id.Namespace, Labels: model.Backend.Selector}, []int32{id.Port}
 	result.ScaleToZero, result.OfModel = b.scaleToZero(id.Ref), b.modelPort(id.Ref, id, id.Port == model.Backend.Port)
 	return result, report.Problem{}
 }
 
 // modelPort gets the ID of the model itself, or of its Service.
-func (b *Backends) modelPort(model cluster.Ref, id ID, isOfRoute bool) ModelPort {
+func (b *Backends) modelPort(model objectindex.Ref, id ID, isOfRoute bool) ModelPort {
 	result := ModelPort{Model: model, Port: id.Port, IsOfRoute: isOfRoute}
-	if model.Kind == cluster.ModelServing && isOfRoute && id.Protocol == ir.HTTP1 {
+	if model.Kind == objectindex.ModelServing && isOfRoute && id.Protocol == ir.HTTP1 {
 		ms := b.cluster.ModelServings.Get(model.NamespacedName)
 		result.Disaggregated = ms != nil && prefilldecode.Of(ms).Protocol != ""
 	}
@@ -75,13 +75,13 @@ func (b *Backends) modelPort(model cluster.Ref, id ID, isOfRoute bool) ModelPort
 }
 
 // scaleToZero returns zero unless the model can sleep.
-func (b *Backends) scaleToZero(model cluster.Ref) demand.Settings {
-	if model.Kind == cluster.ModelServing {
+func (b *Backends) scaleToZero(model objectindex.Ref) demand.Settings {
+	if model.Kind == objectindex.ModelServing {
 		if ms := b.cluster.ModelServings.Get(model.NamespacedName); ms != nil {
-			return b.withTurn(models.ScaleToZero(ms), ms.Status.Turn, ms.Status.Conditions)
+			return b.withTurn(modelbackends.ScaleToZero(ms), ms.Status.Turn, ms.Status.Conditions)
 		}
 	} else if v := b.cluster.VLLMServices.Get(model.NamespacedName); v != nil {
-		return b.withTurn(models.ScaleToZero(v), v.Status.Turn, v.Status.Conditions)
+		return b.withTurn(modelbackends.ScaleToZero(v), v.Status.Turn, v.Status.Conditions)
 	}
 	return demand.Settings{}
 }
@@ -91,17 +91,17 @@ func (b *Backends) withTurn(s demand.Settings, status *workloadv1alpha1.TurnStat
 	if s.Yield == 0 {
 		return s
 	}
-	var t turn.State
-	if own, exists := b.cluster.Routes.Get(cluster.Ref{Kind: cluster.HTTPRoute, NamespacedName: models.RouteOf(s.Model)}).(*gatewayv1.HTTPRoute); exists {
-		t = turn.Of(own)
+	var t swapstate.State
+	if own, exists := b.cluster.Routes.Get(objectindex.Ref{Kind: objectindex.HTTPRoute, NamespacedName: modelbackends.RouteOf(s.Model)}).(*gatewayv1.HTTPRoute); exists {
+		t = swapstate.Of(own)
 	}
-	trouble := turn.StartupProblem(conditions).Reason
-	s.HoldsRequests, s.WaitsForTurn = t.Phase.BuffersRequests(), t.Phase == turn.Waiting
+	trouble := swapstate.StartupProblem(conditions).Reason
+	s.HoldsRequests, s.WaitsForTurn = t.Phase.BuffersRequests(), t.Phase == swapstate.Waiting
 	s.WaitsForQuota = s.WaitsForTurn && t.Cause.IsQuota || t.IsBackingOff() && t.Failure.IsQuota
-	s.Unschedulable, s.FailsToStart = trouble == turn.ReasonLacksCapacity, trouble == turn.ReasonFailedToStart || t.IsBackingOff() && !t.Failure.IsQuota
-	s.FreesRoom = turn.FreesCapacity(status)
+	s.Unschedulable, s.FailsToStart = trouble == swapstate.ReasonLacksCapacity, trouble == swapstate.ReasonFailedToStart || t.IsBackingOff() && !t.Failure.IsQuota
+	s.FreesRoom = swapstate.FreesCapacity(status)
 	if s.WaitsForTurn && t.Cause.IsLasting {
-		s.RetryAfter = turn.LastingWait
+		s.RetryAfter = swapstate.LastingWait
 	}
 	return s
 }

@@ -14,7 +14,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
@@ -71,15 +71,15 @@ func (b *Backends) pool(wanted ID) (*Backend, report.Problem) {
 		result.Picked, result.FailsOpen = result.Picker != nil, !failsClosed(pool)
 	}
 	if result.Picked || !failsClosed(pool) {
-		result.Pods, result.PodPorts = cluster.Selector{Namespace: pool.Namespace, Labels: PoolLabels(pool)}, ports
+		result.Pods, result.PodPorts = objectindex.Selector{Namespace: pool.Namespace, Labels: PoolLabels(pool)}, ports
 	}
 	return result, report.Problem{}
 }
 
 func (b *Backends) pickerOf(pool *inferencev1.InferencePool) (*Backend, report.Problem) {
 	ref := &pool.Spec.EndpointPickerRef
-	to := cluster.NewRef(cmp.Or(string(ref.Kind), cluster.Service), pool.Namespace, string(ref.Name))
-	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != cluster.Service {
+	to := objectindex.NewRef(cmp.Or(string(ref.Kind), objectindex.Service), pool.Namespace, string(ref.Name))
+	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != objectindex.Service {
 		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is in the API group %q, which is not supported for this kind; use a Service", group)
 	}
 	if ref.Port == nil {
@@ -93,12 +93,12 @@ var unverified = &ir.BackendTLS{Unverified: true}
 
 // picker returns the Service of an endpoint picker. It has TLS, unless the port says that it has not.
 func (b *Backends) picker(name types.NamespacedName, number int32) (*Backend, report.Problem) {
-	asService := cluster.Ref{Kind: cluster.Service, NamespacedName: name}
+	asService := objectindex.Ref{Kind: objectindex.Service, NamespacedName: name}
 	service, port, problem := b.portOfService(ID{asService, number, ir.H2C})
 	if problem.Found() {
 		return nil, problem
 	}
-	result := newBackend(ID{cluster.Ref{Kind: kindEndpointPicker, NamespacedName: name}, number, ir.H2C}, false)
+	result := newBackend(ID{objectindex.Ref{Kind: kindEndpointPicker, NamespacedName: name}, number, ir.H2C}, false)
 	result.Service, result.PortName, result.Owner = asService, port.Name, ownerOf(service)
 	if ptr.Deref(port.AppProtocol, "") != "kubernetes.io/h2c" {
 		result.TLS = unverified

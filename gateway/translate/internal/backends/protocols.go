@@ -7,17 +7,17 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 )
 
 // protocolOfRoutes returns how the routes of a kind use their backends.
 func protocolOfRoutes(kind string) ir.Protocol {
 	switch kind {
-	case cluster.GRPCRoute:
+	case objectindex.GRPCRoute:
 		return ir.H2C
-	case cluster.TLSRoute, cluster.TCPRoute:
+	case objectindex.TLSRoute, objectindex.TCPRoute:
 		return ir.TCP
-	case cluster.UDPRoute:
+	case objectindex.UDPRoute:
 		return ir.UDP
 	default:
 		return ir.HTTP1

@@ -13,9 +13,9 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -32,7 +32,7 @@ func portsWithTLS(o metav1.Object, put func(servicePort)) {
 		return
 	}
 	for _, ref := range p.Spec.TargetRefs {
-		if ref.Group == corev1.GroupName && ref.Kind == cluster.Service {
+		if ref.Group == corev1.GroupName && ref.Kind == objectindex.Service {
 			put(servicePort{types.NamespacedName{Namespace: p.Namespace, Name: string(ref.Name)}, string(ptr.Deref(ref.SectionName, ""))})
 		}
 	}
@@ -47,7 +47,7 @@ func (b *Backends) service(wanted ID) (*Backend, report.Problem) {
 	if problem.Found() {
 		return nil, problem
 	}
-	result := newBackend(wanted.on(port), models.IsModelService(service))
+	result := newBackend(wanted.on(port), modelbackends.IsModelService(service))
 	result.Service, result.PortName, result.Owner = wanted.Ref, port.Name, ownerOf(service)
 	if result.Protocol == ir.TCP {
 		result.HasTLSPolicy = b.hasTLSPolicy(wanted.NamespacedName, port.Name)
@@ -67,7 +67,7 @@ func (b *Backends) service(wanted ID) (*Backend, report.Problem) {
 
 // ResolveOwn is Resolve for the HTTPRoute of a model. The manager changes the port of the model's Service and that of the route in
 // two writes, and no request must fail between them. So the port of the Service counts.
-func (b *Backends) ResolveOwn(from cluster.Ref, ref *gatewayv1.BackendObjectReference) (*Backend, report.Problem) {
+func (b *Backends) ResolveOwn(from objectindex.Ref, ref *gatewayv1.BackendObjectReference) (*Backend, report.Problem) {
 	result, problem := b.Resolve(from, ref)
 	if !problem.Found() {
 		return result, problem
@@ -127,9 +127,9 @@ func describePorts(ports []corev1.ServicePort) string {
 	return strings.Join(list, ", ")
 }
 
-func ownerOf(service *corev1.Service) cluster.Ref {
+func ownerOf(service *corev1.Service) objectindex.Ref {
 	model := modelinfo.ControllerOf(service)
-	return cluster.NewRef(model.APIKind(), model.Namespace, model.Name)
+	return objectindex.NewRef(model.APIKind(), model.Namespace, model.Name)
 }
 
 // serviceImport returns a port of a ServiceImport of the Multi-Cluster Services API.

@@ -8,10 +8,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 	"github.com/gangway-serving/gangway/internal/engine"
@@ -43,13 +43,13 @@ var causeMessages = [...]string{
 // isolationGap is a route or a backend on which clients share a cache.
 type isolationGap struct {
 	cause  cause
-	object cluster.Ref
+	object objectindex.Ref
 }
 
 func (g isolationGap) String() string { return g.object.Kind + " " + g.object.NamespacedName.String() }
 
 func compareGaps(a, b isolationGap) int {
-	return cmp.Or(cmp.Compare(a.cause, b.cause), strings.Compare(a.object.Kind, b.object.Kind), cluster.CompareNames(a.object.NamespacedName, b.object.NamespacedName))
+	return cmp.Or(cmp.Compare(a.cause, b.cause), strings.Compare(a.object.Kind, b.object.Kind), objectindex.CompareNames(a.object.NamespacedName, b.object.NamespacedName))
 }
 
 type isolationGapOfPolicy struct {
@@ -65,29 +65,29 @@ type servedName struct {
 
 // isolation is what the policies of a chain require. It is empty unless one of them has cacheIsolation.
 type isolation struct {
-	policies      []cluster.Ref
+	policies      []objectindex.Ref
 	authenticates bool
 }
 
 // caches finds where a policy with cacheIsolation cannot isolate its clients.
 type caches struct {
-	cluster     *cluster.Cluster
+	cluster     *objectindex.Cluster
 	attachments *attachment.Attachments
 	gaps        *memo.Table[policyOnGateway, []isolationGap]
 	// routesByName resolves fallbacks, whose own routes need not have any policy.
-	routesByName *memo.Table[servedName, []cluster.Ref]
-	causesOf     func(backend cluster.Ref) []cause
+	routesByName *memo.Table[servedName, []objectindex.Ref]
+	causesOf     func(backend objectindex.Ref) []cause
 	// isolationOf keeps routes from depending on the rest of a policy, such as its status.
 	isolationOf func(chain) isolation
 }
 
-func newCaches(c *cluster.Cluster, attachments *attachment.Attachments, passages *memo.Table[cluster.Ref, *[]requestFlow]) *caches {
+func newCaches(c *objectindex.Cluster, attachments *attachment.Attachments, passages *memo.Table[objectindex.Ref, *[]requestFlow]) *caches {
 	all := &caches{cluster: c, attachments: attachments}
 	all.causesOf, all.isolationOf = memo.Func(c.Graph, all.findCauses), memo.Func(c.Graph, all.findIsolation)
-	byName := func(a, b cluster.Ref) int {
+	byName := func(a, b objectindex.Ref) int {
 		return cmp.Or(strings.Compare(a.Kind, b.Kind), strings.Compare(a.Name, b.Name))
 	}
-	all.routesByName = memo.Group(attachments.Routes, byName, func(name cluster.Ref, a *attachment.Attachment, put func(servedName, cluster.Ref)) {
+	all.routesByName = memo.Group(attachments.Routes, byName, func(name objectindex.Ref, a *attachment.Attachment, put func(servedName, objectindex.Ref)) {
 		for _, place := range a.Bindings {
 			for _, rule := range a.Route.Rules {
 				if model := routes.ModelOf(rule.Route); model != "" {
@@ -96,7 +96,7 @@ func newCaches(c *cluster.Cluster, attachments *attachment.Attachments, passages
 			}
 		}
 	})
-	all.gaps = memo.Group(memo.Each(passages, all.gapsOf), compareGaps, func(_ cluster.Ref, found *[]isolationGapOfPolicy, put func(policyOnGateway, isolationGap)) {
+	all.gaps = memo.Group(memo.Each(passages, all.gapsOf), compareGaps, func(_ objectindex.Ref, found *[]isolationGapOfPolicy, put func(policyOnGateway, isolationGap)) {
 		for _, one := range *found {
 			put(one.policyOnGateway, one.isolationGap)
 		}
@@ -118,7 +118,7 @@ func (all *caches) findIsolation(c chain) (found isolation) {
 	return found
 }
 
-func (all *caches) gapsOf(route cluster.Ref, passages *[]requestFlow) *[]isolationGapOfPolicy {
+func (all *caches) gapsOf(route objectindex.Ref, passages *[]requestFlow) *[]isolationGapOfPolicy {
 	var found []isolationGapOfPolicy
 	for _, way := range *passages {
 		required := all.isolationOf(way.chain)
@@ -147,7 +147,7 @@ func (all *caches) gapsOf(route cluster.Ref, passages *[]requestFlow) *[]isolati
 }
 
 // receivers returns all objects that can get the prompts of a passage: its backends and mirrors, including the fallback's.
-func (all *caches) receivers(route cluster.Ref, way requestFlow) []cluster.Ref {
+func (all *caches) receivers(route objectindex.Ref, way requestFlow) []objectindex.Ref {
 	ways := []requestFlow{way}
 	if name := all.attachments.Routes.Get(route).Route.Choice.Fallback; name != "" {
 		var fallback requestFlow
@@ -161,7 +161,7 @@ func (all *caches) receivers(route cluster.Ref, way requestFlow) []cluster.Ref {
 		}
 		ways = append(ways, fallback)
 	}
-	var objects []cluster.Ref
+	var objects []objectindex.Ref
 	for _, each := range ways {
 		objects = append(objects, each.mirrors...)
 		for _, b := range each.backends {
@@ -171,13 +171,13 @@ func (all *caches) receivers(route cluster.Ref, way requestFlow) []cluster.Ref {
 	return objects
 }
 
-func (all *caches) findCauses(object cluster.Ref) (causes []cause) {
+func (all *caches) findCauses(object objectindex.Ref) (causes []cause) {
 	switch object.Kind {
-	case cluster.AIService:
+	case objectindex.AIService:
 		return []cause{provider}
-	case cluster.VLLMService:
+	case objectindex.VLLMService:
 		return nil
-	case cluster.ModelServing:
+	case objectindex.ModelServing:
 	default:
 		return []cause{unknownEngine}
 	}
@@ -185,7 +185,7 @@ func (all *caches) findCauses(object cluster.Ref) (causes []cause) {
 	if ms == nil {
 		return nil
 	}
-	origins := models.NewPodRevisions(ms, all.cluster.Revisions.Get(object.NamespacedName))
+	origins := modelbackends.NewPodRevisions(ms, all.cluster.Revisions.Get(object.NamespacedName))
 	for _, e := range origins.Engines(all.cluster.PodsOfModel(object)) {
 		switch e {
 		case engine.VLLM:
@@ -202,7 +202,7 @@ func (all *caches) findCauses(object cluster.Ref) (causes []cause) {
 }
 
 // shared returns the problem of the condition SharedCaches.
-func (all *caches) shared(policy cluster.Ref, gateway types.NamespacedName) report.Problem {
+func (all *caches) shared(policy objectindex.Ref, gateway types.NamespacedName) report.Problem {
 	const most = 10
 	var objects [len(causeMessages)][]string
 	for _, g := range slices.Compact(slices.Clone(all.gaps.Get(policyOnGateway{policy, gateway}))) {

@@ -7,7 +7,7 @@
 //   - scopes.go: the clients that have limits only for each of their users.
 //   - caches.go: the routes and backends on which clients share a prefix cache in spite of cacheIsolation.
 //
-// The rules that admission shares are in package tokenrules.
+// The rules that admission shares are in package tokenpolicycheck.
 package crosscheck
 
 import (
@@ -21,26 +21,26 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
 // New adds the step. It returns the status of each policy, with what the step has found.
-func New(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[cluster.Ref, *[]gatewayv1.PolicyAncestorStatus] {
+func New(c *objectindex.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[objectindex.Ref, *[]gatewayv1.PolicyAncestorStatus] {
 	passages := newRequestFlows(c, attachments, all)
 	prices, clients := newPrices(c, passages), newClients(c, passages)
 	caches := newCaches(c, attachments, passages)
-	return memo.Each(all.Outcomes, func(name cluster.Ref, o *targets.Outcome) *[]gatewayv1.PolicyAncestorStatus {
+	return memo.Each(all.Outcomes, func(name objectindex.Ref, o *targets.Outcome) *[]gatewayv1.PolicyAncestorStatus {
 		status := slices.Clone(o.Status)
 		p := tokenPolicy(c, name)
 		if p == nil {
 			return &status
 		}
 		for i, entry := range status {
-			if *entry.AncestorRef.Kind != cluster.Gateway {
+			if *entry.AncestorRef.Kind != objectindex.Gateway {
 				continue
 			}
 			gateway := types.NamespacedName{Namespace: string(*entry.AncestorRef.Namespace), Name: string(entry.AncestorRef.Name)}
@@ -60,7 +60,7 @@ func New(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.P
 }
 
 // tokenPolicy returns nil for a policy of another kind, or one that is gone.
-func tokenPolicy(c *cluster.Cluster, name cluster.Ref) *gangwayv1alpha1.TokenPolicy {
+func tokenPolicy(c *objectindex.Cluster, name objectindex.Ref) *gangwayv1alpha1.TokenPolicy {
 	p, _ := c.Policies.Get(name).(*gangwayv1alpha1.TokenPolicy)
 	return p
 }

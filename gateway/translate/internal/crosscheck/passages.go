@@ -10,8 +10,8 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -26,7 +26,7 @@ type requestFlow struct {
 	isClosed bool
 	backends []backend
 	// mirrors are the objects that get copies of the requests.
-	mirrors []cluster.Ref
+	mirrors []objectindex.Ref
 }
 
 // chain has TokenPolicies that apply together. Thousands of routes can have the same chain, so it can be the key of a Table.
@@ -36,23 +36,23 @@ type chain struct {
 	names string
 }
 
-func (c chain) policies() (all []cluster.Ref) {
+func (c chain) policies() (all []objectindex.Ref) {
 	for name := range strings.FieldsSeq(c.names) {
 		parts := strings.SplitN(name, "/", 3)
-		all = append(all, cluster.NewRef(parts[0], parts[1], parts[2]))
+		all = append(all, objectindex.NewRef(parts[0], parts[1], parts[2]))
 	}
 	return all
 }
 
 func (c chain) compare(other chain) int {
-	return cmp.Or(cluster.CompareNames(c.gateway, other.gateway), strings.Compare(c.names, other.names))
+	return cmp.Or(objectindex.CompareNames(c.gateway, other.gateway), strings.Compare(c.names, other.names))
 }
 
 // backend is an object to which a rule sends requests.
 type backend struct {
 	// id is the name under which the backend counts in the usage.
 	id     string
-	object cluster.Ref
+	object objectindex.Ref
 	// route is the name of the route, and requested the name of a model that the rule matches, or "".
 	route, requested string
 	// isModel is false if nothing shows the backend to be a model, as with a web page on the same Gateway.
@@ -61,7 +61,7 @@ type backend struct {
 
 // newRequestFlows returns those of each route. They do not depend on the content of policies, and no route is looked at unless
 // a policy needs that.
-func newRequestFlows(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[cluster.Ref, *[]requestFlow] {
+func newRequestFlows(c *objectindex.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[objectindex.Ref, *[]requestFlow] {
 	count := memo.Count(c.Policies, func(o metav1.Object, put func(struct{})) {
 		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && needsRequestFlows(p) {
 			put(struct{}{})
@@ -69,7 +69,7 @@ func newRequestFlows(c *cluster.Cluster, attachments *attachment.Attachments, al
 	})
 	// Routes read this instead of the count, which changes with each new policy.
 	anyPolicy := memo.Each(count, func(struct{}, []struct{}) *struct{} { return &struct{}{} })
-	return memo.Each(attachments.Routes, func(_ cluster.Ref, a *attachment.Attachment) *[]requestFlow {
+	return memo.Each(attachments.Routes, func(_ objectindex.Ref, a *attachment.Attachment) *[]requestFlow {
 		if anyPolicy.Get(struct{}{}) == nil {
 			return nil
 		}
@@ -99,7 +99,7 @@ func needsRequestFlows(p *gangwayv1alpha1.TokenPolicy) bool {
 	case policies.Spending(&p.Spec) != nil, p.Spec.Scope == tokenpolicy.ScopeUser, policies.IsolatesCaches(&p.Spec):
 		return true
 	case policies.Authenticates(&p.Spec):
-		return slices.ContainsFunc(policies.TargetsOf(p), func(t policies.Target) bool { return t.Kind != cluster.Gateway || t.Section != "" })
+		return slices.ContainsFunc(policies.TargetsOf(p), func(t policies.Target) bool { return t.Kind != objectindex.Gateway || t.Section != "" })
 	}
 	return len(p.Spec.Clients)+len(p.Spec.AllowedClients) > 0
 }

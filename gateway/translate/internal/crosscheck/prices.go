@@ -9,36 +9,36 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // prices compares the prices of policies with the backends behind them.
 type prices struct {
-	rules *memo.Table[cluster.Ref, *spending.Rules]
+	rules *memo.Table[objectindex.Ref, *spending.Rules]
 	// withoutPrice has the models that a budget in money does not count.
 	withoutPrice *memo.Table[policyOnGateway, []string]
 	// matches counts the backends that an entry of prices matches.
 	matches *memo.Table[entry, []struct{}]
 	// models are those behind each policy that keeps usage. They are read only to explain a mistake.
-	models      *memo.Table[cluster.Ref, []backend]
-	servedNames func(cluster.Ref) []string
+	models      *memo.Table[objectindex.Ref, []backend]
+	servedNames func(objectindex.Ref) []string
 }
 
 type policyOnGateway struct {
-	policy  cluster.Ref
+	policy  objectindex.Ref
 	gateway types.NamespacedName
 }
 
 // entry is a value of prices[].model in a policy.
 type entry struct {
-	policy cluster.Ref
+	policy objectindex.Ref
 	name   string
 }
 
@@ -52,16 +52,16 @@ type billedBackend struct {
 	escapesBudget bool
 }
 
-func newPrices(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]requestFlow]) *prices {
+func newPrices(c *objectindex.Cluster, passages *memo.Table[objectindex.Ref, *[]requestFlow]) *prices {
 	p := &prices{}
-	p.rules = memo.Each(c.Policies, func(_ cluster.Ref, o metav1.Object) *spending.Rules {
+	p.rules = memo.Each(c.Policies, func(_ objectindex.Ref, o metav1.Object) *spending.Rules {
 		if policy, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy {
 			return policies.Spending(&policy.Spec)
 		}
 		return nil
 	})
 	charges := memo.Each(passages, p.chargesOf)
-	p.withoutPrice = memo.Group(charges, strings.Compare, func(_ cluster.Ref, all *[]billedBackend, put func(policyOnGateway, string)) {
+	p.withoutPrice = memo.Group(charges, strings.Compare, func(_ objectindex.Ref, all *[]billedBackend, put func(policyOnGateway, string)) {
 		for _, one := range *all {
 			if one.escapesBudget {
 				put(one.policyOnGateway, one.id)
@@ -75,14 +75,14 @@ func newPrices(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]requestF
 			}
 		}
 	})
-	p.models = memo.Group(charges, compareModels, func(_ cluster.Ref, all *[]billedBackend, put func(cluster.Ref, backend)) {
+	p.models = memo.Group(charges, compareModels, func(_ objectindex.Ref, all *[]billedBackend, put func(objectindex.Ref, backend)) {
 		for _, one := range *all {
 			if one.isModel {
 				put(one.policy, one.backend)
 			}
 		}
 	})
-	p.servedNames = memo.Func(c.Graph, func(object cluster.Ref) []string { return tokenrules.ServedNames(modelNamed(c, object)) })
+	p.servedNames = memo.Func(c.Graph, func(object objectindex.Ref) []string { return tokenpolicycheck.ServedNames(modelNamed(c, object)) })
 	return p
 }
 
@@ -92,23 +92,23 @@ func compareModels(a, b backend) int {
 }
 
 // modelNamed returns a ModelServing, a VLLMService, an AIService or nil.
-func modelNamed(c *cluster.Cluster, object cluster.Ref) metav1.Object {
+func modelNamed(c *objectindex.Cluster, object objectindex.Ref) metav1.Object {
 	switch object.Kind {
-	case cluster.ModelServing:
+	case objectindex.ModelServing:
 		if ms := c.ModelServings.Get(object.NamespacedName); ms != nil {
 			return ms
 		}
-	case cluster.VLLMService:
+	case objectindex.VLLMService:
 		if v := c.VLLMServices.Get(object.NamespacedName); v != nil {
 			return v
 		}
-	case cluster.AIService:
+	case objectindex.AIService:
 		return c.Policies.Get(object)
 	}
 	return nil
 }
 
-func (p *prices) chargesOf(_ cluster.Ref, passages *[]requestFlow) *[]billedBackend {
+func (p *prices) chargesOf(_ objectindex.Ref, passages *[]requestFlow) *[]billedBackend {
 	var found []billedBackend
 	for _, way := range *passages {
 		pricings := make([]spending.Pricing, len(way.backends))
@@ -138,7 +138,7 @@ func (p *prices) chargesOf(_ cluster.Ref, passages *[]requestFlow) *[]billedBack
 }
 
 // unpriced returns the problem of the condition UnpricedModels.
-func (p *prices) unpriced(policy cluster.Ref, gateway types.NamespacedName) report.Problem {
+func (p *prices) unpriced(policy objectindex.Ref, gateway types.NamespacedName) report.Problem {
 	const most = 20
 	models := slices.Compact(slices.Clone(p.withoutPrice.Get(policyOnGateway{policy, gateway})))
 	if len(models) == 0 {
@@ -150,20 +150,20 @@ func (p *prices) unpriced(policy cluster.Ref, gateway types.NamespacedName) repo
 }
 
 // unmatched returns the problem of the condition UnmatchedPrices. A price may match on any Gateway of its policy.
-func (p *prices) unmatched(name cluster.Ref, policy *gangwayv1alpha1.TokenPolicy) report.Problem {
+func (p *prices) unmatched(name objectindex.Ref, policy *gangwayv1alpha1.TokenPolicy) report.Problem {
 	matches := func(written string) bool { return len(p.matches.Get(entry{name, written})) > 0 }
-	models := func() (all []tokenrules.Model) {
+	models := func() (all []tokenpolicycheck.Model) {
 		for _, b := range p.models.Get(name) {
-			all = append(all, tokenrules.Model{ID: b.id, Kind: b.object.Kind, Names: append([]string{b.route, b.requested}, p.servedNames(b.object)...)})
+			all = append(all, tokenpolicycheck.Model{ID: b.id, Kind: b.object.Kind, Names: append([]string{b.route, b.requested}, p.servedNames(b.object)...)})
 		}
 		return all
 	}
-	return problemOf(conditions.ReasonNoSuchModel, tokenrules.UnmatchedPrices(&policy.Spec, matches, models))
+	return problemOf(conditions.ReasonNoSuchModel, tokenpolicycheck.UnmatchedPrices(&policy.Spec, matches, models))
 }
 
-func problemOf(reason string, mistakes []tokenrules.Mistake) report.Problem {
+func problemOf(reason string, mistakes []tokenpolicycheck.Mistake) report.Problem {
 	if len(mistakes) == 0 {
 		return report.Problem{}
 	}
-	return report.New(reason, tokenrules.Message(mistakes))
+	return report.New(reason, tokenpolicycheck.Message(mistakes))
 }

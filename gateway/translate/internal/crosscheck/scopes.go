@@ -4,14 +4,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 // unlimitedNote says that a policy limits each user while no policy limits the client, or returns "". Admission warns of this too,
 // but it does not notice when the policy with the per-client limits is changed or deleted later.
-func unlimitedNote(c *cluster.Cluster, chains []chain, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) string {
+func unlimitedNote(c *objectindex.Cluster, chains []chain, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) string {
 	if p.Spec.Scope != tokenpolicy.ScopeUser {
 		return ""
 	}
@@ -28,7 +28,7 @@ func unlimitedNote(c *cluster.Cluster, chains []chain, p *gangwayv1alpha1.TokenP
 		}
 		all = append(all, passed)
 	}
-	mistakes := tokenrules.UnlimitedClients(p, all)
+	mistakes := tokenpolicycheck.UnlimitedClients(p, all)
 	if len(mistakes) == 0 {
 		return ""
 	}

@@ -13,12 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 var gatewayName = types.NamespacedName{Namespace: "demo", Name: "gateway"}
@@ -30,9 +30,9 @@ type bed struct {
 	attachments *attachment.Attachments
 }
 
-func newBed(objects *cluster.Objects) *bed {
-	c := cluster.New()
-	gateways, all := listeners.New(c, clustertest.Controller, 0), backends.New(c)
+func newBed(objects *objectindex.Objects) *bed {
+	c := objectindex.New()
+	gateways, all := listeners.New(c, translatetest.Controller, 0), backends.New(c)
 	attachments := attachment.New(attachment.Input{Cluster: c, Gateways: gateways, Routes: routes.New(c, gateways, all, routes.Limits{})})
 	h := New(c, gateways, attachments, targets.New(targets.Input{Cluster: c, Gateways: gateways, Attachments: attachments}))
 	c.Update(objects)
@@ -46,7 +46,7 @@ func (b *bed) hosts() []ir.Host {
 
 // condition returns "STATUS REASON: MESSAGE" for a parent of a route in the namespace demo, or "".
 func (b *bed) condition(route string, parent int, conditionType string) string {
-	a := b.attachments.Routes.Get(cluster.NewRef(cluster.HTTPRoute, "demo", route))
+	a := b.attachments.Routes.Get(objectindex.NewRef(objectindex.HTTPRoute, "demo", route))
 	if c := meta.FindStatusCondition(append(b.Conditions(a, parent), a.Status[parent].Conditions...), conditionType); c != nil {
 		return fmt.Sprintf("%s %s: %s", c.Status, c.Reason, c.Message)
 	}
@@ -72,20 +72,20 @@ type sample struct {
 }
 
 // objectsOf gets the oldest route first.
-func objectsOf(t *testing.T, samples ...sample) *cluster.Objects {
+func objectsOf(t *testing.T, samples ...sample) *objectindex.Objects {
 	manifests := []string{
-		clustertest.Gateway("name: http, port: 80, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}", "name: second, port: 81, protocol: HTTP"),
-		clustertest.Service("web"),
+		translatetest.Gateway("name: http, port: 80, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}", "name: second, port: 81, protocol: HTTP"),
+		translatetest.Service("web"),
 	}
 	for age, s := range samples {
 		for _, text := range s.manifests(age) {
 			manifests = append(manifests, strings.Replace(text, "namespace: demo", "namespace: "+cmp.Or(s.namespace, "demo"), 1))
 		}
 	}
-	return clustertest.Parse(t, manifests...)
+	return translatetest.Parse(t, manifests...)
 }
 
-func onEnvoy(objects *cluster.Objects) *cluster.Objects {
+func onEnvoy(objects *objectindex.Objects) *objectindex.Objects {
 	objects.Parameters = map[types.NamespacedName]map[string]string{gatewayName: {"proxy": "envoy"}}
 	return objects
 }
@@ -101,18 +101,18 @@ func (s sample) manifests(second int) (all []string) {
 	if s.backends == "" {
 		metadata += fmt.Sprintf(", ownerReferences: [{apiVersion: %s, kind: VLLMService, name: %s, uid: u, controller: true}]", aiinfrav1alpha1.GroupVersion, s.name)
 		if !s.lacksModel {
-			all = append(all, clustertest.Manifest(aiinfrav1alpha1.GroupVersion.String(), "VLLMService", s.name+", uid: u", "spec: {}"))
+			all = append(all, translatetest.Manifest(aiinfrav1alpha1.GroupVersion.String(), "VLLMService", s.name+", uid: u", "spec: {}"))
 		}
 		if !s.lacksService {
-			all = append(all, clustertest.Manifest("v1", "Service", metadata, "spec: {ports: [{port: 80}]}"))
+			all = append(all, translatetest.Manifest("v1", "Service", metadata, "spec: {ports: [{port: 80}]}"))
 		}
 	}
 	metadata += fmt.Sprintf(`, creationTimestamp: "2026-01-01T00:00:%02dZ", annotations: {%s: '%v', %s: %q, %s: %q}`, second,
-		reach.AnnotationAliases, reach.Aliases{"chat": s.name}, reach.AnnotationWeight, s.weight, reach.AnnotationFallback, s.fallback)
+		routerules.AnnotationAliases, routerules.Aliases{"chat": s.name}, routerules.AnnotationWeight, s.weight, routerules.AnnotationFallback, s.fallback)
 	match := "{" + each(s.method, "method: %s") + "path: {value: " + cmp.Or(s.path, "/") + "}, headers: [" + each(s.header, "{name: %s, value: set}")
 	matches := cmp.Or(each(s.names, match+"{name: X-Gateway-Model-Name, value: %s}]}"), match+"]}")
 	matches = strings.ReplaceAll(matches, "value: ~", "type: RegularExpression, value: ")
-	return append(all, clustertest.GatewayAPI("HTTPRoute", metadata, fmt.Sprintf("parentRefs: [%s], hostnames: [%s], rules: [{matches: [%s], backendRefs: [%s]}]",
+	return append(all, translatetest.GatewayAPI("HTTPRoute", metadata, fmt.Sprintf("parentRefs: [%s], hostnames: [%s], rules: [{matches: [%s], backendRefs: [%s]}]",
 		each(cmp.Or(s.listeners, "http"), "{namespace: demo, name: gateway, sectionName: %s}"),
 		each(strings.TrimSuffix(cmp.Or(s.host, "llm.ai.test"), "*"), "%q"), matches, each(cmp.Or(s.backends, s.name), "{name: %s, port: 80}"))))
 }

@@ -5,7 +5,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
@@ -13,8 +13,8 @@ import (
 // resolveFallbacks returns the condition FallbackResolved for each model with a fallback. The entries are those of a host by
 // their precedence, and the first own of them are not inherited.
 func resolveFallbacks(entries []entry, own int, known *comparisons) (findings []finding) {
-	var models []cluster.Ref
-	rulesOf := map[cluster.Ref][]entry{}
+	var models []objectindex.Ref
+	rulesOf := map[objectindex.Ref][]entry{}
 	for _, e := range entries[:own] {
 		if e.isOfModel() && e.source.Choice.Fallback != "" && !e.IsUnlisted {
 			if rulesOf[e.source.Ref] == nil {
@@ -28,7 +28,7 @@ func resolveFallbacks(entries []entry, own int, known *comparisons) (findings []
 	}
 	byName := map[teamName][]entry{}
 	for _, e := range entries {
-		if e.source != nil && e.source.Kind == cluster.HTTPRoute && !e.IsUnlisted {
+		if e.source != nil && e.source.Kind == objectindex.HTTPRoute && !e.IsUnlisted {
 			byName[e.teamName()] = append(byName[e.teamName()], e)
 		}
 	}

@@ -14,12 +14,12 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
 // Hosts are the results of the step.
@@ -27,8 +27,8 @@ type Hosts struct {
 	// OfTable has the hosts of each listeners.Table by its ID, sorted by domain.
 	OfTable *memo.Table[string, []ir.Host]
 
-	cluster  *cluster.Cluster
-	findings *memo.Table[cluster.Ref, []finding]
+	cluster  *objectindex.Cluster
+	findings *memo.Table[objectindex.Ref, []finding]
 }
 
 // hostName identifies a host.
@@ -56,7 +56,7 @@ type host struct {
 
 // finding is a condition that a route gets because of the other routes of a host.
 type finding struct {
-	route cluster.Ref
+	route objectindex.Ref
 	// listener is the ID of the one that serves the route.
 	listener string
 	// domain makes the findings of different hosts differ, as memo.Group needs.
@@ -76,8 +76,8 @@ func compareFindings(a, b finding) int {
 }
 
 // New adds the step.
-func New(c *cluster.Cluster, gateways *listeners.Gateways, attachments *attachment.Attachments, policies *targets.Policies) *Hosts {
-	served := memo.Each(attachments.Routes, func(_ cluster.Ref, a *attachment.Attachment) *[]placement { return new(serve(a, policies)) })
+func New(c *objectindex.Cluster, gateways *listeners.Gateways, attachments *attachment.Attachments, policies *targets.Policies) *Hosts {
+	served := memo.Each(attachments.Routes, func(_ objectindex.Ref, a *attachment.Attachment) *[]placement { return new(serve(a, policies)) })
 	entries := memo.Merge(c.Graph, compareEntries, memo.From(gateways.All, entriesOfListeners), memo.From(served, entriesOfRoute))
 	modelsOn := memo.Func(c.Graph, func(name hostName) []entry {
 		return slices.DeleteFunc(slices.Clone(byPrecedence(entries.Get(name))), func(e entry) bool { return !e.isOfModel() })
@@ -91,7 +91,7 @@ func New(c *cluster.Cluster, gateways *listeners.Gateways, attachments *attachme
 		cluster: c,
 		OfTable: memo.Group(all, func(a, b ir.Host) int { return strings.Compare(a.Domain, b.Domain) },
 			func(name hostName, h *host, put func(string, ir.Host)) { put(name.table, h.Host) }),
-		findings: memo.Group(all, compareFindings, func(name hostName, h *host, put func(cluster.Ref, finding)) {
+		findings: memo.Group(all, compareFindings, func(name hostName, h *host, put func(objectindex.Ref, finding)) {
 			for _, f := range h.findings {
 				f.domain = name.domain
 				put(f.route, f)
@@ -128,7 +128,7 @@ func entriesOfListeners(_ types.NamespacedName, g *listeners.Gateway, put func(h
 	}
 }
 
-func entriesOfRoute(_ cluster.Ref, placements *[]placement, put func(hostName, entry)) {
+func entriesOfRoute(_ objectindex.Ref, placements *[]placement, put func(hostName, entry)) {
 	for _, p := range *placements {
 		for _, domain := range p.domains {
 			for _, e := range p.entries {
@@ -162,7 +162,7 @@ func newHost(name hostName, own []entry, modelsOn, usersOn func(hostName) []entr
 // so without them any HTTPRoute on it would cut these models off.
 func inherited(name hostName, own []entry, modelsOn func(hostName) []entry) (rules []entry) {
 	i := slices.IndexFunc(own, func(e entry) bool { return e.source != nil })
-	if i < 0 || own[i].source.Kind != cluster.HTTPRoute {
+	if i < 0 || own[i].source.Kind != objectindex.HTTPRoute {
 		return nil
 	}
 	takesAll := func(e entry) bool {

@@ -9,8 +9,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 func TestRedirectPort(t *testing.T) {
@@ -39,7 +39,7 @@ func TestRedirectPort(t *testing.T) {
 // routesByHost returns the names of the rules of each host of the port 80.
 func routesByHost(t *testing.T, manifests ...string) map[string]string {
 	got := map[string]string{}
-	for _, host := range newBed(clustertest.Parse(t, manifests...)).hosts() {
+	for _, host := range newBed(translatetest.Parse(t, manifests...)).hosts() {
 		var list []string
 		for _, r := range host.Routes {
 			list = append(list, strings.Split(r.Name, "/")[1])
@@ -52,12 +52,12 @@ func routesByHost(t *testing.T, manifests ...string) map[string]string {
 func TestNarrowerHostsOfTheSameListenerInheritModels(t *testing.T) {
 	const ownedByModel = "model, ownerReferences: [{apiVersion: " + aiinfrav1alpha1.GroupName + "/v1alpha1, kind: VLLMService, name: model, uid: u, controller: true}]"
 	got := routesByHost(t,
-		clustertest.Gateway("name: all, port: 80, protocol: HTTP", "name: own, port: 80, protocol: HTTP, hostname: own.example.com",
+		translatetest.Gateway("name: all, port: 80, protocol: HTTP", "name: own, port: 80, protocol: HTTP, hostname: own.example.com",
 			"name: empty, port: 80, protocol: HTTP, hostname: empty.example.org"),
-		clustertest.Manifest(aiinfrav1alpha1.GroupVersion.String(), "VLLMService", "model, uid: u", "spec: {}"),
-		clustertest.GatewayAPI("HTTPRoute", ownedByModel, `parentRefs: [{name: gateway, sectionName: all}], hostnames: ["*.example.com"], rules: [{}]`),
-		clustertest.Route("HTTPRoute", "wide", "a", `hostnames: ["*.com"]`),
-		clustertest.Route("HTTPRoute", "narrow", "a", "hostnames: [a.example.com, own.example.com]"),
+		translatetest.Manifest(aiinfrav1alpha1.GroupVersion.String(), "VLLMService", "model, uid: u", "spec: {}"),
+		translatetest.GatewayAPI("HTTPRoute", ownedByModel, `parentRefs: [{name: gateway, sectionName: all}], hostnames: ["*.example.com"], rules: [{}]`),
+		translatetest.Route("HTTPRoute", "wide", "a", `hostnames: ["*.com"]`),
+		translatetest.Route("HTTPRoute", "narrow", "a", "hostnames: [a.example.com, own.example.com]"),
 	)
 	want := map[string]string{"*.com": "wide", "*.example.com": "model", "a.example.com": "narrow model", "own.example.com": "narrow wide", "empty.example.org": ""}
 	if diff := cmp.Diff(want, got); diff != "" {

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
@@ -19,7 +19,7 @@ const reasonModelRoute = "ModelRoute"
 // of a host by their precedence. wider has rules of users on wider hosts, which data planes do not look at for this host.
 func findShadowedUsers(domain string, own, wider []entry, known *comparisons) (findings []finding) {
 	var models []entry
-	present, found := sets.New[cluster.Ref](), sets.New[cluster.Ref]()
+	present, found := sets.New[objectindex.Ref](), sets.New[objectindex.Ref]()
 	check := func(user entry, loses func(model entry) bool) {
 		if found.Has(user.source.Ref) {
 			return
@@ -82,7 +82,7 @@ func (e entry) hasModelBackend() bool {
 
 // isUsersRuleForModels is false for the rules that no model on a narrower host can shadow.
 func (e entry) isUsersRuleForModels() bool {
-	return e.Rule != nil && e.source != nil && e.source.Kind == cluster.HTTPRoute && !e.source.IsOfModel && !e.IsUnlisted &&
+	return e.Rule != nil && e.source != nil && e.source.Kind == objectindex.HTTPRoute && !e.source.IsOfModel && !e.IsUnlisted &&
 		(routes.ModelOf(e.Route) != "" || e.hasModelBackend())
 }
 

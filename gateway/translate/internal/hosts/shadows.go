@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
@@ -31,7 +31,7 @@ func (e entry) shadowed(reason, message string) finding {
 // their precedence, and the first own of them are not inherited.
 func findShadowedModels(entries []entry, own int, known *comparisons) (findings []finding) {
 	var users []entry
-	found := sets.New[cluster.Ref]()
+	found := sets.New[objectindex.Ref]()
 	// reached has the paths on which a shared alias gets its requests. The later sharers get their part of these.
 	reached := map[teamName][]ir.Value{}
 	for i, e := range entries {

@@ -7,22 +7,22 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 func TestAnnotationsBecomeRulesOnlyOnTheRouteOfAModel(t *testing.T) {
-	plain := []reach.Rules{{}, {Alias: "chat", Model: "a"}}
+	plain := []routerules.Rules{{}, {Alias: "chat", Model: "a"}}
 	for name, c := range map[string]struct {
 		route   sample
-		want    []reach.Rules
+		want    []routerules.Rules
 		ignored string
 	}{
 		"both": {
 			sample{weight: "90", fallback: "small", path: "/v1"},
-			[]reach.Rules{{Fallback: "small"}, {Alias: "chat", Model: "a", SharesAlias: true, Weight: 90, Fallback: "small"}, {Unlisted: true}, {Unlisted: true}},
+			[]routerules.Rules{{Fallback: "small"}, {Alias: "chat", Model: "a", SharesAlias: true, Weight: 90, Fallback: "small"}, {Unlisted: true}, {Unlisted: true}},
 			"",
 		},
-		"a deleted model":   {sample{weight: "0", lacksModel: true}, []reach.Rules{{}, {Alias: "chat", Model: "a", SharesAlias: true}}, ""},
+		"a deleted model":   {sample{weight: "0", lacksModel: true}, []routerules.Rules{{}, {Alias: "chat", Model: "a", SharesAlias: true}}, ""},
 		"neither":           {sample{}, plain, ""},
 		"no number":         {sample{weight: "10%"}, plain, `is "10%", which has no effect; set gatewayRef.weight to a whole number from 0 to 1000000`},
 		"negative":          {sample{weight: "-1"}, plain, "from 0 to"},
@@ -33,12 +33,12 @@ func TestAnnotationsBecomeRulesOnlyOnTheRouteOfAModel(t *testing.T) {
 	} {
 		c.route.name, c.route.names = "a", "a chat"
 		b := newBed(objectsOf(t, c.route))
-		var got []reach.Rules
+		var got []routerules.Rules
 		for _, host := range b.hosts() {
 			for _, r := range host.Routes {
-				var rules reach.Rules
+				var rules routerules.Rules
 				for _, ref := range r.Filters {
-					rules, _ = reach.Decode(ref.ID())
+					rules, _ = routerules.Decode(ref.ID())
 				}
 				got = append(got, rules)
 			}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
@@ -53,12 +53,12 @@ func (r reader) addClientValidation(l *Listener) {
 
 // clientAuthorities returns the certificates to which an entry of caCertificateRefs refers, in PEM.
 func (r reader) clientAuthorities(ref *gatewayv1.ObjectReference) ([]byte, report.Problem) {
-	to := cluster.NewRef(string(ref.Kind), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(r.gateway.Namespace))), string(ref.Name))
-	if ref.Group != "" || to.Kind != cluster.ConfigMap && to.Kind != cluster.Secret {
+	to := objectindex.NewRef(string(ref.Kind), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(r.gateway.Namespace))), string(ref.Name))
+	if ref.Group != "" || to.Kind != objectindex.ConfigMap && to.Kind != objectindex.Secret {
 		return nil, report.Newf(gatewayv1.ListenerReasonInvalidCACertificateKind,
 			"The kind %q of group %q is not supported; use a ConfigMap or Secret", to.Kind, ref.Group)
 	}
-	if problem := r.permit(cluster.NewRef(cluster.Gateway, r.gateway.Namespace, r.gateway.Name), to); problem.Found() {
+	if problem := r.permit(objectindex.NewRef(objectindex.Gateway, r.gateway.Namespace, r.gateway.Name), to); problem.Found() {
 		return nil, problem
 	}
 	data, exists := r.authoritiesIn(to)
@@ -73,8 +73,8 @@ func (r reader) clientAuthorities(ref *gatewayv1.ObjectReference) ([]byte, repor
 	return pem, report.Problem{}
 }
 
-func (r reader) authoritiesIn(object cluster.Ref) (data []byte, exists bool) {
-	if object.Kind == cluster.Secret {
+func (r reader) authoritiesIn(object objectindex.Ref) (data []byte, exists bool) {
+	if object.Kind == objectindex.Secret {
 		if s := r.cluster.Secrets.Get(object.NamespacedName); s != nil {
 			return s.Data[certificates.AuthoritiesKey], true
 		}

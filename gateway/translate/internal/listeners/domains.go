@@ -3,7 +3,7 @@ package listeners
 import (
 	"cmp"
 
-	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
 // AllDomains is the domain of the ir.Host for all host names. A listener or route has the empty host name for that.

@@ -9,14 +9,14 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // reader reads one Gateway.
 type reader struct {
-	cluster *cluster.Cluster
+	cluster *objectindex.Cluster
 	keyPair func(keySource) certificates.KeyPair
 	gateway *gatewayv1.Gateway
 	envoy   bool
@@ -24,13 +24,13 @@ type reader struct {
 
 // read gives the listeners of the Gateway precedence over those of its ListenerSets, which have the oldest first.
 func (r reader) read(sets []*gatewayv1.ListenerSet, limit report.Limit) *Gateway {
-	g := &Gateway{Parent: r.parent(cluster.Gateway, r.gateway), UID: r.gateway.UID, isDefault: HasScope(r.gateway.Spec.DefaultScope)}
+	g := &Gateway{Parent: r.parent(objectindex.Gateway, r.gateway), UID: r.gateway.UID, isDefault: HasScope(r.gateway.Spec.DefaultScope)}
 	for i := range r.gateway.Spec.Listeners {
 		g.Listeners = append(g.Listeners, r.listener(&g.Parent, &r.gateway.Spec.Listeners[i]))
 	}
 	contenders := markConflicts(nil, g.Listeners)
 	for _, s := range sets {
-		set := new(r.parent(cluster.ListenerSet, s))
+		set := new(r.parent(objectindex.ListenerSet, s))
 		g.Sets = append(g.Sets, set)
 		if refusal := r.refusalOfSet(g, s.Namespace); refusal.Found() {
 			set.conditions = refusedSet(refusal, s.Generation)
@@ -56,7 +56,7 @@ func (r reader) read(sets []*gatewayv1.ListenerSet, limit report.Limit) *Gateway
 }
 
 func (r reader) parent(kind string, o metav1.Object) Parent {
-	return Parent{Ref: cluster.Ref{Kind: kind, NamespacedName: cluster.NameOf(o)}, Gateway: cluster.NameOf(r.gateway), Generation: o.GetGeneration()}
+	return Parent{Ref: objectindex.Ref{Kind: kind, NamespacedName: objectindex.NameOf(o)}, Gateway: objectindex.NameOf(r.gateway), Generation: o.GetGeneration()}
 }
 
 // refusalOfSet returns why a Gateway does not use the ListenerSets of a namespace. The rules for namespaces are those for

@@ -10,18 +10,18 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // routeKinds are the kinds of routes for each protocol of listeners. Other protocols are not supported.
 var routeKinds = map[gatewayv1.ProtocolType][]string{
-	gatewayv1.HTTPProtocolType:  {cluster.HTTPRoute, cluster.GRPCRoute},
-	gatewayv1.HTTPSProtocolType: {cluster.HTTPRoute, cluster.GRPCRoute},
-	gatewayv1.TLSProtocolType:   {cluster.TLSRoute},
-	gatewayv1.TCPProtocolType:   {cluster.TCPRoute},
-	gatewayv1.UDPProtocolType:   {cluster.UDPRoute},
+	gatewayv1.HTTPProtocolType:  {objectindex.HTTPRoute, objectindex.GRPCRoute},
+	gatewayv1.HTTPSProtocolType: {objectindex.HTTPRoute, objectindex.GRPCRoute},
+	gatewayv1.TLSProtocolType:   {objectindex.TLSRoute},
+	gatewayv1.TCPProtocolType:   {objectindex.TCPRoute},
+	gatewayv1.UDPProtocolType:   {objectindex.UDPRoute},
 }
 
 // AttachPoint is what a route keeps of a listener that it is attached to. It leaves out the certificates and the status, so that
@@ -30,7 +30,7 @@ type AttachPoint struct {
 	// ID is unique among the listeners of all Gateways.
 	ID       string
 	Gateway  types.NamespacedName
-	Parent   cluster.Ref
+	Parent   objectindex.Ref
 	Name     string
 	Port     int32
 	Protocol gatewayv1.ProtocolType
@@ -130,7 +130,7 @@ func (l *Listener) lacksCertificate() bool {
 func (l *Listener) isServed() bool { return l.isAccepted() && !l.lacksCertificate() }
 
 // Refusal returns why allowedRoutes does not allow a route whose namespace has some labels, or "".
-func (l *Listener) Refusal(of cluster.Ref, namespaceLabels map[string]string) string {
+func (l *Listener) Refusal(of objectindex.Ref, namespaceLabels map[string]string) string {
 	if !hasKind(l.kinds, of.Kind) {
 		return "the kind " + of.Kind + " is not allowed or not supported"
 	}

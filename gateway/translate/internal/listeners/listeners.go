@@ -12,8 +12,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
@@ -22,9 +22,9 @@ import (
 type Gateways struct {
 	All *memo.Table[types.NamespacedName, *Gateway]
 	// Parent returns a Gateway or ListenerSet, or nil if it is not ours.
-	Parent func(cluster.Ref) *Parent
+	Parent func(objectindex.Ref) *Parent
 	// IsOurs reports whether there is such a Parent. Who asks only that does not depend on its listeners.
-	IsOurs func(cluster.Ref) bool
+	IsOurs func(objectindex.Ref) bool
 
 	defaults *memo.Table[struct{}, []types.NamespacedName]
 }
@@ -46,7 +46,7 @@ type Gateway struct {
 
 // Parent is a Gateway or ListenerSet, to which the parentRefs of routes refer.
 type Parent struct {
-	cluster.Ref
+	objectindex.Ref
 	Gateway    types.NamespacedName
 	Generation int64
 	// Listeners are all in its spec, also those that are not accepted. A ListenerSet that is refused has none.
@@ -55,7 +55,7 @@ type Parent struct {
 }
 
 // New adds the step. A Gateway can have limit listeners, together with its ListenerSets.
-func New(c *cluster.Cluster, controller gatewayv1.GatewayController, limit report.Limit) *Gateways {
+func New(c *objectindex.Cluster, controller gatewayv1.GatewayController, limit report.Limit) *Gateways {
 	sets := memo.Group(c.ListenerSets, func(a, b *gatewayv1.ListenerSet) int { return policies.CompareAge(a, b) },
 		func(_ types.NamespacedName, s *gatewayv1.ListenerSet, put func(types.NamespacedName, *gatewayv1.ListenerSet)) {
 			put(policies.GatewayOf(s), s)
@@ -72,9 +72,9 @@ func New(c *cluster.Cluster, controller gatewayv1.GatewayController, limit repor
 		}
 		return reader{cluster: c, keyPair: keyPair, gateway: g, envoy: c.RunsEnvoy(name)}.read(sets.Get(name), limit)
 	})
-	gateways.Parent = memo.Func(c.Graph, func(ref cluster.Ref) *Parent { return findParent(c, gateways.All, ref) })
-	gateways.IsOurs = memo.Func(c.Graph, func(ref cluster.Ref) bool { return gateways.Parent(ref) != nil })
-	gateways.defaults = memo.Group(gateways.All, cluster.CompareNames,
+	gateways.Parent = memo.Func(c.Graph, func(ref objectindex.Ref) *Parent { return findParent(c, gateways.All, ref) })
+	gateways.IsOurs = memo.Func(c.Graph, func(ref objectindex.Ref) bool { return gateways.Parent(ref) != nil })
+	gateways.defaults = memo.Group(gateways.All, objectindex.CompareNames,
 		func(name types.NamespacedName, g *Gateway, put func(struct{}, types.NamespacedName)) {
 			if g.isDefault {
 				put(struct{}{}, name)
@@ -92,19 +92,19 @@ func HasScope(scope gatewayv1.GatewayDefaultScope) bool {
 }
 
 // ParentOf returns what a parentRef of an object in a namespace names. It is empty for another group than the Gateway API.
-func ParentOf(ref *gatewayv1.ParentReference, namespace string) cluster.Ref {
+func ParentOf(ref *gatewayv1.ParentReference, namespace string) objectindex.Ref {
 	if ptr.Deref(ref.Group, gatewayv1.GroupName) != gatewayv1.GroupName {
-		return cluster.Ref{}
+		return objectindex.Ref{}
 	}
-	return cluster.NewRef(string(ptr.Deref(ref.Kind, cluster.Gateway)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(namespace))), string(ref.Name))
+	return objectindex.NewRef(string(ptr.Deref(ref.Kind, objectindex.Gateway)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(namespace))), string(ref.Name))
 }
 
-func findParent(c *cluster.Cluster, gateways *memo.Table[types.NamespacedName, *Gateway], ref cluster.Ref) *Parent {
+func findParent(c *objectindex.Cluster, gateways *memo.Table[types.NamespacedName, *Gateway], ref objectindex.Ref) *Parent {
 	var gateway types.NamespacedName
 	switch ref.Kind {
-	case cluster.Gateway:
+	case objectindex.Gateway:
 		gateway = ref.NamespacedName
-	case cluster.ListenerSet:
+	case objectindex.ListenerSet:
 		if s := c.ListenerSets.Get(ref.NamespacedName); s != nil {
 			gateway = policies.GatewayOf(s)
 		}

@@ -7,20 +7,20 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 func read(t *testing.T, manifests ...string) *Gateways {
-	c := cluster.New()
-	gateways := New(c, clustertest.Controller, 0)
-	objects := clustertest.Parse(t, manifests...)
-	objects.Secrets = clustertest.Read(t, "../../testdata/cluster.yaml").Secrets
+	c := objectindex.New()
+	gateways := New(c, translatetest.Controller, 0)
+	objects := translatetest.Parse(t, manifests...)
+	objects.Secrets = translatetest.Read(t, "../../testdata/cluster.yaml").Secrets
 	c.Update(objects)
 	return gateways
 }
 
-var gateway = cluster.NewRef(cluster.Gateway, "demo", "gateway")
+var gateway = objectindex.NewRef(objectindex.Gateway, "demo", "gateway")
 
 const withCertificate = "protocol: HTTPS, tls: {certificateRefs: [{name: certificate}]}"
 
@@ -33,7 +33,7 @@ func TestListenersOnOnePort(t *testing.T) {
 		"TCP has no host names":     {"protocol: TCP, hostname: a.example", "protocol: TCP, hostname: b.example", "ProtocolConflict"},
 		"UDP has its own ports":     {"protocol: UDP", "protocol: TCP", "Accepted"},
 	} {
-		g := read(t, clustertest.Gateway("name: first, port: 1, "+c.first, "name: second, port: 1, "+c.second)).All.Get(gateway.NamespacedName)
+		g := read(t, translatetest.Gateway("name: first, port: 1, "+c.first, "name: second, port: 1, "+c.second)).All.Get(gateway.NamespacedName)
 		for _, l := range g.Status(func(*AttachPoint) int { return 0 }).Listeners {
 			if got := meta.FindStatusCondition(l.Conditions, "Accepted").Reason; got != c.reason {
 				t.Errorf("%s: listener %s has the reason %s, want %s", name, l.Name, got, c.reason)
@@ -46,7 +46,7 @@ func TestListenersOnOnePort(t *testing.T) {
 }
 
 func TestTheMostSpecificListenerGetsAHostName(t *testing.T) {
-	p := read(t, clustertest.Gateway(
+	p := read(t, translatetest.Gateway(
 		"name: all, port: 443, "+withCertificate,
 		`name: wildcard, port: 443, hostname: "*.example.com", `+withCertificate,
 		"name: exact, port: 443, hostname: a.example.com, "+withCertificate,
@@ -64,14 +64,14 @@ func TestTheMostSpecificListenerGetsAHostName(t *testing.T) {
 
 func TestAListenerSetIsOursWithItsGateway(t *testing.T) {
 	const listeners = ", listeners: [{name: a, port: 81, protocol: HTTP}]"
-	gateways := read(t, clustertest.Gateway("name: http, port: 80, protocol: HTTP"),
-		clustertest.GatewayAPI("ListenerSet", "ours", "parentRef: {name: gateway}"+listeners),
-		clustertest.GatewayAPI("ListenerSet", "foreign", "parentRef: {name: other}"+listeners))
+	gateways := read(t, translatetest.Gateway("name: http, port: 80, protocol: HTTP"),
+		translatetest.GatewayAPI("ListenerSet", "ours", "parentRef: {name: gateway}"+listeners),
+		translatetest.GatewayAPI("ListenerSet", "foreign", "parentRef: {name: other}"+listeners))
 	// The Gateway does not allow it, and its status must say so.
-	if s := gateways.Parent(cluster.NewRef(cluster.ListenerSet, "demo", "ours")); s == nil || s.SetStatus(nil).Conditions[0].Reason != "NotAllowed" {
+	if s := gateways.Parent(objectindex.NewRef(objectindex.ListenerSet, "demo", "ours")); s == nil || s.SetStatus(nil).Conditions[0].Reason != "NotAllowed" {
 		t.Errorf("the ListenerSet of our Gateway is %+v", s)
 	}
-	if gateways.IsOurs(cluster.NewRef(cluster.ListenerSet, "demo", "foreign")) {
+	if gateways.IsOurs(objectindex.NewRef(objectindex.ListenerSet, "demo", "foreign")) {
 		t.Error("the ListenerSet of another Gateway is ours")
 	}
 }

@@ -9,7 +9,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -88,7 +88,7 @@ func (n neighbors) divide() []Table {
 
 // nameInGateway is unique among the listeners of a Gateway and its ListenerSets.
 func (l *Listener) nameInGateway() string {
-	if l.Parent.Kind == cluster.Gateway {
+	if l.Parent.Kind == objectindex.Gateway {
 		return l.Name
 	}
 	return l.Parent.String() + "/" + l.Name

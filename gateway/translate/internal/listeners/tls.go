@@ -12,7 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
@@ -40,14 +40,14 @@ func (r reader) addTLS(l *Listener) {
 	if l.Protocol == gatewayv1.HTTPSProtocolType {
 		r.addClientValidation(l)
 	}
-	if l.Parent.Kind == cluster.Gateway && slices.Contains(r.cluster.FrontendValidations.Get(l.Gateway), l.spec.Name) {
+	if l.Parent.Kind == objectindex.Gateway && slices.Contains(r.cluster.FrontendValidations.Get(l.Gateway), l.spec.Name) {
 		l.unsupported = report.New(gatewayv1.ListenerReasonUnsupportedValue,
 			"tls.frontendValidation cannot be enforced, so the listener is not served; install Gateway API 1.4 or later, and use spec.tls.frontend")
 	}
 }
 
 // serverCertificates returns the valid certificates of a listener, and the problem of the first other one.
-func (r reader) serverCertificates(from cluster.Ref, refs []gatewayv1.SecretObjectReference) (valid []ir.Secret, first report.Problem) {
+func (r reader) serverCertificates(from objectindex.Ref, refs []gatewayv1.SecretObjectReference) (valid []ir.Secret, first report.Problem) {
 	if len(refs) == 0 {
 		return nil, report.New(gatewayv1.ListenerReasonInvalidCertificateRef, "tls.certificateRefs is empty; add a Secret with a certificate")
 	}
@@ -63,7 +63,7 @@ func (r reader) serverCertificates(from cluster.Ref, refs []gatewayv1.SecretObje
 }
 
 // clientCertificate returns the certificate that a Gateway presents to backends. It has no name if there is none.
-func (r reader) clientCertificate(gateway cluster.Ref) (ir.Secret, report.Problem) {
+func (r reader) clientCertificate(gateway objectindex.Ref) (ir.Secret, report.Problem) {
 	tls := r.gateway.Spec.TLS
 	if tls == nil || tls.Backend == nil || tls.Backend.ClientCertificateRef == nil {
 		return ir.Secret{}, report.Problem{}
@@ -76,9 +76,9 @@ func (r reader) clientCertificate(gateway cluster.Ref) (ir.Secret, report.Proble
 }
 
 // certificate returns the certificate to which a Gateway or ListenerSet refers.
-func (r reader) certificate(from cluster.Ref, ref *gatewayv1.SecretObjectReference, use certificates.Use) (ir.Secret, report.Problem) {
-	to := cluster.NewRef(string(ptr.Deref(ref.Kind, cluster.Secret)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
-	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != cluster.Secret {
+func (r reader) certificate(from objectindex.Ref, ref *gatewayv1.SecretObjectReference, use certificates.Use) (ir.Secret, report.Problem) {
+	to := objectindex.NewRef(string(ptr.Deref(ref.Kind, objectindex.Secret)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
+	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != objectindex.Secret {
 		return ir.Secret{}, report.Newf(gatewayv1.ListenerReasonInvalidCertificateRef,
 			"%s %s is in the API group %q, which is not supported for this kind; use a Secret", to.Kind, to.NamespacedName, group)
 	}
@@ -93,7 +93,7 @@ func (r reader) certificate(from cluster.Ref, ref *gatewayv1.SecretObjectReferen
 }
 
 // permit returns a problem if a Gateway or ListenerSet must not refer to a Secret or ConfigMap.
-func (r reader) permit(from, to cluster.Ref) report.Problem {
+func (r reader) permit(from, to objectindex.Ref) report.Problem {
 	if r.cluster.Granted(from, corev1.GroupName, to) {
 		return report.Problem{}
 	}

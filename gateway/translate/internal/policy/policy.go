@@ -9,13 +9,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 // RouteTargets are the targets of policies that handle requests.
-var RouteTargets = []string{cluster.Gateway, cluster.ListenerSet, cluster.HTTPRoute, cluster.GRPCRoute}
+var RouteTargets = []string{objectindex.Gateway, objectindex.ListenerSet, objectindex.HTTPRoute, objectindex.GRPCRoute}
 
 // ReasonUnsupportedProxy is the reason of the condition Accepted of a policy that the data planes cannot enforce.
 const ReasonUnsupportedProxy = "UnsupportedProxy"
@@ -30,12 +30,12 @@ type Kind struct {
 	// IsStandard: other controllers implement the kind too, so targets that we do not serve are not reported.
 	IsStandard bool
 	// Translate returns what a policy becomes on a Gateway. That name is empty if no Gateway serves a target.
-	Translate func(c *cluster.Cluster, p metav1.Object, gateway types.NamespacedName) Result
+	Translate func(c *objectindex.Cluster, p metav1.Object, gateway types.NamespacedName) Result
 }
 
 // Typed returns the Translate of a Kind, given a function for its Go type.
-func Typed[P metav1.Object](f func(*cluster.Cluster, P, types.NamespacedName) Result) func(*cluster.Cluster, metav1.Object, types.NamespacedName) Result {
-	return func(c *cluster.Cluster, p metav1.Object, gateway types.NamespacedName) Result {
+func Typed[P metav1.Object](f func(*objectindex.Cluster, P, types.NamespacedName) Result) func(*objectindex.Cluster, metav1.Object, types.NamespacedName) Result {
+	return func(c *objectindex.Cluster, p metav1.Object, gateway types.NamespacedName) Result {
 		return f(c, p.(P), gateway)
 	}
 }

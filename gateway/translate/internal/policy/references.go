@@ -7,7 +7,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
@@ -30,7 +30,7 @@ func ReadCredential(value []byte) (credential, problem string) {
 }
 
 // Authorities returns the certificates in a ConfigMap, in PEM.
-func Authorities(c *cluster.Cluster, name types.NamespacedName, envoy bool) ([]byte, report.Problem) {
+func Authorities(c *objectindex.Cluster, name types.NamespacedName, envoy bool) ([]byte, report.Problem) {
 	configMap := c.ConfigMaps.Get(name)
 	if configMap == nil {
 		return nil, report.Newf(gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef, "ConfigMap %s does not exist", name.Name)

@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 // The limits of gatewayRef.weight and gatewayRef.fallback.
@@ -23,21 +23,21 @@ type Choice struct {
 
 // readChoice returns what the annotations of an HTTPRoute say. The status names those that have no effect.
 func (r *reader) readChoice() (c Choice) {
-	if text := r.annotationOfModel(reach.AnnotationWeight, "gatewayRef.weight"); text != "" {
+	if text := r.annotationOfModel(routerules.AnnotationWeight, "gatewayRef.weight"); text != "" {
 		weight, err := strconv.ParseInt(text, 10, 32)
 		if err == nil && weight >= 0 && weight <= maxWeight {
 			c.HasWeight, c.Weight = true, int32(weight)
 		} else {
 			r.ignored.Add("metadata.annotations[%s] is %.100q, which has no effect; set gatewayRef.weight to a whole number from 0 to %d",
-				reach.AnnotationWeight, text, maxWeight)
+				routerules.AnnotationWeight, text, maxWeight)
 		}
 	}
-	name := r.annotationOfModel(reach.AnnotationFallback, "gatewayRef.fallback")
+	name := r.annotationOfModel(routerules.AnnotationFallback, "gatewayRef.fallback")
 	if utf8.RuneCountInString(name) <= maxFallbackLength {
 		c.Fallback = name
 	} else {
 		r.ignored.Add("metadata.annotations[%s] is %.100q, which has no effect; set gatewayRef.fallback to a name of at most %d characters",
-			reach.AnnotationFallback, name, maxFallbackLength)
+			routerules.AnnotationFallback, name, maxFallbackLength)
 	}
 	return c
 }

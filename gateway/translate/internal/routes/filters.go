@@ -12,7 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
@@ -43,7 +43,7 @@ func (r *reader) filters(parent *field.Path, filters []gatewayv1.HTTPRouteFilter
 				Host: string(ptr.Deref(f.URLRewrite.Hostname, "")),
 				Path: r.pathChange(path.Child("urlRewrite", "path"), f.URLRewrite.Path),
 			}
-		case f.RequestMirror != nil && ptr.Deref(f.RequestMirror.BackendRef.Kind, "") == cluster.AIService:
+		case f.RequestMirror != nil && ptr.Deref(f.RequestMirror.BackendRef.Kind, "") == objectindex.AIService:
 			r.unresolved = append(r.unresolved, report.New(gatewayv1.RouteReasonInvalidKind,
 				path.Child("requestMirror", "backendRef").String()+": requests cannot be mirrored to an AIService; give it a weight in backendRefs"))
 		case f.RequestMirror != nil:

@@ -8,17 +8,17 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
 
 // TestRandomRoutes checks that no HTTPRoute causes a panic, that the result is always the same, and that data planes
 // accept its values.
 func TestRandomRoutes(t *testing.T) {
-	objects := clustertest.Read(t, testdata+"services.yaml")
+	objects := translatetest.Read(t, testdata+"services.yaml")
 	seen := map[string]int{}
 	for seed := range int64(1500) {
-		route := clustertest.RandomRoute(seed)
+		route := translatetest.RandomRoute(seed)
 		original := route.DeepCopy()
 		objects.HTTPRoutes = []*gatewayv1.HTTPRoute{route}
 		set, _ := readFirst(objects)

@@ -9,10 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
 // ModelHeader has the model of a request, in the lower case of an ir.Match.
@@ -23,19 +23,19 @@ var AllPaths = ir.Value{Kind: ir.Prefix, Value: "/"}
 
 // addReach gives the Rules of an HTTPRoute what their clients may reach on model servers.
 func (r *reader) addReach() {
-	if r.route.Kind != cluster.HTTPRoute {
+	if r.route.Kind != objectindex.HTTPRoute {
 		return
 	}
-	opensAll := r.annotated(reach.AnnotationOperatorPaths, reach.Open, "Closed")
-	removes := r.annotated(reach.AnnotationTransferParams, reach.Remove, "Forward")
-	aliases, err := reach.ParseAliases(r.object.GetAnnotations()[reach.AnnotationAliases])
+	opensAll := r.annotated(routerules.AnnotationOperatorPaths, routerules.Open, "Closed")
+	removes := r.annotated(routerules.AnnotationTransferParams, routerules.Remove, "Forward")
+	aliases, err := routerules.ParseAliases(r.object.GetAnnotations()[routerules.AnnotationAliases])
 	if err != nil {
-		r.ignored.Add("metadata.annotations[%s] has no effect; %v", reach.AnnotationAliases, err)
+		r.ignored.Add("metadata.annotations[%s] has no effect; %v", routerules.AnnotationAliases, err)
 	}
 	r.route.Choice = r.readChoice()
 	r.envoy.HasChoice = r.route.Choice != Choice{}
 	for i, x := range r.rules {
-		var rules reach.Rules
+		var rules routerules.Rules
 		if len(x.Backends) > 0 {
 			rules.RemoveTransferParams, rules.Fallback = removes, r.route.Choice.Fallback
 		}
@@ -46,7 +46,7 @@ func (r *reader) addReach() {
 		}
 		r.rules[i].SharesAlias = rules.SharesAlias
 		if opensAll {
-			rules.Open = reach.AllPaths
+			rules.Open = routerules.AllPaths
 		} else if r.reachesModel(x.Route) {
 			rules.Open = inference.OperatorPath("", namedPath(x.Route))
 		}
@@ -88,11 +88,11 @@ func namedPath(route *ir.Route) string {
 }
 
 // referTo puts the rules in the place of the name of a policy, which is where released data planes read them.
-func referTo(rules reach.Rules) []ir.FilterRef {
-	if rules == (reach.Rules{}) {
+func referTo(rules routerules.Rules) []ir.FilterRef {
+	if rules == (routerules.Rules{}) {
 		return nil
 	}
-	return []ir.FilterRef{{Name: reach.Filter, Policy: rules.Encode(), Optional: true}}
+	return []ir.FilterRef{{Name: routerules.Filter, Policy: rules.Encode(), Optional: true}}
 }
 
 // closeUnlistedPaths adds to the route of a gatewayRef with paths a 404 for all other paths, for each of its models. So these
@@ -109,7 +109,7 @@ func (r *reader) closeUnlistedPaths() {
 			closed.Insert(model)
 			x.Route = &ir.Route{
 				Name: x.Name, Match: ir.Match{Path: AllPaths, Headers: x.Match.Headers},
-				Status: http.StatusNotFound, CORS: x.CORS, Filters: referTo(reach.Rules{Unlisted: true}),
+				Status: http.StatusNotFound, CORS: x.CORS, Filters: referTo(routerules.Rules{Unlisted: true}),
 			}
 			x.Index, x.IsUnlisted, x.SharesAlias = len(r.rules), true, false
 			r.rules = append(r.rules, x)

@@ -13,9 +13,9 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -26,7 +26,7 @@ const NoDefaultGateways = "spec.useDefaultGateways is not supported; list each G
 
 // Route is an HTTPRoute, GRPCRoute, TLSRoute, TCPRoute or UDPRoute.
 type Route struct {
-	cluster.Ref
+	objectindex.Ref
 	// Path is NAMESPACE/NAME.
 	Path       string
 	Created    time.Time
@@ -80,8 +80,8 @@ type Limits struct {
 }
 
 // New adds the step, and returns the routes that refer to our Gateways.
-func New(c *cluster.Cluster, gateways *listeners.Gateways, all *backends.Backends, limits Limits) *memo.Table[cluster.Ref, *Route] {
-	return memo.Each(c.Routes, func(name cluster.Ref, o metav1.Object) *Route {
+func New(c *objectindex.Cluster, gateways *listeners.Gateways, all *backends.Backends, limits Limits) *memo.Table[objectindex.Ref, *Route] {
+	return memo.Each(c.Routes, func(name objectindex.Ref, o metav1.Object) *Route {
 		spec := outlineOf(o)
 		namesOurs := slices.ContainsFunc(spec.ParentRefs, func(ref gatewayv1.ParentReference) bool {
 			return gateways.IsOurs(listeners.ParentOf(&ref, name.Namespace))
@@ -95,16 +95,16 @@ func New(c *cluster.Cluster, gateways *listeners.Gateways, all *backends.Backend
 }
 
 // Read translates a route without limits, whichever Gateways it refers to.
-func Read(c *cluster.Cluster, all *backends.Backends, name cluster.Ref) *Route {
+func Read(c *objectindex.Cluster, all *backends.Backends, name objectindex.Ref) *Route {
 	o := c.Routes.Get(name)
 	return read(c, all, Limits{}, name, o, outlineOf(o))
 }
 
-func read(c *cluster.Cluster, all *backends.Backends, limits Limits, name cluster.Ref, o metav1.Object, spec outline) *Route {
+func read(c *objectindex.Cluster, all *backends.Backends, limits Limits, name objectindex.Ref, o metav1.Object, spec outline) *Route {
 	route := &Route{
 		Ref: name, Path: name.String(), Created: o.GetCreationTimestamp().Time, Generation: o.GetGeneration(),
 		ParentRefs: spec.ParentRefs, UsesDefaultGateways: listeners.HasScope(spec.UseDefaultGateways), Hostnames: spec.hostnames,
-		RuleNames: spec.names, IsOfModel: name.Kind == cluster.HTTPRoute && isOfModel(c, o), TooLarge: limits.exceededBy(name.Kind, spec.sizes),
+		RuleNames: spec.names, IsOfModel: name.Kind == objectindex.HTTPRoute && isOfModel(c, o), TooLarge: limits.exceededBy(name.Kind, spec.sizes),
 	}
 	if route.TooLarge == "" {
 		route.Content = (&reader{backends: all, object: o, route: route}).read()
@@ -124,16 +124,16 @@ func (l Limits) exceededBy(kind string, backendsOfRules []int) string {
 
 // isOfModel reports whether the manager keeps an HTTPRoute as a gatewayRef says. Anyone can write an owner reference, and the
 // manager leaves a model or a route alone once it is being deleted.
-func isOfModel(c *cluster.Cluster, r metav1.Object) bool {
+func isOfModel(c *objectindex.Cluster, r metav1.Object) bool {
 	model := modelinfo.ControllerOf(r)
 	if !model.IsModel() || r.GetName() != names.HTTPRoute(model.Name) || r.GetDeletionTimestamp() != nil {
 		return false
 	}
 	if model.Kind == modelinfo.ModelServing {
-		ms := c.ModelServings.Get(cluster.NameOf(r))
+		ms := c.ModelServings.Get(objectindex.NameOf(r))
 		return ms != nil && ms.DeletionTimestamp == nil && metav1.IsControlledBy(r, ms)
 	}
-	v := c.VLLMServices.Get(cluster.NameOf(r))
+	v := c.VLLMServices.Get(objectindex.NameOf(r))
 	return v != nil && v.DeletionTimestamp == nil && metav1.IsControlledBy(r, v)
 }
 
@@ -142,7 +142,7 @@ func CompareAge(a, b *Route) int {
 	if order := a.Created.Compare(b.Created); order != 0 {
 		return order
 	}
-	return cmp.Or(cluster.CompareNames(a.NamespacedName, b.NamespacedName), cmp.Compare(a.Kind, b.Kind))
+	return cmp.Or(objectindex.CompareNames(a.NamespacedName, b.NamespacedName), cmp.Compare(a.Kind, b.Kind))
 }
 
 // Backend returns the one of the Backends that has a name, or nil.

@@ -11,23 +11,23 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 const testdata = "../../testdata/rules/"
 
 // readFirst translates the first of some routes.
-func readFirst(objects *cluster.Objects) (*Route, *servers.Finder) {
-	c := cluster.New()
+func readFirst(objects *objectindex.Objects) (*Route, *backendservers.Finder) {
+	c := objectindex.New()
 	all := backends.New(c)
-	finder := servers.New(c, all)
+	finder := backendservers.New(c, all)
 	c.Update(objects)
-	return Read(c, all, clustertest.RouteNames(objects)[0]), finder
+	return Read(c, all, translatetest.RouteNames(objects)[0]), finder
 }
 
 // conditionsOf returns those that the status of a route gets because of its rules.
@@ -51,7 +51,7 @@ func TestRules(t *testing.T) {
 	for _, file := range files {
 		name := strings.TrimSuffix(file, ".in.yaml")
 		t.Run(filepath.Base(name), func(t *testing.T) {
-			route, finder := readFirst(clustertest.Read(t, testdata+"services.yaml", file))
+			route, finder := readFirst(translatetest.Read(t, testdata+"services.yaml", file))
 			var out struct {
 				Routes     []*ir.Route        `json:"routes,omitempty"`
 				Backends   []ir.Backend       `json:"backends,omitempty"`
@@ -78,13 +78,13 @@ func TestRules(t *testing.T) {
 }
 
 func TestOnlyRoutesOfOurGatewaysAreRead(t *testing.T) {
-	c := cluster.New()
-	all := New(c, listeners.New(c, clustertest.Controller, 0), backends.New(c), Limits{BackendsPerRule: 1})
-	c.Update(clustertest.Parse(t, clustertest.Gateway("name: http, port: 80, protocol: HTTP"), clustertest.Service("a"),
-		clustertest.Route("HTTPRoute", "ours", "a"),
-		clustertest.GatewayAPI("HTTPRoute", "foreign", "parentRefs: [{name: other}], rules: [{}]"),
-		clustertest.GatewayAPI("HTTPRoute", "large", "parentRefs: [{name: gateway}], rules: [{backendRefs: [{name: a, port: 80}, {name: b, port: 80}]}]")))
-	get := func(name string) *Route { return all.Get(cluster.NewRef(cluster.HTTPRoute, "demo", name)) }
+	c := objectindex.New()
+	all := New(c, listeners.New(c, translatetest.Controller, 0), backends.New(c), Limits{BackendsPerRule: 1})
+	c.Update(translatetest.Parse(t, translatetest.Gateway("name: http, port: 80, protocol: HTTP"), translatetest.Service("a"),
+		translatetest.Route("HTTPRoute", "ours", "a"),
+		translatetest.GatewayAPI("HTTPRoute", "foreign", "parentRefs: [{name: other}], rules: [{}]"),
+		translatetest.GatewayAPI("HTTPRoute", "large", "parentRefs: [{name: gateway}], rules: [{backendRefs: [{name: a, port: 80}, {name: b, port: 80}]}]")))
+	get := func(name string) *Route { return all.Get(objectindex.NewRef(objectindex.HTTPRoute, "demo", name)) }
 	if r := get("ours"); r == nil || len(r.Rules) != 1 || r.Rules[0].Section != "main" {
 		t.Errorf("our route is %+v", r)
 	}

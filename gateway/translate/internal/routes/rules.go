@@ -16,7 +16,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -135,7 +135,7 @@ func translateRule[M any](
 
 // statusInvalid is what the specification demands for references that are not valid. For gRPC it is UNAVAILABLE.
 func (r *reader) statusInvalid() int {
-	if r.route.Kind == cluster.GRPCRoute {
+	if r.route.Kind == objectindex.GRPCRoute {
 		return http.StatusServiceUnavailable
 	}
 	return http.StatusInternalServerError

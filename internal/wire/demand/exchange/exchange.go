@@ -15,7 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
 const (
@@ -31,9 +31,9 @@ type Message struct {
 	Node   string        `json:"node"`
 	Report demand.Report `json:"report"`
 	// ValkeyFailure says why the data plane cannot use the store of rate limits.
-	ValkeyFailure storefailure.Reason `json:"storeFailure,omitempty"`
+	ValkeyFailure valkeyerror.Reason `json:"storeFailure,omitempty"`
 	// UsageDurability says how well that store keeps usage.
-	UsageDurability storefailure.Usage `json:"usageStore,omitzero"`
+	UsageDurability valkeyerror.Usage `json:"usageStore,omitzero"`
 	// AuditLog is zero if the proxy Pod has no audit log.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`
 }

@@ -8,8 +8,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 // Account is a client under one TokenPolicy.
@@ -35,26 +35,26 @@ func (a Account) ReadsBodies() bool {
 }
 
 // Counter returns the key under which the limits count a request to a cluster. The payload can be nil.
-func (a Account) Counter(cluster string, isModel bool, p *payload.Request) quota.Key {
+func (a Account) Counter(cluster string, isModel bool, p *payload.Request) ratelimit.Key {
 	if a.Scope == tokenpolicy.ScopeModel {
-		key := quota.Key{Owner: a.Name + ":" + modelCounter(cluster)}
+		key := ratelimit.Key{Owner: a.Name + ":" + modelCounter(cluster)}
 		// The server of one model may answer to any name, so there a client could invent names to get new counters.
 		if p != nil && !isModel {
-			key.Part = quota.PartOf(p.Text(payload.Model))
+			key.Part = ratelimit.PartOf(p.Text(payload.Model))
 		}
 		return key
 	}
-	key := quota.Key{Owner: a.Name + ":" + a.FoundBy + ":" + a.Client}
+	key := ratelimit.Key{Owner: a.Name + ":" + a.FoundBy + ":" + a.Client}
 	switch {
 	case a.Scope != tokenpolicy.ScopeUser:
 	case a.Subject != "":
 		// The holder of a token must not get new counters by naming other users in the body.
-		key.Part = quota.PartOf(a.Subject)
+		key.Part = ratelimit.PartOf(a.Subject)
 	case a.User != "":
 		// The prefix keeps this counter apart from the counters of users named in a body, so nobody can use it up by naming this user.
-		key.Part = "user-" + quota.PartOf(a.User)
+		key.Part = "user-" + ratelimit.PartOf(a.User)
 	case p != nil:
-		key.Part = quota.PartOf(UserInBody(p))
+		key.Part = ratelimit.PartOf(UserInBody(p))
 	}
 	return key
 }

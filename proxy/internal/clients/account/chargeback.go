@@ -7,7 +7,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

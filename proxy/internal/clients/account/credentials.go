@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/oidc"
 )
 
 // KeyHeaders are the headers in which the clients of OpenAI, Anthropic and Azure send their API key.
@@ -29,7 +29,7 @@ type Credentials struct {
 	values, hashes [places]string
 	// verified is the last token that a policy has accepted.
 	verified string
-	signIn   signin.Request
+	signIn   oidc.Request
 	// keepsUser says that the user of a token counts also under policies that do not ask for users.
 	keepsUser bool
 	// header belongs to the request, and userHeaders has the values that policies have read from it.

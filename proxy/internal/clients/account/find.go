@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/oidc"
 )
 
 // Identity says who a request is from. It is empty if no policy asks.
@@ -18,7 +18,7 @@ type Identity struct {
 }
 
 // Label returns the client as metrics have it. The unlisted clients of an issuer can be any number, so they share its URL.
-func (i Identity) Label() string { return signin.GroupOf(i.Client) }
+func (i Identity) Label() string { return oidc.GroupOf(i.Client) }
 
 // Refusal says why a policy knows no client for a request. The Message is for the client.
 type Refusal struct {

@@ -12,9 +12,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/oidc"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -31,7 +31,7 @@ type Policy struct {
 	// keyDetails has, by hash, what is known of the Keys beside their clients.
 	keyDetails map[string]tokenpolicy.Key
 	// verifier is nil without issuers.
-	verifier *signin.Verifier
+	verifier *oidc.Verifier
 	// byClient has a copy of the policy for each client with limits of its own, so that a request need not merge them.
 	byClient map[string]*Policy
 }
@@ -64,7 +64,7 @@ type byFilter = map[*routing.Filter]*Policy
 type Policies struct {
 	Metrics *Metrics
 	// OIDC verifies the tokens of all policies.
-	OIDC signin.Shared
+	OIDC oidc.Shared
 
 	parsed      atomic.Pointer[byFilter]
 	owners      atomic.Pointer[Owners]
@@ -84,7 +84,7 @@ func NewPolicies(registry prometheus.Registerer) *Policies {
 func (all *Policies) Configure(table *routing.Table) {
 	last, next := *all.parsed.Load(), byFilter{}
 	for _, f := range table.Filters {
-		if f.Name == filter.TokenPolicy {
+		if f.Name == knownfilters.TokenPolicy {
 			next[f] = all.Of(f)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/oidc"
 )
 
 var (
@@ -15,10 +15,10 @@ var (
 )
 
 // userOfToken returns the user of the first token that the policy accepts. ofKey is why the request has no valid key.
-func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refusal) (signin.User, *Refusal) {
+func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refusal) (oidc.User, *Refusal) {
 	var reason *Refusal
 	for i, value := range sent.values {
-		if !signin.IsToken(value) {
+		if !oidc.IsToken(value) {
 			continue
 		}
 		user, err := p.verifier.Verify(ctx, value, sent.hashes[i], &sent.signIn)
@@ -26,7 +26,7 @@ func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refu
 			sent.verified = value
 			return user, nil
 		}
-		if errors.Is(err, signin.ErrUserName) {
+		if errors.Is(err, oidc.ErrUserName) {
 			return user, invalidUser("%v", err)
 		}
 		// Of several tokens, one may be for another policy, and its reason would mislead.
@@ -36,21 +36,21 @@ func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refu
 	}
 	switch {
 	case reason != nil && !ofKey.SaysMoreThan(reason):
-		return signin.User{}, reason
+		return oidc.User{}, reason
 	case ofKey == errNoKey:
-		return signin.User{}, errNoToken
+		return oidc.User{}, errNoToken
 	case ofKey == errWrongKey:
-		return signin.User{}, errNotToken
+		return oidc.User{}, errNotToken
 	}
-	return signin.User{}, ofKey
+	return oidc.User{}, ofKey
 }
 
 func refusalOfToken(err error) *Refusal {
 	refusal := &Refusal{"invalid_token", err.Error(), knowsCredential}
 	switch {
-	case errors.Is(err, signin.ErrIssuer):
+	case errors.Is(err, oidc.ErrIssuer):
 		refusal.insight = knowsForm
-	case errors.Is(err, signin.ErrAudience):
+	case errors.Is(err, oidc.ErrAudience):
 		refusal.insight = knowsIssuer
 	}
 	return refusal
@@ -73,22 +73,22 @@ func (c *Credentials) IsVerifiedToken(credential string) bool {
 }
 
 // HasIssuerOf reports whether a token claims to be from an issuer of the policy.
-func (p *Policy) HasIssuerOf(t *signin.Token) bool {
+func (p *Policy) HasIssuerOf(t *oidc.Token) bool {
 	return p.verifier != nil && p.verifier.HasIssuerOf(t)
 }
 
 // TokenOwners has the policies with issuers, by their namespace.
-type TokenOwners map[string][]*signin.Verifier
+type TokenOwners map[string][]*oidc.Verifier
 
 // Foreign reports whether a token is meant for a policy, and one of the namespaces has no such policy.
-func (o TokenOwners) Foreign(t *signin.Token, namespaces []string) bool {
+func (o TokenOwners) Foreign(t *oidc.Token, namespaces []string) bool {
 	return isBeyond(o.Of(t), namespaces)
 }
 
 // Of returns the namespaces with a policy for which a token is meant.
-func (o TokenOwners) Of(t *signin.Token) (owners []string) {
+func (o TokenOwners) Of(t *oidc.Token) (owners []string) {
 	for namespace, verifiers := range o {
-		if slices.ContainsFunc(verifiers, func(v *signin.Verifier) bool { return v.IsAudienceOf(t) }) {
+		if slices.ContainsFunc(verifiers, func(v *oidc.Verifier) bool { return v.IsAudienceOf(t) }) {
 			owners = append(owners, namespace)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
@@ -35,7 +35,7 @@ func (l *Ledger) expectEstimates(t *testing.T, requests int64) {
 func TestFetchesOfAllDataPlanesCorrectTheDayOfTheCreationOnce(t *testing.T) {
 	t.Parallel()
 	single := redis.Start(t)
-	limited := addUser(t, single, "", "+eval +evalsha "+storefailure.UsageAccess)
+	limited := addUser(t, single, "", "+eval +evalsha "+valkeyerror.UsageAccess)
 	for url, credentials := range map[string]string{single.URL: limited, redis.StartCluster(t, 3)[0].URL: ""} {
 		creator, planes := open(t, url, credentials), []*Ledger{open(t, url, credentials), open(t, url, credentials)}
 		creator.create(noon, "a")

@@ -2,7 +2,7 @@ package ledger
 
 import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/oidc"
 )
 
 // Client is a whole client, or one of its users.
@@ -26,7 +26,7 @@ func (c Client) size() int { return len(c.Name) + len(c.User) }
 func (c Client) isNamedUser() bool { return c.User != "" && c.User != spending.OtherUsers }
 
 // isUnlisted reports whether the client is not listed in a policy, and has its name from the token of an issuer.
-func (c Client) isUnlisted() bool { return signin.GroupOf(c.Name) != c.Name }
+func (c Client) isUnlisted() bool { return oidc.GroupOf(c.Name) != c.Name }
 
 // shareOf returns how much of a memory limit may be in use before c gets no new row. Unlisted clients and named users get less
 // than the whole limit, because there can be very many of them. The rest is for the clients of the configuration. A client's row

@@ -33,8 +33,8 @@ import (
 	"github.com/go-logr/logr"
 
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
 )
 
 const (
@@ -93,9 +93,9 @@ func New(storeURL, credentials string, log logr.Logger) *Ledger {
 		rosters: map[time.Time]*roster{}, maxUsers: spending.MaxUsers, storedSpellings: map[policyMonth]rosterSpellings{},
 	}
 	l.open, l.stop = context.WithCancel(context.Background())
-	if address, err := storeurl.Parse(storeURL); err == nil {
+	if address, err := valkeyurl.Parse(storeURL); err == nil {
 		address.Timeout = max(address.Timeout, minTimeout)
-		l.store = &valkeyStore{Client: quota.NewClient(address, credentials)}
+		l.store = &valkeyStore{Client: ratelimit.NewClient(address, credentials)}
 	}
 	return l
 }

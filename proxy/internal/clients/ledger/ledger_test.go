@@ -20,9 +20,9 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
@@ -334,7 +334,7 @@ func TestBudgetsAreSharedAndOutlastTheStore(t *testing.T) {
 
 	server.Kill()
 	a.bill(noon, alice, "ai/chat")
-	if a.sync(noon) == nil || b.sync(noon) == nil || a.ValkeyState().Failure != storefailure.Unreachable {
+	if a.sync(noon) == nil || b.sync(noon) == nil || a.ValkeyState().Failure != valkeyerror.Unreachable {
 		t.Errorf("got %+v", a.ValkeyState())
 	}
 	if _, err := a.Read(t.Context(), spending.Query{Gateway: gateway, From: "2100-12-30", To: "2100-12-30"}); !errors.Is(err, ErrValkey) {
@@ -349,12 +349,12 @@ func TestBudgetsAreSharedAndOutlastTheStore(t *testing.T) {
 
 func TestANewDataPlaneLearnsBudgetsFromAStoreThatTakesNoWrites(t *testing.T) {
 	t.Parallel()
-	for _, reason := range []storefailure.Reason{storefailure.OutOfMemory, storefailure.ReadOnly} {
+	for _, reason := range []valkeyerror.Reason{valkeyerror.OutOfMemory, valkeyerror.ReadOnly} {
 		server := redis.Start(t)
 		first := open(t, server.URL, "")
 		first.bill(noon, alice, "ai/chat")
 		first.Close()
-		if reason == storefailure.OutOfMemory {
+		if reason == valkeyerror.OutOfMemory {
 			server.Do(t, "CONFIG", "SET", "maxmemory", "1")
 		} else {
 			server.Do(t, "REPLICAOF", "127.0.0.1", server.Port) // It never gets a copy, and so keeps its data.
@@ -445,13 +445,13 @@ func TestWarningsAboutTheStore(t *testing.T) {
 	l := open(t, server.URL, "")
 	for i, step := range []struct {
 		setting, value string
-		want           storefailure.Usage
+		want           valkeyerror.Usage
 	}{
-		{"maxmemory", "0", storefailure.Usage{}},
-		{"maxmemory", "1gb", storefailure.Usage{Evicts: true}},
-		{"maxmemory-policy", "noeviction", storefailure.Usage{}},
-		{"appendonly", "no", storefailure.Usage{Volatile: true}},
-		{"maxmemory", "1", storefailure.Usage{Volatile: true, Failure: storefailure.OutOfMemory}},
+		{"maxmemory", "0", valkeyerror.Usage{}},
+		{"maxmemory", "1gb", valkeyerror.Usage{Evicts: true}},
+		{"maxmemory-policy", "noeviction", valkeyerror.Usage{}},
+		{"appendonly", "no", valkeyerror.Usage{Volatile: true}},
+		{"maxmemory", "1", valkeyerror.Usage{Volatile: true, Failure: valkeyerror.OutOfMemory}},
 	} {
 		server.Do(t, "CONFIG", "SET", step.setting, step.value)
 		_ = l.sync(noon.Add(time.Duration(i) * checkInterval))
@@ -500,8 +500,8 @@ func allow(t *testing.T, server *redis.Server, access string) {
 }
 
 func limitsWork(t *testing.T, url, credentials string) bool {
-	address, _ := storeurl.Parse(url)
-	limits := quota.OpenValkeyStore(address, credentials, logr.Discard())
+	address, _ := valkeyurl.Parse(url)
+	limits := ratelimit.OpenValkeyStore(address, credentials, logr.Discard())
 	t.Cleanup(limits.Close)
 	return limits.Up()
 }
@@ -511,14 +511,14 @@ func TestAnAccessListForLimitsAndWhatTheStatusAddsToIt(t *testing.T) {
 	server := redis.Start(t)
 	credentials := addUser(t, server, "", "~gangway:quota:* +eval +evalsha +get +set +ttl +time")
 	l := open(t, server.URL, credentials)
-	if l.sync(noon) == nil || l.ValkeyState().Failure != storefailure.AccessDenied || !limitsWork(t, server.URL, credentials) {
+	if l.sync(noon) == nil || l.ValkeyState().Failure != valkeyerror.AccessDenied || !limitsWork(t, server.URL, credentials) {
 		t.Errorf("got %+v", l.ValkeyState())
 	}
 	l.bill(noon, alice, "ai/chat")
-	allow(t, server, storefailure.UsageAccess)
+	allow(t, server, valkeyerror.UsageAccess)
 	l.mustSync(t, noon)
 	l.expect(t, spending.Query{}, "1")
-	if got := l.ValkeyState(); got != (storefailure.Usage{Volatile: true}) {
+	if got := l.ValkeyState(); got != (valkeyerror.Usage{Volatile: true}) {
 		t.Errorf("got %+v", got)
 	}
 }
@@ -526,7 +526,7 @@ func TestAnAccessListForLimitsAndWhatTheStatusAddsToIt(t *testing.T) {
 func TestAUserWithAPrefixAndTheListedCommands(t *testing.T) {
 	t.Parallel()
 	server := redis.Start(t)
-	credentials := addUser(t, server, "ai/llm:", "~ai/llm:* +"+strings.Join(storefailure.Commands, " +"))
+	credentials := addUser(t, server, "ai/llm:", "~ai/llm:* +"+strings.Join(valkeyerror.Commands, " +"))
 	l := open(t, server.URL, credentials)
 	l.bill(noon, alice, "ai/chat")
 	l.mustSync(t, noon)

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
 )
 
 const (
@@ -130,7 +130,7 @@ func (l *Ledger) readStoredClient(ctx context.Context, p page, into *sums) error
 // readError leaves the text of the error to the log, since it can quote a password.
 func (l *Ledger) readError(p page, err error) error {
 	l.log.Error(err, "Cannot read usage", "key", p.key())
-	return fmt.Errorf("%w: %s", ErrValkey, storefailure.ExplainUsage(quota.ReasonOf(err)))
+	return fmt.Errorf("%w: %s", ErrValkey, valkeyerror.ExplainUsage(ratelimit.ReasonOf(err)))
 }
 
 // Budgets returns the budgets of the clients, and if wanted of the users, that have used something in the current day or month

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
 )
 
 // This file ends running totals: when their period is long over, when memory is short, and when the data plane stops.
@@ -105,8 +105,8 @@ func (l *Ledger) Close() {
 		if !l.hasEntries() && (err == nil || !l.background.hasWaiting()) {
 			return
 		}
-		reason := quota.ReasonOf(err)
-		needsAdministrator := reason == storefailure.AccessDenied || reason == storefailure.TLSFailed || reason == storefailure.InvalidDatabase
+		reason := ratelimit.ReasonOf(err)
+		needsAdministrator := reason == valkeyerror.AccessDenied || reason == valkeyerror.TLSFailed || reason == valkeyerror.InvalidDatabase
 		if needsAdministrator || time.Now().After(deadline) {
 			l.log.Error(err, "The data plane stops, although the store may not have all its usage")
 			return

@@ -15,8 +15,8 @@ import (
 	"github.com/gomodule/redigo/redis"
 
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
 )
 
 var (
@@ -48,7 +48,7 @@ const firstCursor = "0"
 
 // valkeyStore has the commands to the Valkey or Redis server.
 type valkeyStore struct {
-	*quota.Client
+	*ratelimit.Client
 	// turn is held for a series of writes. It guards inspected.
 	turn      sync.Mutex
 	inspected time.Time
@@ -210,6 +210,6 @@ func (s *valkeyStore) inspect() error {
 	})
 }
 
-func (s *valkeyStore) state() storefailure.Usage {
-	return storefailure.Usage{Failure: s.Failure(), Volatile: s.volatile.Load(), Evicts: s.evicts.Load()}
+func (s *valkeyStore) state() valkeyerror.Usage {
+	return valkeyerror.Usage{Failure: s.Failure(), Volatile: s.volatile.Load(), Evicts: s.evicts.Load()}
 }

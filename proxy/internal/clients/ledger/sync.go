@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
 )
 
 const (
@@ -70,11 +70,11 @@ func budgetsOn(p page, rules *spending.Rules) spending.Budgets {
 }
 
 // ValkeyState returns what the status of policies should say about the store.
-func (l *Ledger) ValkeyState() storefailure.Usage {
+func (l *Ledger) ValkeyState() valkeyerror.Usage {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.store == nil || len(l.policies) == 0 {
-		return storefailure.Usage{}
+		return valkeyerror.Usage{}
 	}
 	return l.store.state()
 }
@@ -102,7 +102,7 @@ func (l *Ledger) sync(now time.Time) error {
 	defer l.store.turn.Unlock()
 	l.dropOld(now)
 	err := l.exchange(now)
-	if reason := quota.ReasonOf(err); reason == storefailure.OutOfMemory || reason == storefailure.ReadOnly {
+	if reason := ratelimit.ReasonOf(err); reason == valkeyerror.OutOfMemory || reason == valkeyerror.ReadOnly {
 		// The store still knows what was spent. A new data plane would otherwise grant every budget anew.
 		_ = l.readBudgets(now) // The status has the first error.
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
-	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
@@ -71,7 +71,7 @@ func TestTheRowsOfUsersAddUpToTheirClient(t *testing.T) {
 func TestFormatOfUsersInTheStore(t *testing.T) {
 	t.Parallel()
 	server := redis.Start(t)
-	l := open(t, server.URL, addUser(t, server, "", "+eval +evalsha "+storefailure.UsageAccess))
+	l := open(t, server.URL, addUser(t, server, "", "+eval +evalsha "+valkeyerror.UsageAccess))
 	user := Client{policy, "https://issuer#a b", "=c d\n%20é"}
 	l.bill(noon, user, "ai/chat")
 	l.mustSync(t, noon)

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
 // memoryTime is how long it is believed what a backend did with the option. A rollout can bring another engine.
@@ -32,7 +32,7 @@ type Sender func(withOption bool) (r *http.Response, server string, err error)
 
 // Send sends a request with the option. A backend that refuses it gets the request again without the option, and later
 // ones at once. The last call of send gave the result.
-func (b *Backends) Send(backend string, call *engine.Call, send Sender) (*http.Response, error) {
+func (b *Backends) Send(backend string, call *responsewatch.Call, send Sender) (*http.Response, error) {
 	refused, accepted := optionSupport{backend: backend}, optionSupport{backend: backend, accepted: true}
 	known := b.knows(refused, memoryTime)
 	r, server, err := send(!known)
@@ -59,15 +59,15 @@ func (b *Backends) Send(backend string, call *engine.Call, send Sender) (*http.R
 	return r, err
 }
 
-func streams(r *http.Response, call *engine.Call) bool {
+func streams(r *http.Response, call *responsewatch.Call) bool {
 	return r.StatusCode == http.StatusOK && sse.Is(r.Header) && call.Failure == nil
 }
 
 // suspectsOption reports whether the option can be to blame for a response. The one that it returns takes the place of r.
-func suspectsOption(r *http.Response, call *engine.Call, acceptedBefore bool) (_ *http.Response, suspected bool) {
+func suspectsOption(r *http.Response, call *responsewatch.Call, acceptedBefore bool) (_ *http.Response, suspected bool) {
 	var text string
 	if r.StatusCode >= http.StatusBadRequest {
-		text, r = engine.Refusal(r)
+		text, r = responsewatch.Refusal(r)
 	} else if call.Failure != nil {
 		text = call.Failure.Message
 	}

@@ -13,8 +13,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -80,7 +80,7 @@ func NewKey(seed []byte) *Key {
 // KeyOf returns the key of a configuration, or nil under a control plane that sends none.
 func KeyOf(t *routing.Table) *Key {
 	for _, f := range t.Filters {
-		if f.Name == filter.StoredResponses {
+		if f.Name == knownfilters.StoredResponses {
 			return NewKey(f.Secret)
 		}
 	}

@@ -4,7 +4,7 @@ package accesslog
 import (
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
 )
 
 // Record is a line of the access log. It has no query and no headers with credentials.
@@ -44,7 +44,7 @@ type Record struct {
 	RespondingModel string `json:"answeredBy,omitempty"`
 	// Endpoint is the server of the last of the Attempts.
 	Endpoint string `json:"endpoint,omitempty"`
-	pair.Record
+	prefilldecode.Record
 	Attempts  int    `json:"attempts,omitempty"`
 	UserAgent string `json:"userAgent,omitempty"`
 	// Issuer and Subject are the claims iss and sub of a token that a policy has accepted.

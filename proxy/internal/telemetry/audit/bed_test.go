@@ -26,12 +26,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/otlp"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 var (
 	chat      = inference.Of(http.MethodPost, "/v1/chat/completions")
-	research  = pool.Owner{Namespace: "research", Model: "research/docs"}
+	research  = fairshare.Owner{Namespace: "research", Model: "research/docs"}
 	rejecting = auditlog.Settings{OnFailure: auditlog.Reject}
 )
 
@@ -202,7 +202,7 @@ func promptOf(size int) Prompt {
 }
 
 // begin returns the record of a request that is about to reach a backend.
-func (b *bed) begin(owner pool.Owner, promptSize int) (*Record, error) {
+func (b *bed) begin(owner fairshare.Owner, promptSize int) (*Record, error) {
 	r := b.Begin(&chat, promptOf(promptSize))
 	err := r.Admit(b.t.Context(), owner)
 	r.ReleaseBody(owner)
@@ -212,7 +212,7 @@ func (b *bed) begin(owner pool.Owner, promptSize int) (*Record, error) {
 // request returns whether the request was served.
 func (b *bed) request(promptSize int) bool { return b.requestTo(research, promptSize) }
 
-func (b *bed) requestTo(owner pool.Owner, promptSize int) bool {
+func (b *bed) requestTo(owner fairshare.Owner, promptSize int) bool {
 	r, err := b.begin(owner, promptSize)
 	if err == nil {
 		r.End(&Facts{})

@@ -1,16 +1,16 @@
 package audit
 
-import "github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+import "github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 
 // budget shares an amount of memory among models and their namespaces.
 //
 // As with request bodies, whoever holds the most is refused first, and a team gains little by spreading its load over several
-// models. A pool.Pool achieves that by evicting requests, but the record of a served request cannot be evicted. So an owner must
+// models. A fairshare.Pool achieves that by evicting requests, but the record of a served request cannot be evicted. So an owner must
 // always leave memory free, in proportion to what it holds. With a ratio of 7, one model can take 7/8 of the memory. A second
 // model can take 7/8 of the rest, and so on.
 type budget struct {
 	limit, used int
-	byModel     map[pool.Owner]int
+	byModel     map[fairshare.Owner]int
 	byNamespace map[string]int
 	// records is the number of claims.
 	records int
@@ -28,10 +28,10 @@ const (
 )
 
 func newBudget(limit int) budget {
-	return budget{limit: limit, byModel: map[pool.Owner]int{}, byNamespace: map[string]int{}}
+	return budget{limit: limit, byModel: map[fairshare.Owner]int{}, byNamespace: map[string]int{}}
 }
 
-func (b *budget) fits(owner pool.Owner, size int, r ratio) bool {
+func (b *budget) fits(owner fairshare.Owner, size int, r ratio) bool {
 	allowed := int(r) * (b.limit - b.used - size)
 	return b.byModel[owner]+size <= allowed && b.byNamespace[owner.Namespace]+size <= 2*allowed
 }
@@ -39,7 +39,7 @@ func (b *budget) fits(owner pool.Owner, size int, r ratio) bool {
 // budgetReservation is the part of a budget that one record holds.
 type budgetReservation struct {
 	budget *budget
-	owner  pool.Owner
+	owner  fairshare.Owner
 	size   int
 }
 

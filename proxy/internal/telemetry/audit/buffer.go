@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 const (
@@ -45,14 +45,14 @@ func newBuffer(limit int) *buffer {
 	return b
 }
 
-func (b *buffer) wouldFit(from *budget, owner pool.Owner, size int, r ratio) bool {
+func (b *buffer) wouldFit(from *budget, owner fairshare.Owner, size int, r ratio) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return from.fits(owner, size, r)
 }
 
 // open reserves space for a new record, or returns nil.
-func (b *buffer) open(from *budget, owner pool.Owner, size int, r ratio) *budgetReservation {
+func (b *buffer) open(from *budget, owner fairshare.Owner, size int, r ratio) *budgetReservation {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !from.fits(owner, size, r) {

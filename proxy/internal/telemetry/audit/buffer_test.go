@@ -13,11 +13,11 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // fill returns the number of requests that were served before the first rejection.
-func (b *bed) fill(owner pool.Owner) (served int) {
+func (b *bed) fill(owner fairshare.Owner) (served int) {
 	for b.requestTo(owner, 10<<10) {
 		served++
 	}
@@ -55,11 +55,11 @@ func TestAFullBuffer(t *testing.T) {
 func TestOneTeamCannotUseUpTheBuffer(t *testing.T) {
 	withBed(t, rejecting, func(t *testing.T, b *bed) {
 		b.isDown.Store(true)
-		first, sibling := b.fill(research), b.fill(pool.Owner{Namespace: research.Namespace, Model: "research/chat"})
+		first, sibling := b.fill(research), b.fill(fairshare.Owner{Namespace: research.Namespace, Model: "research/chat"})
 		for i := range 20 {
-			b.fill(pool.Owner{Namespace: research.Namespace, Model: fmt.Sprint("research/", i)})
+			b.fill(fairshare.Owner{Namespace: research.Namespace, Model: fmt.Sprint("research/", i)})
 		}
-		second, third := b.fill(pool.Owner{Namespace: "support", Model: "support/chat"}), b.fill(pool.Owner{Namespace: "sales", Model: "sales/chat"})
+		second, third := b.fill(fairshare.Owner{Namespace: "support", Model: "support/chat"}), b.fill(fairshare.Owner{Namespace: "sales", Model: "sales/chat"})
 		if first < 8000 || sibling < 500 || second < 500 || third < 50 {
 			t.Errorf("the first team's models got %d and %d requests, and the other teams %d and %d", first, sibling, second, third)
 		}

@@ -17,7 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/proxy/internal/chance"
+	"github.com/gangway-serving/gangway/proxy/internal/random"
 )
 
 const (
@@ -38,7 +38,7 @@ type Log struct {
 	settings auditlog.Settings
 	log      logr.Logger
 	dial     DialFunc
-	seed     chance.Seed
+	seed     random.Seed
 	buffer   *buffer
 	metrics  *metrics
 	envelope envelope
@@ -66,7 +66,7 @@ type Log struct {
 type DialFunc func(ctx context.Context, network, address string) (net.Conn, error)
 
 // New returns a Log that starts exporting at the first call of Configure. The registry and dial can be nil.
-func New(s auditlog.Settings, log logr.Logger, registry prometheus.Registerer, dial DialFunc, seed chance.Seed) *Log {
+func New(s auditlog.Settings, log logr.Logger, registry prometheus.Registerer, dial DialFunc, seed random.Seed) *Log {
 	s = s.WithDefaults()
 	if dial == nil {
 		dial = (&net.Dialer{}).DialContext

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 const (
@@ -68,7 +68,7 @@ func (l *Log) Begin(operation *inference.Operation, prompt Prompt) *Record {
 
 // Check returns ErrUnavailable if Admit would certainly do so now. It lets a caller reject the request before it waits in a queue or
 // causes a cold start.
-func (r *Record) Check(ctx context.Context, owner pool.Owner) error {
+func (r *Record) Check(ctx context.Context, owner fairshare.Owner) error {
 	l := r.log
 	if l.mayDrop() {
 		return nil
@@ -84,7 +84,7 @@ func (r *Record) Check(ctx context.Context, owner pool.Owner) error {
 
 // Admit reserves space for the record, and must be called before each backend gets the request. If the request cannot be recorded,
 // it returns ErrUnavailable with Reject. With Drop, it gives up the record instead.
-func (r *Record) Admit(ctx context.Context, owner pool.Owner) error {
+func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 	l := r.log
 	acceptsRequests := l.acceptsRequests(ctx)
 	r.mu.Lock()
@@ -111,7 +111,7 @@ func (r *Record) Admit(ctx context.Context, owner pool.Owner) error {
 func (r *Record) isServed() bool { return r.claim != nil && r.claim.budget == &r.log.buffer.served }
 
 // capture converts the prompt and sets the claim, if a budget has space for the prompt and for some extra bytes.
-func (r *Record) capture(from *budget, owner pool.Owner, extra int, ratio ratio) {
+func (r *Record) capture(from *budget, owner fairshare.Owner, extra int, ratio ratio) {
 	var content genai.Content
 	if r.prompt.Read != nil {
 		content = r.prompt.Read(r.log.contentLimit())
@@ -124,7 +124,7 @@ func (r *Record) capture(from *budget, owner pool.Owner, extra int, ratio ratio)
 
 // ReleaseBody must be called before the request's body is freed. A request that has not reached a backend keeps its prompt only
 // if there is space for it.
-func (r *Record) ReleaseBody(owner pool.Owner) {
+func (r *Record) ReleaseBody(owner fairshare.Owner) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if b := r.log.buffer; r.prompt.Read != nil && !r.isEnded {
@@ -203,7 +203,7 @@ func (r *Record) End(facts *Facts) {
 	overhead := proto.Size(span) + contentOverhead
 	r.content.Fit(min(l.contentLimit(), int(l.settings.MaxRecordSize)-batchEnvelope-overhead))
 	if r.claim == nil {
-		r.claim = l.buffer.open(&l.buffer.unserved, pool.OwnerOf(facts.Result.Backend), overhead+r.content.Size(), forNewRecords)
+		r.claim = l.buffer.open(&l.buffer.unserved, fairshare.OwnerOf(facts.Result.Backend), overhead+r.content.Size(), forNewRecords)
 	}
 	if r.claim == nil {
 		l.metrics.skipped.Inc()

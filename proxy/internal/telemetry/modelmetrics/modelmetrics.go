@@ -11,8 +11,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
-	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/prefilldecode"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 // idleTime is how long a model keeps its series without a request.
@@ -22,7 +22,7 @@ const idleTime = time.Hour
 type Metrics struct {
 	Tokens, FirstToken, PerToken, Duration, QueueWait *prometheus.HistogramVec
 	Requests, Waiting                                 *prometheus.GaugeVec
-	roles                                             *pair.Metrics
+	roles                                             *prefilldecode.Metrics
 
 	mu     sync.Mutex
 	series map[labels]*Series
@@ -35,7 +35,7 @@ type Series struct {
 	FirstToken prometheus.Observer
 	Waiting    prometheus.Gauge
 	// Roles makes its series at the first call, since most models have no prefill and decode.
-	Roles func() *pair.Series
+	Roles func() *prefilldecode.Series
 
 	labels
 	all                   *Metrics
@@ -72,7 +72,7 @@ func New(registry prometheus.Registerer) *Metrics {
 			prometheus.ExponentialBuckets(0.01, 3, 11), "priority"),
 		Requests: gauge("gangway_proxy_model_open_requests", "Number of open requests to a model, including waiting requests."),
 		Waiting:  gauge("gangway_proxy_model_waiting_requests", "Number of requests to a model that are queued or buffered in the proxy Pod."),
-		roles:    pair.NewMetrics(factory),
+		roles:    prefilldecode.NewMetrics(factory),
 		series:   map[labels]*Series{},
 	}
 }
@@ -99,7 +99,7 @@ func (m *Metrics) newSeries(l labels) *Series {
 		all:        m,
 		FirstToken: m.FirstToken.WithLabelValues(l.model, l.route),
 		Waiting:    m.Waiting.WithLabelValues(l.model, l.route),
-		Roles:      sync.OnceValue(func() *pair.Series { return m.roles.Series(l.model, l.route) }),
+		Roles:      sync.OnceValue(func() *prefilldecode.Series { return m.roles.Series(l.model, l.route) }),
 		input:      m.Tokens.WithLabelValues(l.model, l.route, "input"),
 		output:     m.Tokens.WithLabelValues(l.model, l.route, "output"),
 		cached:     m.Tokens.WithLabelValues(l.model, l.route, "cached"),

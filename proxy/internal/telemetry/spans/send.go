@@ -15,7 +15,7 @@ import (
 	semconv "go.opentelemetry.io/otel/semconv/v1.41.0"
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
 // Send is the span of a request at one server, from the choice of that server to the end of its response. Traces and the access
@@ -23,12 +23,12 @@ import (
 type Send struct {
 	ctx  context.Context
 	span trace.Span
-	call *engine.Call
+	call *responsewatch.Call
 }
 
 // StartSend begins the span of a request to HOST or HOST:PORT. The context and the call, which can be nil, later show how
 // it has ended.
-func (s *Request) StartSend(ctx context.Context, call *engine.Call, address string) *Send {
+func (s *Request) StartSend(ctx context.Context, call *responsewatch.Call, address string) *Send {
 	if s == nil {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (s *Send) end(status int, err error) {
 }
 
 func (s *Send) errorType(status int, err error) string {
-	_, silent := errors.AsType[*engine.TimeoutError](err)
+	_, silent := errors.AsType[*responsewatch.TimeoutError](err)
 	network, _ := errors.AsType[*net.OpError](err)
 	switch ended := context.Cause(s.ctx); {
 	case status >= http.StatusBadRequest:

@@ -3,7 +3,7 @@ package body
 import (
 	"sync"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // Budget limits the memory of bodies. A data plane has one, and derives one for each request with For.
@@ -13,29 +13,29 @@ type Budget struct {
 
 	// setUp creates the pool of a Budget that is not derived from another one.
 	setUp sync.Once
-	pool  *pool.Pool
-	claim pool.Reservation
+	pool  *fairshare.Pool
+	claim fairshare.Reservation
 }
 
 // For returns a Budget for the same memory whose bodies count for an owner. The holder is told if it must give them up.
-func (b *Budget) For(owner pool.Owner, holder pool.Holder) *Budget {
+func (b *Budget) For(owner fairshare.Owner, holder fairshare.Holder) *Budget {
 	p := b.Pool()
 	return &Budget{Each: b.Each, Total: b.Total, pool: p, claim: p.NewReservation(owner, holder)}
 }
 
 // Pool returns the memory of all bodies.
-func (b *Budget) Pool() *pool.Pool {
+func (b *Budget) Pool() *fairshare.Pool {
 	b.setUp.Do(func() {
 		if b.pool == nil {
-			b.pool = pool.New(b.Total, b.headroom)
-			b.claim = b.pool.NewReservation(pool.Owner{}, nil)
+			b.pool = fairshare.New(b.Total, b.headroom)
+			b.claim = b.pool.NewReservation(fairshare.Owner{}, nil)
 		}
 	})
 	return b.pool
 }
 
 // Reservation returns the part of the Pool that the bodies of this Budget occupy.
-func (b *Budget) Reservation() *pool.Reservation {
+func (b *Budget) Reservation() *fairshare.Reservation {
 	b.Pool()
 	return &b.claim
 }
@@ -81,9 +81,9 @@ const (
 )
 
 func (b *Budget) take(bytes int64, need need) error {
-	grow := (*pool.Reservation).TryGrow
+	grow := (*fairshare.Reservation).TryGrow
 	if need == required {
-		grow = (*pool.Reservation).Grow
+		grow = (*fairshare.Reservation).Grow
 	}
 	if grown := grow(b.Reservation(), bytes); !grown {
 		return ErrNoMemory

@@ -15,8 +15,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/transport/smallstack"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/stack"
 )
 
 // DefaultIdleTimeout is shorter than that of usual servers: uvicorn, which vLLM uses, and Node.js close a connection
@@ -68,7 +68,7 @@ func (p *Pool) Get(ctx context.Context, reuse Reuse) (*Conn, error) {
 	}
 	var socket net.Conn
 	var err error
-	stack.Borrow(func() { socket, err = p.dial(ctx) })
+	smallstack.Borrow(func() { socket, err = p.dial(ctx) })
 	if err != nil {
 		return nil, err
 	}

@@ -1,12 +1,12 @@
 package readahead
 
-import "github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+import "github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 
 const blockSize = 16 << 10
 
 // backlog has the bytes that a client has not taken yet. They are in blocks, so that the memory is freed as the client reads.
 type backlog struct {
-	claim pool.Reservation
+	claim fairshare.Reservation
 	limit int64
 
 	// blocks are full, except for the last one. offset is where the unread bytes begin in the first one.

@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"sync"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // Reader is an answer on its way to a client. One goroutine calls its methods.
@@ -101,7 +101,7 @@ func (r *Reader) check() {
 		return
 	}
 	if r.backlog == nil {
-		r.backlog = &backlog{claim: r.watcher.memory.NewReservation(pool.OwnerOf(r.cluster), nil), limit: r.watcher.maxEach}
+		r.backlog = &backlog{claim: r.watcher.memory.NewReservation(fairshare.OwnerOf(r.cluster), nil), limit: r.watcher.maxEach}
 	}
 	if space := r.backlog.space(); space != nil {
 		r.filling, r.stopping = make(chan struct{}), false

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // checkInterval is the time between two looks at the open answers.
@@ -21,7 +21,7 @@ const checkInterval = 100 * time.Millisecond
 
 // Watcher finds the answers whose clients are slow. It does nothing while no answer is open.
 type Watcher struct {
-	memory *pool.Pool
+	memory *fairshare.Pool
 	// maxEach limits the memory of one answer.
 	maxEach int64
 
@@ -34,7 +34,7 @@ type Watcher struct {
 // the team that holds the most.
 func NewWatcher(memory int64) *Watcher {
 	headroom := func(int64) int64 { return memory / 4 }
-	return &Watcher{memory: pool.New(memory, headroom), maxEach: memory / 2, readers: map[*Reader]struct{}{}}
+	return &Watcher{memory: fairshare.New(memory, headroom), maxEach: memory / 2, readers: map[*Reader]struct{}{}}
 }
 
 // Used returns the bytes that are kept for slow clients.

@@ -15,10 +15,10 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 // cluster stands for one that picks the least busy server. A request with a Prompt prefers the first one. Tests name the servers
@@ -29,7 +29,7 @@ type cluster struct {
 	prefill []*load.Server
 
 	mu     sync.Mutex
-	usable []picking.Usable
+	usable []balancer.Usable
 }
 
 func newCluster(servers int) *cluster {
@@ -50,7 +50,7 @@ func (c *cluster) set(servers ...int) {
 	defer c.mu.Unlock()
 	c.usable = nil
 	for _, n := range servers {
-		c.usable = append(c.usable, picking.Usable{Server: c.known[n-1]})
+		c.usable = append(c.usable, balancer.Usable{Server: c.known[n-1]})
 	}
 }
 
@@ -67,7 +67,7 @@ func (c *cluster) call(t *Ticket, server int) (end func(answered bool)) {
 	return t.Work().EndCall
 }
 
-func (c *cluster) AppendUsable(list []picking.Usable) []picking.Usable {
+func (c *cluster) AppendUsable(list []balancer.Usable) []balancer.Usable {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return append(list, c.usable...)
@@ -89,10 +89,10 @@ func (c *cluster) AppendPromptServers(list []*load.Server) []*load.Server {
 
 func (*cluster) Uncached(_ uint64, p *prefix.Prompt) int { return p.Size() }
 
-func (c *cluster) Choose(a picking.Affinity, offer func(uint64) picking.Offer) (best uint64, only bool) {
+func (c *cluster) Choose(a balancer.Affinity, offer func(uint64) balancer.Offer) (best uint64, only bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if slices.ContainsFunc(c.usable, func(s picking.Usable) bool { return s.ID() == a.Session }) {
+	if slices.ContainsFunc(c.usable, func(s balancer.Usable) bool { return s.ID() == a.Session }) {
 		return a.Session, true
 	}
 	least := math.MaxInt

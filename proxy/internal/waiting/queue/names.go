@@ -3,7 +3,7 @@ package queue
 import (
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
 // During a rollout, only some servers may know the model of a request. Such requests wait in lines of their own, so that they
@@ -11,7 +11,7 @@ import (
 
 // restriction is what the requests of such a line have in common.
 type restriction struct {
-	servers *naming.Subset
+	servers *modelrenames.Subset
 	slot    bool
 }
 
@@ -38,7 +38,7 @@ func (q *queue) lineFor(t *Ticket) *line {
 }
 
 // serversFor returns the servers that can answer a request. One that is pinned has no choice.
-func (q *queue) serversFor(t *Ticket) *naming.Subset {
+func (q *queue) serversFor(t *Ticket) *modelrenames.Subset {
 	if t.Pinned != 0 {
 		return nil
 	}

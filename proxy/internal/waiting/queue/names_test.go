@@ -7,8 +7,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 )
 
 // rename gives each server a model of its own.
@@ -17,8 +17,8 @@ func (b *bed) rename(names ...string) {
 	for i, name := range names {
 		all.Revisions = append(all.Revisions, balancing.Revision{Models: []string{name}, Others: balancing.RefusesOthers, Servers: []string{addressOf(i + 1)}})
 	}
-	b.Names = naming.New(all, func(s *naming.Subset) bool {
-		return slices.ContainsFunc(b.AppendUsable(nil), func(u picking.Usable) bool { return s.Has(u.Address()) })
+	b.Names = modelrenames.New(all, func(s *modelrenames.Subset) bool {
+		return slices.ContainsFunc(b.AppendUsable(nil), func(u balancer.Usable) bool { return s.Has(u.Address()) })
 	})
 	b.apply()
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // sendNamed sends one request of a client for each letter.
@@ -128,11 +128,11 @@ func TestARequestThatYieldsKeepsItsPlace(t *testing.T) {
 
 func TestTheNamespaceWithTheMostWaitingRequestsIsRefused(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
-		b.MaxWaiting, b.Owner = 6, pool.Owner{Namespace: "a", Model: "llm"}
+		b.MaxWaiting, b.Owner = 6, fairshare.Owner{Namespace: "a", Model: "llm"}
 		backends := map[string]Backend{"llm": b.Backend}
 		for _, name := range []string{"x", "y", "z"} {
 			backends[name] = Backend{
-				Load: b.counts.Of(name), Owner: pool.Owner{Namespace: "b", Model: name},
+				Load: b.counts.Of(name), Owner: fairshare.Owner{Namespace: "b", Model: name},
 				ScaleToZero: demand.Settings{Model: name, Hold: time.Minute, MaxHeld: 100},
 			}
 		}

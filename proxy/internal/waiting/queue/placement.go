@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 )
 
 const (
@@ -186,13 +186,13 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 	// conversations no sooner than without a queue.
 	backlog := q.waiting / len(q.slots.servers)
 
-	id, only := q.Servers.Choose(t.Affinity, func(id uint64) picking.Offer {
+	id, only := q.Servers.Choose(t.Affinity, func(id uint64) balancer.Offer {
 		s := q.slots.server(id)
 		if s == nil {
-			return picking.Offer{}
+			return balancer.Offer{}
 		}
 		isBestChoice := !hasFirstChoice || q.slots.isFirstChoice(s)
-		return picking.Offer{
+		return balancer.Offer{
 			Now:       isBestChoice && v.fits(s, t),
 			ForPrompt: v.most(s) > 0 && (isBestChoice || serversAreShared),
 			Waiting:   s.tied.sequences + s.preferring.sequences + backlog,

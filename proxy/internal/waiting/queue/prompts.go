@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 // An engine that is busy with prompts has free slots, and still makes each request wait for all earlier ones. So a server also has

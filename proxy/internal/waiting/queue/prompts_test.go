@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 const documentSize = 8000

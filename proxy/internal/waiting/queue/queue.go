@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 // reviewInterval is how soon waiting requests see what sends no signal: a change of the servers' health, of the share or of
@@ -38,7 +38,7 @@ type queue struct {
 	promptsAreScarce bool
 	backlogUpTo      int
 	// usable is the result of the last survey, and scratch the room for the next.
-	usable, scratch []picking.Usable
+	usable, scratch []balancer.Usable
 	// prefillers is kept only to save allocations in isBacklogged.
 	prefillers []*load.Server
 

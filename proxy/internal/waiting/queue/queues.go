@@ -28,9 +28,9 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // Backend is a cluster whose requests can have to wait.
@@ -45,11 +45,11 @@ type Backend struct {
 
 	Servers Servers
 	// Names is nil unless the servers differ in their names.
-	Names *naming.Directory
+	Names *modelrenames.Directory
 	// Load has the records of its work. It stays the same for as long as the cluster exists.
 	Load *load.Backend
 	// Owner is charged for its waiting requests.
-	Owner pool.Owner
+	Owner fairshare.Owner
 	// IsDown reports whether all servers are frozen or failing. Optional.
 	IsDown func() bool
 }
@@ -122,7 +122,7 @@ type Limit struct {
 	Name string
 	balancing.Queue
 	// Owner is charged for the requests that wait.
-	Owner pool.Owner
+	Owner fairshare.Owner
 }
 
 // EnterLimit is Enter for a Limit. A request takes one slot there, whatever its weight.

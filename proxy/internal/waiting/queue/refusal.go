@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
 // Reason says why a request waits no longer.
@@ -153,14 +153,14 @@ func (q *queue) onlyWaitsToWake() bool { return q.isAsleep() || q.Queue.Requests
 
 // largest returns the largest queue of the owner that holds the most. newcomer is the queue that has just grown.
 func (all *Queues) largest(newcomer *queue, size func(*queue) int64) (largest *queue) {
-	holdings := func(yield func(pool.Owner, int64) bool) {
+	holdings := func(yield func(fairshare.Owner, int64) bool) {
 		for q := range all.backlogged {
 			if !yield(q.Owner, size(q)) {
 				return
 			}
 		}
 	}
-	owner := pool.Largest(holdings, newcomer.Owner)
+	owner := fairshare.Largest(holdings, newcomer.Owner)
 	for q := range all.backlogged {
 		if q.Owner == owner && (largest == nil || size(q) > size(largest)) {
 			largest = q

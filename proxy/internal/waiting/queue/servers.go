@@ -1,32 +1,32 @@
 package queue
 
 import (
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 // Servers knows the health of the servers of a backend, and balances their load.
 type Servers interface {
 	// AppendUsable appends the servers that should get requests now.
-	AppendUsable(list []picking.Usable) []picking.Usable
+	AppendUsable(list []balancer.Usable) []balancer.Usable
 	// AppendPrefill appends the prefill servers that should get requests now.
 	AppendPrefill(list []*load.Server) []*load.Server
 	// AppendPromptServers appends the servers that should process new prompts now. These are prefill servers if the backend has any.
 	AppendPromptServers(list []*load.Server) []*load.Server
 	// Uncached returns the size of the part of a prompt that must be prefilled if the request gets its slots on the given server. With
-	// picking.AnyServer, it returns the smallest size among all servers.
+	// balancer.AnyServer, it returns the smallest size among all servers.
 	Uncached(id uint64, prompt *prefix.Prompt) int
 	// Choose returns the ID of the server for a request, or 0 if any will do. only says that no other server will do, whatever
 	// its Offer. Otherwise the server is one of those that are offered.
-	Choose(a picking.Affinity, offer func(id uint64) picking.Offer) (id uint64, only bool)
+	Choose(a balancer.Affinity, offer func(id uint64) balancer.Offer) (id uint64, only bool)
 }
 
 // oneServer is the Servers of a limit.
 type oneServer struct{ *load.Server }
 
-func (s oneServer) AppendUsable(list []picking.Usable) []picking.Usable {
-	return append(list, picking.Usable{Server: s.Server})
+func (s oneServer) AppendUsable(list []balancer.Usable) []balancer.Usable {
+	return append(list, balancer.Usable{Server: s.Server})
 }
 
 func (oneServer) AppendPrefill(list []*load.Server) []*load.Server { return list }
@@ -35,13 +35,13 @@ func (oneServer) AppendPromptServers(list []*load.Server) []*load.Server { retur
 
 func (oneServer) Uncached(uint64, *prefix.Prompt) int { return 0 }
 
-func (s oneServer) Choose(picking.Affinity, func(uint64) picking.Offer) (id uint64, only bool) {
+func (s oneServer) Choose(balancer.Affinity, func(uint64) balancer.Offer) (id uint64, only bool) {
 	return s.ID(), true
 }
 
 // server is a usable server with the requests that wait for it.
 type server struct {
-	picking.Usable
+	balancer.Usable
 	// index is its place in a demand.Share. A server that awaits its probe has no place there.
 	index int
 	// tied has the requests for which no other server will do, and preferring those that can still go elsewhere.

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 // An engine prefills prompts in their order of arrival, so a short prompt waits for every long prompt that the engine has already
@@ -152,7 +152,7 @@ func (q *queue) uncachedSize(t *Ticket) int {
 	if t.Prompt == nil {
 		return 0
 	}
-	return q.Servers.Uncached(picking.AnyServer, t.Prompt)
+	return q.Servers.Uncached(balancer.AnyServer, t.Prompt)
 }
 
 func (q *queue) longestShortPrompt() int {

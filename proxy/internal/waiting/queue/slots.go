@@ -7,8 +7,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 // slots knows which slots this data plane may fill. It does not count those that are held: package load does.
@@ -42,9 +42,9 @@ type shareInputs struct {
 }
 
 // setServers replaces the servers. No request may wait in their lines.
-func (all *slots) setServers(usable []picking.Usable, settings balancing.Queue) {
+func (all *slots) setServers(usable []balancer.Usable, settings balancing.Queue) {
 	usable = slices.Clone(usable)
-	slices.SortFunc(usable, func(a, b picking.Usable) int { return cmp.Compare(a.ID(), b.ID()) })
+	slices.SortFunc(usable, func(a, b balancer.Usable) int { return cmp.Compare(a.ID(), b.ID()) })
 	var sizes []int
 	c := &demand.Capacity{PerServer: settings.RequestsPerServer, ReservedPercent: settings.ReservedPercent, ReservedFor: settings.ReservedFor}
 	all.servers, all.capacity = nil, c

@@ -5,10 +5,10 @@ import (
 	"context"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 // Request is what a queue needs to know of a request.
@@ -21,7 +21,7 @@ type Request struct {
 	load.Weight
 	// NotBefore is when the servers are known to stay, if the model was about to fall asleep.
 	NotBefore time.Time
-	picking.Affinity
+	balancer.Affinity
 	// TextSize is the size of its prompt in bytes. With a Prompt, it stands for the work that a cache saves.
 	TextSize int
 	// Overflows says that it can fall back to another model, or has come from one. A short queue is how users ask for that, so
@@ -68,7 +68,7 @@ type Ticket struct {
 	wholePrompt *prefix.Prompt
 
 	// servers are those that know its name.
-	servers *naming.Subset
+	servers *modelrenames.Subset
 	// chosen is the server that it waits for, or nil. tied says that no other will do.
 	tied   bool
 	chosen *server

@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
 const (
@@ -85,7 +85,7 @@ func (r Relay) Serve(w http.ResponseWriter, in *http.Request, t Target) {
 // writeAnsweredBy tells the page which model has answered, if the Gateway says so. The name is a line of the stream, because
 // after keep-alives the Gateway sends it as a trailer, which browsers cannot read.
 func writeAnsweredBy(stream io.Writer, h http.Header) {
-	if model := h.Get(bymodel.RespondingModelHeader); model != "" {
+	if model := h.Get(modelrouting.RespondingModelHeader); model != "" {
 		fmt.Fprintf(stream, "\nanswered-by: %s\n\n", model)
 	}
 }
@@ -140,8 +140,8 @@ func describeRefusal(answer *http.Response, hasKey bool) string {
 		return "This model requires an API key (status 401). Paste one into the field above and send your message again."
 	case code/100 == 3:
 		return fmt.Sprintf("The Gateway redirected the request to %q (status %d), but the chat does not follow redirects.", answer.Header.Get("Location"), code)
-	case answer.Header.Get(bymodel.RespondingModelHeader) != "":
-		return fmt.Sprintf("The request failed at model %q (status %d): %s", answer.Header.Get(bymodel.RespondingModelHeader), code, said)
+	case answer.Header.Get(modelrouting.RespondingModelHeader) != "":
+		return fmt.Sprintf("The request failed at model %q (status %d): %s", answer.Header.Get(modelrouting.RespondingModelHeader), code, said)
 	default:
 		return fmt.Sprintf("The request failed (status %d): %s", code, said)
 	}

@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -75,9 +75,9 @@ func TestThePageLearnsWhichModelHasAnswered(t *testing.T) {
 		status int
 		want   string
 	}{
-		{bymodel.RespondingModelHeader, http.StatusOK, "200 text/event-stream: answered-by: small\n\nthe body"},
-		{http.TrailerPrefix + bymodel.RespondingModelHeader, http.StatusOK, "200 text/event-stream: the body\nanswered-by: small"},
-		{bymodel.RespondingModelHeader, http.StatusBadRequest, `502 text/plain; charset=utf-8: The request failed at model "small" (status 400): the body`},
+		{modelrouting.RespondingModelHeader, http.StatusOK, "200 text/event-stream: answered-by: small\n\nthe body"},
+		{http.TrailerPrefix + modelrouting.RespondingModelHeader, http.StatusOK, "200 text/event-stream: the body\nanswered-by: small"},
+		{modelrouting.RespondingModelHeader, http.StatusBadRequest, `502 text/plain; charset=utf-8: The request failed at model "small" (status 400): the body`},
 	} {
 		r := relayTo(t, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set(tc.header, "small")

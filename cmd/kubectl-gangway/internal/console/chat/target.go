@@ -14,7 +14,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -30,7 +30,7 @@ type Target struct {
 }
 
 // TargetOf returns why a model has none, and what would give it one.
-func TargetOf(m fleet.Model) (Target, error) {
+func TargetOf(m modellist.Model) (Target, error) {
 	in, _ := route.For(m.Object)
 	if in.Ref == nil {
 		return Target{}, errors.New("it is not attached to a Gateway; add a gatewayRef")

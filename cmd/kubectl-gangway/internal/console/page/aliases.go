@@ -3,9 +3,9 @@ package page
 import (
 	"slices"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/traffichistory"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
@@ -18,21 +18,21 @@ type aliasCard struct {
 }
 
 type aliasRow struct {
-	figures.Compared
+	metricformat.Compared
 	// ID is nil for a model that the user may not list.
 	ID *modelinfo.ID
 }
 
 // aliasCards returns a card for each alias that one of the shown models shares.
-func aliasCards(r meter.Reading, frame Frame, shown ...fleet.Model) (cards []aliasCard) {
+func aliasCards(r traffichistory.Reading, frame Frame, shown ...modellist.Model) (cards []aliasCard) {
 	isShown := func(model string) bool { return findMeasured(model, shown) != nil }
 	for _, g := range r.Gateways {
 		for _, alias := range g.Aliases {
 			if !slices.ContainsFunc(alias.ModelNames(), isShown) {
 				continue
 			}
-			card := aliasCard{SharedAlias: alias, Gateway: g.Gateway, Note: figures.ComparisonNote}
-			for _, compared := range figures.Compare(alias, g.Models) {
+			card := aliasCard{SharedAlias: alias, Gateway: g.Gateway, Note: metricformat.ComparisonNote}
+			for _, compared := range metricformat.Compare(alias, g.Models) {
 				card.Rows = append(card.Rows, aliasRow{compared, findMeasured(compared.Model, frame.Models)})
 			}
 			cards = append(cards, card)
@@ -42,7 +42,7 @@ func aliasCards(r meter.Reading, frame Frame, shown ...fleet.Model) (cards []ali
 }
 
 // findMeasured finds a model by its name in the traffic, or returns nil.
-func findMeasured(name string, models []fleet.Model) *modelinfo.ID {
+func findMeasured(name string, models []modellist.Model) *modelinfo.ID {
 	for i := range models {
 		if models[i].Meter == name {
 			return &models[i].ID

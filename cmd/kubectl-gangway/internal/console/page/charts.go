@@ -8,9 +8,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/traffichistory"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -46,7 +46,7 @@ func seconds(s float64) string {
 	if s < 0.1 {
 		s = math.Round(1000*s) / 1000 // A glance needs no fractions of a millisecond.
 	}
-	return figures.Seconds(s)
+	return metricformat.Seconds(s)
 }
 
 func percent(ratio float64) string { return roughPercent(ratio, 1) }
@@ -77,13 +77,13 @@ func replicasOf(autoscaler string) (serving, desired quantity) {
 
 // timeline is the traffic of a model, or of several together.
 type timeline struct {
-	history []meter.Sample
+	history []traffichistory.Sample
 	// in returns nil for a sample without it.
-	in func(meter.Sample) *adminapi.Model
+	in func(traffichistory.Sample) *adminapi.Model
 }
 
-func timelineOf(r meter.Reading, m fleet.Model) timeline {
-	return timeline{r.History, func(s meter.Sample) *adminapi.Model { return s.Models[m.Meter] }}
+func timelineOf(r traffichistory.Reading, m modellist.Model) timeline {
+	return timeline{r.History, func(s traffichistory.Sample) *adminapi.Model { return s.Models[m.Meter] }}
 }
 
 // latest returns nil if the last measurement has nothing.
@@ -117,9 +117,9 @@ func (t timeline) chart(title string, span time.Duration, quantities ...quantity
 	history := t.history
 	if len(history) > 0 {
 		to = history[len(history)-1].Time
-		history = history[slices.IndexFunc(history, func(s meter.Sample) bool { return to.Sub(s.Time) <= span }):]
-		from = to.Add(-max(to.Sub(history[0].Time), meter.Window))
-		c.Span = duration.HumanDuration(to.Sub(from).Round(meter.Window)) + " ago"
+		history = history[slices.IndexFunc(history, func(s traffichistory.Sample) bool { return to.Sub(s.Time) <= span }):]
+		from = to.Add(-max(to.Sub(history[0].Time), traffichistory.Window))
+		c.Span = duration.HumanDuration(to.Sub(from).Round(traffichistory.Window)) + " ago"
 	}
 	points := make([][]plotPoint, len(quantities))
 	for _, sample := range history {
@@ -148,7 +148,7 @@ func (t timeline) chart(title string, span time.Duration, quantities ...quantity
 }
 
 // trafficGaps says what the figures of traffic lack.
-func trafficGaps(r meter.Reading, frame Frame) (gaps []string) {
+func trafficGaps(r traffichistory.Reading, frame Frame) (gaps []string) {
 	switch {
 	case frame.Outage != nil: // The frame says it.
 	case r.Err != nil && len(r.History) > 0:

@@ -8,13 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/chat"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
 // Chat is the view of the chat with a model. static/chat.js has the conversation.
 type Chat struct {
-	fleet.Model
+	modellist.Model
 	// Err is why there is no Target.
 	Target chat.Target
 	Err    error
@@ -24,17 +24,17 @@ type Chat struct {
 }
 
 // DefaultChatModel returns the model that is the likeliest to answer at once.
-func DefaultChatModel(models []fleet.Model) (_ fleet.Model, exists bool) {
-	for _, suits := range []func(fleet.Model) bool{
-		func(m fleet.Model) bool { return m.Address != "" && m.Available > 0 },
-		func(m fleet.Model) bool { return m.Address != "" && m.Phase.IsScaledToZero },
-		func(fleet.Model) bool { return true },
+func DefaultChatModel(models []modellist.Model) (_ modellist.Model, exists bool) {
+	for _, suits := range []func(modellist.Model) bool{
+		func(m modellist.Model) bool { return m.Address != "" && m.Available > 0 },
+		func(m modellist.Model) bool { return m.Address != "" && m.Phase.IsScaledToZero },
+		func(modellist.Model) bool { return true },
 	} {
 		if i := slices.IndexFunc(models, suits); i >= 0 {
 			return models[i], true
 		}
 	}
-	return fleet.Model{}, false
+	return modellist.Model{}, false
 }
 
 // View arranges the values.

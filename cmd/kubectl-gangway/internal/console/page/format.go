@@ -10,8 +10,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -23,7 +23,7 @@ var functions = template.FuncMap{
 	"prose":    prose,
 	"tokens":   token.FindAllStringSubmatch,
 	"clock":    clock,
-	"words":    func(reason any) string { return fleet.HumanizeReason(fmt.Sprint(reason)) },
+	"words":    func(reason any) string { return modellist.HumanizeReason(fmt.Sprint(reason)) },
 }
 
 // none stands where nothing was measured.
@@ -74,7 +74,7 @@ func roughPercent(part, whole float64) string {
 	if whole == 0 {
 		return none
 	}
-	return figures.Percent(math.Round(100*part/whole), 100)
+	return metricformat.Percent(math.Round(100*part/whole), 100)
 }
 
 func clock(t time.Time) string { return t.Local().Format(time.TimeOnly) }

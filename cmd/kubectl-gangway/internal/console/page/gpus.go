@@ -9,8 +9,8 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
@@ -25,7 +25,7 @@ const (
 
 // GPUs is the view of kubectl gangway gpus.
 type GPUs struct {
-	Allocation census.Report
+	Allocation allocation.Report
 	Err        error
 	// Namespace is the one that is counted for a user who may not list all Pods.
 	Namespace string
@@ -49,7 +49,7 @@ type gpusValues struct {
 }
 
 type poolCard struct {
-	census.Pool
+	allocation.Pool
 	Figures []poolFigure
 	// Bar has all GPUs of the pool.
 	Bar    []block
@@ -67,13 +67,13 @@ type poolCard struct {
 type poolFigure struct{ Title, Text string }
 
 type legendEntry struct {
-	census.Holder
+	allocation.Holder
 	mark
 	NodesURL string
 }
 
 type waiterRow struct {
-	census.Waiter
+	allocation.Waiter
 	mark
 	Age string
 	// Pods have an element for each of their GPUs.
@@ -85,7 +85,7 @@ type waiterRow struct {
 func (v GPUs) View(frame Frame) View {
 	c := v.Allocation
 	switch {
-	case errors.Is(v.Err, recent.ErrPending):
+	case errors.Is(v.Err, ttlcache.ErrPending):
 		return notice{Title: "Counting the GPUs", Text: "Loading nodes and their Pods."}.view("gpus", http.StatusOK)
 	case v.Err != nil:
 		return notice{Title: "Cannot count the GPUs", Text: sentence(v.Err.Error())}.view("gpus", http.StatusServiceUnavailable)
@@ -125,7 +125,7 @@ func (v GPUs) View(frame Frame) View {
 }
 
 // gpusHeadline does not add parts of GPUs to whole ones.
-func gpusHeadline(c census.Report) string {
+func gpusHeadline(c allocation.Report) string {
 	var free, total int64
 	for _, pool := range c.Pools {
 		if pool.Part == "" && pool.Free != nil {
@@ -145,12 +145,12 @@ func (v GPUs) limit(items, most int) int {
 	return min(items, most)
 }
 
-func (v GPUs) poolCard(pool census.Pool, marks map[modelinfo.ID]mark) poolCard {
+func (v GPUs) poolCard(pool allocation.Pool, marks map[modelinfo.ID]mark) poolCard {
 	card := poolCard{Pool: pool, Figures: v.figures(pool)}
 	shown := v.limit(len(pool.Holders), maxHolders)
 	if rest := pool.Holders[shown:]; len(rest) > 0 {
 		card.MoreHolders = countOf(len(rest), "more holder")
-		if idle := census.CountIdle(rest); idle > 0 {
+		if idle := allocation.CountIdle(rest); idle > 0 {
 			card.MoreHolders += fmt.Sprintf(", %d idle", idle)
 		}
 	}
@@ -159,8 +159,8 @@ func (v GPUs) poolCard(pool census.Pool, marks map[modelinfo.ID]mark) poolCard {
 	}
 	nodes := pool.Nodes
 	if v.Holder != "" {
-		nodes = slices.DeleteFunc(slices.Clone(nodes), func(n census.Node) bool {
-			return !slices.ContainsFunc(n.Holders, func(h census.Holder) bool { return h.ID.Path() == v.Holder })
+		nodes = slices.DeleteFunc(slices.Clone(nodes), func(n allocation.Node) bool {
+			return !slices.ContainsFunc(n.Holders, func(h allocation.Holder) bool { return h.ID.Path() == v.Holder })
 		})
 	}
 	rows := nodeRows(nodes, marks)
@@ -182,7 +182,7 @@ func (v GPUs) poolCard(pool census.Pool, marks map[modelinfo.ID]mark) poolCard {
 	return card
 }
 
-func (v GPUs) figures(pool census.Pool) []poolFigure {
+func (v GPUs) figures(pool allocation.Pool) []poolFigure {
 	text := func(n *int64) string {
 		if n == nil {
 			return "unknown"

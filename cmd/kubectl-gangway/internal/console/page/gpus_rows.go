@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
@@ -32,7 +32,7 @@ type mark struct {
 
 // marksOf gives the first letters to the largest holders. A model's colour follows from its name, so that it seldom changes
 // when others come and go. The Pods of other tools are grey.
-func marksOf(c census.Report, frame Frame) map[modelinfo.ID]mark {
+func marksOf(c allocation.Report, frame Frame) map[modelinfo.ID]mark {
 	gpus := map[modelinfo.ID]int64{}
 	for _, w := range c.Waiting {
 		gpus[w.ID] = 0
@@ -86,7 +86,7 @@ type block struct {
 	Cells []struct{}
 }
 
-func holderBlock(h census.Holder, m mark) block {
+func holderBlock(h allocation.Holder, m mark) block {
 	title := fmt.Sprintf("%s in %s: %d", h, h.Namespace, h.GPUs)
 	if state := h.State(); state != "" {
 		title += ", " + state
@@ -95,7 +95,7 @@ func holderBlock(h census.Holder, m mark) block {
 }
 
 // unheldBlocks returns those for the GPUs that no known Pod holds.
-func unheldBlocks(c census.Counts) (blocks []block) {
+func unheldBlocks(c allocation.Counts) (blocks []block) {
 	add := func(class, label string, gpus int64) {
 		if gpus > 0 {
 			words := grouped(gpus) + " " + label
@@ -127,12 +127,12 @@ func arrange(blocks []block, room int64) []block {
 }
 
 // poolBar has a block for each holder that is large enough to be seen, and one for all others.
-func poolBar(pool census.Pool, marks map[modelinfo.ID]mark) []block {
+func poolBar(pool allocation.Pool, marks map[modelinfo.ID]mark) []block {
 	var blocks []block
 	room := ptr.Deref(pool.Total, pool.Held)
 	for i, h := range pool.Holders {
 		if i == maxHolders || 100*h.GPUs < 4*room {
-			rest := census.Sum(pool.Holders[i:]).GPUs
+			rest := allocation.Sum(pool.Holders[i:]).GPUs
 			label := countOf(len(pool.Holders)-i, "small holder")
 			blocks = append(blocks, block{Class: "tool", Label: label, Title: fmt.Sprintf("%s: %d", label, rest), GPUs: rest})
 			break
@@ -144,7 +144,7 @@ func poolBar(pool census.Pool, marks map[modelinfo.ID]mark) []block {
 
 // nodeRow shows the GPUs of a node.
 type nodeRow struct {
-	census.Node
+	allocation.Node
 	// Alike is the number of further nodes for which the row stands.
 	Alike  int
 	Blocks []block
@@ -153,7 +153,7 @@ type nodeRow struct {
 }
 
 // nodeRows draws the GPUs of all nodes at the same size.
-func nodeRows(nodes []census.Node, marks map[modelinfo.ID]mark) []nodeRow {
+func nodeRows(nodes []allocation.Node, marks map[modelinfo.ID]mark) []nodeRow {
 	var room int64
 	for _, n := range nodes {
 		room = max(room, ptr.Deref(n.Total, n.Held))

@@ -9,7 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
 )
 
 // Log is the part of a model's view that follows a Pod.
@@ -78,7 +78,7 @@ func (l Log) values(frame Frame) *logValues {
 
 func (l Log) gaps() []string {
 	switch {
-	case errors.Is(l.Err, recent.ErrPending):
+	case errors.Is(l.Err, ttlcache.ErrPending):
 		return []string{"Loading the log."}
 	case apierrors.IsForbidden(l.Err):
 		// The refusal can also be that of a node, so its own words follow.

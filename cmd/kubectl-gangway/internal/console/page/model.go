@@ -11,15 +11,15 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/description"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/picture"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modeldetails"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/topology"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/traffichistory"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/diagnosis"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/forbidden"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/unreadable"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
@@ -31,10 +31,10 @@ const (
 
 // Model is the view of one model.
 type Model struct {
-	fleet.Model
-	Traffic meter.Reading
+	modellist.Model
+	Traffic traffichistory.Reading
 	// After an error, Inspection and Backends are the last ones that could be read.
-	Inspection    fleet.Inspection
+	Inspection    modellist.Inspection
 	InspectionErr error
 	Backends      []adminapi.Backend
 	BackendsErr   error
@@ -42,17 +42,17 @@ type Model struct {
 }
 
 type modelValues struct {
-	fleet.Model
+	modellist.Model
 	// Age is the time in its state.
 	Age, Summary, Rollout string
 	Gaps                  []string
 	Findings              []finding
 	MoreFindings          int
-	Description           description.Model
+	Description           modeldetails.Model
 	IsRollingOut          bool
 	Log                   *logValues
 	Download              *download
-	Picture               picture.Diagram
+	Picture               topology.Diagram
 	Charts                []chart
 	Aliases               []aliasCard
 	Autoscalers           []autoscaler
@@ -63,7 +63,7 @@ type modelValues struct {
 }
 
 // IsFailing puts the diagnosis before all else.
-func (v modelValues) IsFailing() bool { return v.Phase.Tone == fleet.Failing }
+func (v modelValues) IsFailing() bool { return v.Phase.Tone == modellist.Failing }
 
 type finding struct {
 	Heading, State, Advice string
@@ -91,7 +91,7 @@ func (v Model) View(frame Frame) View {
 	out := modelValues{
 		Model: v.Model, Summary: cmp.Or(found.Why.Summary, v.Phase.Message), Rollout: found.Status.Rollout, Gaps: v.gaps(frame),
 		Download: downloadOf(found.Weights), Servers: serversOf(v.Backends, v.BackendsErr, found.Pods), Commands: v.commands(frame),
-		Picture:     picture.Draw(found.Status.Parts, func(pod string) bool { return found.Pods[pod].IsEarlier }),
+		Picture:     topology.Draw(found.Status.Parts, func(pod string) bool { return found.Pods[pod].IsEarlier }),
 		Description: found.Description, IsRollingOut: found.Status.Rollout != "", Log: v.Log.values(frame),
 		Clients: clientRows(v.Traffic, func(model string) bool { return model == v.Meter }),
 		Aliases: aliasCards(v.Traffic, frame, v.Model),
@@ -103,16 +103,16 @@ func (v Model) View(frame Frame) View {
 		switch {
 		case f.Subject == "ModelAutoscaler":
 			serving, desired := replicasOf(f.Names[0])
-			out.Autoscalers = append(out.Autoscalers, autoscaler{findingOf(f, frame.Now), t.chart("Replicas", meter.Span, serving, desired)})
+			out.Autoscalers = append(out.Autoscalers, autoscaler{findingOf(f, frame.Now), t.chart("Replicas", traffichistory.Span, serving, desired)})
 		case len(out.Findings) < maxFindings:
 			out.Findings = append(out.Findings, findingOf(f, frame.Now))
 		default:
 			out.MoreFindings++
 		}
 	}
-	if slices.ContainsFunc(t.history, func(s meter.Sample) bool { return t.in(s) != nil }) {
+	if slices.ContainsFunc(t.history, func(s traffichistory.Sample) bool { return t.in(s) != nil }) {
 		out.Charts = chartsOf(t)
-	} else if len(v.Traffic.Gateways) > 0 && v.Phase.Tone == fleet.Serving {
+	} else if len(v.Traffic.Gateways) > 0 && v.Phase.Tone == modellist.Serving {
 		out.Gaps = append(out.Gaps, "Charts appear after the model's first request through Gangway's own Gateway.")
 	}
 	for _, e := range found.Events {
@@ -126,13 +126,13 @@ func ageOf(since, now time.Time) string { return duration.HumanDuration(max(0, n
 
 func (v Model) gaps(frame Frame) (gaps []string) {
 	switch {
-	case errors.Is(v.InspectionErr, recent.ErrPending):
+	case errors.Is(v.InspectionErr, ttlcache.ErrPending):
 		gaps = append(gaps, "Loading the model's Pods.")
 	case v.InspectionErr != nil:
 		gaps = append(gaps, "Cannot read the model's objects: "+v.InspectionErr.Error())
 	}
 	if missing := v.Inspection.Why.Missing; len(missing) > 0 {
-		gaps = append(gaps, "This page may be incomplete because you do not have permission to read "+cli.Shorten(unreadable.Kinds(missing), 5)+".")
+		gaps = append(gaps, "This page may be incomplete because you do not have permission to read "+cli.Shorten(forbidden.Kinds(missing), 5)+".")
 	}
 	return append(gaps, trafficGaps(v.Traffic, frame)...)
 }
@@ -147,15 +147,15 @@ func findingOf(f explain.Finding, now time.Time) finding {
 }
 
 func chartsOf(t timeline) []chart {
-	requests, tokens := t.chart("Requests", meter.Span, openRequests, waitingRequests), t.chart("Tokens per second", meter.Span, outputTokens)
-	cache := t.chart("Cache hits", meter.Span, cacheHits)
+	requests, tokens := t.chart("Requests", traffichistory.Span, openRequests, waitingRequests), t.chart("Tokens per second", traffichistory.Span, outputTokens)
+	cache := t.chart("Cache hits", traffichistory.Span, cacheHits)
 	if m := t.latest(); m != nil && m.RequestsPerSecond > 0 {
 		requests.Note = short(m.RequestsPerSecond) + " per second"
 		if m.ErrorsPerSecond > 0 {
-			requests.Note += ", " + figures.Percent(m.ErrorsPerSecond, m.RequestsPerSecond) + " fail"
+			requests.Note += ", " + metricformat.Percent(m.ErrorsPerSecond, m.RequestsPerSecond) + " fail"
 		}
 		if m.ClientErrorsPerSecond() > 0 {
-			requests.Note += ", " + figures.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond) + " return 4xx"
+			requests.Note += ", " + metricformat.Percent(m.ClientErrorsPerSecond(), m.RequestsPerSecond) + " return 4xx"
 		}
 		if m.InputTokensPerSecond > 0 {
 			tokens.Note = whole(m.InputTokensPerSecond) + " input"
@@ -166,7 +166,7 @@ func chartsOf(t timeline) []chart {
 			cache.Note = "none reported"
 		}
 	}
-	return []chart{requests, tokens, t.chart("Time to first token", meter.Span, firstToken, firstTokenP95), cache}
+	return []chart{requests, tokens, t.chart("Time to first token", traffichistory.Span, firstToken, firstTokenP95), cache}
 }
 
 // commands are what a user might do next. The console itself changes nothing.

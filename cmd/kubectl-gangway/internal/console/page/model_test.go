@@ -12,7 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
@@ -84,7 +84,7 @@ func TestNoCauseStandsTwice(t *testing.T) {
 				f.Reconcile()
 				f.Now = f.Now.Add(time.Hour)
 			}
-			s := &scene{inspections: map[string]fleet.Inspection{}, frame: Frame{Kubectl: kubectl, Now: f.Now}}
+			s := &scene{inspections: map[string]modellist.Inspection{}, frame: Frame{Kubectl: kubectl, Now: f.Now}}
 			s.add(t, f)
 			for _, v := range []View{s.models().View(s.frame), s.model("llm").View(s.frame)} {
 				text := strings.Join(sentences.FindAllString(s.html(t, v), -1), " ")

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/traffichistory"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/diagnosis"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -29,7 +29,7 @@ const (
 
 // Models is the view of all models.
 type Models struct {
-	Traffic meter.Reading
+	Traffic traffichistory.Reading
 	// Causes are the findings of why, for the first models.
 	Causes   map[modelinfo.ID][]explain.Finding
 	Filter   string
@@ -37,9 +37,9 @@ type Models struct {
 }
 
 // Matching returns the models in whose namespace, kind, name or state all words of a filter occur.
-func Matching(models []fleet.Model, filter string) []fleet.Model {
+func Matching(models []modellist.Model, filter string) []modellist.Model {
 	words := strings.Fields(strings.ToLower(filter))
-	return slices.DeleteFunc(slices.Clone(models), func(m fleet.Model) bool {
+	return slices.DeleteFunc(slices.Clone(models), func(m modellist.Model) bool {
 		text := strings.ToLower(m.ID.Path() + " " + m.Kind + " " + m.Phase.Word)
 		return slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
 	})
@@ -47,7 +47,7 @@ func Matching(models []fleet.Model, filter string) []fleet.Model {
 
 type modelsValues struct {
 	Headline string
-	Tone     fleet.Tone
+	Tone     modellist.Tone
 	Gaps     []string
 	// Counts has the number of models for each tone that occurs.
 	Counts             []count
@@ -63,13 +63,13 @@ type modelsValues struct {
 }
 
 type count struct {
-	Tone  fleet.Tone
+	Tone  modellist.Tone
 	Label string
 	N     int
 }
 
 type row struct {
-	fleet.Model
+	modellist.Model
 	// Why and Remedy explain a model that is not simply Ready.
 	Why, Remedy, RemedyLabel            string
 	Requests, Tokens, FirstToken, Cache chart
@@ -88,13 +88,13 @@ func (v Models) View(frame Frame) View {
 		return notice{Title: "No models yet", Text: serveOne, Command: firstModel, Gaps: out.Gaps}.view("models", http.StatusOK)
 	}
 	out.count(frame.Models)
-	all := timeline{v.Traffic.History, func(s meter.Sample) *adminapi.Model { return sumOf(s, frame.Models) }}
-	out.Requests, out.Tokens = all.chart("", meter.Span, openRequests, waitingRequests), all.chart("", meter.Span, outputTokens)
+	all := timeline{v.Traffic.History, func(s traffichistory.Sample) *adminapi.Model { return sumOf(s, frame.Models) }}
+	out.Requests, out.Tokens = all.chart("", traffichistory.Span, openRequests, waitingRequests), all.chart("", traffichistory.Span, outputTokens)
 	if sum := all.latest(); sum != nil {
 		out.Requests.Note = fmt.Sprintf("including %d waiting", sum.Waiting)
 		out.Tokens.Note = "output · " + whole(sum.InputTokensPerSecond) + " input"
-		if out.Tone == fleet.Serving && sum.ErrorsPerSecond > notableErrors*sum.RequestsPerSecond {
-			out.Tone, out.Headline = fleet.Changing, out.Headline+", but "+roughPercent(sum.ErrorsPerSecond, sum.RequestsPerSecond)+" of the requests fail"
+		if out.Tone == modellist.Serving && sum.ErrorsPerSecond > notableErrors*sum.RequestsPerSecond {
+			out.Tone, out.Headline = modellist.Changing, out.Headline+", but "+roughPercent(sum.ErrorsPerSecond, sum.RequestsPerSecond)+" of the requests fail"
 		}
 	} else if len(v.Traffic.Gateways) > 0 {
 		out.Requests.Note, out.Tokens.Note = "no requests yet", "no requests yet"
@@ -110,11 +110,11 @@ func (v Models) View(frame Frame) View {
 	out.Aliases = aliasCards(v.Traffic, frame, shown...)
 	out.Clients = clientRows(v.Traffic, func(string) bool { return true })
 	title := "Models"
-	if out.Tone == fleet.Failing {
+	if out.Tone == modellist.Failing {
 		title = fmt.Sprintf("(%d) Models", out.Counts[0].N) // A tab in the background shows it.
 	}
 	if f, isDown := v.stoppedOperator(); isDown {
-		title, out.Tone, out.Headline = "(!) Models", fleet.Failing, "Gangway is not running, so these states may be out of date"
+		title, out.Tone, out.Headline = "(!) Models", modellist.Failing, "Gangway is not running, so these states may be out of date"
 		out.Gaps = append(out.Gaps, sentence(f.Why[0])+" You can "+f.Advice)
 	}
 	return View{Tab: "models", Title: title, template: "models.html", values: out}
@@ -146,15 +146,15 @@ func (v Models) gaps(frame Frame) (gaps []string) {
 	}
 	var warnings []string
 	for _, g := range v.Traffic.Gateways {
-		warnings = append(warnings, figures.Warnings(g)...)
+		warnings = append(warnings, metricformat.Warnings(g)...)
 	}
 	warnings = words.Limit(warnings, maxWarnings, "There are %d more warnings; to see them all, run kubectl gangway top")
 	return slices.Concat(gaps, trafficGaps(v.Traffic, frame), warnings)
 }
 
 // count gets the models in the order of their tones.
-func (out *modelsValues) count(models []fleet.Model) {
-	labels := map[fleet.Tone]string{fleet.Failing: "failing", fleet.Changing: "changing", fleet.Serving: "ready", fleet.Resting: "scaled to zero"}
+func (out *modelsValues) count(models []modellist.Model) {
+	labels := map[modellist.Tone]string{modellist.Failing: "failing", modellist.Changing: "changing", modellist.Serving: "ready", modellist.Resting: "scaled to zero"}
 	namespaces := map[string]bool{}
 	for _, m := range models {
 		namespaces[m.Namespace] = true
@@ -168,11 +168,11 @@ func (out *modelsValues) count(models []fleet.Model) {
 	out.Namespaces, out.GPUShare = len(namespaces), percentOf(float64(out.ServingGPUs), float64(out.GPUs))
 	first := out.Counts[0]
 	subject := fmt.Sprintf("%s of %s", grouped(first.N), countOf(len(models), "model"))
-	out.Tone = min(first.Tone, fleet.Serving)
+	out.Tone = min(first.Tone, modellist.Serving)
 	switch out.Tone {
-	case fleet.Failing:
+	case modellist.Failing:
 		out.Headline = subject + words.Plural(first.N, " needs", " need") + " attention"
-	case fleet.Changing:
+	case modellist.Changing:
 		out.Headline = subject + words.Plural(first.N, " is", " are") + " changing"
 	default:
 		out.Headline = "All models are ready"
@@ -180,12 +180,12 @@ func (out *modelsValues) count(models []fleet.Model) {
 }
 
 // sumOf returns nil if a sample has none of the models.
-func sumOf(s meter.Sample, models []fleet.Model) *adminapi.Model {
+func sumOf(s traffichistory.Sample, models []modellist.Model) *adminapi.Model {
 	var sum adminapi.Model
 	hasAny := false
 	for i := range models {
 		if m := s.Models[models[i].Meter]; m != nil {
-			sum, hasAny = meter.Sum(sum, *m), true
+			sum, hasAny = traffichistory.Sum(sum, *m), true
 		}
 	}
 	if !hasAny {
@@ -194,7 +194,7 @@ func sumOf(s meter.Sample, models []fleet.Model) *adminapi.Model {
 	return &sum
 }
 
-func (v Models) row(m fleet.Model, now time.Time) row {
+func (v Models) row(m modellist.Model, now time.Time) row {
 	t := timelineOf(v.Traffic, m)
 	r := row{
 		Model: m, Requests: t.chart("", sparkSpan, openRequests, waitingRequests), Tokens: t.chart("", sparkSpan, outputTokens),
@@ -203,13 +203,13 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 	if latest := t.latest(); latest != nil {
 		r.Waiting, r.ReportsNoHits = latest.Waiting, reportsNoHits(latest)
 		if latest.ErrorsPerSecond > 0 {
-			r.Errors = figures.Percent(latest.ErrorsPerSecond, latest.RequestsPerSecond)
+			r.Errors = metricformat.Percent(latest.ErrorsPerSecond, latest.RequestsPerSecond)
 		}
 		if latest.ClientErrorsPerSecond() > 0 {
-			r.Refused = figures.Percent(latest.ClientErrorsPerSecond(), latest.RequestsPerSecond)
+			r.Refused = metricformat.Percent(latest.ClientErrorsPerSecond(), latest.RequestsPerSecond)
 		}
 	}
-	if m.Phase.Tone != fleet.Serving {
+	if m.Phase.Tone != modellist.Serving {
 		r.Why = m.Phase.Message
 	}
 	// The first findings explain the others, but one with advice says more.
@@ -217,7 +217,7 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 		// That Gangway is not running stands above the table, and an autoscaler does not explain the model's state.
 		return isStoppedOperator(f) || f.Subject == "ModelAutoscaler"
 	})
-	if len(findings) == 0 || m.Phase.Tone > fleet.Changing {
+	if len(findings) == 0 || m.Phase.Tone > modellist.Changing {
 		return r
 	}
 	f := findings[max(0, slices.IndexFunc(findings, func(f explain.Finding) bool { return f.Advice != "" }))]
@@ -233,16 +233,16 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 }
 
 // clientRows returns the busiest clients of some models.
-func clientRows(r meter.Reading, isShown func(model string) bool) (rows []clientRow) {
+func clientRows(r traffichistory.Reading, isShown func(model string) bool) (rows []clientRow) {
 	var all []adminapi.Client
 	for _, g := range r.Gateways {
 		all = append(all, g.Clients...)
 	}
-	all = figures.BusiestFirst(slices.DeleteFunc(all, func(c adminapi.Client) bool { return !isShown(c.Model) }))
+	all = metricformat.BusiestFirst(slices.DeleteFunc(all, func(c adminapi.Client) bool { return !isShown(c.Model) }))
 	tokens := func(c adminapi.Client) float64 { return c.InputTokensPerSecond + c.OutputTokensPerSecond }
 	for _, c := range all[:min(len(all), maxClients)] {
 		rows = append(rows, clientRow{
-			Name: figures.QuoteUnprintable(figures.OrNone(c.Name)), Model: c.Model, Input: whole(c.InputTokensPerSecond), Output: whole(c.OutputTokensPerSecond),
+			Name: metricformat.QuoteUnprintable(metricformat.OrNone(c.Name)), Model: c.Model, Input: whole(c.InputTokensPerSecond), Output: whole(c.OutputTokensPerSecond),
 			Cached: roughPercent(c.CachedTokensPerSecond, c.InputTokensPerSecond), Bar: percentOf(tokens(c), tokens(all[0])),
 		})
 	}

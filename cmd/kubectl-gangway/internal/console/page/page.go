@@ -19,8 +19,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watched"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watchcache"
 )
 
 var (
@@ -40,12 +40,12 @@ var Static = http.FileServerFS(static)
 
 // Frame is what all views have.
 type Frame struct {
-	fleet.Listing
+	modellist.Listing
 	// Context names the cluster.
 	Context string
 	// Now is the time that the values are from, and Outage why that is not the present.
 	Now    time.Time
-	Outage *watched.Outage
+	Outage *watchcache.Outage
 	// Token is set if the script has yet to learn it.
 	Token string
 	// Kubectl returns a command for this cluster.

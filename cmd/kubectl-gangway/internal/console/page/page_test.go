@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
@@ -54,7 +54,7 @@ func TestTheGPUsOfAModelIncludeItsSurge(t *testing.T) {
 	ms := single("llm", 4).Obj()
 	ms.Status.Roles = []workloadv1alpha1.RoleStatus{{Name: "server", Replicas: 5}}
 	s := &scene{}
-	s.frame.Models = []fleet.Model{fleet.NewModel(ms)}
+	s.frame.Models = []modellist.Model{modellist.NewModel(ms)}
 	s.wantText(t, Models{}.View(s.frame), "of 10 requested", "/4 10 with 2 extra ")
 }
 
@@ -67,7 +67,7 @@ func TestAnEngineMayNotReportItsCacheHits(t *testing.T) {
 }
 
 func TestReadyModelsAreNoComfortWithoutGangway(t *testing.T) {
-	s := &scene{inspections: map[string]fleet.Inspection{}}
+	s := &scene{inspections: map[string]modellist.Inspection{}}
 	f := fixture.New(t, single("llm", 1)).Converge()
 	f.Leader = &coordinationv1.Lease{Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(f.Now.Add(-time.Hour)))}}
 	s.add(t, f)
@@ -83,7 +83,7 @@ func TestReadyModelsAreNoComfortWithoutGangway(t *testing.T) {
 func TestAModelInAStalledRollout(t *testing.T) {
 	s := newScene(t)
 	v := s.model("deepseek-v3")
-	v.Inspection.Pods["deepseek-v3-0-decode-0-0"] = fleet.Pod{IP: "fd00::1", IsEarlier: true}
+	v.Inspection.Pods["deepseek-v3-0-decode-0-0"] = modellist.Pod{IP: "fd00::1", IsEarlier: true}
 	for _, sequences := range []int{3, 4} { // It is on two Gateways.
 		v.Backends = append(v.Backends, adminapi.Backend{Load: []adminapi.ServerLoad{{Server: "[fd00::1]:80", Sequences: sequences, Avoided: sequences == 3}}})
 	}
@@ -94,7 +94,7 @@ func TestAModelInAStalledRollout(t *testing.T) {
 func TestOnlyTheFirstOfManyModelsHaveARow(t *testing.T) {
 	s := &scene{}
 	for i := range 500 {
-		s.frame.Models = append(s.frame.Models, fleet.NewModel(single(fmt.Sprintf("model-%03d", i), 1).Obj()))
+		s.frame.Models = append(s.frame.Models, modellist.NewModel(single(fmt.Sprintf("model-%03d", i), 1).Obj()))
 	}
 	s.wantText(t, Models{}.View(s.frame), "model-099 [^0-9]* 0 /1 2 [^0-9]* Showing the first 100. Show all 500$")
 	s.wantText(t, Models{ShowsAll: true}.View(s.frame), "model-499")
@@ -104,9 +104,9 @@ func TestOnlyTheFirstOfManyModelsHaveARow(t *testing.T) {
 func TestUsage(t *testing.T) {
 	s := &scene{frame: Frame{Kubectl: kubectl, Now: time.Date(2026, 2, 10, 0, 0, 0, 0, time.UTC)}}
 	used := spending.Totals{Requests: 1500, Input: 2_000_000, Cached: 500_000, Output: 999_999, Cost: spending.Money{Units: 1200}}
-	var gateways []admin.GatewayUsage
+	var gateways []adminclient.GatewayUsage
 	for _, name := range []string{"a/llm", "b/llm"} {
-		g := admin.GatewayUsage{Gateway: name}
+		g := adminclient.GatewayUsage{Gateway: name}
 		g.Stored, g.Rows = true, []spending.Row{{Day: "2026-02-03", Client: "<b>eve", Model: "a/qwen", Totals: used}}
 		g.Budgets = []spending.Budget{{Client: "<b>eve", Limit: spending.Limit{Per: spending.Month, Cost: spending.Money{Units: 1000}}, Spent: used}}
 		gateways = append(gateways, g)

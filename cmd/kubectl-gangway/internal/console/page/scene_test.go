@@ -15,11 +15,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/traffichistory"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
@@ -31,8 +31,8 @@ import (
 // scene is a cluster with models in many states, and three minutes of their traffic.
 type scene struct {
 	frame       Frame
-	traffic     meter.Reading
-	inspections map[string]fleet.Inspection
+	traffic     traffichistory.Reading
+	inspections map[string]modellist.Inspection
 }
 
 func withGPUs(name string, replicas, workers int32, gpus string) workloadv1alpha1.Role {
@@ -52,7 +52,7 @@ func kubectl(namespace string, args ...string) string {
 }
 
 func newScene(t *testing.T) *scene {
-	s := &scene{inspections: map[string]fleet.Inspection{}, frame: Frame{Context: "prod-eu", Kubectl: kubectl, Now: fixture.StartTime.Add(4 * time.Hour)}}
+	s := &scene{inspections: map[string]modellist.Inspection{}, frame: Frame{Context: "prod-eu", Kubectl: kubectl, Now: fixture.StartTime.Add(4 * time.Hour)}}
 	crashing := fixture.New(t, single("mistral-small", 2)).Converge()
 	crashing.Pod("mistral-small-1-server-0-0").Starting(crashing.Now).Waiting("ImagePullBackOff", `Back-off pulling image "vllm/vllm-openai:v0.63.0"`)
 	crashing.Reconcile()
@@ -66,7 +66,7 @@ func newScene(t *testing.T) *scene {
 	for name, groups := range map[string]int32{"qwen3-coder": 4, "llama-70b": 3, "embeddings": 1, "sql-lora": 0} {
 		s.add(t, fixture.New(t, single(name, groups)).Converge())
 	}
-	slices.SortFunc(s.frame.Models, func(a, b fleet.Model) int {
+	slices.SortFunc(s.frame.Models, func(a, b modellist.Model) int {
 		return cmp.Or(cmp.Compare(a.Phase.Tone, b.Phase.Tone), cmp.Compare(a.Name, b.Name))
 	})
 	s.measure(90)
@@ -76,21 +76,21 @@ func newScene(t *testing.T) *scene {
 // smallCluster has one node with two GPUs.
 type smallCluster struct{ *kubetest.Cache }
 
-func (smallCluster) Inventory(context.Context, string) (inventory.Inventory, error) {
+func (smallCluster) Inventory(context.Context, string) (nodeinventory.Inventory, error) {
 	node := corev1.Node{Status: corev1.NodeStatus{
 		Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 		Allocatable: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("2"), corev1.ResourcePods: resource.MustParse("110")},
 	}}
-	return inventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}, AllPods: true}, nil
+	return nodeinventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}, AllPods: true}, nil
 }
 
 func (s *scene) add(t testing.TB, f *fixture.Fixture) {
 	t.Helper()
-	found, err := fleet.Inspect(t.Context(), smallCluster{&kubetest.Cache{}}, evidence.Model{ModelServing: &f.Snapshot, Observed: f.Observed})
+	found, err := modellist.Inspect(t.Context(), smallCluster{&kubetest.Cache{}}, evidence.Model{ModelServing: &f.Snapshot, Observed: f.Observed})
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := fleet.NewModel(f.ModelServing)
+	m := modellist.NewModel(f.ModelServing)
 	s.frame.Models, s.inspections[m.Name] = append(s.frame.Models, m), found
 }
 
@@ -111,7 +111,7 @@ func (s *scene) measure(samples int) {
 		}
 		s.traffic.Gateways = []adminapi.Traffic{g}
 		at := s.frame.Now.Add(time.Duration(i-samples+1) * 2 * time.Second)
-		s.traffic.History = append(s.traffic.History, meter.Sample{Time: at, Models: meter.ByModel(s.traffic.Gateways)})
+		s.traffic.History = append(s.traffic.History, traffichistory.Sample{Time: at, Models: traffichistory.ByModel(s.traffic.Gateways)})
 	}
 }
 
@@ -124,7 +124,7 @@ func (s *scene) models() Models {
 }
 
 func (s *scene) model(name string) Model {
-	m := s.frame.Models[slices.IndexFunc(s.frame.Models, func(m fleet.Model) bool { return m.Name == name })]
+	m := s.frame.Models[slices.IndexFunc(s.frame.Models, func(m modellist.Model) bool { return m.Name == name })]
 	return Model{Model: m, Traffic: s.traffic, Inspection: s.inspections[name]}
 }
 

@@ -7,8 +7,8 @@ import (
 	"net"
 	"slices"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -27,8 +27,8 @@ type server struct {
 }
 
 // serversOf adds up the load from all Gateways, and names each server by its Pod.
-func serversOf(backends []adminapi.Backend, err error, pods map[string]fleet.Pod) (out servers) {
-	if err != nil && !errors.Is(err, recent.ErrPending) {
+func serversOf(backends []adminapi.Backend, err error, pods map[string]modellist.Pod) (out servers) {
+	if err != nil && !errors.Is(err, ttlcache.ErrPending) {
 		out.Gaps = []string{"Cannot read the load: " + err.Error()}
 	}
 	podAt := map[string]string{}

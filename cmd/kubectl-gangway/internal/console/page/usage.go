@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/modellist"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
@@ -23,7 +23,7 @@ const maxUsageRows = 50
 // Sums are the answers of kubectl gangway usage for a month.
 type Sums struct {
 	Query                    spending.Query
-	ByDay, ByClient, ByModel []admin.GatewayUsage
+	ByDay, ByClient, ByModel []adminclient.GatewayUsage
 	// Time is when they were read, and Failures names the Gateways that they lack.
 	Time     time.Time
 	Failures error
@@ -76,9 +76,9 @@ type budgetList struct {
 }
 
 type budget struct {
-	figures.Budget
+	metricformat.Budget
 	Name, Scope, Bar string
-	Tone             fleet.Tone
+	Tone             modellist.Tone
 }
 
 // View arranges the values.
@@ -112,7 +112,9 @@ func (v Usage) View(frame Frame) View {
 
 // priceFormat gives all parts of a total the same decimals.
 func priceFormat(total spending.Money) func(spending.Money) string {
-	return func(cost spending.Money) string { return grouped(figures.Rounded(cost, figures.DecimalsFor(total))) }
+	return func(cost spending.Money) string {
+		return grouped(metricformat.Rounded(cost, metricformat.DecimalsFor(total)))
+	}
 }
 
 // labeler returns the name of a row, and a link or "".
@@ -122,12 +124,12 @@ func (v Usage) labelClient(gateway string, r spending.Row) (name, link string) {
 	if r.Client != "" {
 		link = Client{gateway, r.Policy, r.Client}.usersURL(v.Month)
 	}
-	return figures.OrNone(r.Client), link
+	return metricformat.OrNone(r.Client), link
 }
 
 func (v Usage) gaps() (gaps []string) {
 	switch {
-	case errors.Is(v.Err, recent.ErrPending):
+	case errors.Is(v.Err, ttlcache.ErrPending):
 		return []string{"Loading usage."}
 	case v.Err != nil && v.Sums.Time.IsZero():
 		return []string{"Usage is not shown: " + v.Err.Error()}
@@ -136,11 +138,11 @@ func (v Usage) gaps() (gaps []string) {
 	case v.Sums.Failures != nil:
 		gaps = append(gaps, "The totals are incomplete: "+v.Sums.Failures.Error())
 	}
-	return append(gaps, figures.UsageNotes(v.Sums.Query, v.Sums.ByClient)...)
+	return append(gaps, metricformat.UsageNotes(v.Sums.Query, v.Sums.ByClient)...)
 }
 
 // tableOf puts the most expensive first. As in the table of the command, the Gateway and the policy appear only if they differ.
-func tableOf(title, column string, gateways []admin.GatewayUsage, price func(spending.Money) string, label labeler) usageTable {
+func tableOf(title, column string, gateways []adminclient.GatewayUsage, price func(spending.Money) string, label labeler) usageTable {
 	type located struct {
 		gateway string
 		*spending.Row
@@ -161,7 +163,7 @@ func tableOf(title, column string, gateways []admin.GatewayUsage, price func(spe
 	t := usageTable{Title: title, Column: column, Omitted: max(0, len(all)-maxUsageRows)}
 	for _, r := range all[:len(all)-t.Omitted] {
 		name, link := label(r.gateway, *r.Row)
-		out := usageRow{Name: figures.QuoteUnprintable(name), Link: link, Totals: r.Totals, Price: price(r.Cost), Bar: percentOf(size(r.Totals), size(all[0].Totals))}
+		out := usageRow{Name: metricformat.QuoteUnprintable(name), Link: link, Totals: r.Totals, Price: price(r.Cost), Bar: percentOf(size(r.Totals), size(all[0].Totals))}
 		if len(scopes) > 1 {
 			out.Scope = scopeOf(r.gateway, r.Policy)
 		}
@@ -181,7 +183,7 @@ func scopeOf(gateway, policy string) string {
 const nearlySpent = 0.8
 
 // budgetsOf returns the fullest budgets, up to a number.
-func budgetsOf(gateways []admin.GatewayUsage, most int) budgetList {
+func budgetsOf(gateways []adminclient.GatewayUsage, most int) budgetList {
 	type located struct {
 		gateway string
 		ratio   float64
@@ -197,15 +199,15 @@ func budgetsOf(gateways []admin.GatewayUsage, most int) budgetList {
 	slices.SortStableFunc(all, func(a, b located) int { return cmp.Compare(b.ratio, a.ratio) })
 	list := budgetList{Omitted: max(0, len(all)-most)}
 	for _, b := range all[:len(all)-list.Omitted] {
-		name := cmp.Or(figures.User(b.User), figures.QuoteUnprintable(figures.OrNone(b.Client)))
-		out := budget{Budget: figures.OfBudget(*b.Budget), Name: name, Bar: percentOf(b.ratio, 1), Tone: fleet.Serving}
+		name := cmp.Or(metricformat.User(b.User), metricformat.QuoteUnprintable(metricformat.OrNone(b.Client)))
+		out := budget{Budget: metricformat.OfBudget(*b.Budget), Name: name, Bar: percentOf(b.ratio, 1), Tone: modellist.Serving}
 		if len(gateways) > 1 {
 			out.Scope = scopeOf(b.gateway, "")
 		}
 		if b.ratio >= 1 {
-			out.Tone = fleet.Failing
+			out.Tone = modellist.Failing
 		} else if b.ratio >= nearlySpent {
-			out.Tone = fleet.Changing
+			out.Tone = modellist.Changing
 		}
 		list.Items = append(list.Items, out)
 	}

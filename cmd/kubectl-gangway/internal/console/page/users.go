@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/metricformat"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
@@ -49,7 +49,7 @@ type usersValues struct {
 func (v Users) View(frame Frame) View {
 	v.Sums.ByClient = v.usersWith("")
 	out := usersValues{
-		Client: figures.QuoteUnprintable(figures.OrNone(v.Client.Name)), Month: v.Month.Format("January 2006"), MonthInURL: v.Month.Format(MonthLayout),
+		Client: metricformat.QuoteUnprintable(metricformat.OrNone(v.Client.Name)), Month: v.Month.Format("January 2006"), MonthInURL: v.Month.Format(MonthLayout),
 		Filter: v.Filter, Gaps: v.gaps(),
 	}
 	for _, g := range v.Sums.ByClient {
@@ -59,7 +59,9 @@ func (v Users) View(frame Frame) View {
 	}
 	price, matching := priceFormat(out.Total.Cost), v.usersWith(v.Filter)
 	out.Total.Price = price(out.Total.Cost)
-	out.Table = tableOf("Users", "User", matching, price, func(_ string, r spending.Row) (name, link string) { return figures.OrNone(figures.User(r.User)), "" })
+	out.Table = tableOf("Users", "User", matching, price, func(_ string, r spending.Row) (name, link string) {
+		return metricformat.OrNone(metricformat.User(r.User)), ""
+	})
 	if v.Month.Equal(spending.Month.Start(frame.Now)) { // Budgets are known only for the present.
 		out.Budgets = budgetsOf(matching, maxUserBudgets)
 	}
@@ -70,10 +72,10 @@ func (v Users) View(frame Frame) View {
 
 // usersWith returns the rows and budgets of the client's users whose names contain a text, in any case.
 // It copies them, since all tabs share the Sums.
-func (v Users) usersWith(part string) (found []admin.GatewayUsage) {
+func (v Users) usersWith(part string) (found []adminclient.GatewayUsage) {
 	part = strings.ToLower(strings.TrimSpace(part))
 	matches := func(policy, client, user string) bool {
-		return policy == v.Client.Policy && client == v.Client.Name && strings.Contains(strings.ToLower(figures.OrNone(user)), part)
+		return policy == v.Client.Policy && client == v.Client.Name && strings.Contains(strings.ToLower(metricformat.OrNone(user)), part)
 	}
 	for _, g := range v.Sums.ByClient {
 		kept := g

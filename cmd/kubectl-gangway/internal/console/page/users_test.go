@@ -8,14 +8,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
 func TestTheUsersOfAClient(t *testing.T) {
 	s := &scene{frame: Frame{Kubectl: kubectl, Now: time.Date(2026, 2, 10, 0, 0, 0, 0, time.UTC)}}
 	const team = "https://login.example.com#r&d"
-	g := admin.GatewayUsage{Gateway: "ai/llm"}
+	g := adminclient.GatewayUsage{Gateway: "ai/llm"}
 	add := func(policy, client, user string, cost int64) {
 		used := spending.Totals{Requests: 1, Input: 10, Cost: spending.Money{Units: cost}}
 		g.Rows = append(g.Rows, spending.Row{Policy: policy, Client: client, User: user, Totals: used})
@@ -30,7 +30,7 @@ func TestTheUsersOfAClient(t *testing.T) {
 	}
 	add("ai/keys", "support", "user-9996", 7)
 	add("lab/keys", team, "user-9996", 7)
-	gateways := []admin.GatewayUsage{g}
+	gateways := []adminclient.GatewayUsage{g}
 	usage := Usage{Month: spending.Month.Start(s.frame.Now), Sums: Sums{ByDay: gateways, ByClient: gateways}}
 	link, err := url.Parse(html.UnescapeString(regexp.MustCompile(UsersPath + `[^"]*`).FindString(s.html(t, usage.View(s.frame)))))
 	if err != nil {

@@ -16,8 +16,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secrets"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secretmask"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
 )
 
 const (
@@ -80,7 +80,7 @@ func NewFollower(ctx context.Context, open Open) *Follower {
 	return &Follower{ctx: ctx, open: open, streams: map[Run]*stream{}}
 }
 
-// Read returns the end of the chosen log. If ctx ends before the first lines arrive, its error is recent.ErrPending.
+// Read returns the end of the chosen log. If ctx ends before the first lines arrive, its error is ttlcache.ErrPending.
 func (f *Follower) Read(ctx context.Context, c Choice) Tail {
 	if !c.HasStarted {
 		return Tail{}
@@ -93,7 +93,7 @@ func (f *Follower) Read(ctx context.Context, c Choice) Tail {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	tail := Tail{Err: s.err}
-	tail.Lines, tail.HasEarlier = s.lines.read(func() secrets.Filter { return secrets.Of(c.spec) })
+	tail.Lines, tail.HasEarlier = s.lines.read(func() secretmask.Filter { return secretmask.Of(c.spec) })
 	return tail
 }
 
@@ -105,7 +105,7 @@ func (f *Follower) streamOf(run Run) *stream {
 		return s
 	}
 	ctx, cancel := context.WithCancel(f.ctx)
-	s := &stream{answered: make(chan struct{}), lines: &lines{}, err: recent.ErrPending}
+	s := &stream{answered: make(chan struct{}), lines: &lines{}, err: ttlcache.ErrPending}
 	s.idle = time.AfterFunc(idleTime, func() {
 		f.mu.Lock()
 		defer f.mu.Unlock()

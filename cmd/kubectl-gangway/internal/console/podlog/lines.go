@@ -5,8 +5,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secrets"
-	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secretmask"
+	"github.com/gangway-serving/gangway/internal/pod/exitlog"
 )
 
 const (
@@ -82,7 +82,7 @@ func (l *lines) openText() string {
 
 // read returns the lines, and whether the log may have earlier ones. It asks for a new filter each time, because a filter
 // remembers all secrets that it has seen.
-func (l *lines) read(newFilter func() secrets.Filter) (all []Line, hasEarlier bool) {
+func (l *lines) read(newFilter func() secretmask.Filter) (all []Line, hasEarlier bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	filter := sync.OnceValue(newFilter)

@@ -14,7 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secrets"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secretmask"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -109,7 +109,7 @@ func textOf(all []Line) string {
 	return strings.Join(texts, "\n")
 }
 
-func newFilter() secrets.Filter { return secrets.Of(&podWith("", never, never, never).Spec) }
+func newFilter() secretmask.Filter { return secretmask.Of(&podWith("", never, never, never).Spec) }
 
 func TestLinesReadAsInATerminal(t *testing.T) {
 	for log, want := range map[string]string{

@@ -15,13 +15,13 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
-	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -95,7 +95,7 @@ func (c *Cluster) Route(namespace, model string, conditions ...metav1.Condition)
 
 // Idle says that a ModelServing has had no request for its yieldSeconds.
 func (c *Cluster) Idle(namespace, model string) {
-	c.Route(namespace, model, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: turn.ReasonSpare})
+	c.Route(namespace, model, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: swapstate.ReasonSpare})
 }
 
 // ModelWaitingForSwap adds a ModelServing of two Pods that fell asleep an hour ago, and has waited for its turn for 20 seconds.
@@ -105,18 +105,18 @@ func (c *Cluster) ModelWaitingForSwap(namespace, name, gpusOfPod string) {
 	}
 	role := gangwaytesting.MakeRole("server").Workers(1).Limit(NVIDIA, gpusOfPod)
 	c.Models = append(c.Models, *gangwaytesting.MakeModelServing(name).Namespace(namespace).Role(role.Obj()).Condition(asleep).Obj())
-	waiting := turn.State{Phase: turn.Waiting, Began: Now, WaitsSince: Now.Add(-20 * time.Second)}
+	waiting := swapstate.State{Phase: swapstate.Waiting, Began: Now, WaitsSince: Now.Add(-20 * time.Second)}
 	c.Route(namespace, name, *waiting.Condition(), metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue, Reason: asleep.Reason})
 }
 
 // Input returns what an administrator reads.
-func (c *Cluster) Input() census.Input {
+func (c *Cluster) Input() allocation.Input {
 	var rules capacity.Rules
 	if c.DRA != nil {
 		rules.DRA = capacity.NewDRA(c.DRA.Read(), c.Pods)
 	}
-	return census.Input{
-		Inventory:     inventory.Inventory{View: capacity.NewView(&corev1.NodeList{Items: c.Nodes}, c.Pods, rules), AllPods: true},
+	return allocation.Input{
+		Inventory:     nodeinventory.Inventory{View: capacity.NewView(&corev1.NodeList{Items: c.Nodes}, c.Pods, rules), AllPods: true},
 		ModelServings: c.Models, Routes: c.Routes,
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // Name is a model on the hub.

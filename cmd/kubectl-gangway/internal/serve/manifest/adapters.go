@@ -10,8 +10,8 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 const (
@@ -109,7 +109,7 @@ func (c *Choices) addAdapterEmbeddings() {
 
 func (c *Choices) addAdapterTemplate(a *model.Adapter) {
 	if a.HasTemplate() {
-		c.add("The adapter was trained with this chat template.", "--chat-template="+path.Join(weightsfetch.AdditionalFolder(a.Model, a.Commit), hub.TemplateFile))
+		c.add("The adapter was trained with this chat template.", "--chat-template="+path.Join(initcontainer.AdditionalFolder(a.Model, a.Commit), hub.TemplateFile))
 	}
 	if a.HasTemplate() && c.Model.HasMistralTokenizer && !c.written.Has("--tokenizer-mode") {
 		c.note("Mistral's tokenizer does not accept a chat template; " +

@@ -15,16 +15,16 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/gateway/implementations"
-	"github.com/gangway-serving/gangway/internal/spec/poduser"
+	"github.com/gangway-serving/gangway/internal/pod/runasuser"
 )
 
 // Options has the user's flags. What is zero is chosen.
@@ -57,7 +57,7 @@ type Options struct {
 	AllowDowntime bool
 
 	// Source is where the user's own weights are.
-	Source                                  source.Source
+	Source                                  weightsurl.Source
 	Claim, HostPath, Secret, ServiceAccount string
 	// Endpoint is that of a mirror, if the manifest may show it.
 	Endpoint string
@@ -80,12 +80,12 @@ type Cluster struct {
 	// ModelServings are the models that already exist in the namespace.
 	ModelServings []workloadv1alpha1.ModelServing
 	// Queue describes the flavors of the queue that QueueName returns. It is nil without a queue, or if UnreadableQueue is set.
-	Queue           *flavors.Queue
-	UnreadableQueue *flavors.UnreadableError
+	Queue           *kueueflavors.Queue
+	UnreadableQueue *kueueflavors.UnreadableError
 	// Devices lists what the cluster offers through DRA. It can be nil.
-	Devices *devices.Catalog
+	Devices *dra.Catalog
 	// User is one other than root that the namespace admits.
-	User poduser.User
+	User runasuser.User
 	// ClaimModes are those of the claim with the user's own weights, if they are known.
 	ClaimModes []corev1.PersistentVolumeAccessMode
 	// HasVolcano and HasKubernetesGangs say which kinds of PodGroups are served.
@@ -106,7 +106,7 @@ type Choices struct {
 	Layout sizing.Layout
 	Flags  []Flags
 	// User runs Pods that are Restricted.
-	User poduser.User
+	User runasuser.User
 	// Volumes have the user's own weights, or their key. The Secret can also be the EnvSecret of the engine, or the PullSecret.
 	Volumes               []Volume
 	EnvSecret, PullSecret string

@@ -6,9 +6,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/nodedistro"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
@@ -19,7 +19,7 @@ func (c *Choices) downloadsIntoPods() bool {
 
 // bytesOnDisk returns what the image takes of a node's disk, with the weights if they are certain to be on that disk too.
 func (c *Choices) bytesOnDisk(imageBytes int64) float64 {
-	if c.downloadsIntoPods() || c.Source.Scheme == source.Image {
+	if c.downloadsIntoPods() || c.Source.Scheme == weightsurl.Image {
 		return float64(imageBytes) + c.Model.FileBytes
 	}
 	return float64(imageBytes)
@@ -53,11 +53,11 @@ func (c *Choices) smallDisk(s candidateNode) string {
 }
 
 func (c *Choices) readOnlyFolder(s candidateNode) string {
-	system := platform.Of(s.Node)
+	system := nodedistro.Of(s.Node)
 	if c.HostPath == "" || system.CanKeep(c.HostPath) {
 		return ""
 	}
-	way := "--host-path=" + platform.Folder(s.Node)
+	way := "--host-path=" + nodedistro.Folder(s.Node)
 	if c.overfillsDisk(s) && !c.Layout.Pool.IsAssumed {
 		way = "--claim=NAME instead, because the disk is also too small for the weights"
 	}
@@ -67,7 +67,7 @@ func (c *Choices) readOnlyFolder(s candidateNode) string {
 
 // placeCompiledCode keeps what the engine compiles in its Pod, if a node would not let the engine load that code from --host-path.
 func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
-	forbidsCode := func(s candidateNode) bool { return !platform.Of(s.Node).CanExecute(c.HostPath) }
+	forbidsCode := func(s candidateNode) bool { return !nodedistro.Of(s.Node).CanExecute(c.HostPath) }
 	if c.HostPath == "" || !slices.ContainsFunc(c.sites(nodes), forbidsCode) {
 		return
 	}
@@ -80,14 +80,14 @@ func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
 func (c *Choices) smallFolder(s candidateNode) string {
 	switch {
 	case c.HostPath == "", c.readOnlyFolder(s) != "", c.smallDisk(s) != "":
-	case platform.Of(s.Node).MayBeInMemory(c.HostPath):
+	case nodedistro.Of(s.Node).MayBeInMemory(c.HostPath):
 		return fmt.Sprintf("unless a disk is mounted there, %s is stored in RAM on node %s; if no disk is mounted, use --host-path=%s",
-			c.HostPath, s.Name, platform.Folder(s.Node))
+			c.HostPath, s.Name, nodedistro.Folder(s.Node))
 	case c.overfillsDisk(s):
 		return fmt.Sprintf("%s; unless %s is on another disk, use --claim=NAME instead, or nodes with a larger disk", c.describeDisk(s), c.HostPath)
-	case platform.MissesLocalSSD(s.Node, c.HostPath) && c.Model.FileBytes > costlyDownload:
+	case nodedistro.MissesLocalSSD(s.Node, c.HostPath) && c.Model.FileBytes > costlyDownload:
 		return fmt.Sprintf("%s is on the boot disk of node %s, which may be too small for %s; to use the node's local SSDs, set --host-path=%s",
-			c.HostPath, s.Name, sizing.Size(c.Model.FileBytes), platform.Folder(s.Node))
+			c.HostPath, s.Name, sizing.Size(c.Model.FileBytes), nodedistro.Folder(s.Node))
 	}
 	return ""
 }

@@ -12,8 +12,8 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/internal/devices"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 const draPage = "https://github.com/gangway-serving/gangway/blob/main/docs/gpus.md#dra"
@@ -84,7 +84,7 @@ func (c *Choices) pluginProblem(cluster Cluster) string {
 		for _, name := range slices.Sorted(maps.Keys(node.Status.Capacity)) {
 			all, healthy := node.Status.Capacity[name], node.Status.Allocatable[name]
 			vendor := sizing.VendorOf(name)
-			if vendor != "" && vendor == cmp.Or(c.Hardware.Resource, vendor) && healthy.Cmp(all) < 0 && !devices.Replaces(cluster.Devices, node.Name, name) {
+			if vendor != "" && vendor == cmp.Or(c.Hardware.Resource, vendor) && healthy.Cmp(all) < 0 && !dra.Replaces(cluster.Devices, node.Name, name) {
 				return fmt.Sprintf("only %s of the %s %s on %s are healthy: check the device plugin's Pod on that node, and repair or replace the GPUs",
 					&healthy, &all, name, node.Name)
 			}
@@ -105,7 +105,7 @@ func (c *Choices) deviceProblem(cluster Cluster) (problem string, isFatal bool) 
 		}
 		onNode := cluster.Devices.OnNode(cluster.Nodes[i].Name)
 		// With passthrough enabled, NVIDIA's driver lists each GPU a second time as a vfio device.
-		hasOthers := slices.ContainsFunc(onNode, func(d *devices.Device) bool { return sizing.ClassOf(d) != "" })
+		hasOthers := slices.ContainsFunc(onNode, func(d *dra.Device) bool { return sizing.ClassOf(d) != "" })
 		for _, d := range onNode {
 			switch class := sizing.ClassOf(d); {
 			case class != "" && cluster.lacksClass(class):
@@ -113,11 +113,11 @@ func (c *Choices) deviceProblem(cluster Cluster) (problem string, isFatal bool) 
 			case problem != "":
 			case class != "" && !d.IsTolerated(nil):
 				problem = fmt.Sprintf("devices such as %s on %s are tainted: wait until the taint is removed, or check kubectl get devicetaintrules", d.Name, d.Node)
-			case d.Driver == devices.Driver && d.Type() == devices.TypeVFIO && !hasOthers:
+			case d.Driver == dra.Driver && d.Type() == dra.TypeVFIO && !hasOthers:
 				problem = fmt.Sprintf("the GPUs of %s are vfio devices, which only virtual machines can use: bind them to NVIDIA's driver, or use other nodes", d.Node)
-			case d.Driver != devices.Driver && d.IsGPU():
+			case d.Driver != dra.Driver && d.IsGPU():
 				problem = fmt.Sprintf("%s offers its GPUs through the DRA driver %s, but serve supports only %s: adapt the manifest at %s",
-					d.Node, d.Driver, devices.Driver, draPage)
+					d.Node, d.Driver, dra.Driver, draPage)
 			}
 		}
 	}
@@ -179,7 +179,7 @@ func (c *Choices) noteHiddenDevices(p sizing.Pool, cluster Cluster) {
 	case !cluster.hidesDevices():
 	case p.UsesDRA():
 		c.note(denied + "serve cannot check which GPUs the cluster offers through DRA")
-	case c.Hardware.Mechanism == "" && (p.IsAssumed || cluster.Devices.Class(devices.ClassGPU) != nil):
+	case c.Hardware.Mechanism == "" && (p.IsAssumed || cluster.Devices.Class(dra.ClassGPU) != nil):
 		c.note(denied + "GPUs that the cluster offers through DRA were not considered; to use them, add --dra and --gpu-memory")
 	}
 }
@@ -197,7 +197,7 @@ func (c *Choices) noteExtendedResource(resource corev1.ResourceName, cluster Clu
 	switch {
 	case cluster.Devices.ClassFor(resource) == nil:
 		c.note("the Pods request %s, but the nodes offer their GPUs only through DRA, and no DeviceClass has that extendedResourceName"+fix, resource)
-	case c.Scheduler == naming.SchedulerVolcano:
+	case c.Scheduler == podmeta.SchedulerVolcano:
 		c.note("the Pods request %s, but the nodes offer their GPUs only through DRA, and Volcano 1.14 cannot schedule such Pods"+fix, resource)
 	default:
 		c.note("the Pods request %s, which DRA provides only if Kubernetes honors a DeviceClass's extendedResourceName, as it does from 1.36"+fix, resource)

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -168,7 +168,7 @@ func (c *Choices) NodeAffinity() []gpulabels.Term {
 // Tolerated returns the keys of the taints that the Pods tolerate.
 func (c *Choices) Tolerated() []string {
 	keys := slices.Concat(c.Hardware.Tolerated, c.Layout.Pool.Taints())
-	for _, f := range flavors.Of(c.Hardware.Assigned) {
+	for _, f := range kueueflavors.Of(c.Hardware.Assigned) {
 		for _, taint := range f.Taints {
 			keys = append(keys, taint.Key)
 		}

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/nodedistro"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 )
@@ -141,7 +141,7 @@ func (c *Choices) unreachableMPS(s candidateNode) string {
 }
 
 func (c *Choices) missingRuntime(s candidateNode) string {
-	system := platform.Of(s.Node)
+	system := nodedistro.Of(s.Node)
 	// A DRA driver injects the devices through CDI, which needs no RuntimeClass.
 	if !system.NeedsRuntimeClass || c.RuntimeClass != "" || c.Layout.Pool.UsesDRA() || sizing.VendorOf(s.resource) != sizing.NVIDIA {
 		return ""

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 )
 
@@ -62,7 +62,7 @@ func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 		return nil
 	}
 	size, volume := sizing.Size(c.Model.FileBytes), Volume{Name: "weights", Path: weightsPath}
-	if c.Source.Scheme == source.Image {
+	if c.Source.Scheme == weightsurl.Image {
 		volume.Source = fmt.Sprintf("image: {reference: %s}", scalar(c.Source.Holder))
 		c.WeightsReason, c.PullSecret = size+", pulled once per node as an image", c.Secret
 	} else {
@@ -98,7 +98,7 @@ func (c *Choices) chooseBucket() {
 	c.setEnv("RUNAI_STREAMER_MEMORY_LIMIT", "0", "Sizes the buffer for the largest tensor. The default uses up to 40 GB per GPU.")
 	switch {
 	case c.Secret == "":
-	case c.Source.Scheme == source.Google:
+	case c.Source.Scheme == weightsurl.Google:
 		c.Volumes = append(c.Volumes, Volume{"bucket-key", googleKeyPath, fmt.Sprintf("secret: {secretName: %s}", scalar(c.Secret))})
 		c.setEnv("GOOGLE_APPLICATION_CREDENTIALS", path.Join(googleKeyPath, GoogleKey), "")
 	default:
@@ -109,7 +109,7 @@ func (c *Choices) chooseBucket() {
 		c.note("the Pods have no credentials for the bucket, so they use the identity of their node or namespace; " +
 			"to provide credentials, use --secret or --service-account")
 	}
-	if c.Source.Scheme == source.Azure && c.Secret == "" && !c.hasEnv("AZURE_STORAGE_ACCOUNT_NAME") {
+	if c.Source.Scheme == weightsurl.Azure && c.Secret == "" && !c.hasEnv("AZURE_STORAGE_ACCOUNT_NAME") {
 		c.note("the engine will not start without the storage account name: add --env=AZURE_STORAGE_ACCOUNT_NAME=NAME")
 	}
 	if c.Image == images.VLLMForCPU.Name {

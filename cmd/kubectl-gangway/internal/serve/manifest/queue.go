@@ -12,12 +12,12 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
@@ -29,7 +29,7 @@ func QueueName(m *model.Model, cluster Cluster, wish Options) string {
 	}
 	// Kueue does not admit a model that Volcano schedules, so such a model's queue label has no effect.
 	existing := cluster.modelServing((&Choices{Options: wish, Model: m}).resourceName())
-	if existing == nil || existing.Spec.SchedulerName == naming.SchedulerVolcano {
+	if existing == nil || existing.Spec.SchedulerName == podmeta.SchedulerVolcano {
 		return ""
 	}
 	return kueue.QueueOf(existing)
@@ -45,7 +45,7 @@ func (c Cluster) modelServing(name string) *workloadv1alpha1.ModelServing {
 
 func (c *Choices) chooseQueue(cluster Cluster) error {
 	c.QueueName, c.Hardware.Queue = QueueName(c.Model, cluster, c.Options), cluster.Queue
-	if c.QueueName != "" && c.Scheduler == naming.SchedulerVolcano {
+	if c.QueueName != "" && c.Scheduler == podmeta.SchedulerVolcano {
 		return fmt.Errorf(`--scheduler=volcano cannot be used, because the model is in the Kueue queue %s: remove --scheduler, or add --queue="" to leave the queue`, c.QueueName)
 	}
 	const effect = "so the model was sized for all nodes, and its Pods stay Pending if Kueue assigns a flavor with unsuitable nodes"
@@ -66,7 +66,7 @@ func (c *Choices) explainQueue(err error) error {
 	if q == nil || len(q.Groups) == 0 {
 		return err
 	}
-	return fmt.Errorf("%w; the queue %s offers only %s", err, c.QueueName, flavors.Describe(slices.Concat(q.Groups...)))
+	return fmt.Errorf("%w; the queue %s offers only %s", err, c.QueueName, kueueflavors.Describe(slices.Concat(q.Groups...)))
 }
 
 // ReplicaRequests returns the quota that one replica needs in its queue.
@@ -85,10 +85,10 @@ func (c *Choices) ReplicaRequests() corev1.ResourceList {
 }
 
 // DescribeQuota describes the scarcest resource: how much one replica needs, and the quota of each of the model's flavors.
-func (c *Choices) DescribeQuota(used flavors.Usage) string {
+func (c *Choices) DescribeQuota(used kueueflavors.Usage) string {
 	requests, assigned := c.ReplicaRequests(), c.Hardware.Assigned
 	replicas := func(name corev1.ResourceName) int {
-		return flavors.Replicas(assigned, corev1.ResourceList{name: requests[name]}, flavors.Borrowed, used)
+		return kueueflavors.Replicas(assigned, corev1.ResourceList{name: requests[name]}, kueueflavors.Borrowed, used)
 	}
 	var scarcest corev1.ResourceName
 	for name := range requests {
@@ -97,7 +97,7 @@ func (c *Choices) DescribeQuota(used flavors.Usage) string {
 		}
 	}
 	var quotas []string
-	for _, f := range flavors.Of(assigned) {
+	for _, f := range kueueflavors.Of(assigned) {
 		if quota, isCovered := f.Quotas[scarcest]; isCovered {
 			quotas = append(quotas, fmt.Sprintf("%s in the flavor %s", quota, f.Name))
 		}
@@ -109,18 +109,18 @@ func (c *Choices) DescribeQuota(used flavors.Usage) string {
 // noteFlavors adds a note if the flavor's nodes are only assumed, or if Kueue could assign an unsuitable flavor.
 func (c *Choices) noteFlavors() {
 	hardware := c.Hardware
-	assigned := flavors.Of(hardware.Assigned)
+	assigned := kueueflavors.Of(hardware.Assigned)
 	if len(assigned) == 0 {
 		return
 	}
 	hardware.Tolerated = c.Tolerated()
 	switch unsuitable := hardware.UnsuitableFlavors(c.terms); {
 	case c.Layout.Pool.IsAssumed:
-		c.note("serve assumes that these nodes belong to %s; to use another flavor, pass its labels to --node-selector", flavors.Describe(assigned))
+		c.note("serve assumes that these nodes belong to %s; to use another flavor, pass its labels to --node-selector", kueueflavors.Describe(assigned))
 	case len(unsuitable) > 0:
 		c.note("Kueue can also assign %s, and a node affinity cannot prevent that; the Pods would then stay Pending, because they need the tolerations of %s; "+
 			"pass the keys of those tolerations to --tolerate, or ask an administrator to give the flavors distinct nodeLabels",
-			flavors.Describe(unsuitable), flavors.Describe(assigned))
+			kueueflavors.Describe(unsuitable), kueueflavors.Describe(assigned))
 	}
 }
 
@@ -135,7 +135,7 @@ func (c *Choices) noteQuota() {
 	if c.Replicas == nil && c.existing != nil {
 		replicas = int(ptr.Deref(c.existing.Spec.Replicas, 1))
 	}
-	most := flavors.Replicas(assigned, requests, flavors.Borrowed, nil)
+	most := kueueflavors.Replicas(assigned, requests, kueueflavors.Borrowed, nil)
 	switch {
 	case !c.CPU && !pool.UsesDRA() && !q.Covers(pool.Resource):
 		c.note("the ClusterQueue %s does not cover %s, and none of its flavors has other suitable GPUs, so Kueue admits the Pods only if its configuration "+
@@ -147,9 +147,9 @@ func (c *Choices) noteQuota() {
 	case most == replicas && c.HasSurge:
 		c.note("an update starts an additional replica first, which Kueue cannot admit: %s; before an update, raise that quota or add --allow-downtime",
 			c.DescribeQuota(nil))
-	case flavors.Replicas(assigned, requests, flavors.Nominal, nil) < replicas:
+	case kueueflavors.Replicas(assigned, requests, kueueflavors.Nominal, nil) < replicas:
 		c.note("the model needs more than the nominal quota of the ClusterQueue %s in %s, so it runs only while the cohort lends quota, "+
-			"and the lender may preempt it", q.ClusterQueue, flavors.Describe(flavors.Of(assigned)))
+			"and the lender may preempt it", q.ClusterQueue, kueueflavors.Describe(kueueflavors.Of(assigned)))
 	}
 }
 
@@ -169,7 +169,7 @@ func (c *Choices) noteSlowStartup() {
 	at := func(rate float64) time.Duration { return time.Duration(c.Model.FileBytes/rate) * time.Second }
 	cached := startupOverhead + at(loadRate)
 	total, work := cached, "load"
-	if c.Claim == "" && c.Source.Scheme != source.PVC {
+	if c.Claim == "" && c.Source.Scheme != weightsurl.PVC {
 		total, work = cached+at(downloadRate), "download and load"
 	}
 	if c.QueueName == "" || total <= podsReadyTimeout {

@@ -11,13 +11,13 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // target is a node on which the Pods can get GPUs. With DRA, devices lists the node's devices that match the Pods' claim.
 type target struct {
 	node    *corev1.Node
-	devices []*devices.Device
+	devices []*dra.Device
 }
 
 // targets returns the nodes that match the manifest's selectors. The selectors can match more GPUs than the model was sized for, or
@@ -26,14 +26,14 @@ func (c *Choices) targets(cluster Cluster) (all []target) {
 	p := c.Layout.Pool
 	selector := resourcev1.DeviceSelector{CEL: &resourcev1.CELDeviceSelector{Expression: p.Claim.Selector}}
 	selected, err := cluster.Devices.Select(p.Claim.Class, []resourcev1.DeviceSelector{selector})
-	byNode := map[string][]*devices.Device{}
+	byNode := map[string][]*dra.Device{}
 	for _, d := range selected {
 		byNode[d.Node] = append(byNode[d.Node], d)
 	}
 	selects, terms := labels.SelectorFromSet(c.NodeSelector()), c.NodeAffinity()
 	for i := range cluster.Nodes {
 		t := target{node: &cluster.Nodes[i], devices: byNode[cluster.Nodes[i].Name]}
-		if errors.Is(err, devices.ErrNoClass) { // The user may not read the class.
+		if errors.Is(err, dra.ErrNoClass) { // The user may not read the class.
 			t.devices = p.Devices(t.node.Name)
 		}
 		units := t.node.Status.Allocatable[p.Resource]
@@ -66,9 +66,9 @@ func (c *Choices) offeredTwice(t target, cluster Cluster) string {
 	p := c.Layout.Pool
 	resource, unused := p.Resource, "GPU allocation in the DRA driver"
 	if p.UsesDRA() {
-		resource, unused = devices.PluginResource(t.node, devices.Driver), "the device plugin"
+		resource, unused = dra.PluginResource(t.node, dra.Driver), "the device plugin"
 	}
-	if resource == "" || !devices.Replaces(cluster.Devices, t.node.Name, resource) {
+	if resource == "" || !dra.Replaces(cluster.Devices, t.node.Name, resource) {
 		return ""
 	}
 	return fmt.Sprintf("node %s offers its GPUs through both the device plugin (%s) and DRA, and neither knows what the other has allocated, "+
@@ -77,7 +77,7 @@ func (c *Choices) offeredTwice(t target, cluster Cluster) string {
 }
 
 func (c *Choices) inMIGMode(t target, _ Cluster) string {
-	isInMIGMode := slices.ContainsFunc(t.devices, func(d *devices.Device) bool { return c.Hardware.IsDeviceInMIGMode(d, t.node) })
+	isInMIGMode := slices.ContainsFunc(t.devices, func(d *dra.Device) bool { return c.Hardware.IsDeviceInMIGMode(d, t.node) })
 	if p := c.Layout.Pool; !isInMIGMode && (p.UsesDRA() || !sizing.IsInMIGMode(p.Resource, t.node)) {
 		return ""
 	}
@@ -87,11 +87,11 @@ func (c *Choices) inMIGMode(t target, _ Cluster) string {
 func (c *Choices) sharedDevice(t target, _ Cluster) string {
 	const shared = "several claims can share a GPU on node %s (allowMultipleAllocations)"
 	switch {
-	case slices.ContainsFunc(t.devices, func(d *devices.Device) bool { return !d.ReservesMemory() }):
+	case slices.ContainsFunc(t.devices, func(d *dra.Device) bool { return !d.ReservesMemory() }):
 		return fmt.Sprintf(shared+", which does not partition its memory, so the model starts only if other Pods, including its own replicas, "+
 			"leave enough memory free; choose other nodes with --node-selector, or give each model a part of the memory, as in: -- %s=0.3",
 			t.node.Name, c.memoryShareFlag())
-	case slices.ContainsFunc(t.devices, (*devices.Device).IsShared):
+	case slices.ContainsFunc(t.devices, (*dra.Device).IsShared):
 		return fmt.Sprintf(shared+", but each Pod's claim reserves all of the GPU's memory, so the model needs a GPU that no other claim uses", t.node.Name)
 	}
 	return ""

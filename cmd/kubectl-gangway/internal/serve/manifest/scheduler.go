@@ -4,7 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
 func (c *Choices) chooseScheduler(cluster Cluster) {
@@ -15,11 +15,11 @@ func (c *Choices) chooseScheduler(cluster Cluster) {
 	case cluster.HasVolcano && !c.volcanoCanSchedule(cluster):
 		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, cluster.VolcanoIgnoresClaims+"."
 	case cluster.HasVolcano:
-		c.Scheduler, c.SchedulerReason = naming.SchedulerVolcano, "Volcano is installed in the cluster."
+		c.Scheduler, c.SchedulerReason = podmeta.SchedulerVolcano, "Volcano is installed in the cluster."
 	default:
 		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "Volcano is not installed in the cluster."
 	}
-	if c.Scheduler == naming.SchedulerVolcano && !c.volcanoCanSchedule(cluster) {
+	if c.Scheduler == podmeta.SchedulerVolcano && !c.volcanoCanSchedule(cluster) {
 		c.Notes = append(c.Notes, cluster.VolcanoIgnoresClaims)
 	}
 	c.chooseGang(cluster)
@@ -31,7 +31,7 @@ func (c *Choices) volcanoCanSchedule(cluster Cluster) bool {
 		return true
 	}
 	// In case of doubt, an existing model that uses Volcano with DRA keeps it, because another scheduler would drop its gangs.
-	return !cluster.IsVolcanoCertain && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == naming.SchedulerVolcano
+	return !cluster.IsVolcanoCertain && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == podmeta.SchedulerVolcano
 }
 
 // chooseGang decides how the Pods of a multi-node replica start together without Volcano.

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/nodedistro"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -29,7 +29,7 @@ func (c *Choices) chooseSharing() error {
 	c.HasSurge = false
 	if c.downloadsIntoPods() {
 		c.note("unless the weights are cached on the nodes or on a claim, the model downloads %s at every cold start while requests wait; "+
-			"add --host-path=%s or --claim", sizing.Size(c.Model.FileBytes), platform.UsualFolder)
+			"add --host-path=%s or --claim", sizing.Size(c.Model.FileBytes), nodedistro.UsualFolder)
 	}
 	if c.replicas() > 1 {
 		c.note("other models yield their GPUs for only one of the %d replicas; the remaining replicas start only if GPUs are free", c.replicas())

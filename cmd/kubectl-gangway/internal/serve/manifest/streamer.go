@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/net/http/httpproxy"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 )
 
 // EndpointVariable has the URL of an S3 server that is not Amazon's.
@@ -18,7 +18,7 @@ const EndpointVariable = "AWS_ENDPOINT_URL"
 // The streamer also passes the proxy's password on without decoding it.
 func (c *Choices) skipProxyForBucket(engineCallsHub bool) bool {
 	endpoint, err := url.Parse(cmp.Or(c.envValue(EndpointVariable), c.Network.BucketEndpoint))
-	if c.Source.Scheme != source.S3 || err != nil || endpoint.Scheme == "http" {
+	if c.Source.Scheme != weightsurl.S3 || err != nil || endpoint.Scheme == "http" {
 		return false
 	}
 	isNear := c.bypassesProxy(endpoint)

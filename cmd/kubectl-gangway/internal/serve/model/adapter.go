@@ -9,7 +9,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
-	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // Adapter is what the metadata says about a LoRA adapter.

@@ -8,8 +8,8 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
 // Draft is the small model that proposes tokens in speculative decoding. A field is zero if the model's metadata does not provide it.

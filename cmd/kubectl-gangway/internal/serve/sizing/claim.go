@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/nodedistro"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // DeviceClaim selects the GPUs of a Pool through DRA. It is zero for a device plugin.
@@ -23,8 +23,8 @@ type DeviceClaim struct {
 }
 
 const (
-	attributes = `device.attributes["` + devices.Driver + `"]`
-	capacities = `device.capacity["` + devices.Driver + `"]`
+	attributes = `device.attributes["` + dra.Driver + `"]`
+	capacities = `device.capacity["` + dra.Driver + `"]`
 	and        = " &&\n"
 )
 
@@ -42,7 +42,7 @@ func (p Pool) MatchingNodes() (nodes []corev1.Node) {
 }
 
 // Devices returns the pool's DRA devices on a node, the smallest kind first.
-func (p Pool) Devices(node string) (all []*devices.Device) {
+func (p Pool) Devices(node string) (all []*dra.Device) {
 	for _, k := range p.kinds {
 		all = append(all, k.devices[node]...)
 	}
@@ -52,9 +52,9 @@ func (p Pool) Devices(node string) (all []*devices.Device) {
 // DevicesInUse returns how many GPUs and slices of a node can be allocated together if the pool's Pods take as many as they can.
 func (p Pool) DevicesInUse(node string) int {
 	h := p.hardware
-	all := slices.DeleteFunc(sortedByMemory(h.Devices.OnNode(node)), func(d *devices.Device) bool { return ClassOf(d) == "" })
+	all := slices.DeleteFunc(sortedByMemory(h.Devices.OnNode(node)), func(d *dra.Device) bool { return ClassOf(d) == "" })
 	if h.Earlier.IsOldRelease {
-		return len(slices.DeleteFunc(all, func(d *devices.Device) bool { return d.IsPartition() && ClassOf(d) != p.Claim.Class }))
+		return len(slices.DeleteFunc(all, func(d *dra.Device) bool { return d.IsPartition() && ClassOf(d) != p.Claim.Class }))
 	}
 	own := h.pack(p.Devices(node), nil)
 	return len(own) + len(h.pack(all, own))
@@ -84,7 +84,7 @@ func (s nodeFinder) claim(p Pool) (DeviceClaim, gpulabels.Term) {
 	c.Selector = strings.Join(append([]string{c.Selector}, s.exclusions(p, matched, inClass)...), and)
 	oldDriver, term := s.withoutObstacles(p, matched)
 	if oldDriver > 0 {
-		hasDriver := guard(inClass, attributes, "driverVersion", func(d *devices.Device) bool { return d.DriverVersion() == "" })
+		hasDriver := guard(inClass, attributes, "driverVersion", func(d *dra.Device) bool { return d.DriverVersion() == "" })
 		c.Selector += fmt.Sprintf("%s%s%s.driverVersion.major() > %d", and, hasDriver, attributes, oldDriver)
 	}
 	return c, term
@@ -92,11 +92,11 @@ func (s nodeFinder) claim(p Pool) (DeviceClaim, gpulabels.Term) {
 
 // conditions returns the CEL conditions that select this kind of GPU. Text from ResourceSlices is quoted
 // with %+q, whose escapes mean the same in CEL.
-func (k *nodeKind) conditions(inClass []*devices.Device, leastMiB int) []string {
-	hasProduct := guard(inClass, attributes, "productName", func(d *devices.Device) bool { return d.Product() == "" })
+func (k *nodeKind) conditions(inClass []*dra.Device, leastMiB int) []string {
+	hasProduct := guard(inClass, attributes, "productName", func(d *dra.Device) bool { return d.Product() == "" })
 	all := []string{fmt.Sprintf("%s%s.productName == %+q", hasProduct, attributes, k.product)}
 	if k.profile != "" {
-		hasProfile := guard(inClass, attributes, "profile", func(d *devices.Device) bool { return d.Profile() == "" })
+		hasProfile := guard(inClass, attributes, "profile", func(d *dra.Device) bool { return d.Profile() == "" })
 		all = append(all, fmt.Sprintf("%s%s.profile == %+q", hasProfile, attributes, k.profile))
 	}
 	if k.gpu.MiB > 0 {
@@ -122,7 +122,7 @@ func (s nodeFinder) matchedOffers(p Pool) []offer {
 
 // exclusions returns CEL conditions that exclude the matched devices that are shared or in MIG mode. A node can have such devices next
 // to suitable ones, so a node affinity is not enough.
-func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*devices.Device) (all []string) {
+func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*dra.Device) (all []string) {
 	// The API server rejects this field unless consumable capacity is enabled. A shared device is the only evidence that it is
 	// enabled.
 	if !p.kinds[0].isShared && slices.ContainsFunc(matched, func(o offer) bool { return o.isShared }) {
@@ -139,30 +139,30 @@ func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*devices.Devic
 	}
 	if len(uuids) > 0 {
 		slices.Sort(uuids)
-		hasUUID := guard(inClass, attributes, "uuid", func(d *devices.Device) bool { return d.UUID() == "" })
+		hasUUID := guard(inClass, attributes, "uuid", func(d *dra.Device) bool { return d.UUID() == "" })
 		all = append(all, fmt.Sprintf("%s!(%s.uuid in [%s])", hasUUID, attributes, strings.Join(uuids, ", ")))
 	}
 	return all
 }
 
 // assumedConditions selects GPUs by memory and compute capability, because their product is not known.
-func (s nodeFinder) assumedConditions(p Pool, inClass []*devices.Device) []string {
+func (s nodeFinder) assumedConditions(p Pool, inClass []*dra.Device) []string {
 	all := []string{memoryCondition(inClass, p.LeastMiB)}
 	if s.needs.Capability > leastCapability && !p.LacksKernels {
-		hasCapability := guard(inClass, attributes, "cudaComputeCapability", func(d *devices.Device) bool { return d.ComputeCapability() == "" })
+		hasCapability := guard(inClass, attributes, "cudaComputeCapability", func(d *dra.Device) bool { return d.ComputeCapability() == "" })
 		all = append(all, fmt.Sprintf(`%s%s.cudaComputeCapability.compareTo(semver("%.1f.0")) >= 0`, hasCapability, attributes, s.needs.Capability))
 	}
 	return all
 }
 
-func memoryCondition(inClass []*devices.Device, leastMiB int) string {
-	hasMemory := guard(inClass, capacities, "memory", func(d *devices.Device) bool { return d.Memory() == 0 })
+func memoryCondition(inClass []*dra.Device, leastMiB int) string {
+	hasMemory := guard(inClass, capacities, "memory", func(d *dra.Device) bool { return d.Memory() == 0 })
 	return fmt.Sprintf(`%s%s.memory.compareTo(quantity("%dMi")) >= 0`, hasMemory, capacities, leastMiB)
 }
 
 // guard returns a CEL prefix that checks whether a field exists, or "" if all devices have it. Reading a missing field is an
 // error, and the scheduler gives up on a Pod when its selector fails for any device.
-func guard(inClass []*devices.Device, parent, field string, lacksField func(*devices.Device) bool) string {
+func guard(inClass []*dra.Device, parent, field string, lacksField func(*dra.Device) bool) string {
 	if !slices.ContainsFunc(inClass, lacksField) {
 		return ""
 	}
@@ -190,7 +190,7 @@ func (s nodeFinder) withoutObstacles(p Pool, matched []offer) (oldDriver int, te
 		case hasObstacle && driver > 0 && driver < leastDriver:
 			oldDriver = max(oldDriver, driver)
 		case term.Admits(o.real):
-			term = pool.excluding(o.real, term, slices.Concat(platform.PoolLabels, []string{corev1.LabelHostname}))
+			term = pool.excluding(o.real, term, slices.Concat(nodedistro.PoolLabels, []string{corev1.LabelHostname}))
 		}
 	}
 	return oldDriver, term

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
@@ -28,7 +28,7 @@ type CPU struct {
 	// Sequences is how many requests of a model with a state have room at once. It is 0 for other models.
 	Sequences int
 	// Assignments are the flavors of the model's queue that can run it, and Terms exclude the other flavors.
-	Assignments []flavors.Assignment
+	Assignments []kueueflavors.Assignment
 	Terms       []gpulabels.Term
 }
 
@@ -47,7 +47,7 @@ func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints) (
 		}
 	}
 	for i := range nodes {
-		isOffered := h.Queue == nil || slices.ContainsFunc(cpu.Assignments, func(a flavors.Assignment) bool { return selectsNode(a, &nodes[i]) })
+		isOffered := h.Queue == nil || slices.ContainsFunc(cpu.Assignments, func(a kueueflavors.Assignment) bool { return selectsNode(a, &nodes[i]) })
 		if h.selects(&nodes[i]) && isOffered {
 			largest = max(largest, nodes[i].Status.Allocatable.Memory().AsApproximateFloat64())
 		}

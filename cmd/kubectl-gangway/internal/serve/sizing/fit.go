@@ -11,7 +11,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/internal/words"
 )
@@ -30,7 +30,7 @@ type Layout struct {
 	IsExpertParallel bool
 	Settings         Settings
 	// Assignments are the flavors of the model's queue that can run a replica.
-	Assignments []flavors.Assignment
+	Assignments []kueueflavors.Assignment
 
 	// quotaReplicas is how many replicas the Assignments have GPU quota for. It is meaningless if isUncovered is true, which means that the
 	// queue does not cover the GPU resource.

@@ -8,9 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // The resources of whole GPUs. They also stand for their vendors.
@@ -34,7 +34,7 @@ type Hardware struct {
 	// Mechanism limits the choice to GPUs that are offered in one way.
 	Mechanism Mechanism
 	// Devices lists what the cluster offers through DRA.
-	Devices *devices.Catalog
+	Devices *dra.Catalog
 	// Tolerated are keys of taints.
 	Tolerated []string
 	// HasOwnShare says that a flag of the engine has the model's part of a GPU's whole memory.
@@ -42,14 +42,14 @@ type Hardware struct {
 	// Obstacles has the obstacle first that is hardest to remove.
 	Obstacles []Obstacle
 	// Queue limits the choice to the nodes of a Kueue queue. It is nil without a queue, or if the queue cannot be read.
-	Queue *flavors.Queue
+	Queue *kueueflavors.Queue
 	// Assigned are the flavors that the Pods can get. They are known once the model is sized.
-	Assigned []flavors.Assignment
+	Assigned []kueueflavors.Assignment
 	// Earlier is set to repeat the sizing of an existing model.
 	Earlier Earlier
 
 	// basis says which of the Queue's quotas a replica must fit into.
-	basis flavors.Basis
+	basis kueueflavors.Basis
 }
 
 // Earlier describes the conditions under which an existing model was sized.
@@ -70,7 +70,7 @@ type Obstacle func(corev1.ResourceName, *corev1.Node) bool
 func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 	domain, name, _ := strings.Cut(string(resource), "/")
 	vendor := corev1.ResourceName(domain + "/gpu")
-	if vendor != NVIDIA && vendor != AMD || !devices.IsGPUResource(resource) || strings.HasPrefix(name, "vgpu") {
+	if vendor != NVIDIA && vendor != AMD || !dra.IsGPUResource(resource) || strings.HasPrefix(name, "vgpu") {
 		return ""
 	}
 	return vendor
@@ -79,7 +79,7 @@ func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 // Allows reports whether the user's selector and tolerations, and the Assigned flavors, let a Pod use a node.
 func (h Hardware) Allows(node *corev1.Node) bool {
 	if len(h.Assigned) > 0 {
-		return slices.ContainsFunc(h.Assigned, func(a flavors.Assignment) bool { return h.reaches(a, node) })
+		return slices.ContainsFunc(h.Assigned, func(a kueueflavors.Assignment) bool { return h.reaches(a, node) })
 	}
 	return h.selects(node) && h.untolerated(node) == ""
 }

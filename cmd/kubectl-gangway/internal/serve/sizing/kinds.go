@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 const (
@@ -34,11 +34,11 @@ type nodeKind struct {
 	like    gpulabels.Term
 	nodes   []*corev1.Node
 	// devices maps each node's name to its DRA devices.
-	devices map[string][]*devices.Device
+	devices map[string][]*dra.Device
 	// sharesMemory is true if some of the devices can be claimed without reserving their memory.
 	sharesMemory bool
 	// assumedFor is set if this kind has no nodes yet. It lists the flavors for which an autoscaler would add them.
-	assumedFor []*flavors.Flavor
+	assumedFor []*kueueflavors.Flavor
 	// deviceType is zero for a device plugin.
 	deviceType
 }
@@ -101,7 +101,7 @@ func (s nodeFinder) kinds() (kinds []*nodeKind, hint error) {
 const MIGModeFix = "disable MIG on the node, or make it offer its MIG slices by setting a MIG strategy for the device plugin or restarting the DRA driver"
 
 func kindOf(o offer) *nodeKind {
-	k := &nodeKind{resource: o.resource, gpu: o.gpu, deviceType: o.deviceType, devices: map[string][]*devices.Device{}}
+	k := &nodeKind{resource: o.resource, gpu: o.gpu, deviceType: o.deviceType, devices: map[string][]*dra.Device{}}
 	if k.gpu.MiB > 0 && k.class == "" {
 		k.selectLike(o.node)
 	}
@@ -110,7 +110,7 @@ func kindOf(o offer) *nodeKind {
 
 func (k *nodeKind) add(o offer) {
 	k.nodes, k.devices[o.node.Name] = append(k.nodes, o.node), o.devices
-	if o.isShared && slices.ContainsFunc(o.devices, func(d *devices.Device) bool { return !d.ReservesMemory() }) {
+	if o.isShared && slices.ContainsFunc(o.devices, func(d *dra.Device) bool { return !d.ReservesMemory() }) {
 		k.sharesMemory = true
 	}
 }

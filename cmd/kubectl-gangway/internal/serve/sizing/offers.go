@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // Mechanism is how Pods get their GPUs. The zero value allows both mechanisms.
@@ -35,7 +35,7 @@ type offer struct {
 	// deviceType is zero for a device plugin.
 	deviceType
 	// devices lists every device that a claim could get. With dynamic MIG, some of them overlap.
-	devices []*devices.Device
+	devices []*dra.Device
 	// isInMIGMode is true if the node offers whole GPUs that CUDA cannot use because they are in MIG mode.
 	isInMIGMode bool
 }
@@ -90,7 +90,7 @@ func (h Hardware) offers(nodes []corev1.Node) []offer {
 }
 
 // isOfferedTwice reports whether a device plugin also offers the DRA devices. Claims avoid such a node.
-func (o offer) isOfferedTwice() bool { return devices.PluginResource(o.real, devices.Driver) != "" }
+func (o offer) isOfferedTwice() bool { return dra.PluginResource(o.real, dra.Driver) != "" }
 
 // IsInMIGMode reports whether a node's device plugin offers whole GPUs under the given resource name, although they are in MIG mode.
 func IsInMIGMode(resource corev1.ResourceName, node *corev1.Node) bool {
@@ -102,8 +102,8 @@ func IsInMIGMode(resource corev1.ResourceName, node *corev1.Node) bool {
 }
 
 // IsDeviceInMIGMode is IsInMIGMode for a DRA device on a node.
-func (h Hardware) IsDeviceInMIGMode(d *devices.Device, node *corev1.Node) bool {
-	return h.Devices.IsInMIGMode(d) || d.Type() == devices.TypeGPU && !d.IsPartition() && gpulabels.IsInMIGMode(node)
+func (h Hardware) IsDeviceInMIGMode(d *dra.Device, node *corev1.Node) bool {
+	return h.Devices.IsInMIGMode(d) || d.Type() == dra.TypeGPU && !d.IsPartition() && gpulabels.IsInMIGMode(node)
 }
 
 func (h Hardware) pluginOffers(nodes []corev1.Node) (offers []offer) {
@@ -123,7 +123,7 @@ func (h Hardware) deviceOffers(nodes []corev1.Node) (offers []offer) {
 	if h.Resource == AMD {
 		return nil
 	}
-	for _, class := range []string{devices.ClassGPU, devices.ClassMIG} {
+	for _, class := range []string{dra.ClassGPU, dra.ClassMIG} {
 		usable := h.usableDevices(class)
 		for i := range nodes {
 			if onNode := usable[nodes[i].Name]; len(onNode) > 0 && h.selects(&nodes[i]) {
@@ -135,18 +135,18 @@ func (h Hardware) deviceOffers(nodes []corev1.Node) (offers []offer) {
 }
 
 // ClassOf returns the DeviceClass through which a container can claim a device, or "" for other vendors' devices and vfio devices.
-func ClassOf(d *devices.Device) string {
-	if d.Driver != devices.Driver || !d.IsGPU() {
+func ClassOf(d *dra.Device) string {
+	if d.Driver != dra.Driver || !d.IsGPU() {
 		return ""
 	}
 	return d.UsualClass()
 }
 
 // usableDevices returns the devices of a class by the name of their node. An administrator may have narrowed the class.
-func (h Hardware) usableDevices(class string) map[string][]*devices.Device {
-	byNode := map[string][]*devices.Device{}
+func (h Hardware) usableDevices(class string) map[string][]*dra.Device {
+	byNode := map[string][]*dra.Device{}
 	all, err := h.Devices.Select(class, nil) // The scheduler cannot allocate from a missing or broken class either.
-	if errors.Is(err, devices.ErrNoClass) && h.Devices != nil && h.Devices.IsDenied {
+	if errors.Is(err, dra.ErrNoClass) && h.Devices != nil && h.Devices.IsDenied {
 		all = h.Devices.Devices // A class that the user may not read is assumed to be NVIDIA's own.
 	}
 	for _, d := range all {
@@ -158,7 +158,7 @@ func (h Hardware) usableDevices(class string) map[string][]*devices.Device {
 }
 
 // offersOfDevices groups the devices of one node. Each offer describes its smallest device.
-func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*devices.Device) (offers []offer) {
+func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*dra.Device) (offers []offer) {
 	for _, d := range sortedByMemory(all) {
 		o := offer{real: node, resource: NVIDIA, gpu: gpuOf(d), deviceType: deviceType{class: class, product: d.Product(), profile: d.Profile()}}
 		if !h.Earlier.IsOldRelease {
@@ -178,12 +178,12 @@ func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*device
 	return offers
 }
 
-func sortedByMemory(all []*devices.Device) []*devices.Device {
-	return slices.SortedStableFunc(slices.Values(all), func(a, b *devices.Device) int { return cmp.Compare(a.Memory(), b.Memory()) })
+func sortedByMemory(all []*dra.Device) []*dra.Device {
+	return slices.SortedStableFunc(slices.Values(all), func(a, b *dra.Device) int { return cmp.Compare(a.Memory(), b.Memory()) })
 }
 
 // pack returns candidates that can exist together with the held devices. With dynamic MIG, a driver lists every possible slice.
-func (h Hardware) pack(candidates, held []*devices.Device) []*devices.Device {
+func (h Hardware) pack(candidates, held []*dra.Device) []*dra.Device {
 	if h.Earlier.IsOldRelease {
 		return candidates
 	}
@@ -197,9 +197,9 @@ func hasSameMemory(a, b gpulabels.GPU) bool {
 	return float64(min(a.MiB, b.MiB)) >= share*float64(max(a.MiB, b.MiB))
 }
 
-func gpuOf(d *devices.Device) gpulabels.GPU {
+func gpuOf(d *dra.Device) gpulabels.GPU {
 	gpu := gpulabels.GPU{Product: strings.ReplaceAll(d.Product(), " ", "-"), MiB: int(d.Memory() / mib)}
-	if d.Type() == devices.TypeMIG {
+	if d.Type() == dra.TypeMIG {
 		gpu.Slice = "MIG slice " + d.Profile()
 	}
 	major, rest, _ := strings.Cut(d.ComputeCapability(), ".")
@@ -210,7 +210,7 @@ func gpuOf(d *devices.Device) gpulabels.GPU {
 
 // asDevicePluginNode returns a copy of a node that describes some DRA devices as the device plugin and GPU feature discovery
 // would. The rules for drivers, disks and taints then apply to both mechanisms. The added labels must not appear in a manifest.
-func asDevicePluginNode(node *corev1.Node, d *devices.Device, count int) *corev1.Node {
+func asDevicePluginNode(node *corev1.Node, d *dra.Device, count int) *corev1.Node {
 	view := *node
 	driver, _, _ := strings.Cut(d.DriverVersion(), ".")
 	view.Labels = map[string]string{"nvidia.com/gpu.product": gpuOf(d).Product, gpulabels.DriverLabels[0]: driver}
@@ -230,5 +230,5 @@ func (h Hardware) assumesDRA(nodes []corev1.Node) bool {
 		return false
 	}
 	hasPlugin := len(Hardware{Resource: NVIDIA}.pluginOffers(nodes)) > 0
-	return len(h.deviceOffers(nodes)) > 0 || !hasPlugin && h.Devices.Class(devices.ClassGPU) != nil
+	return len(h.deviceOffers(nodes)) > 0 || !hasPlugin && h.Devices.Class(dra.ClassGPU) != nil
 }

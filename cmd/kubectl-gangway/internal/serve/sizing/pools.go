@@ -12,7 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // Pool is a set of nodes on which a model can run.
@@ -154,7 +154,7 @@ func (s nodeFinder) withAssumed(kinds []*nodeKind) ([]*nodeKind, error) {
 // assumedClass returns the DeviceClass of nodes that do not exist yet, or "" if they would use a device plugin.
 func (s nodeFinder) assumedClass() string {
 	if s.assumesDRA(s.nodes) {
-		return devices.ClassGPU
+		return dra.ClassGPU
 	}
 	return ""
 }
@@ -246,7 +246,7 @@ func (p Pool) unjoined() Pool {
 
 // widened adds one other kind after the other to a pool. A replica stays on one node, so that all of its GPUs are equal.
 func (s nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
-	first, taken := p.kinds[0], map[string][]*devices.Device{}
+	first, taken := p.kinds[0], map[string][]*dra.Device{}
 	s.take(first, taken)
 	for _, k := range others {
 		if k.resource != first.resource || k.class != first.class || k.isShared != first.isShared || k.gpu.MiB < first.gpu.MiB || !s.canStandIn(k.gpu, first) {
@@ -263,7 +263,7 @@ func (s nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
 
 // take returns how many GPUs of a kind each schedulable node can provide in addition to the devices in taken, and adds those GPUs to
 // taken. This avoids counting memory twice with dynamic MIG, where slices of different kinds overlap.
-func (s nodeFinder) take(k *nodeKind, taken map[string][]*devices.Device) (open []int) {
+func (s nodeFinder) take(k *nodeKind, taken map[string][]*dra.Device) (open []int) {
 	if k.class == "" {
 		return k.gpusOfNodes(isOpen)
 	}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/flavors"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/kueueflavors"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
@@ -27,11 +27,11 @@ func (s nodeFinder) placeInQueue(m *model.Model, wish Constraints) (l Layout, te
 	if s.Queue == nil {
 		return s.place(m, wish)
 	}
-	s.basis = flavors.Borrowed
+	s.basis = kueueflavors.Borrowed
 	if kinds, hint := s.kinds(); len(kinds) == 0 && hint != nil {
 		return Layout{}, nil, hint // A flag would make nodes with quota usable.
 	}
-	for _, basis := range []flavors.Basis{flavors.Nominal, flavors.Borrowed, flavors.Ignored} {
+	for _, basis := range []kueueflavors.Basis{kueueflavors.Nominal, kueueflavors.Borrowed, kueueflavors.Ignored} {
 		s.basis = basis
 		l, terms, err = s.place(m, wish)
 		if err == nil && !l.Pool.LacksKernels {
@@ -45,13 +45,13 @@ func (s nodeFinder) placeInQueue(m *model.Model, wish Constraints) (l Layout, te
 }
 
 // placeCPUInQueue returns the assignments whose nodes can run a model without GPUs, and terms that exclude the other flavors.
-func (h Hardware) placeCPUInQueue(nodes []corev1.Node, bytes float64) ([]flavors.Assignment, []gpulabels.Term, error) {
+func (h Hardware) placeCPUInQueue(nodes []corev1.Node, bytes float64) ([]kueueflavors.Assignment, []gpulabels.Term, error) {
 	all := h.assignments("")
 	if len(all) == 0 {
 		return nil, nil, errNoFlavor
 	}
 	large := slices.DeleteFunc(slices.Clone(nodes), func(node corev1.Node) bool { return node.Status.Allocatable.Memory().AsApproximateFloat64() < bytes })
-	usable := slices.DeleteFunc(slices.Clone(all), func(a flavors.Assignment) bool {
+	usable := slices.DeleteFunc(slices.Clone(all), func(a kueueflavors.Assignment) bool {
 		return !slices.ContainsFunc(large, func(node corev1.Node) bool {
 			isReserved := slices.ContainsFunc(withoutToleratedTaints(&node, a).Spec.Taints, func(taint corev1.Taint) bool {
 				return isForGPUs(taint) && !slices.Contains(h.Tolerated, taint.Key)
@@ -77,14 +77,14 @@ func (h Hardware) quotaName(gpus corev1.ResourceName, class string) corev1.Resou
 func (p Pool) QuotaName() corev1.ResourceName { return p.hardware.quotaName(p.Resource, p.Claim.Class) }
 
 // assignments returns the queue's assignments that --node-selector and --tolerate allow. device is empty for a Pod without GPUs.
-func (h Hardware) assignments(device corev1.ResourceName) []flavors.Assignment {
-	return slices.DeleteFunc(h.Queue.Assignments(device), func(a flavors.Assignment) bool {
+func (h Hardware) assignments(device corev1.ResourceName) []kueueflavors.Assignment {
+	return slices.DeleteFunc(h.Queue.Assignments(device), func(a kueueflavors.Assignment) bool {
 		return labels.Conflicts(a.NodeLabels, h.NodeSelector) || h.untoleratedByFlavors(a, device != "") != ""
 	})
 }
 
 // untoleratedByFlavors returns the key of a flavor's taint that the Pod does not tolerate, or "".
-func (h Hardware) untoleratedByFlavors(a flavors.Assignment, hasGPUs bool) string {
+func (h Hardware) untoleratedByFlavors(a kueueflavors.Assignment, hasGPUs bool) string {
 	for _, f := range a.Flavors {
 		for _, taint := range f.Taints {
 			if isTolerated := hasGPUs && isForGPUs(taint) || slices.Contains(h.Tolerated, taint.Key); !isTolerated {
@@ -96,8 +96,8 @@ func (h Hardware) untoleratedByFlavors(a flavors.Assignment, hasGPUs bool) strin
 }
 
 // grants reports whether the queue could admit a number of GPUs with an assignment.
-func (h Hardware) grants(a flavors.Assignment, device corev1.ResourceName, gpus int, basis flavors.Basis) bool {
-	return basis == flavors.Ignored || h.Queue.Covers(device) && flavors.Replicas([]flavors.Assignment{a}, countOf(device, gpus), basis, nil) > 0
+func (h Hardware) grants(a kueueflavors.Assignment, device corev1.ResourceName, gpus int, basis kueueflavors.Basis) bool {
+	return basis == kueueflavors.Ignored || h.Queue.Covers(device) && kueueflavors.Replicas([]kueueflavors.Assignment{a}, countOf(device, gpus), basis, nil) > 0
 }
 
 func countOf(name corev1.ResourceName, count int) corev1.ResourceList {
@@ -113,7 +113,7 @@ func (h Hardware) offeredByQueue(o offer) (isOffered bool, taint string) {
 	device := h.quotaName(o.resource, o.class)
 	for _, a := range h.Queue.Assignments(device) {
 		// Further replicas can borrow, even if the first one must fit into the nominal quota.
-		if !selectsNode(a, o.real) || !h.grants(a, device, 1, max(h.basis, flavors.Borrowed)) {
+		if !selectsNode(a, o.real) || !h.grants(a, device, 1, max(h.basis, kueueflavors.Borrowed)) {
 			continue
 		}
 		isOffered, taint = true, cmp.Or(h.untoleratedByFlavors(a, true), h.untolerated(withoutToleratedTaints(o.node, a)))
@@ -124,7 +124,7 @@ func (h Hardware) offeredByQueue(o offer) (isOffered bool, taint string) {
 	return isOffered, taint
 }
 
-func selectsNode(a flavors.Assignment, node *corev1.Node) bool {
+func selectsNode(a kueueflavors.Assignment, node *corev1.Node) bool {
 	for key, value := range a.NodeLabels {
 		if actual, has := node.Labels[key]; !has || actual != value {
 			return false
@@ -134,16 +134,16 @@ func selectsNode(a flavors.Assignment, node *corev1.Node) bool {
 }
 
 // withoutToleratedTaints returns a copy of a node without the taints for which Kueue adds tolerations.
-func withoutToleratedTaints(node *corev1.Node, a flavors.Assignment) *corev1.Node {
+func withoutToleratedTaints(node *corev1.Node, a kueueflavors.Assignment) *corev1.Node {
 	view := *node
 	view.Spec.Taints = slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(taint corev1.Taint) bool {
-		return slices.ContainsFunc(a.Flavors, func(f *flavors.Flavor) bool { return f.Tolerates(taint) })
+		return slices.ContainsFunc(a.Flavors, func(f *kueueflavors.Flavor) bool { return f.Tolerates(taint) })
 	})
 	return &view
 }
 
 // reaches reports whether a Pod with an assignment can be scheduled to a node.
-func (h Hardware) reaches(a flavors.Assignment, node *corev1.Node) bool {
+func (h Hardware) reaches(a kueueflavors.Assignment, node *corev1.Node) bool {
 	return selectsNode(a, node) && h.selects(node) && h.untolerated(withoutToleratedTaints(node, a)) == ""
 }
 
@@ -189,13 +189,13 @@ func (l Layout) withAssignments() (_ Layout, isOffered bool) {
 		return l, true
 	}
 	device := l.Pool.QuotaName()
-	l.Assignments = slices.DeleteFunc(h.assignments(device), func(a flavors.Assignment) bool { return !l.fitsNodesOf(a) })
+	l.Assignments = slices.DeleteFunc(h.assignments(device), func(a kueueflavors.Assignment) bool { return !l.fitsNodesOf(a) })
 	l.isUncovered = !h.Queue.Covers(device)
-	l.quotaReplicas = flavors.Replicas(l.Assignments, countOf(device, l.GPUs), flavors.Borrowed, nil)
-	return l, slices.ContainsFunc(l.Assignments, func(a flavors.Assignment) bool { return h.grants(a, device, l.GPUs, h.basis) })
+	l.quotaReplicas = kueueflavors.Replicas(l.Assignments, countOf(device, l.GPUs), kueueflavors.Borrowed, nil)
+	return l, slices.ContainsFunc(l.Assignments, func(a kueueflavors.Assignment) bool { return h.grants(a, device, l.GPUs, h.basis) })
 }
 
-func (l Layout) fitsNodesOf(a flavors.Assignment) bool {
+func (l Layout) fitsNodesOf(a kueueflavors.Assignment) bool {
 	pods := 0
 	for _, k := range l.Pool.kinds {
 		// A flavor whose labels name these GPUs qualifies without nodes, because an autoscaler can add them.
@@ -221,7 +221,7 @@ func selectsOnly(term gpulabels.Term, nodeLabels map[string]string) bool {
 
 // withoutOtherFlavors narrows the node affinity terms so that Kueue can choose only among the given assignments. UnsuitableFlavors returns
 // the flavors that no term can exclude.
-func (h Hardware) withoutOtherFlavors(terms []gpulabels.Term, assignments []flavors.Assignment, nodes []corev1.Node) []gpulabels.Term {
+func (h Hardware) withoutOtherFlavors(terms []gpulabels.Term, assignments []kueueflavors.Assignment, nodes []corev1.Node) []gpulabels.Term {
 	var wanted []map[string]string
 	for _, a := range assignments {
 		known := len(wanted)
@@ -248,8 +248,8 @@ func (h Hardware) withoutOtherFlavors(terms []gpulabels.Term, assignments []flav
 
 // UnsuitableFlavors returns the flavors that Kueue can still assign to Pods with these node affinity terms, although they are not in
 // Assigned. An example is a flavor without labels that lacks the toleration for the chosen nodes.
-func (h Hardware) UnsuitableFlavors(terms []gpulabels.Term) []*flavors.Flavor {
-	return slices.DeleteFunc(h.Queue.Alternatives(h.Assigned), func(f *flavors.Flavor) bool {
+func (h Hardware) UnsuitableFlavors(terms []gpulabels.Term) []*kueueflavors.Flavor {
+	return slices.DeleteFunc(h.Queue.Alternatives(h.Assigned), func(f *kueueflavors.Flavor) bool {
 		isTainted := slices.ContainsFunc(f.Taints, func(taint corev1.Taint) bool { return !slices.Contains(h.Tolerated, taint.Key) })
 		return isTainted || labels.Conflicts(f.NodeLabels, h.NodeSelector) || !slices.ContainsFunc(terms, func(t gpulabels.Term) bool { return !contradicts(t, f) })
 	})
@@ -257,7 +257,7 @@ func (h Hardware) UnsuitableFlavors(terms []gpulabels.Term) []*flavors.Flavor {
 
 // distinguishingKey returns the key of the flavor's label that the fewest wanted nodes have, or "" if every wanted node has all of the
 // flavor's labels.
-func distinguishingKey(f *flavors.Flavor, wanted []map[string]string) (best string) {
+func distinguishingKey(f *kueueflavors.Flavor, wanted []map[string]string) (best string) {
 	fewest := len(wanted)
 	for _, key := range slices.Sorted(maps.Keys(f.NodeLabels)) {
 		count := 0
@@ -274,7 +274,7 @@ func distinguishingKey(f *flavors.Flavor, wanted []map[string]string) (best stri
 }
 
 // contradicts reports whether Kueue rejects a flavor for a term. Kueue compares only the keys that the flavor defines.
-func contradicts(term gpulabels.Term, f *flavors.Flavor) bool {
+func contradicts(term gpulabels.Term, f *kueueflavors.Flavor) bool {
 	compared := slices.DeleteFunc(slices.Clone(term), func(r corev1.NodeSelectorRequirement) bool { return !labels.Set(f.NodeLabels).Has(r.Key) })
 	return !compared.Admits(nodeWith(f.NodeLabels))
 }

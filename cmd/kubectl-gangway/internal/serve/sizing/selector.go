@@ -9,8 +9,8 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/platform"
-	"github.com/gangway-serving/gangway/internal/devices"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/nodedistro"
+	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
 // selector returns terms that admit all nodes of a pool, and no GPU that is known to be worse. There are terms also
@@ -72,7 +72,7 @@ func (s nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(
 		case IsInMIGMode(k.resource, node) && !s.Earlier.IsOldRelease:
 			term = k.excluding(node, term, []string{gpulabels.MIGConfig})
 		case s.avoids(k.resource, node):
-			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, platform.PoolLabels, k.traitsOf(node)))
+			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, nodedistro.PoolLabels, k.traitsOf(node)))
 		}
 	}
 	if len(k.nodes) == 0 || s.Devices.ClassFor(k.resource) == nil {
@@ -80,8 +80,8 @@ func (s nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(
 	}
 	// Kubernetes can also satisfy a request for the resource with a DRA device.
 	for _, o := range s.deviceOffers(s.nodes) {
-		if o.class == devices.ClassGPU && (isWorse(o.gpu) || o.isShared || o.isInMIGMode) && term.Admits(o.real) {
-			term = k.excluding(o.real, term, slices.Concat(platform.PoolLabels, k.traitsOf(o.real)))
+		if o.class == dra.ClassGPU && (isWorse(o.gpu) || o.isShared || o.isInMIGMode) && term.Admits(o.real) {
+			term = k.excluding(o.real, term, slices.Concat(nodedistro.PoolLabels, k.traitsOf(o.real)))
 		}
 	}
 	return term

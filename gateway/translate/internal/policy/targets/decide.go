@@ -8,12 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
 )
 
 // decision is what becomes of one targetRef of a policy on one Gateway.
@@ -67,7 +67,7 @@ func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, r
 	// The loser of a conflict is skipped, even a guard. The target is closed only if the loser is private, or has keys and the
 	// winner has none.
 	if winner, loses := j.displacedBy(p, ref.target); loses {
-		fix := tokenrules.ConflictFix(j.oldestOn(p, ref.target), p.Object)
+		fix := tokenpolicycheck.ConflictFix(j.oldestOn(p, ref.target), p.Object)
 		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s takes precedence for the same target; %s", winner.Kind, winner.Name, fix)
 		if result.IsPrivate || result.Authenticates && !j.resultOf(objectOnGateway{gateway, winner}).Authenticates {
 			return decision{action: closeRoutes, on: ref.target, problem: conflict}
@@ -90,9 +90,9 @@ func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, r
 
 // displacedBy returns the policy that applies to a target in the place of p: the oldest one of its kind, even if that is invalid.
 // WasmPlugins displace nothing, so all of them apply.
-func (j *analyzer) displacedBy(p *subject, t target) (winner cluster.Ref, loses bool) {
+func (j *analyzer) displacedBy(p *subject, t target) (winner objectindex.Ref, loses bool) {
 	oldest := j.oldestOn(p, t)
-	return cluster.Ref{Kind: p.name.Kind, NamespacedName: cluster.NameOf(oldest)}, policies.Displaces(oldest, p.Object)
+	return objectindex.Ref{Kind: p.name.Kind, NamespacedName: objectindex.NameOf(oldest)}, policies.Displaces(oldest, p.Object)
 }
 
 func (j *analyzer) oldestOn(p *subject, t target) metav1.Object {

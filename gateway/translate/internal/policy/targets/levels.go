@@ -9,8 +9,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
@@ -25,14 +25,14 @@ type OnRule struct {
 
 // Failure is a policy that cannot be enforced, so that all requests get status 503.
 type Failure struct {
-	Policy  cluster.Ref
+	Policy  objectindex.Ref
 	Problem string
 }
 
 // ForRule returns the policies of a rule of a route, which has a name or "". Policies conflict only on the same target, which
 // decide has settled. Those that are left apply on all levels, the widest first, so that a route cannot loosen those of its
 // Gateway. One that names several of the levels applies once.
-func (p *Policies) ForRule(l *listeners.AttachPoint, route cluster.Ref, rule string) (result OnRule) {
+func (p *Policies) ForRule(l *listeners.AttachPoint, route objectindex.Ref, rule string) (result OnRule) {
 	if !l.IsHTTP() {
 		return OnRule{} // These policies handle requests. Connections get only those of their backends.
 	}
@@ -55,11 +55,11 @@ func (p *Policies) ForRule(l *listeners.AttachPoint, route cluster.Ref, rule str
 }
 
 // levelsOf returns the targets that the requests of a rule pass, the widest first.
-func levelsOf(l *listeners.AttachPoint, route cluster.Ref, rule string) []target {
+func levelsOf(l *listeners.AttachPoint, route objectindex.Ref, rule string) []target {
 	levels := policies.Levels(l.Gateway, target{l.Parent, l.Name}.level(), target{route, rule}.level())
 	all := make([]target, len(levels))
 	for i, level := range levels {
-		all[i] = target{cluster.NewRef(level.Kind, level.Namespace, level.Name), level.Section}
+		all[i] = target{objectindex.NewRef(level.Kind, level.Namespace, level.Name), level.Section}
 	}
 	return all
 }

@@ -6,8 +6,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 )
 
 // reasonNoAuthentication is the reason of the condition Accepted of a private policy whose clients no policy finds.
@@ -26,7 +26,7 @@ func (j *analyzer) listenerWithoutAuthentication(kind string, t target, gateway 
 		if len(contenders) == 0 {
 			return false
 		}
-		winner := cluster.Ref{Kind: kind, NamespacedName: cluster.NameOf(contenders[0])}
+		winner := objectindex.Ref{Kind: kind, NamespacedName: objectindex.NameOf(contenders[0])}
 		return j.resultOf(objectOnGateway{gateway, winner}).Authenticates
 	}
 	for _, l := range j.listenersOf(t) {

@@ -13,8 +13,8 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
@@ -22,7 +22,7 @@ import (
 // subject is a policy of any kind.
 type subject struct {
 	metav1.Object
-	name cluster.Ref
+	name objectindex.Ref
 	kind *policy.Kind
 	refs []targetRef
 	// isOwnTarget: it is a backend, and has no targetRefs.
@@ -38,10 +38,10 @@ type targetRef struct {
 
 // Groups have the API group of each kind of target.
 var Groups = map[string]gatewayv1.Group{
-	cluster.Gateway: gatewayv1.GroupName, cluster.ListenerSet: gatewayv1.GroupName,
-	cluster.HTTPRoute: gatewayv1.GroupName, cluster.GRPCRoute: gatewayv1.GroupName,
-	cluster.Service: corev1.GroupName, cluster.ServiceImport: mcsv1alpha1.GroupName,
-	cluster.ModelServing: workloadv1alpha1.GroupName, cluster.VLLMService: aiinfrav1alpha1.GroupName,
+	objectindex.Gateway: gatewayv1.GroupName, objectindex.ListenerSet: gatewayv1.GroupName,
+	objectindex.HTTPRoute: gatewayv1.GroupName, objectindex.GRPCRoute: gatewayv1.GroupName,
+	objectindex.Service: corev1.GroupName, objectindex.ServiceImport: mcsv1alpha1.GroupName,
+	objectindex.ModelServing: workloadv1alpha1.GroupName, objectindex.VLLMService: aiinfrav1alpha1.GroupName,
 }
 
 func (j *analyzer) kindNamed(name string) *policy.Kind {
@@ -52,14 +52,14 @@ func (j *analyzer) kindNamed(name string) *policy.Kind {
 	return &j.Kinds[i]
 }
 
-func (j *analyzer) read(name cluster.Ref, o metav1.Object) *subject {
+func (j *analyzer) read(name objectindex.Ref, o metav1.Object) *subject {
 	_, fields := policies.Read(o)
 	p := &subject{Object: o, name: name, kind: j.kindNamed(name.Kind), isOwnTarget: fields.Self}
 	if p.isOwnTarget {
 		p.refs = []targetRef{{target{Ref: name}, gangwayv1alpha1.GroupName, true}}
 	}
 	for _, ref := range fields.Targets {
-		t := target{cluster.NewRef(string(ref.Kind), name.Namespace, string(ref.Name)), string(ptr.Deref(ref.SectionName, ""))}
+		t := target{objectindex.NewRef(string(ref.Kind), name.Namespace, string(ref.Name)), string(ptr.Deref(ref.SectionName, ""))}
 		p.refs = append(p.refs, targetRef{t, ref.Group, slices.Contains(p.kind.Targets, t.Kind) && Groups[t.Kind] == ref.Group})
 	}
 	return p
@@ -71,7 +71,7 @@ func (p *subject) names(t target) bool {
 }
 
 // gatewaysOf returns the Gateways that serve an object.
-func (j *analyzer) gatewaysOf(object cluster.Ref) []types.NamespacedName {
+func (j *analyzer) gatewaysOf(object objectindex.Ref) []types.NamespacedName {
 	if a := j.Attachments.Routes.Get(object); a != nil {
 		return a.Gateways
 	}
@@ -81,12 +81,12 @@ func (j *analyzer) gatewaysOf(object cluster.Ref) []types.NamespacedName {
 	return j.Attachments.GatewaysReferringTo(object)
 }
 
-func hasListeners(object cluster.Ref) bool {
-	return object.Kind == cluster.Gateway || object.Kind == cluster.ListenerSet
+func hasListeners(object objectindex.Ref) bool {
+	return object.Kind == objectindex.Gateway || object.Kind == objectindex.ListenerSet
 }
 
 // parentNamed returns nil if an object is not one of our Gateways or ListenerSets.
-func (j *analyzer) parentNamed(object cluster.Ref) *listeners.Parent {
+func (j *analyzer) parentNamed(object objectindex.Ref) *listeners.Parent {
 	if !hasListeners(object) {
 		return nil
 	}
@@ -105,5 +105,5 @@ func (j *analyzer) findSection(t target) (what string, exists bool) {
 		return "HTTP or HTTPS listener", slices.ContainsFunc(parent.Listeners, func(l *listeners.Listener) bool { return l.Name == t.section && l.IsHTTP() })
 	}
 	s := j.Cluster.Services.Get(t.NamespacedName)
-	return "port", t.Kind == cluster.Service && s != nil && slices.ContainsFunc(s.Spec.Ports, func(port corev1.ServicePort) bool { return port.Name == t.section })
+	return "port", t.Kind == objectindex.Service && s != nil && slices.ContainsFunc(s.Spec.Ports, func(port corev1.ServicePort) bool { return port.Name == t.section })
 }

@@ -20,9 +20,9 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -31,7 +31,7 @@ import (
 // Policies are the results of the step.
 type Policies struct {
 	// Outcomes have the policies that have a status.
-	Outcomes *memo.Table[cluster.Ref, *Outcome]
+	Outcomes *memo.Table[objectindex.Ref, *Outcome]
 	// Filters are those that the data planes of each Gateway know, sorted as in a Snapshot. A request passes only those that
 	// its rule or its backend refers to.
 	Filters *memo.Table[types.NamespacedName, []ir.Filter]
@@ -57,7 +57,7 @@ type Outcome struct {
 
 // target is an object, or one of its listeners, rules or ports.
 type target struct {
-	cluster.Ref
+	objectindex.Ref
 	section string
 }
 
@@ -65,18 +65,18 @@ func (t target) wholeObject() target { return target{Ref: t.Ref} }
 
 type objectOnGateway struct {
 	gateway types.NamespacedName
-	object  cluster.Ref
+	object  objectindex.Ref
 }
 
 // origin is a policy, and one of its targetRefs.
 type origin struct {
-	policy    cluster.Ref
+	policy    objectindex.Ref
 	created   time.Time
 	targetRef int
 }
 
 func (a origin) compare(b origin) int {
-	return cmp.Or(a.created.Compare(b.created), cluster.CompareNames(a.policy.NamespacedName, b.policy.NamespacedName),
+	return cmp.Or(a.created.Compare(b.created), objectindex.CompareNames(a.policy.NamespacedName, b.policy.NamespacedName),
 		cmp.Compare(a.policy.Kind, b.policy.Kind), cmp.Compare(a.targetRef, b.targetRef))
 }
 
@@ -103,7 +103,7 @@ type detachedAccessPolicy struct {
 
 // Input is what the step reads.
 type Input struct {
-	Cluster     *cluster.Cluster
+	Cluster     *objectindex.Cluster
 	Kinds       []policy.Kind
 	Gateways    *listeners.Gateways
 	Attachments *attachment.Attachments
@@ -126,7 +126,7 @@ type kindOnTarget struct {
 // New adds the step.
 func New(in Input) *Policies {
 	j := &analyzer{Input: in}
-	j.contenders = memo.Group(in.Cluster.Policies, policies.CompareAge, func(name cluster.Ref, o metav1.Object, put func(kindOnTarget, metav1.Object)) {
+	j.contenders = memo.Group(in.Cluster.Policies, policies.CompareAge, func(name objectindex.Ref, o metav1.Object, put func(kindOnTarget, metav1.Object)) {
 		for _, ref := range j.read(name, o).refs {
 			if ref.isSupported {
 				put(kindOnTarget{name.Kind, ref.target}, o)
@@ -135,14 +135,14 @@ func New(in Input) *Policies {
 	})
 	j.resultOf = memo.Func(in.Cluster.Graph, j.translate)
 
-	p := &Policies{Outcomes: memo.Each(in.Cluster.Policies, func(name cluster.Ref, o metav1.Object) *Outcome { return j.outcomeOf(j.read(name, o)) })}
+	p := &Policies{Outcomes: memo.Each(in.Cluster.Policies, func(name objectindex.Ref, o metav1.Object) *Outcome { return j.outcomeOf(j.read(name, o)) })}
 	p.effects = memo.Group(p.Outcomes, func(a, b effect) int { return a.compare(b.origin) },
-		func(_ cluster.Ref, o *Outcome, put func(objectOnGateway, effect)) {
+		func(_ objectindex.Ref, o *Outcome, put func(objectOnGateway, effect)) {
 			for _, e := range o.effects {
 				put(objectOnGateway{e.gateway, e.on.Ref}, e)
 			}
 		})
-	p.Filters = memo.Group(p.Outcomes, CompareFilters, func(_ cluster.Ref, o *Outcome, put func(types.NamespacedName, ir.Filter)) {
+	p.Filters = memo.Group(p.Outcomes, CompareFilters, func(_ objectindex.Ref, o *Outcome, put func(types.NamespacedName, ir.Filter)) {
 		for gateway, filters := range o.known {
 			for _, f := range filters {
 				put(gateway, f)
@@ -150,7 +150,7 @@ func New(in Input) *Policies {
 		}
 	})
 	p.detached = memo.Group(p.Outcomes, func(a, b detachedAccessPolicy) int { return a.compare(b.origin) },
-		func(_ cluster.Ref, o *Outcome, put func(types.NamespacedName, detachedAccessPolicy)) {
+		func(_ objectindex.Ref, o *Outcome, put func(types.NamespacedName, detachedAccessPolicy)) {
 			for _, d := range o.detached {
 				put(d.gateway, d)
 			}
@@ -204,14 +204,14 @@ func (j *analyzer) outcomeOf(p *subject) *Outcome {
 		// The keys of a policy whose target is gone stay with the Gateways that had them. Clients still send them, and could
 		// reach another team. Other Gateways must not learn their hashes.
 		for _, gateway := range policies.GatewaysWithKeys(p.Object) {
-			if j.Gateways.IsOurs(cluster.Ref{Kind: cluster.Gateway, NamespacedName: gateway}) {
+			if j.Gateways.IsOurs(objectindex.Ref{Kind: objectindex.Gateway, NamespacedName: gateway}) {
 				outcome.known[gateway], former[gateway] = j.resultOf(objectOnGateway{gateway, p.name}).Filters, notServed
 			}
 		}
 	}
 	problems := former
 	maps.Copy(problems, serving)
-	for _, gateway := range slices.SortedFunc(maps.Keys(problems), cluster.CompareNames) {
+	for _, gateway := range slices.SortedFunc(maps.Keys(problems), objectindex.CompareNames) {
 		outcome.Status = append(outcome.Status, j.ancestor(p, report.Gateway(gateway), gateway, problems[gateway]))
 	}
 	if len(outcome.Status) == 0 {

@@ -13,17 +13,17 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 // byName is a kind whose policies do what the words of their names say, so that these tests depend on no real kind.
 func byName(name string, kinds ...string) policy.Kind {
-	return policy.Kind{Name: name, Targets: kinds, Translate: func(_ *cluster.Cluster, p metav1.Object, _ types.NamespacedName) (result policy.Result) {
+	return policy.Kind{Name: name, Targets: kinds, Translate: func(_ *objectindex.Cluster, p metav1.Object, _ types.NamespacedName) (result policy.Result) {
 		has := func(word string) bool { return strings.Contains(p.GetName(), word) }
 		result.Filters, result.IsAccessPolicy, result.Authenticates = []ir.Filter{{Name: "test"}}, has("guard") || has("keys"), has("keys")
 		result.IsPrivate = has("private")
@@ -36,14 +36,14 @@ func byName(name string, kinds ...string) policy.Kind {
 
 // attach returns the policies on a Gateway with one listener, whose route has the rule main for the Service a.
 func attach(t *testing.T, manifests ...string) (*Policies, *attachment.Attachment) {
-	c := cluster.New()
-	gateways := listeners.New(c, clustertest.Controller, 0)
+	c := objectindex.New()
+	gateways := listeners.New(c, translatetest.Controller, 0)
 	attachments := attachment.New(attachment.Input{Cluster: c, Gateways: gateways, Routes: routes.New(c, gateways, backends.New(c), routes.Limits{})})
-	kinds := []policy.Kind{byName("TokenPolicy", policy.RouteTargets...), byName("WasmPlugin", policy.RouteTargets...), byName("BackendLBPolicy", cluster.Service)}
+	kinds := []policy.Kind{byName("TokenPolicy", policy.RouteTargets...), byName("WasmPlugin", policy.RouteTargets...), byName("BackendLBPolicy", objectindex.Service)}
 	p := New(Input{Cluster: c, Kinds: kinds, Gateways: gateways, Attachments: attachments})
-	c.Update(clustertest.Parse(t, append(manifests,
-		clustertest.Gateway("name: http, port: 80, protocol: HTTP"), clustertest.Service("a"), clustertest.Route("HTTPRoute", "route", "a"))...))
-	return p, attachments.Routes.Get(cluster.NewRef(cluster.HTTPRoute, "demo", "route"))
+	c.Update(translatetest.Parse(t, append(manifests,
+		translatetest.Gateway("name: http, port: 80, protocol: HTTP"), translatetest.Service("a"), translatetest.Route("HTTPRoute", "route", "a"))...))
+	return p, attachments.Routes.Get(objectindex.NewRef(objectindex.HTTPRoute, "demo", "route"))
 }
 
 // on returns a policy for a target, which has the form KIND/NAME[/SECTION].
@@ -53,7 +53,7 @@ func on(kind, name, target string) string {
 	if len(parts) > 2 {
 		ref += ", sectionName: " + parts[2]
 	}
-	return clustertest.Gangway(kind, name, "targetRefs: [{"+ref+"}]")
+	return translatetest.Gangway(kind, name, "targetRefs: [{"+ref+"}]")
 }
 
 func TestPoliciesOfARule(t *testing.T) {
@@ -118,7 +118,7 @@ func TestTheStatusOfAPrivatePolicySaysWhyItsRuleIsClosed(t *testing.T) {
 					want = reasonNoAuthentication
 				}
 				p, a := attach(t, on("TokenPolicy", "keys", ofKeys), on("TokenPolicy", name, ofPrivate))
-				accepted := p.Outcomes.Get(cluster.NewRef("TokenPolicy", "demo", name)).Status[0].Conditions[0]
+				accepted := p.Outcomes.Get(objectindex.NewRef("TokenPolicy", "demo", name)).Status[0].Conditions[0]
 				isClosed := p.ForRule(a.Bindings[0].AttachPoint, a.Route.Ref, "main").Failure != nil
 				if accepted.Reason != want || isClosed != (want != "Accepted") || isClosed != strings.Contains(accepted.Message, "503") {
 					t.Errorf("keys on %s, %s on %s: closed is %t with %s (%s), want %s", ofKeys, name, ofPrivate, isClosed, accepted.Reason, accepted.Message, want)

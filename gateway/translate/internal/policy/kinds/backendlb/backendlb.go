@@ -9,7 +9,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
@@ -20,7 +20,7 @@ import (
 // Kind is BackendLBPolicy.
 var Kind = policy.Kind{
 	Name:         gangwayv1alpha1.BackendLBPolicyKind,
-	Targets:      []string{cluster.Service, cluster.ServiceImport, cluster.ModelServing, cluster.VLLMService},
+	Targets:      []string{objectindex.Service, objectindex.ServiceImport, objectindex.ModelServing, objectindex.VLLMService},
 	WorksOnEnvoy: true,
 	Translate:    policy.Typed(translate),
 }
@@ -44,7 +44,7 @@ func (c change) Apply(b policy.Backend) policy.Backend {
 	return b
 }
 
-func translate(c *cluster.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gateway types.NamespacedName) (result policy.Result) {
+func translate(c *objectindex.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gateway types.NamespacedName) (result policy.Result) {
 	settings := settingsOf(&p.Spec)
 	if p.Spec.SessionPersistence != nil {
 		session, err := sessions.Read(p.Spec.SessionPersistence, p.UID, "")

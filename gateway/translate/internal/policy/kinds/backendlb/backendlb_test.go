@@ -7,15 +7,15 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 func TestEachBackendGetsTheSettingsThatItCanUse(t *testing.T) {
-	p := clustertest.Parse(t, clustertest.Gangway("BackendLBPolicy", "a", "sessionPersistence: {}, queue: {}, keepAlive: {}, circuitBreaker: {maxInflightRequests: 3}")).Policies[0]
-	change := Kind.Translate(cluster.New(), p, types.NamespacedName{}).OnBackend
+	p := translatetest.Parse(t, translatetest.Gangway("BackendLBPolicy", "a", "sessionPersistence: {}, queue: {}, keepAlive: {}, circuitBreaker: {maxInflightRequests: 3}")).Policies[0]
+	change := Kind.Translate(objectindex.New(), p, types.NamespacedName{}).OnBackend
 	settingsFor := func(name string, protocol ir.Protocol) *balancing.Settings {
 		return change.Apply(policy.Backend{Backend: ir.Backend{Name: name, Protocol: protocol}}).Balancing
 	}
@@ -32,8 +32,8 @@ func TestEachBackendGetsTheSettingsThatItCanUse(t *testing.T) {
 
 func TestTheQuarantineIsDisabledOnlyExplicitly(t *testing.T) {
 	for spec, want := range map[string]bool{"queue: {}": false, "quarantine: {}": false, "quarantine: {enabled: true}": false, "quarantine: {enabled: false}": true} {
-		p := clustertest.Parse(t, clustertest.Gangway("BackendLBPolicy", "a", spec)).Policies[0]
-		b := Kind.Translate(cluster.New(), p, types.NamespacedName{}).OnBackend.Apply(policy.Backend{Backend: ir.Backend{Protocol: ir.HTTP1}})
+		p := translatetest.Parse(t, translatetest.Gangway("BackendLBPolicy", "a", spec)).Policies[0]
+		b := Kind.Translate(objectindex.New(), p, types.NamespacedName{}).OnBackend.Apply(policy.Backend{Backend: ir.Backend{Protocol: ir.HTTP1}})
 		if got := b.Balancing.NoQuarantine; got != want {
 			t.Errorf("with %s, NoQuarantine is %t, want %t", spec, got, want)
 		}

@@ -9,7 +9,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -17,7 +17,7 @@ import (
 
 // checkKey returns the Filter with the API key of the engines. Without it the policy still applies: the engines refuse the
 // checks, and that counts against no server. The problem says nothing about a Secret that does not allow its use.
-func checkKey(c *cluster.Cluster, namespace, name string) ([]ir.Filter, report.Problem) {
+func checkKey(c *objectindex.Cluster, namespace, name string) ([]ir.Filter, report.Problem) {
 	const field, label = "spec.healthCheck.apiKeySecret", gangwayv1alpha1.LabelHealthCheck
 	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: name})
 	if secret == nil || secret.Labels[label] != "true" {
@@ -32,9 +32,9 @@ func checkKey(c *cluster.Cluster, namespace, name string) ([]ir.Filter, report.P
 
 // describeUnreplaced names a target for which replaceAfter has no effect, or returns "". The manager learns of a server
 // that hangs through the route of a gatewayRef.
-func describeUnreplaced(c *cluster.Cluster, p *gangwayv1alpha1.BackendLBPolicy) string {
+func describeUnreplaced(c *objectindex.Cluster, p *gangwayv1alpha1.BackendLBPolicy) string {
 	for _, t := range p.Spec.TargetRefs {
-		target := cluster.NewRef(string(t.Kind), p.Namespace, string(t.Name))
+		target := objectindex.NewRef(string(t.Kind), p.Namespace, string(t.Name))
 		if !target.IsModel() {
 			return fmt.Sprintf("spec.healthCheck.replaceAfter only replaces model Pods, and %s %s may not be a model; target the model instead", t.Kind, t.Name)
 		}

@@ -11,7 +11,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -19,7 +19,7 @@ import (
 
 // Kind is BackendTLSPolicy.
 var Kind = policy.Kind{
-	Name: policies.BackendTLSPolicy, Targets: []string{cluster.Service}, WorksOnEnvoy: true, IsStandard: true, Translate: policy.Typed(translate),
+	Name: policies.BackendTLSPolicy, Targets: []string{objectindex.Service}, WorksOnEnvoy: true, IsStandard: true, Translate: policy.Typed(translate),
 }
 
 // encryption is the change of a backend. Its settings are nil if the validation is not valid.
@@ -39,10 +39,10 @@ func (e encryption) Apply(b policy.Backend) policy.Backend {
 	return b
 }
 
-func translate(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, gateway types.NamespacedName) policy.Result {
+func translate(c *objectindex.Cluster, p *gatewayv1.BackendTLSPolicy, gateway types.NamespacedName) policy.Result {
 	change, verdict := readValidation(c, p, c.RunsEnvoy(gateway))
 	for i, ref := range p.Spec.TargetRefs {
-		if ref.Group != "" || ref.Kind != cluster.Service {
+		if ref.Group != "" || ref.Kind != objectindex.Service {
 			verdict.Ignored.Add("spec.targetRefs[%d]: the kind %s is not supported, so connections to %s do not use TLS; use a Service", i, ref.Kind, ref.Name)
 		}
 	}
@@ -55,7 +55,7 @@ func translate(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, gateway types.
 	return policy.Result{StatusDetails: verdict, Effects: policy.Effects{OnBackend: change, RemovesServers: change.settings == nil}}
 }
 
-func readValidation(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, envoy bool) (encryption, policy.StatusDetails) {
+func readValidation(c *objectindex.Cluster, p *gatewayv1.BackendTLSPolicy, envoy bool) (encryption, policy.StatusDetails) {
 	v := &p.Spec.Validation
 	settings := &ir.BackendTLS{ServerName: string(v.Hostname)}
 	for _, name := range v.SubjectAltNames {
@@ -83,8 +83,8 @@ func readValidation(c *cluster.Cluster, p *gatewayv1.BackendTLSPolicy, envoy boo
 	return encryption{settings, []ir.Secret{{Name: settings.Authorities, Authorities: all}}}, verdict
 }
 
-func authorities(c *cluster.Cluster, namespace string, ref gatewayv1.LocalObjectReference, envoy bool) ([]byte, report.Problem) {
-	if ref.Group != "" || ref.Kind != cluster.ConfigMap {
+func authorities(c *objectindex.Cluster, namespace string, ref gatewayv1.LocalObjectReference, envoy bool) ([]byte, report.Problem) {
+	if ref.Group != "" || ref.Kind != objectindex.ConfigMap {
 		return nil, report.Newf(gatewayv1.BackendTLSPolicyReasonInvalidKind, "the kind %s of the group %q is not supported; use a ConfigMap", ref.Kind, ref.Group)
 	}
 	return policy.Authorities(c, types.NamespacedName{Namespace: namespace, Name: string(ref.Name)}, envoy)

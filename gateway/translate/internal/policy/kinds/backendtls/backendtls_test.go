@@ -6,9 +6,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 )
 
 func TestABackendIsNeverReachedWithoutItsTLS(t *testing.T) {
@@ -27,7 +27,7 @@ func TestABackendIsNeverReachedWithoutItsTLS(t *testing.T) {
 		{invalid, ir.TCP, false, false, true},
 	} {
 		spec := `targetRefs: [{group: "", kind: Service, name: a}], validation: {hostname: a.example, ` + tc.validation + "}"
-		result := Kind.Translate(cluster.New(), clustertest.Parse(t, clustertest.GatewayAPI("BackendTLSPolicy", "a", spec)).BackendTLSPolicies[0], types.NamespacedName{})
+		result := Kind.Translate(objectindex.New(), translatetest.Parse(t, translatetest.GatewayAPI("BackendTLSPolicy", "a", spec)).BackendTLSPolicies[0], types.NamespacedName{})
 		got := result.OnBackend.Apply(policy.Backend{Backend: ir.Backend{Protocol: tc.protocol}, Addresses: make([]ir.Endpoint, 1), FollowsTLSListener: tc.followsTLSListener})
 		if (got.TLS != nil) != tc.hasTLS || (got.Addresses != nil) != tc.hasServers || result.Invalid.Found() != (tc.validation == invalid) {
 			t.Errorf("%+v: got %+v with the verdict %+v", tc, got, result.StatusDetails)

@@ -10,13 +10,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
 // credentialOf returns that of a Secret, or a problem, which says nothing about a Secret that does not allow its use.
-func credentialOf(c *cluster.Cluster, namespace string, auth *gangwayv1alpha1.AIServiceAuth, endpoint *url.URL) (credential, problem string) {
+func credentialOf(c *objectindex.Cluster, namespace string, auth *gangwayv1alpha1.AIServiceAuth, endpoint *url.URL) (credential, problem string) {
 	const label = gangwayv1alpha1.LabelAIService
 	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: auth.Secret})
 	if secret == nil || secret.Labels[label] == "" {

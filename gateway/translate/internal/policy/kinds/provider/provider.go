@@ -18,7 +18,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/egress"
@@ -26,11 +26,11 @@ import (
 )
 
 // Kind is AIService.
-var Kind = policy.Kind{Name: cluster.AIService, Targets: []string{cluster.AIService}, Translate: policy.Typed(translate)}
+var Kind = policy.Kind{Name: objectindex.AIService, Targets: []string{objectindex.AIService}, Translate: policy.Typed(translate)}
 
 const defaultMaxTokens = 4096
 
-func translate(c *cluster.Cluster, s *gangwayv1alpha1.AIService, gateway types.NamespacedName) (result policy.Result) {
+func translate(c *objectindex.Cluster, s *gangwayv1alpha1.AIService, gateway types.NamespacedName) (result policy.Result) {
 	endpoint, rule := endpointOf(c, s.Spec.Endpoint, gateway)
 	if rule != "" {
 		result.Invalid = report.New(gatewayv1.PolicyReasonInvalid, "spec.endpoint: "+rule)
@@ -68,7 +68,7 @@ func unresolved(reason, message string) policy.Result {
 }
 
 // endpointOf returns a URL, or the rule that it breaks. Only data planes can check the addresses of a name.
-func endpointOf(c *cluster.Cluster, text string, gateway types.NamespacedName) (endpoint *url.URL, rule string) {
+func endpointOf(c *objectindex.Cluster, text string, gateway types.NamespacedName) (endpoint *url.URL, rule string) {
 	u, err := url.Parse(text)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || strings.Contains(text, " ") {
 		return nil, "must be a URL with a host and without spaces, such as https://api.openai.com/v1"
@@ -93,7 +93,7 @@ func endpointOf(c *cluster.Cluster, text string, gateway types.NamespacedName) (
 }
 
 // guardOf returns that of the data planes. An invalid range allows nothing, and the Gateway reports it.
-func guardOf(c *cluster.Cluster, gateway types.NamespacedName) egress.Guard {
+func guardOf(c *objectindex.Cluster, gateway types.NamespacedName) egress.Guard {
 	return egress.Guard{
 		Private: egress.ParseRanges(c.Parameter(gateway, "allowedPrivateRanges")),
 		Cluster: egress.ParseRanges(c.Parameter(gateway, egress.ClusterParameter)),
@@ -102,7 +102,7 @@ func guardOf(c *cluster.Cluster, gateway types.NamespacedName) egress.Guard {
 
 // proxyNote says why the data planes cannot use the HTTP proxy. The AIService stays accepted, because its name may have an address
 // that bypasses the proxy.
-func proxyNote(c *cluster.Cluster, endpoint *url.URL, gateway types.NamespacedName) string {
+func proxyNote(c *objectindex.Cluster, endpoint *url.URL, gateway types.NamespacedName) string {
 	proxy := c.HTTPProxy(gateway)
 	if proxy.Problem == "" || gateway.Name == "" || proxy.IsBypassedBy(endpoint.Hostname(), guardOf(c, gateway)) {
 		return ""

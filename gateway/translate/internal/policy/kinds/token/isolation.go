@@ -10,7 +10,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -21,7 +21,7 @@ import (
 const minCacheKey = 32
 
 // isolationFilters returns nothing for a policy without cacheIsolation, and a problem if the policy cannot be enforced.
-func isolationFilters(c *cluster.Cluster, s *gangwayv1alpha1.TokenPolicySpec, gateway types.NamespacedName) ([]ir.Filter, report.Problem) {
+func isolationFilters(c *objectindex.Cluster, s *gangwayv1alpha1.TokenPolicySpec, gateway types.NamespacedName) ([]ir.Filter, report.Problem) {
 	if !policies.IsolatesCaches(s) {
 		return nil, report.Problem{}
 	}

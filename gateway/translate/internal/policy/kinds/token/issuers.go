@@ -12,7 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -35,7 +35,7 @@ type oidcConfig struct {
 	problem report.Problem
 }
 
-func oidcConfigOf(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (s oidcConfig) {
+func oidcConfigOf(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy) (s oidcConfig) {
 	listed, unknownIssuer := listedClients(&p.Spec)
 	for i := range p.Spec.JWT {
 		spec, path := &p.Spec.JWT[i], fmt.Sprintf("spec.jwt[%d]", i)
@@ -80,7 +80,7 @@ func listedClients(spec *gangwayv1alpha1.TokenPolicySpec) (byIssuer map[string][
 }
 
 // wayTo resolves the references of an issuer. The KeySetID is set even if there is a problem.
-func wayTo(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangwayv1alpha1.TokenPolicyIssuer, path string) (way policies.Issuer, problem report.Problem) {
+func wayTo(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangwayv1alpha1.TokenPolicyIssuer, path string) (way policies.Issuer, problem report.Problem) {
 	way = policies.Issuer{KeySetID: policies.KeySetID(p.Namespace, spec), URL: spec.Issuer, KeysURL: spec.JWKSURL}
 	if spec.Service != nil {
 		way.Service, problem = serviceOf(c, p, spec)
@@ -103,10 +103,10 @@ func wayTo(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangwayv1al
 	return way, report.Problem{}
 }
 
-func serviceOf(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, issuer *gangwayv1alpha1.TokenPolicyIssuer) (policies.IssuerService, report.Problem) {
+func serviceOf(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, issuer *gangwayv1alpha1.TokenPolicyIssuer) (policies.IssuerService, report.Problem) {
 	ref := issuer.Service
-	to := cluster.NewRef(cluster.Service, cmp.Or(ref.Namespace, p.Namespace), ref.Name)
-	if !c.Granted(cluster.NewRef(gangwayv1alpha1.TokenPolicyKind, p.Namespace, p.Name), corev1.GroupName, to) {
+	to := objectindex.NewRef(objectindex.Service, cmp.Or(ref.Namespace, p.Namespace), ref.Name)
+	if !c.Granted(objectindex.NewRef(gangwayv1alpha1.TokenPolicyKind, p.Namespace, p.Name), corev1.GroupName, to) {
 		return policies.IssuerService{}, report.Newf(gatewayv1.RouteReasonRefNotPermitted,
 			"Service %s is in another namespace; create a ReferenceGrant there, from the kind TokenPolicy of the group %s in namespace %s",
 			to.NamespacedName, gangwayv1alpha1.GroupVersion.Group, p.Namespace)

@@ -13,12 +13,12 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -31,7 +31,7 @@ const (
 	reasonInvalidKeys  = "InvalidKeys"
 )
 
-func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) policy.Result {
+func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) policy.Result {
 	config := configOf(&p.Spec)
 	config.Spending = policies.Spending(&p.Spec)
 	if config.Spending != nil {
@@ -111,7 +111,7 @@ func configOf(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
 
 // apiKeys returns nil if the Secret does not exist, and the policy has no other way to find a client. An empty Secret is valid:
 // the last key can be withdrawn.
-func apiKeys(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Keys, report.Problem) {
+func apiKeys(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Keys, report.Problem) {
 	name := types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.APIKeys.Secret}
 	subject := fmt.Sprintf("spec.apiKeys.secret: the Secret %s", name)
 	secret := c.Secrets.Get(name)
@@ -134,8 +134,8 @@ func apiKeys(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Ke
 
 // unknownClient checks the names of a policy that has its own clients. The step crosscheck does that for the others.
 func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) report.Problem {
-	if mistakes := tokenrules.UnknownClients(p, tokenrules.NewAuthenticator(p, keys)); len(mistakes) > 0 {
-		return report.New(conditions.ReasonUnknownClient, tokenrules.Message(mistakes))
+	if mistakes := tokenpolicycheck.UnknownClients(p, tokenpolicycheck.NewAuthenticator(p, keys)); len(mistakes) > 0 {
+		return report.New(conditions.ReasonUnknownClient, tokenpolicycheck.Message(mistakes))
 	}
 	return report.Problem{}
 }

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
@@ -27,8 +27,8 @@ func TestOnlyAPolicyThatRefusesIsAGuard(t *testing.T) {
 		"apiKeys: {secret: empty}":                  {true, true, "", reasonInvalidKeys},
 		"apiKeys: {secret: missing}, onLimit: warn": {true, true, "Invalid", reasonKeysNotFound},
 	} {
-		c := cluster.New()
-		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", spec), clustertest.Manifest("v1", "Secret", "empty", "data: {}"))
+		c := objectindex.New()
+		objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", spec), translatetest.Manifest("v1", "Secret", "empty", "data: {}"))
 		c.Update(objects)
 		r := Kind.Translate(c, objects.Policies[0], types.NamespacedName{})
 		if got := (outcome{r.IsAccessPolicy, r.Authenticates, r.Invalid.Reason, r.Unresolved.Reason}); got != want {
@@ -50,8 +50,8 @@ func TestANewGuardHasAFilterThatEarlierDataPlanesLack(t *testing.T) {
 		"allowedClients: [a], onLimit: warn":                     {tokenpolicy.AllowedClientsFilter},
 		"jwt: [{issuer: 'https://a.example', audiences: [llm]}]": {tokenpolicy.JWTFilter},
 	} {
-		c := cluster.New()
-		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", spec))
+		c := objectindex.New()
+		objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", spec))
 		c.Update(objects)
 		r := Kind.Translate(c, objects.Policies[0], types.NamespacedName{})
 		var got []string
@@ -73,8 +73,8 @@ func TestTheStatusOfAPolicyWithSignIn(t *testing.T) {
 		// The last key has been revoked, and tokens still work.
 		"apiKeys: {secret: empty}": "",
 	} {
-		c := cluster.New()
-		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", jwt+spec), clustertest.Manifest("v1", "Secret", "empty", "data: {}"))
+		c := objectindex.New()
+		objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", jwt+spec), translatetest.Manifest("v1", "Secret", "empty", "data: {}"))
 		id := policies.KeySetID("", &gangwayv1alpha1.TokenPolicyIssuer{Issuer: "https://a.example"})
 		objects.KeySets = map[string]policies.KeySet{id: {Keys: "{}"}}
 		c.Update(objects)
@@ -86,9 +86,9 @@ func TestTheStatusOfAPolicyWithSignIn(t *testing.T) {
 
 func TestEarlierReleasesCannotReadAPrivatePolicy(t *testing.T) {
 	for keys, count := range map[string]int{"": 0, "apiKeys: {secret: empty}": 0, "apiKeys: {secret: keys}": 1} {
-		c := cluster.New()
-		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", "allowedClients: [a], "+keys),
-			clustertest.Manifest("v1", "Secret", "empty", "data: {}"), clustertest.Manifest("v1", "Secret", "keys", "data: {a: c2stYQ==}"))
+		c := objectindex.New()
+		objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", "allowedClients: [a], "+keys),
+			translatetest.Manifest("v1", "Secret", "empty", "data: {}"), translatetest.Manifest("v1", "Secret", "keys", "data: {a: c2stYQ==}"))
 		c.Update(objects)
 		f := Kind.Translate(c, objects.Policies[0], types.NamespacedName{}).Filters[0]
 
@@ -113,9 +113,9 @@ func TestAnAuthorityNeedsTLS(t *testing.T) {
 		"issuer: 'http://a.example', jwksURL: 'http://a.example/keys'":                "jwksURL uses http",
 		"issuer: 'https://a.example', service: {name: login, port: 80, scheme: http}": "service.scheme uses http",
 	} {
-		c := cluster.New()
-		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", "jwt: [{audiences: [llm], caConfigMap: ca, "+issuer+"}]"),
-			clustertest.Manifest("v1", "Service", "login", "spec: {ports: [{port: 80}]}"))
+		c := objectindex.New()
+		objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", "jwt: [{audiences: [llm], caConfigMap: ca, "+issuer+"}]"),
+			translatetest.Manifest("v1", "Service", "login", "spec: {ports: [{port: 80}]}"))
 		c.Update(objects)
 		r := Kind.Translate(c, objects.Policies[0], types.NamespacedName{})
 		if !strings.Contains(r.Unresolved.Message, "needs https, but "+want) || len(r.Issuers) > 0 {

@@ -8,9 +8,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -24,8 +24,8 @@ const (
 // translateWithKey gives the client research one key with some attributes.
 func translateWithKey(t *testing.T, spec, attributes string) policy.Result {
 	line := base64.StdEncoding.EncodeToString([]byte("sha256 " + tokenpolicy.Hash("a") + " " + attributes))
-	objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", spec), clustertest.Manifest("v1", "Secret", "keys", "data: {research: "+line+"}"))
-	c := cluster.New()
+	objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", spec), translatetest.Manifest("v1", "Secret", "keys", "data: {research: "+line+"}"))
+	c := objectindex.New()
 	c.Update(objects)
 	return Kind.Translate(c, objects.Policies[0], types.NamespacedName{})
 }

@@ -6,7 +6,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -16,9 +16,9 @@ import (
 // Kind is WasmPlugin.
 var Kind = policy.Kind{Name: "WasmPlugin", Targets: policy.RouteTargets, WorksOnEnvoy: true, Translate: policy.Typed(translate)}
 
-func translate(c *cluster.Cluster, p *gangwayv1alpha1.WasmPlugin, gateway types.NamespacedName) policy.Result {
+func translate(c *objectindex.Cluster, p *gangwayv1alpha1.WasmPlugin, gateway types.NamespacedName) policy.Result {
 	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: !p.Spec.FailOpen}}
-	loaded := c.Plugins.Get(cluster.NameOf(p))
+	loaded := c.Plugins.Get(objectindex.NameOf(p))
 	envoy, someHooks := c.RunsEnvoy(gateway), len(p.Spec.Hooks) > 0 && len(p.Spec.Hooks) < 3
 	switch {
 	case gateway.Name == "":

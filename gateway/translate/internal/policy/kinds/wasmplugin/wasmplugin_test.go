@@ -8,7 +8,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
@@ -32,10 +32,10 @@ func TestWasmPlugin(t *testing.T) {
 		"hooks on Envoy":         {"*", "envoy", spec{Hooks: []gangwayv1alpha1.WasmHook{"onRequest"}}, valid, policy.ReasonUnsupportedProxy},
 	} {
 		p := &gangwayv1alpha1.WasmPlugin{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "a"}, Spec: tc.spec}
-		c := cluster.New()
-		c.Update(&cluster.Objects{
+		c := objectindex.New()
+		c.Update(&objectindex.Objects{
 			Parameters: map[types.NamespacedName]map[string]string{gateway: {policies.PluginNamespaces: tc.namespaces, "proxy": tc.proxy}},
-			Plugins:    map[types.NamespacedName]*policies.Plugin{cluster.NameOf(p): &tc.loaded},
+			Plugins:    map[types.NamespacedName]*policies.Plugin{objectindex.NameOf(p): &tc.loaded},
 		})
 		if got := translate(c, p, gateway); got.Invalid.Reason != string(tc.want) || got.IsAccessPolicy == tc.spec.FailOpen || tc.want == "" && len(got.Filters) != 1 {
 			t.Errorf("%s: got %+v, want %q", name, got, tc.want)

@@ -1,0 +1,159 @@
+package adminclient
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// The usage of a Gateway is read with a token of the ServiceAccount of its data planes. So it is the owner of its namespace who
+// says who may read it, and the Role for the other commands, which shows all Gateways, gives no access.
+
+// GatewayUsage is the usage of a Gateway in a period.
+type GatewayUsage struct {
+	Gateway string `json:"gateway"`
+	From    string `json:"from"`
+	To      string `json:"to"`
+	adminapi.Usage
+}
+
+// Accounts has the names of the ServiceAccounts of data planes, by NAMESPACE/NAME of their Gateway. With --admin-token-file,
+// they are empty.
+type Accounts map[string]string
+
+// FindGateways returns those that the flags select. name can be empty.
+func (c *Client) FindGateways(ctx context.Context, o *cli.Options, name string, allNamespaces bool) (Accounts, error) {
+	namespace := *o.Config.Namespace
+	if own, _, hasNamespace := strings.Cut(name, "/"); hasNamespace {
+		namespace = own
+	} else if allNamespaces {
+		namespace = ""
+	}
+	found, err := c.gatewaysIn(ctx, namespace)
+	if apierrors.IsForbidden(err) && namespace == "" && !allNamespaces {
+		namespace, err = o.Namespace()
+		if err == nil {
+			found, err = c.gatewaysIn(ctx, namespace)
+		}
+	}
+	where := "the cluster"
+	if namespace != "" {
+		where = "namespace " + namespace
+	}
+	if apierrors.IsForbidden(err) {
+		return nil, fmt.Errorf("you do not have permission to list the ServiceAccounts of %s, which this command uses to find Gateways; "+
+			"set --namespace to your Gateway's namespace, or ask its owner for the permission", where)
+	}
+	if err != nil {
+		return nil, err
+	}
+	existing := slices.Sorted(maps.Keys(found))
+	maps.DeleteFunc(found, func(gateway, _ string) bool { return name != "" && name != gateway && name != path.Base(gateway) })
+	switch {
+	case len(existing) == 0:
+		return nil, fmt.Errorf("%s has none of Gangway's own Gateways, and only those track usage; to list all Gateways, run kubectl get gateways -A", where)
+	case len(found) == 0:
+		return nil, fmt.Errorf("--gateway=%s: %s has no such Gateway; it has %s", name, where, cli.Shorten(existing, 10))
+	}
+	return found, nil
+}
+
+func (c *Client) gatewaysIn(ctx context.Context, namespace string) (Accounts, error) {
+	found := Accounts{}
+	if c.fileToken != "" {
+		gateways, err := List[adminapi.Gateway](ctx, c, "/v1/summary", url.Values{})
+		for _, g := range gateways {
+			if namespace == "" || namespace == path.Dir(g.Name) {
+				found[g.Name] = ""
+			}
+		}
+		return found, err
+	}
+	all, err := c.core.ServiceAccounts(namespace).List(ctx, metav1.ListOptions{
+		LabelSelector: names.LabelGateway + "," + names.LabelGatewayClass + "," + names.LabelManagedBy + "=" + names.ManagedByGangway,
+	})
+	if err != nil {
+		return nil, err
+	}
+	// While a Gateway changes its class, it has two, and the newer one counts.
+	slices.SortFunc(all.Items, func(a, b corev1.ServiceAccount) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	for i := range all.Items {
+		found[all.Items[i].Namespace+"/"+all.Items[i].Labels[names.LabelGateway]] = all.Items[i].Name
+	}
+	return found, nil
+}
+
+// ReadUsage returns the usage of the Gateways that answer, sorted, and the errors of the others.
+func (c *Client) ReadUsage(ctx context.Context, gateways Accounts, q spending.Query) (all []GatewayUsage, _ error) {
+	var failures []error
+	for _, q.Gateway = range slices.Sorted(maps.Keys(gateways)) {
+		usage, err := c.readGateway(ctx, gateways[q.Gateway], q)
+		if err != nil {
+			failures = append(failures, fmt.Errorf("cannot read the usage of Gateway %s: %w", q.Gateway, err))
+			continue
+		}
+		all = append(all, GatewayUsage{Gateway: q.Gateway, From: q.From, To: q.To, Usage: usage})
+	}
+	return all, errors.Join(failures...)
+}
+
+func (c *Client) readGateway(ctx context.Context, account string, q spending.Query) (usage adminapi.Usage, err error) {
+	namespace := path.Dir(q.Gateway)
+	token, err := c.tokenOf(ctx, namespace, account)
+	if apierrors.IsForbidden(err) {
+		return usage, fmt.Errorf("you do not have permission to request a token for its ServiceAccount; "+
+			"the namespace owner can grant it with kubectl -n %s create role NAME --verb=create --resource=serviceaccounts/token --resource-name=%s, "+
+			"and a RoleBinding", namespace, account)
+	}
+	if err != nil {
+		return usage, err
+	}
+	usage.Rows = []spending.Row{}
+	for _, part := range partsOf(q) {
+		var answer adminapi.Usage
+		err := c.get(ctx, token, adminapi.UsagePath, adminapi.UsageValues(part), nil, &answer)
+		if refused, isRefusal := errors.AsType[*refusalError](err); isRefusal && refused.status == http.StatusBadRequest && q.ByUser {
+			return usage, fmt.Errorf("per-user usage requires control plane version 0.7.0 or later, so upgrade Gangway; the control plane returned: %w", err)
+		}
+		if err != nil {
+			return usage, err
+		}
+		answer.JoinSpellings()
+		answer.Rows, answer.Problems = append(usage.Rows, answer.Rows...), append(usage.Problems, answer.Problems...)
+		usage = answer
+	}
+	slices.Sort(usage.Problems)
+	usage.Problems = slices.Compact(usage.Problems)
+	return usage, nil
+}
+
+// partsOf divides a query by day into one query for each day if a day can have many rows, because a data plane limits the rows
+// of one answer.
+func partsOf(q spending.Query) (parts []spending.Query) {
+	hasLargeDays := q.ByUser || q.ByClient && q.ByModel
+	if !q.ByDay || !hasLargeDays {
+		return []spending.Query{q}
+	}
+	days, _ := q.Days() // The query was validated.
+	for _, day := range days {
+		q.From, q.To = day.Format(time.DateOnly), day.Format(time.DateOnly)
+		parts = append(parts, q)
+	}
+	return parts
+}

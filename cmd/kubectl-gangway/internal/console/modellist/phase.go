@@ -1,0 +1,97 @@
+package modellist
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
+)
+
+// Tone says how much attention a model needs, the most first.
+type Tone int
+
+// The tones.
+const (
+	// Failing: it may not end without a user.
+	Failing Tone = iota
+	// Changing: it usually ends by itself.
+	Changing
+	Serving
+	// Resting: the model has no Pods, and is meant to have none.
+	Resting
+)
+
+func (t Tone) String() string { return [...]string{"failing", "changing", "serving", "resting"}[t] }
+
+// Phase is the state of a model for a glance.
+type Phase struct {
+	Tone Tone
+	// Word is the reason of the condition Ready in a word or two, and Message its message.
+	Word, Message  string
+	IsScaledToZero bool
+	// IsUpdating is true if Word and Message describe a rollout.
+	IsUpdating bool
+}
+
+// passing are the reasons of a whole model that end by themselves. modelstatus.IsTransient has the reasons of its parts.
+var passing = []string{
+	workloadv1alpha1.ReasonRollingUpdate, workloadv1alpha1.ReasonRolloutPaused, workloadv1alpha1.ReasonWaitingForGatewayController,
+	aiinfrav1alpha1.ReasonReplicasNotReady, aiinfrav1alpha1.ReasonDeploymentProgressing,
+}
+
+func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
+	ready := ptr.Deref(meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionReady), metav1.Condition{})
+	message, reason := strings.TrimPrefix(m.Summary, ready.Reason+": "), ready.Reason
+	if c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionRouteReady); c != nil && reason == workloadv1alpha1.ReasonRouteNotReady {
+		reason = c.Reason
+	}
+	isReady := m.State == modelstatus.Ready
+	switch {
+	case m.State == modelstatus.Deleting:
+		return Phase{Tone: Changing, Word: "Deleting"}
+	case reason == "":
+		return Phase{Tone: Changing, Word: "New", Message: message}
+	case !isReady && !modelstatus.IsTransient(modelstatus.State(reason)) && !slices.Contains(passing, reason):
+		return Phase{Tone: Failing, Word: HumanizeReason(reason), Message: message}
+	case isReady && meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionAsleep):
+		return Phase{Tone: Resting, Word: "Scaled to zero", Message: message, IsScaledToZero: true}
+	case isReady && m.Replicas == 0:
+		return Phase{Tone: Resting, Word: "Stopped", Message: message}
+	case meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionUpdateInProgress) && reason != workloadv1alpha1.ReasonWeightsPending:
+		return Phase{Tone: Changing, Word: "Updating", IsUpdating: true, Message: meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionUpdateInProgress).Message}
+	case isReady:
+		return Phase{Tone: Serving, Word: "Ready", Message: message}
+	default:
+		return Phase{Tone: Changing, Word: HumanizeReason(reason), Message: message, IsUpdating: reason == workloadv1alpha1.ReasonRollingUpdate}
+	}
+}
+
+// plainer has words for the reasons that do not speak for themselves.
+var plainer = map[string]string{
+	workloadv1alpha1.ReasonWeightsPending:              "Downloading",
+	workloadv1alpha1.ReasonGroupsCreating:              "Starting",
+	workloadv1alpha1.ReasonPodsNotReady:                "Not ready",
+	workloadv1alpha1.ReasonPodTerminating:              "Replacing",
+	workloadv1alpha1.ReasonGangPending:                 "Not scheduled",
+	workloadv1alpha1.ReasonUnschedulable:               "Not scheduled",
+	workloadv1alpha1.ReasonRollingUpdate:               "Updating",
+	workloadv1alpha1.ReasonWaitingForGatewayController: "Routing",
+	aiinfrav1alpha1.ReasonReplicasNotReady:             "Not ready",
+	aiinfrav1alpha1.ReasonDeploymentProgressing:        "Updating",
+}
+
+// wordStart finds the capital that begins a word, also after an abbreviation.
+var wordStart = regexp.MustCompile(`\B[A-Z][a-z]`)
+
+// HumanizeReason returns a reason as people write, such as "Image pull failed" for ImagePullFailed.
+func HumanizeReason(reason string) string {
+	return cmp.Or(plainer[reason], wordStart.ReplaceAllStringFunc(reason, func(start string) string { return " " + strings.ToLower(start) }))
+}

@@ -1,0 +1,160 @@
+// Package footprint says what a change of a model asks of the nodes, so that package capacity can tell whether they have room.
+package footprint
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Demand is what a change asks of the nodes at one moment: room for new Pods, after some Pods have gone.
+type Demand struct {
+	Pods []*corev1.Pod
+	Gone []client.ObjectKey
+}
+
+// Demands are what a change asks of the nodes at its end, and in the first step of a rollout, while old Pods still run.
+type Demands struct {
+	AtEnd, AtFirst Demand
+	// WithoutSurge returns AtFirst as it would be with maxSurge 0 and maxUnavailable 1. It can take a second forecast.
+	WithoutSurge func() Demand
+}
+
+// Plus returns both demands together.
+func (d Demand) Plus(other Demand) Demand {
+	return Demand{slices.Concat(d.Pods, other.Pods), slices.Concat(d.Gone, other.Gone)}
+}
+
+// Explain says whether the Pods have room. If the nodes are not known, it only says what quotas and queues lack.
+func (d Demand) Explain(v capacity.View) capacity.Account {
+	gone := sets.New(d.Gone...)
+	v = v.Without(func(pod *corev1.Pod) bool { return gone.Has(client.ObjectKeyFromObject(pod)) })
+	if !KnowsNodes(v) {
+		return v.ExplainLimits(d.Pods)
+	}
+	return v.Explain(d.Pods)
+}
+
+// NewPod returns a Pod that is yet to be created.
+func NewPod(namespace string, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
+	spec.NodeName = ""
+	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Labels: labels}, Spec: spec}
+}
+
+// NewPodOf is NewPod with the scheduler and the queue of a ModelServing.
+func NewPodOf(ms *workloadv1alpha1.ModelServing, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
+	pod := NewPod(ms.Namespace, capacity.WithKueueLabels(labels, ms), spec)
+	pod.Spec.SchedulerName = cmp.Or(ms.Spec.SchedulerName, spec.SchedulerName)
+	pod.Annotations = map[string]string{names.AnnotationQueue: ms.Annotations[names.AnnotationQueue]}
+	return pod
+}
+
+// mostPods is more than any cluster has room for. It bounds the memory for a mistyped number of replicas.
+const mostPods = 100_000
+
+// CountPods returns for how many Pods a ModelServing needs room.
+func CountPods(ms *workloadv1alpha1.ModelServing) int {
+	return int(min(modelinfo.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)), mostPods))
+}
+
+// OfModelServing returns what a change asks of the nodes. f is the forecast for its input.
+func OfModelServing(in forecast.Input, f *forecast.Forecast) Demands {
+	d := ofForecast(f)
+	d.WithoutSurge = func() Demand {
+		in.Snapshot.ModelServing = in.Snapshot.ModelServing.DeepCopy()
+		removeSurge(&in.Snapshot.ModelServing.Spec)
+		other, err := forecast.Run(in)
+		if err != nil {
+			return Demand{} // Such a rollout would never end, so it is not advised.
+		}
+		after := ofForecast(&other)
+		if len(after.AtFirst.Pods) == 0 {
+			return after.AtEnd
+		}
+		return after.AtFirst
+	}
+	return d
+}
+
+// removeSurge sets maxSurge to 0 and maxUnavailable to 1 wherever a spec has a maxSurge.
+func removeSurge(spec *workloadv1alpha1.ModelServingSpec) {
+	zero, one := intstr.FromInt32(0), intstr.FromInt32(1)
+	if s := spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil && s.RollingUpdateConfiguration.MaxSurge != nil {
+		s.RollingUpdateConfiguration.MaxSurge, s.RollingUpdateConfiguration.MaxUnavailable = &zero, &one
+	}
+	for i := range spec.Template.Roles {
+		if role := &spec.Template.Roles[i]; role.MaxSurge != nil {
+			role.MaxSurge, role.MaxUnavailable = &zero, &one
+		}
+	}
+}
+
+func ofForecast(f *forecast.Forecast) (d Demands) {
+	ms := f.End.ModelServing
+	key := func(name string) client.ObjectKey { return client.ObjectKey{Namespace: ms.Namespace, Name: name} }
+	// The Pods of a surge no longer exist at the end, but new Pods of the same kind do.
+	kindOf := func(name string) string {
+		_, role, _, index, _ := names.ParsePod(ms.Name, name)
+		return fmt.Sprint(role, index > 0)
+	}
+	byKind := map[string]*corev1.Pod{}
+	isNew := sets.New(slices.Concat(f.Created, f.Recreated)...)
+	for _, simulated := range f.End.Pods {
+		if isNew.Has(simulated.Name) {
+			pod := NewPodOf(ms, simulated.Labels, simulated.Spec)
+			d.AtEnd.Pods, byKind[kindOf(simulated.Name)] = append(d.AtEnd.Pods, pod), pod
+		}
+	}
+	if len(d.AtEnd.Pods) > 0 {
+		d.AtEnd.Pods = append(d.AtEnd.Pods, Waiting(f.End.Pods, isNew)...)
+	}
+	for _, name := range slices.Concat(f.Deleted, f.Recreated) {
+		d.AtEnd.Gone = append(d.AtEnd.Gone, key(name))
+	}
+	for _, step := range f.Steps {
+		for _, w := range step.Writes {
+			switch pod := byKind[kindOf(w.Name)]; {
+			case w.Kind != "Pod":
+			case w.Verb == action.Create && pod != nil:
+				d.AtFirst.Pods = append(d.AtFirst.Pods, pod)
+			case w.Verb == action.Delete:
+				d.AtFirst.Gone = append(d.AtFirst.Gone, key(w.Name))
+			}
+		}
+		if len(d.AtFirst.Pods) > 0 {
+			break
+		}
+	}
+	createsBeforeItDeletes := len(d.AtFirst.Gone) < len(d.AtEnd.Gone)
+	if !createsBeforeItDeletes {
+		d.AtFirst = Demand{}
+	}
+	return d
+}
+
+// Waiting returns the Pods that exist already and have no node. Room for the new Pods alone would go to them.
+func Waiting(pods []*corev1.Pod, isNew sets.Set[string]) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
+		return pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil || isNew.Has(pod.Name)
+	})
+}
+
+// KnowsNodes is false if the user may not list nodes, or if there are nodes and no kubelet has said what its node offers.
+func KnowsNodes(v capacity.View) bool {
+	isReported := func(node capacity.Node) bool { return len(node.Allocatable) > 0 }
+	return v.Cluster != nil && (len(v.Cluster.Nodes) == 0 || slices.ContainsFunc(v.Cluster.Nodes, isReported))
+}

@@ -1,0 +1,96 @@
+package metricformat
+
+import (
+	"fmt"
+	"math/big"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/adminclient"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// UsageNotes says what the answer to a query lacks.
+func UsageNotes(q spending.Query, gateways []adminclient.GatewayUsage) (notes []string) {
+	isEmpty := !slices.ContainsFunc(gateways, func(g adminclient.GatewayUsage) bool { return len(g.Rows) > 0 })
+	if isEmpty {
+		notes = append(notes, fmt.Sprintf("No usage from %s to %s. Usage is tracked only for a TokenPolicy that has prices, a budget, or usage: "+
+			"{}, and is kept for %d days.",
+			q.From, q.To, spending.RetentionDays))
+	}
+	if q.ByUser && !isEmpty {
+		notes = append(notes, userNotes(gateways)...)
+	}
+	for _, g := range gateways {
+		if !g.Stored && !g.Since.IsZero() && (isEmpty || len(g.Rows) > 0) {
+			notes = append(notes, fmt.Sprintf("Gateway %s does not use Valkey, so this is only the usage that its proxy Pods have counted since they "+
+				"started (the earliest at %s). To persist usage, set the Helm value gateway.store.enabled=true.",
+				g.Gateway, g.Since.UTC().Format("2006-01-02 15:04 MST")))
+		}
+		notes = append(notes, unpricedNotes(g)...)
+		for _, problem := range g.Problems {
+			notes = append(notes, fmt.Sprintf("Warning: Gateway %s: %s", g.Gateway, QuoteUnprintable(problem)))
+		}
+	}
+	return notes
+}
+
+// Budget is the state of a budget in words.
+type Budget struct {
+	// Amounts, Period and State are texts such as "12.50 of 500", "this month" and "2%".
+	Amounts, Period, State string
+}
+
+// OfBudget describes a budget.
+func OfBudget(b spending.Budget) Budget {
+	var amounts []string
+	if b.IsInMoney() {
+		amounts = append(amounts, Rounded(b.Spent.Cost, DecimalsFor(b.Spent.Cost))+" of "+b.Cost.String())
+	}
+	if b.Tokens > 0 {
+		amounts = append(amounts, fmt.Sprintf("%d of %d tokens", b.Spent.Tokens(), b.Tokens))
+	}
+	shown := Budget{strings.Join(amounts, " and "), "this month", fmt.Sprintf("%d%%", int64(100*b.Ratio(b.Spent)+1e-9))} // 0.29 * 100 is below 29.
+	if b.Per == spending.Day {
+		shown.Period = "today"
+	}
+	if isSpent := b.CostIsSpent(b.Spent) || b.TokensAreSpent(b.Spent); isSpent && b.Rejects() {
+		shown.State = "spent"
+	}
+	if b.Policy != b.FoundBy {
+		shown.Period += " under " + QuoteUnprintable(b.Policy)
+	}
+	return shown
+}
+
+// DecimalsFor returns 2, or 6 for an amount below 1, so that the first few requests do not seem to be free.
+func DecimalsFor(m spending.Money) int {
+	if m.Units == 0 && !m.IsZero() {
+		return 6
+	}
+	return 2
+}
+
+// Rounded returns an amount with a number of decimals.
+func Rounded(m spending.Money, decimals int) string {
+	exact, _ := new(big.Rat).SetString(m.String()) // It is a decimal number.
+	return exact.FloatString(decimals)
+}
+
+// OrNone names the client of a policy that asks for no key or token, and the user of requests that have none.
+func OrNone(name string) string {
+	if name == "" {
+		return "(none)"
+	}
+	return name
+}
+
+// QuoteUnprintable quotes a name that is not printable. An issuer of tokens chooses names, and two names must not look alike on a bill.
+func QuoteUnprintable(name string) string {
+	if words.Printable(name) != name {
+		return strconv.Quote(name)
+	}
+	return name
+}

@@ -1,0 +1,37 @@
+package namespacecheck
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
+)
+
+// QueueWarnings returns admission's warnings about a model's Kueue queue. Only the manager knows whether it submits Pods to
+// Kueue, and it does not repeat its warnings for a model that stays unchanged. c must be a client for config.
+func QueueWarnings(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
+	return QueueWarningsOf(config, c, func(dryRun client.Client) error { return tryModel(ctx, dryRun, Change{Model: ms.DeepCopy()}) })
+}
+
+// QueueWarningsOf runs a write as a dry run, and returns admission's warnings about Kueue.
+func QueueWarningsOf(config *rest.Config, c client.Client, write func(dryRun client.Client) error) (texts []string, _ error) {
+	var heard warnings
+	c, err := newDryRunClient(config, c, &heard)
+	if err != nil {
+		return nil, err
+	}
+	if err := write(c); err != nil {
+		return nil, fmt.Errorf("check the model's queue in a dry run: %w", err)
+	}
+	for _, text := range heard {
+		if strings.Contains(text, "Kueue") || strings.Contains(text, kueue.Prefix) {
+			texts = append(texts, strings.TrimPrefix(text, "metadata.labels["+kueue.LabelQueue+"]: "))
+		}
+	}
+	return texts, nil
+}

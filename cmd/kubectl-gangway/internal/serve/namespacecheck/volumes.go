@@ -1,0 +1,29 @@
+package namespacecheck
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// dropsImageVolume reports whether the API server would leave the model's image volume out of its Pods, as Kubernetes does
+// up to 1.34. A PodTemplate shows that without a limit of time. For a user who may not create one, admission's warnings tell.
+func dropsImageVolume(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing, heard warnings) bool {
+	isImage := func(v corev1.Volume) bool { return v.Image != nil }
+	if !slices.ContainsFunc(podOf(ms).Volumes, isImage) {
+		return false
+	}
+	probe := &corev1.PodTemplate{
+		ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, GenerateName: "serve-"},
+		Template:   corev1.PodTemplateSpec{Spec: *podOf(ms).DeepCopy()},
+	}
+	if c.Create(ctx, probe, client.DryRunAll) != nil {
+		return heard.of("field-dropped") != ""
+	}
+	return !slices.ContainsFunc(probe.Template.Spec.Volumes, isImage)
+}

@@ -1,0 +1,34 @@
+package trafficstats
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+// Clients returns those that have used tokens, sorted. With a namespace, only its models and its policies count.
+func (s *Sum) Clients(namespace string) (clients []adminapi.Client) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	isInNamespace := func(name string) bool { return namespace == "" || strings.HasPrefix(name, namespace+"/") }
+	found := map[adminapi.Client]bool{}
+	for name, rate := range s.rates {
+		if name.metric != clientTokens || rate.sum == 0 || !isInNamespace(name.model) && !isInNamespace(name.policy) {
+			continue
+		}
+		of := func(kind string) float64 {
+			name.kind = kind
+			return s.rates[name].sum
+		}
+		found[adminapi.Client{
+			Name: name.client, Policy: name.policy, Model: name.model,
+			InputTokensPerSecond: of("input"), CachedTokensPerSecond: of("cached"), OutputTokensPerSecond: of("output"),
+		}] = true
+	}
+	return slices.SortedFunc(maps.Keys(found), func(a, b adminapi.Client) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Policy, b.Policy), cmp.Compare(a.Model, b.Model))
+	})
+}

@@ -1,0 +1,96 @@
+// Package aliaspolicycheck is the step of the translator that reports the models which share an alias, but not their guards. The step
+// changes only the status. The rules, which admission shares, are in package aliaspolicies.
+package aliaspolicycheck
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicies"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+)
+
+// alias is a name that models can share.
+type alias struct {
+	place aliaspolicies.AliasScope
+	name  string
+}
+
+// step has the models of each alias, and the TokenPolicies that name each object or one of its sections.
+type step struct {
+	models   *memo.Table[alias, []*aliaspolicies.Model]
+	policies *memo.Table[policies.Level, []metav1.Object]
+}
+
+// New adds the step. It returns the problem of the condition GuardsDiffer for each route that has the condition.
+func New(c *objectindex.Cluster, attachments *attachment.Attachments) *memo.Table[objectindex.Ref, *report.Problem] {
+	models := memo.Each(attachments.Routes, func(name objectindex.Ref, a *attachment.Attachment) *aliaspolicies.Model {
+		if !a.Route.IsOfModel || !a.Route.Choice.HasWeight || len(a.Bindings) == 0 {
+			return nil
+		}
+		return aliaspolicies.Read(c.Routes.Get(name).(*gatewayv1.HTTPRoute))
+	})
+	var s step
+	s.models = memo.Group(models, aliaspolicies.CompareAge, func(_ objectindex.Ref, m *aliaspolicies.Model, put func(alias, *aliaspolicies.Model)) {
+		for _, name := range m.Aliases {
+			put(alias{m.Scope, name}, m)
+		}
+	})
+	s.policies = memo.Group(c.Policies, policies.CompareAge, func(name objectindex.Ref, p metav1.Object, put func(policies.Level, metav1.Object)) {
+		if name.Kind == gangwayv1alpha1.TokenPolicyKind {
+			for _, t := range policies.TargetsOf(p) {
+				put(t.In(name.Namespace).Whole(), p)
+			}
+		}
+	})
+	return memo.Each(models, s.problemOf)
+}
+
+func (s step) problemOf(_ objectindex.Ref, m *aliaspolicies.Model) *report.Problem {
+	var problems []report.Problem
+	for _, other := range s.peersOf(m) {
+		for _, d := range aliaspolicies.Compare(m, other, s.policiesOn(m.Gateway(), m.Route, other.Route)) {
+			problems = append(problems, report.New(conditions.ReasonSharedAlias, d.Message))
+		}
+	}
+	if len(problems) == 0 {
+		return nil
+	}
+	return new(report.Join(problems))
+}
+
+// peersOf returns each model once that shares any alias with a model.
+func (s step) peersOf(m *aliaspolicies.Model) (peers []*aliaspolicies.Model) {
+	isSeen := map[policies.Level]bool{m.Route: true}
+	for _, name := range m.Aliases {
+		for _, other := range s.models.Get(alias{m.Scope, name}) {
+			if !isSeen[other.Route] {
+				isSeen[other.Route] = true
+				peers = append(peers, other)
+			}
+		}
+	}
+	return peers
+}
+
+// policiesOn returns each policy once that names any of some objects, the oldest first.
+func (s step) policiesOn(objects ...policies.Level) (all []gangwayv1alpha1.TokenPolicy) {
+	var named []metav1.Object
+	for _, object := range objects {
+		named = append(named, s.policies.Get(object)...)
+	}
+	slices.SortFunc(named, policies.CompareAge)
+	named = slices.CompactFunc(named, func(a, b metav1.Object) bool { return objectindex.NameOf(a) == objectindex.NameOf(b) })
+	for _, p := range named {
+		all = append(all, *p.(*gangwayv1alpha1.TokenPolicy))
+	}
+	return all
+}

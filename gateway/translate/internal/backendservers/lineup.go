@@ -1,0 +1,57 @@
+package backendservers
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+)
+
+// A Service has one port and a spec has one list of names, but the Pods of a rollout differ in both. This file makes a backend
+// follow its Pods.
+
+// lineup reads no EndpointSlice, so a change of one does not read the Pods again.
+func lineup(c *objectindex.Cluster, of backends.ModelPort) modelbackends.ServedRevisions {
+	name := of.Model.NamespacedName
+	if of.Model.Kind == objectindex.ModelServing {
+		if ms := c.ModelServings.Get(name); ms != nil {
+			return modelbackends.ServedRevisionsOfModelServing(ms, c.Revisions.Get(name), c.PodsOfModel(of.Model), modelbackends.Port{Number: of.Port, IsOfRoute: of.IsOfRoute})
+		}
+	} else if v := c.VLLMServices.Get(name); v != nil {
+		return modelbackends.ServedRevisionsOfVLLMService(v, c.PodsOfModel(of.Model), of.Port)
+	}
+	return modelbackends.ServedRevisions{}
+}
+
+// atOwnPorts gives each endpoint the port of its Pod. One whose Pod is not known stays as it is.
+func atOwnPorts(found []ir.Endpoint, pods []*corev1.Pod, ports map[string]int32) []ir.Endpoint {
+	byAddress := map[string][]*corev1.Pod{}
+	for _, pod := range modelbackends.Newest(pods) {
+		if ports[pod.Name] == 0 || modelbackends.ServingValue(pod) == prefilldecode.Serving {
+			continue
+		}
+		for _, ip := range pod.Status.PodIPs {
+			byAddress[ip.IP] = append(byAddress[ip.IP], pod)
+		}
+	}
+	all := endpoints{}
+	for _, e := range found {
+		candidates := byAddress[e.Address]
+		if len(candidates) == 0 {
+			all.add(e.Address, e.Port, e.Draining)
+		}
+		// With the network of the host, an address can be that of several Pods, not all of which get requests.
+		for _, pod := range candidates {
+			comesBefore := func(other *corev1.Pod) bool { return modelbackends.Precedence(other) < modelbackends.Precedence(pod) }
+			if !slices.ContainsFunc(candidates, comesBefore) {
+				all.add(e.Address, ports[pod.Name], e.Draining)
+			}
+		}
+	}
+	return all.list()
+}

@@ -1,0 +1,97 @@
+package backendservers
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// prefillDecode returns the servers of both roles. They are those that the manager has labeled: it drains a Pod from the
+// moment at which it takes the label, and leaves no gap between a Pod and its successor.
+func prefillDecode(c *objectindex.Cluster, model objectindex.Ref, r ranks) *balancing.PrefillDecode {
+	ms := c.ModelServings.Get(model.NamespacedName)
+	if ms == nil {
+		return nil
+	}
+	settings, port := prefilldecode.Of(ms), route.ForModelServing(ms).Backend.Port
+	origins, isSGLang := modelbackends.NewPodRevisions(ms, c.Revisions.Get(model.NamespacedName)), settings.Protocol == workloadv1alpha1.ProtocolSGLang
+	result := &balancing.PrefillDecode{Protocol: string(settings.Protocol), MinPromptBytes: int(settings.MinPromptBytes)}
+	add := func(group string, partners modelbackends.Partners) {
+		revisions := origins.Pairs(partners.Prefill, partners.Decode)
+		for i, pod := range slices.Concat(partners.Prefill, partners.Decode) {
+			server := balancing.Server{
+				Address: addressOf(pod, origins.Port(pod, port)),
+				Role:    balancing.Decode, Group: group, Revision: revisions[pod], Draining: isLastResort(pod),
+			}
+			if i < len(partners.Prefill) {
+				server.Role = balancing.Prefill
+				if isSGLang {
+					server.BootstrapPort, _ = engine.BootstrapPort(origins.Template(pod))
+				}
+			}
+			result.Servers = append(result.Servers, r.servers(server, func(p furtherPort) bool { return p.isReady })...)
+		}
+	}
+	// A prefill server without a partner is left out: the first server of a model ends the wait of held requests, so it must be
+	// able to answer them.
+	for group, pods := range rolesByGroup(c.PodsOfModel(model), isSGLang) {
+		for i, partners := range origins.Partners(pods.prefill, pods.decode) {
+			if i == 0 {
+				add(group, partners)
+			} else {
+				add(group+"/"+strconv.Itoa(i), partners)
+			}
+		}
+	}
+	result.Servers = onePerAddress(result.Servers)
+	return result
+}
+
+// isLastResort reports whether a Pod is terminating or on standby. Such a Pod might still work, but can stop at any moment.
+func isLastResort(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp != nil || modelbackends.IsStandby(pod)
+}
+
+type rolePods struct{ prefill, decode []*corev1.Pod }
+
+// rolesByGroup returns the Pods that get requests. A prefill server that terminates is a last resort only where decode cannot
+// serve alone: if it exits before a hand-over is read, vLLM's decode engine can crash.
+func rolesByGroup(pods []*corev1.Pod, needsPrefill bool) map[string]rolePods {
+	groups := map[string]rolePods{}
+	for _, pod := range modelbackends.Newest(pods) {
+		if podAddress(pod) == "" || !podReady(pod) {
+			continue
+		}
+		name := pod.Labels[names.LabelGroup]
+		group := groups[name]
+		switch serving := modelbackends.ServingValue(pod); {
+		case serving == names.EntryValue:
+			group.decode = append(group.decode, pod)
+		case serving == prefilldecode.Serving && (!isLastResort(pod) || needsPrefill):
+			group.prefill = append(group.prefill, pod)
+		}
+		groups[name] = group
+	}
+	return groups
+}
+
+// onePerAddress sorts servers. With the network of the host, a Pod that terminates can have the address of its successor.
+func onePerAddress(all []balancing.Server) []balancing.Server {
+	drains := func(s balancing.Server) string { return strconv.FormatBool(s.Draining) }
+	slices.SortFunc(all, func(a, b balancing.Server) int {
+		return cmp.Or(cmp.Compare(a.Address, b.Address), cmp.Compare(drains(a), drains(b)),
+			cmp.Compare(a.Group, b.Group), cmp.Compare(a.Role, b.Role), cmp.Compare(a.Revision, b.Revision))
+	})
+	return slices.CompactFunc(all, func(a, b balancing.Server) bool { return a.Address == b.Address })
+}

@@ -1,0 +1,148 @@
+// Package objectindex is the first step of the translator: it puts the objects of a cluster into tables, in which the other steps
+// look them up.
+package objectindex
+
+import (
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	inferencev1 "sigs.k8s.io/gateway-api-inference-extension/api/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+)
+
+// Cluster has the objects. A Table gives nil for one that does not exist.
+type Cluster struct {
+	// Graph also gets the Tables of the later steps.
+	Graph *memo.Graph
+
+	GatewayClasses *memo.Table[types.NamespacedName, *gatewayv1.GatewayClass]
+	Gateways       *memo.Table[types.NamespacedName, *gatewayv1.Gateway]
+	ListenerSets   *memo.Table[types.NamespacedName, *gatewayv1.ListenerSet]
+	Services       *memo.Table[types.NamespacedName, *corev1.Service]
+	ServiceImports *memo.Table[types.NamespacedName, *mcsv1alpha1.ServiceImport]
+	InferencePools *memo.Table[types.NamespacedName, *inferencev1.InferencePool]
+	ModelServings  *memo.Table[types.NamespacedName, *workloadv1alpha1.ModelServing]
+	VLLMServices   *memo.Table[types.NamespacedName, *aiinfrav1alpha1.VLLMService]
+	Secrets        *memo.Table[types.NamespacedName, *corev1.Secret]
+	ConfigMaps     *memo.Table[types.NamespacedName, *corev1.ConfigMap]
+	// Routes and Policies have all kinds.
+	Routes, Policies *memo.Table[Ref, metav1.Object]
+	// EndpointSlices are those of each Service or ServiceImport, and Revisions those of each ModelServing, sorted by name.
+	EndpointSlices *memo.Table[Ref, []*discoveryv1.EndpointSlice]
+	Revisions      *memo.Table[types.NamespacedName, []*appsv1.ControllerRevision]
+	// Plugins have the module of each WasmPlugin.
+	Plugins *memo.Table[types.NamespacedName, *policies.Plugin]
+	// KeySets have the keys of each issuer, by their ID.
+	KeySets *memo.Table[string, policies.KeySet]
+	// FrontendValidations have the listeners of each Gateway that have tls.frontendValidation.
+	FrontendValidations *memo.Table[types.NamespacedName, []gatewayv1.SectionName]
+	// NodeHealth are by the name of the node.
+	NodeHealth *memo.Table[string, modelbackends.NodeHealth]
+
+	namespaces *memo.Table[types.NamespacedName, *corev1.Namespace]
+	// grants have the namespace of the objects that may be referred to.
+	grants     *memo.Table[string, []*gatewayv1.ReferenceGrant]
+	pods       *memo.Table[podLabel, []*corev1.Pod]
+	parameters *memo.Table[parameter, string]
+	autoscaled *memo.Table[string, bool]
+	httpProxy  *memo.Table[struct{}, egress.Proxy]
+	cacheKey   *memo.Table[struct{}, string]
+
+	// loaders each take one field of Objects to its Table.
+	loaders []func(*Objects)
+}
+
+type parameter struct {
+	gateway types.NamespacedName
+	key     string
+}
+
+// New returns a Cluster without objects.
+func New() *Cluster {
+	c := &Cluster{Graph: &memo.Graph{}}
+	c.GatewayClasses = byName(c, func(o *Objects) []*gatewayv1.GatewayClass { return o.GatewayClasses })
+	c.Gateways = byName(c, func(o *Objects) []*gatewayv1.Gateway { return o.Gateways })
+	c.ListenerSets = byName(c, func(o *Objects) []*gatewayv1.ListenerSet { return o.ListenerSets })
+	c.Services = byName(c, func(o *Objects) []*corev1.Service { return o.Services })
+	c.ServiceImports = byName(c, func(o *Objects) []*mcsv1alpha1.ServiceImport { return o.ServiceImports })
+	c.InferencePools = byName(c, func(o *Objects) []*inferencev1.InferencePool { return o.InferencePools })
+	c.ModelServings = byName(c, func(o *Objects) []*workloadv1alpha1.ModelServing { return o.ModelServings })
+	c.VLLMServices = byName(c, func(o *Objects) []*aiinfrav1alpha1.VLLMService { return o.VLLMServices })
+	c.Secrets = byName(c, func(o *Objects) []*corev1.Secret { return o.Secrets })
+	c.ConfigMaps = byName(c, func(o *Objects) []*corev1.ConfigMap { return o.ConfigMaps })
+	c.namespaces = byName(c, func(o *Objects) []*corev1.Namespace { return o.Namespaces })
+
+	c.Routes, c.Policies = memo.Input[Ref, metav1.Object](c.Graph), memo.Input[Ref, metav1.Object](c.Graph)
+	addKind(c, c.Routes, HTTPRoute, func(o *Objects) []*gatewayv1.HTTPRoute { return o.HTTPRoutes })
+	addKind(c, c.Routes, GRPCRoute, func(o *Objects) []*gatewayv1.GRPCRoute { return o.GRPCRoutes })
+	addKind(c, c.Routes, TLSRoute, func(o *Objects) []*gatewayv1.TLSRoute { return o.TLSRoutes })
+	addKind(c, c.Routes, TCPRoute, func(o *Objects) []*gatewayv1.TCPRoute { return o.TCPRoutes })
+	addKind(c, c.Routes, UDPRoute, func(o *Objects) []*gatewayv1.UDPRoute { return o.UDPRoutes })
+	addKind(c, c.Policies, policies.BackendTLSPolicy, func(o *Objects) []*gatewayv1.BackendTLSPolicy { return o.BackendTLSPolicies })
+	addList(c, c.Policies, policyEntry, func(o *Objects) []metav1.Object { return o.Policies })
+
+	c.EndpointSlices = grouped(c, servicesOf, func(o *Objects) []*discoveryv1.EndpointSlice { return o.EndpointSlices })
+	c.Revisions = grouped(c, modelServingOf, func(o *Objects) []*appsv1.ControllerRevision { return o.Revisions })
+	c.grants = grouped(c, namespaceOf, func(o *Objects) []*gatewayv1.ReferenceGrant { return o.ReferenceGrants })
+	c.pods = grouped(c, labelsOf, func(o *Objects) []*corev1.Pod { return o.Pods })
+
+	c.Plugins = fromMap(c, func(o *Objects) map[types.NamespacedName]*policies.Plugin { return o.Plugins })
+	c.KeySets = fromMap(c, func(o *Objects) map[string]policies.KeySet { return o.KeySets })
+	c.FrontendValidations = fromMap(c, frontendValidationsOf)
+	c.NodeHealth = fromMap(c, nodeTroublesOf)
+	c.parameters = fromMap(c, parametersOf)
+	c.autoscaled = fromMap(c, autoscaledOf)
+	c.httpProxy = fromMap(c, func(o *Objects) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })
+	c.cacheKey = fromMap(c, func(o *Objects) map[struct{}]string { return map[struct{}]string{{}: string(o.CacheKey)} })
+	return c
+}
+
+// Update replaces the objects, and brings the results of all steps up to date.
+func (c *Cluster) Update(o *Objects) {
+	for _, load := range c.loaders {
+		load(o)
+	}
+	c.Graph.Refresh()
+}
+
+// NamespaceLabels returns nil if there is no such namespace.
+func (c *Cluster) NamespaceLabels(name string) map[string]string {
+	if namespace := c.namespaces.Get(types.NamespacedName{Name: name}); namespace != nil {
+		return namespace.Labels
+	}
+	return nil
+}
+
+// Parameter returns a parameter of a Gateway, which may be empty or not valid.
+func (c *Cluster) Parameter(gateway types.NamespacedName, key string) string {
+	return c.parameters.Get(parameter{gateway, key})
+}
+
+// HTTPProxy returns what the data planes of a Gateway get of it.
+func (c *Cluster) HTTPProxy(gateway types.NamespacedName) egress.Proxy {
+	return c.httpProxy.Get(struct{}{}).For(gateway.Namespace)
+}
+
+// CacheKey returns the secret from which cache salts are derived, or "".
+func (c *Cluster) CacheKey() string { return c.cacheKey.Get(struct{}{}) }
+
+// RunsEnvoy reports whether the data planes of a Gateway run Envoy instead of gangway-proxy.
+func (c *Cluster) RunsEnvoy(gateway types.NamespacedName) bool {
+	return c.Parameter(gateway, "proxy") == "envoy"
+}
+
+// IsAutoscaled reports whether a model is the target of a ModelAutoscaler.
+func (c *Cluster) IsAutoscaled(model Ref) bool {
+	return c.autoscaled.Get(modelinfo.NewID(model.Kind, model.Namespace, model.Name).Key())
+}

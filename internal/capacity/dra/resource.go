@@ -1,0 +1,66 @@
+package dra
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
+)
+
+// gpuResource matches accelerators, their MIG slices, partitions and time slices. Other extended resources are network cards, or
+// the memory and cores of a shared GPU.
+var gpuResource = regexp.MustCompile(`/(v?gpu|gpu\.shared|vgpu-number|tpu|neuron|neuroncore|gaudi|mig-.*)$|^gpu\.intel\.com/(i915|xe)$|` +
+	`^amd\.com/\wpx_nps\d$|^huawei\.com/Ascend\w+$`)
+
+// IsGPUResource reports whether an extended resource counts GPUs, or the parts of GPUs that one Pod gets. That includes the resource
+// that Kubernetes derives from a DeviceClass's name.
+func IsGPUResource(name corev1.ResourceName) bool {
+	if class, isDRA := strings.CutPrefix(string(name), resourcev1.ResourceDeviceClassPrefix); isDRA {
+		return IsGPUClass(class)
+	}
+	return strings.Contains(string(name), "/") && gpuResource.MatchString(string(name))
+}
+
+// WholeGPUResources are the device plugin resources that count whole GPUs, so that an engine needs one unit for each rank.
+var WholeGPUResources = []corev1.ResourceName{"nvidia.com/gpu", "amd.com/gpu"}
+
+// IsWholeGPUClass reports whether a name identifies a vendor's DeviceClass for whole GPUs, as opposed to MIG devices or TPUs.
+func IsWholeGPUClass(name string) bool { return IsGPUClass(name) && strings.HasPrefix(name, "gpu.") }
+
+// DriverFor returns the name of the DRA driver that offers the same GPUs as a device plugin's resource, or "" for other resources.
+// Vendors derive both names from their domain, as in nvidia.com/gpu and gpu.nvidia.com.
+func DriverFor(name corev1.ResourceName) string {
+	domain, _, _ := strings.Cut(string(name), "/")
+	switch {
+	case strings.HasPrefix(string(name), resourcev1.ResourceDeviceClassPrefix) || !IsGPUResource(name):
+		return ""
+	case domain == "volcano.sh": // Volcano's device plugin divides NVIDIA's GPUs.
+		return Driver
+	case IsGPUClass(domain):
+		return domain
+	}
+	return "gpu." + domain
+}
+
+// PluginResource returns the resource under which a device plugin also offers the GPUs that a DRA driver manages on a node, or "".
+// Neither mechanism knows what the other has allocated, so two Pods can get the same GPU on such a node.
+func PluginResource(node *corev1.Node, driver string) (found corev1.ResourceName) {
+	for name, units := range node.Status.Allocatable {
+		if units.Sign() > 0 && DriverFor(name) == driver && (found == "" || name < found) {
+			found = name
+		}
+	}
+	return found
+}
+
+// Replaces reports whether a DRA driver manages the GPUs that a device plugin offers, or used to offer, as a resource of a node.
+func Replaces(c *Catalog, node string, name corev1.ResourceName) bool {
+	onNode := c.OnNode(node)
+	if len(onNode) == 0 {
+		return false
+	}
+	driver := DriverFor(name)
+	return slices.ContainsFunc(onNode, func(d *Device) bool { return d.Driver == driver && d.IsGPU() })
+}

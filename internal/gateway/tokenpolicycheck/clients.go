@@ -1,0 +1,67 @@
+package tokenpolicycheck
+
+import (
+	"fmt"
+	"slices"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+)
+
+// AddAuthenticator is the way out for a policy that names clients although no policy finds any.
+const AddAuthenticator = "add apiKeys or jwt to this policy, or to a policy above it"
+
+// NearestAuthenticators returns those that give their clients to a policy without apiKeys and jwt.
+func NearestAuthenticators(ways []AuthenticatorChain) (nearest []*Authenticator) {
+	for _, way := range ways {
+		if len(way) > 0 {
+			nearest = append(nearest, way[len(way)-1])
+		}
+	}
+	return nearest
+}
+
+// UnknownClients returns the names in clients and allowedClients that none of the finders has. With a misspelled name, a client
+// silently gets the terms of the rest, or is kept from its own model.
+func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Authenticator) (found []Mistake) {
+	if len(finders) == 0 && len(p.Spec.Clients) > 0 {
+		return []Mistake{{"spec.clients", fmt.Sprintf("no request can be attributed to %q, because no policy requires an API key or a token", p.Spec.Clients[0].Name), AddAuthenticator}}
+	}
+	isToReport := func(name string) bool {
+		return len(finders) > 0 && len(found) < most && !slices.ContainsFunc(finders, func(f *Authenticator) bool { return f.mayFind(name) })
+	}
+	for i, name := range p.Spec.AllowedClients {
+		if isToReport(name) {
+			problem, fix := finders[0].explain(p, name)
+			if len(finders[0].openIssuers) > 0 {
+				fix += ". Write a client admitted by allowUnlisted as ISSUER#VALUE"
+			}
+			found = append(found, Mistake{fmt.Sprintf("spec.allowedClients[%d]", i), problem, fix})
+		}
+	}
+	for i, client := range p.Spec.Clients {
+		if isToReport(client.Name) {
+			problem, fix := finders[0].explain(p, client.Name)
+			found = append(found, Mistake{fmt.Sprintf("spec.clients[%d].name", i), problem, fix})
+		}
+	}
+	return found
+}
+
+// explain says why a name in a policy is no client of the Authenticator. It never names a client that only a Secret has, and tells
+// another namespace neither the Secret nor the clients of the Authenticator.
+func (f *Authenticator) explain(p *gangwayv1alpha1.TokenPolicy, name string) (problem, fix string) {
+	lacks := fmt.Sprintf("TokenPolicy %s identifies the clients, and it has no client named %.253q", f.policy, name)
+	switch owner := f.ownerOfValue[name]; {
+	case f.policy.Namespace != p.Namespace:
+		return lacks, "correct the name, or ask the owner of that policy to add the client"
+	case owner != "":
+		return fmt.Sprintf("%.253q is a claim value, and its client has a different name", name), fmt.Sprintf("write %q", owner)
+	case !canBeListed(name):
+		return lacks, "use the name of a client that has a key or claimValues"
+	case f.secret != "":
+		return fmt.Sprintf("the Secret %s/%s has no entry %q", p.Namespace, f.secret, name), "add it there, or correct the name"
+	default:
+		return fmt.Sprintf("no token belongs to %q, because client names are not compared with claims", name),
+			fmt.Sprintf("give the client claimValues in TokenPolicy %s, or correct the name", f.policy.Name)
+	}
+}

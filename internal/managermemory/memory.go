@@ -1,0 +1,159 @@
+// Package managermemory estimates whether the manager has enough memory for the models.
+package managermemory
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+)
+
+// These include room for the garbage collector. BenchmarkCost of cmd/gangway measures the use.
+const (
+	base   = 64 << 20
+	perPod = 24 << 10
+	// perTemplateByte is for the decoded copies of a template in a plan and in the cache.
+	perTemplateByte = 6
+)
+
+// Limit is the memory of the manager in bytes; 0 for no limit.
+type Limit int64
+
+// Need returns the bytes that so many Pods of a spec take.
+func Need(spec *workloadv1alpha1.ModelServingSpec, pods int64) int64 { return pods * each(spec) }
+
+func each(spec *workloadv1alpha1.ModelServingSpec) int64 {
+	return perPod + perTemplateByte*largestTemplate(spec)
+}
+
+func (l Limit) room() int64 { return max(int64(l)-base, int64(l)/4) }
+
+// Check returns an error with the way out if so many Pods of a spec do not fit beside the bytes of the other models.
+func (l Limit) Check(spec *workloadv1alpha1.ModelServingSpec, pods, others int64) error {
+	fit, beside := max(l.room()-others, 0)/each(spec), ""
+	if l <= 0 || pods <= fit {
+		return nil
+	}
+	if others > 0 {
+		beside = " in addition to those of the other models"
+	}
+	return fmt.Errorf("the model would have %d Pods, but with %d MiB of memory Gangway's manager can handle only %d%s; "+
+		"use fewer Pods, or raise the manager's resources.limits.memory (and GOMEMLIMIT, if it is set) to %dMi or more",
+		pods, l>>20, fit, beside, (base+others+Need(spec, pods))>>20+1)
+}
+
+// CheckStored is like Check for a model of which some Pods may exist. One that runs at about its size passes. One that has
+// been started may use the room of the garbage collector, so that it gets back what a rollout, a failure or sleep has taken.
+// all lists the models, and is called only if they matter.
+func (l Limit) CheckStored(ms *workloadv1alpha1.ModelServing, pods, existing int64, all func() []workloadv1alpha1.ModelServing) error {
+	if l <= 0 || pods <= existing*3/2 {
+		return nil
+	}
+	models := all()
+	others := l.Others(ms, models) + l.beingCreated(ms, models)
+	if isStarted(ms) && l.Check(&ms.Spec, pods/2, others/2) == nil {
+		return nil
+	}
+	return l.Check(&ms.Spec, pods, others)
+}
+
+// Others returns the bytes that the Pods of the other models take. Replicas without Pods take none. Otherwise a team could
+// keep all others from growing by asking for more than its quota allows.
+func (l Limit) Others(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.ModelServing) (bytes int64) {
+	for i := range all {
+		if other := &all[i]; !isSame(other, ms) {
+			bytes += l.used(other)
+		}
+	}
+	return bytes
+}
+
+// beingCreated returns the bytes of the Pods that other models are getting at this moment, and that their status does not
+// count yet. Without them, models that are applied together would each find the memory free. Of two new models, the older
+// one goes first.
+func (l Limit) beingCreated(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.ModelServing) (bytes int64) {
+	for i := range all {
+		other := &all[i]
+		goesFirst := isStarted(other) || isOlder(other, ms)
+		if isSame(other, ms) || !goesFirst || !isCreatingPods(other) {
+			continue
+		}
+		pods := modelinfo.TotalPods(&other.Spec, ptr.Deref(other.Spec.Replicas, 1))
+		// A model that cannot fit even alone will be refused.
+		if wanted := Need(&other.Spec, min(pods, math.MaxInt32)); wanted <= l.room() {
+			bytes += max(wanted-l.used(other), 0)
+		}
+	}
+	return bytes
+}
+
+func (l Limit) used(ms *workloadv1alpha1.ModelServing) int64 {
+	return min(Need(&ms.Spec, min(existingPods(ms), math.MaxInt32)), l.room())
+}
+
+// existingPods estimates the Pods of a model from its status. It counts role replicas where the status has them, because
+// status.replicas includes a ServingGroup from its first Pod on.
+func existingPods(ms *workloadv1alpha1.ModelServing) int64 {
+	if len(ms.Status.Roles) == 0 {
+		return modelinfo.TotalPods(&ms.Spec, ms.Status.Replicas)
+	}
+	var pods int64
+	for _, observed := range ms.Status.Roles {
+		for i := range ms.Spec.Template.Roles {
+			if role := &ms.Spec.Template.Roles[i]; role.Name == observed.Name {
+				pods += int64(observed.Replicas) * (1 + int64(role.WorkerReplicas))
+			}
+		}
+	}
+	return max(pods, int64(ms.Status.Replicas))
+}
+
+func isSame(a, b *workloadv1alpha1.ModelServing) bool {
+	return a.Namespace == b.Namespace && a.Name == b.Name
+}
+
+func isOlder(a, b *workloadv1alpha1.ModelServing) bool {
+	return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.UID, b.UID)) < 0
+}
+
+func isStarted(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.CurrentRevision != "" }
+
+// isCreatingPods reports whether nothing is known to keep a model from getting its missing Pods. A quota, a policy or a
+// closed queue shows as another reason of Ready once the controller has seen the spec.
+func isCreatingPods(ms *workloadv1alpha1.ModelServing) bool {
+	if ms.DeletionTimestamp != nil || meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
+		return false
+	}
+	ready := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionReady)
+	isSpecNew := ready == nil || ms.Status.ObservedGeneration < ms.Generation
+	return isSpecNew || ready.Reason == workloadv1alpha1.ReasonGroupsCreating
+}
+
+func largestTemplate(spec *workloadv1alpha1.ModelServingSpec) int64 {
+	largest := 0
+	for i := range spec.Template.Roles {
+		role := &spec.Template.Roles[i]
+		largest = max(largest, templateSize(&role.EntryTemplate), templateSize(role.WorkerTemplate))
+	}
+	return int64(largest)
+}
+
+func templateSize(t *workloadv1alpha1.PodTemplateSpec) int {
+	if t == nil {
+		return 0
+	}
+	bytes := t.Spec.Size()
+	if t.Metadata != nil {
+		for _, m := range []map[string]string{t.Metadata.Labels, t.Metadata.Annotations} {
+			for key, value := range m {
+				bytes += len(key) + len(value)
+			}
+		}
+	}
+	return bytes
+}

@@ -1,0 +1,88 @@
+// Package scalingschedule finds the window of a ModelAutoscaler that holds at a time. The result depends only on the spec and the time,
+// so a control plane that has missed the start of a window acts when it returns.
+package scalingschedule
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+// horizonDays is how far ahead the next change is sought. A change of the clock can skip a weekly window once.
+const horizonDays = 15
+
+// At returns the state of the windows, which is empty for a spec without windows. It leaves out the windows that it cannot
+// read, and the error names the first of them.
+func At(spec *gangwayv1alpha1.ModelAutoscalerSpec, now time.Time) (status gangwayv1alpha1.ScheduleStatus, firstErr error) {
+	var all spans
+	windows := ptr.Deref(spec.Schedules, nil)
+	for i := range windows {
+		found, err := spansOf(&windows[i], now)
+		if err != nil {
+			firstErr = cmp.Or(firstErr, fmt.Errorf("schedule %q: %w", windows[i].Name, err))
+		}
+		all = append(all, found...)
+	}
+	if len(all) == 0 {
+		return status, firstErr
+	}
+	return all.status(now), firstErr
+}
+
+// spans are in the order of their windows in the spec.
+type spans []span
+
+// holding returns the first open window with the most replicas, or nil.
+func (all spans) holding(t time.Time) (best *gangwayv1alpha1.ScheduleWindow) {
+	for _, s := range all {
+		isOpen := !t.Before(s.from) && t.Before(s.to)
+		if isOpen && (best == nil || s.window.MinReplicas > best.MinReplicas) {
+			best = s.window
+		}
+	}
+	return best
+}
+
+// nextChange returns a time in the zone of the window that begins or ends then, or zero.
+func (all spans) nextChange(now time.Time) time.Time {
+	var edges []time.Time
+	for _, s := range all {
+		edges = append(edges, s.from, s.to)
+	}
+	slices.SortStableFunc(edges, time.Time.Compare)
+	current, horizon := all.holding(now), now.AddDate(0, 0, horizonDays)
+	for _, t := range edges {
+		if t.After(now) && t.Before(horizon) && all.holding(t) != current {
+			return t
+		}
+	}
+	return time.Time{}
+}
+
+func (all spans) status(now time.Time) gangwayv1alpha1.ScheduleStatus {
+	status := gangwayv1alpha1.ScheduleStatus{Message: "no schedule is active"}
+	if w := all.holding(now); w != nil {
+		status.Window, status.MinReplicas, status.Message = w.Name, w.MinReplicas, describe(w)
+	}
+	change := all.nextChange(now)
+	if change.IsZero() {
+		status.Message += " at all times"
+		return status
+	}
+	status.NextChange = change.Format(time.RFC3339)
+	status.Message += fmt.Sprintf(" until %s %s", change.Format("Mon 2006-01-02 15:04"), change.Location())
+	if next := all.holding(change); next != nil {
+		status.Message += "; then " + describe(next)
+	}
+	return status
+}
+
+func describe(w *gangwayv1alpha1.ScheduleWindow) string {
+	return fmt.Sprintf("schedule %q keeps at least %s", w.Name, words.Count(int(w.MinReplicas), "replica"))
+}

@@ -1,0 +1,75 @@
+package initcontainer
+
+import (
+	"cmp"
+	_ "embed" // For the script.
+	"path"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/internal/weights/download"
+)
+
+// An engine that is offline looks a repository up in the cache of Hugging Face's client, which maps its name to a commit. Models
+// and revisions that share a volume need different commits, so each Pod has its own cache, with links to the volume.
+//
+// Pods outlive an upgrade of Gangway, so nothing that this file gives them may change. A golden file pins it.
+
+//go:embed link.py
+var linkScript string
+
+// EnvHubCache is the variable with the folder in which an engine finds weights.additional.
+const EnvHubCache = "HF_HUB_CACHE"
+
+const (
+	hubCacheVolume = "gangway-hub"
+	hubCachePath   = "/gangway/hub"
+)
+
+// AdditionalFolder returns where link.py puts a commit of an additional repository. It is for the flags that take only a path.
+func AdditionalFolder(model, commit string) string {
+	return path.Join(hubCachePath, "models--"+strings.ReplaceAll(model, "/", "--"), "snapshots", commit)
+}
+
+// giveHubCache adds the cache, and the init container that fills it. That container comes last, because the download may have
+// to run after the user's init containers.
+func giveHubCache(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
+	linker := ContainerBefore(engine.Read(pod).Container(), LinksContainer)
+	if !engine.IsOfficialImage(linker.Image) {
+		useImageOfDownload(&linker, pod, files, engineImage)
+	}
+	cache := corev1.VolumeMount{Name: hubCacheVolume, MountPath: hubCachePath}
+	linker.Command = []string{"python3", "-c", linkScript, hubCachePath, linksArgument(files)}
+	linker.Env, linker.VolumeMounts = []corev1.EnvVar{NoGPUs}, []corev1.VolumeMount{cache}
+	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{linker})
+
+	weightsmount.AddVolume(pod, corev1.Volume{Name: hubCacheVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+	for i := range pod.Containers {
+		weightsmount.AddMounts(&pod.Containers[i], cache)
+		weightsmount.PrependEnv(&pod.Containers[i], corev1.EnvVar{Name: EnvHubCache, Value: hubCachePath})
+	}
+}
+
+func linksArgument(files weightsmount.Files) string {
+	var links []map[string]string
+	for i, pinned := range files.Request().Additional {
+		links = append(links, map[string]string{
+			"model":    pinned.Model,
+			"revision": cmp.Or(files.Spec.Additional[i].Revision, "main"),
+			"commit":   pinned.Revision,
+			"folder":   path.Join(weightsmount.ClaimPath, download.Path(pinned.Model, pinned.Revision, pinned.Include)),
+		})
+	}
+	return download.Argument(links)
+}
+
+// HasAdditional reports whether a Pod gets the commits in files.Additional. It is true for a spec without additional repositories.
+func HasAdditional(pod *corev1.PodSpec, files weightsmount.Files) bool {
+	return len(files.Spec.Additional) == 0 || slices.ContainsFunc(pod.InitContainers, func(c corev1.Container) bool {
+		return c.Name == LinksContainer && slices.Contains(c.Command, linksArgument(files))
+	})
+}

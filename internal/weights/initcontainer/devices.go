@@ -1,0 +1,100 @@
+package initcontainer
+
+import (
+	"cmp"
+	"regexp"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+)
+
+// A LimitRange gives its default, or else its maximum, to each container that does not state a limit. A Pod reserves the devices of
+// its largest init container for as long as it exists, so a maximum of 4 GPUs would make an engine with 1 GPU occupy 4. The API server
+// admits such a Pod, so only its response to a dry run shows the problem.
+
+// DeclineDevices keeps admission from giving devices to the containers that Gangway adds, or limits them to the namespace's
+// minimum. It reports whether it has changed the Pod.
+//
+// dryRun must store the API server's response in its argument. If the dry run is rejected, for example by a full quota, it does not show
+// which devices the containers would get. They then decline engineDevices.
+func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun func(*corev1.Pod) error) bool {
+	admitted, next := pod.DeepCopy(), pod.DeepCopy()
+	var given []corev1.ResourceName
+	err := dryRun(admitted)
+	switch {
+	case err == nil:
+		given = devicesOf(ownContainers(admitted))
+	case isRefusal(err):
+		given = engineDevices
+	}
+	zeros := map[corev1.ResourceName][]*corev1.Container{}
+	for _, c := range ownContainers(next) {
+		for _, name := range given {
+			if _, isStated := c.Resources.Limits[name]; !isStated {
+				c.Resources.Limits = with(c.Resources.Limits, name, resource.MustParse("0"))
+				zeros[name] = append(zeros[name], c)
+			}
+		}
+	}
+	for hasChanged := len(zeros) > 0; hasChanged; hasChanged = raiseToMinimum(zeros, err.Error()) {
+		err = dryRun(next.DeepCopy())
+		// The API server checks quotas last, so a Pod that only exceeds a quota has passed the LimitRanges.
+		if err == nil || capacity.IsQuotaRefusal(err.Error()) {
+			*pod = *next
+			return true
+		}
+	}
+	return false
+}
+
+func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) }
+
+// ownContainers returns Gangway's init containers, or the container of a download Job.
+func ownContainers(pod *corev1.Pod) (own []*corev1.Container) {
+	_, isJobPod := pod.Labels[weightsjob.Label]
+	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
+		for i := range containers {
+			if c := &containers[i]; IsAdded(*c) || isJobPod && c.Name == weightsjob.Container {
+				own = append(own, c)
+			}
+		}
+	}
+	return own
+}
+
+func devicesOf(containers []*corev1.Container) (names []corev1.ResourceName) {
+	for _, c := range containers {
+		for name, limit := range c.Resources.Limits {
+			if isDevice(name) && !limit.IsZero() {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
+}
+
+func isDevice(name corev1.ResourceName) bool {
+	return name != corev1.ResourceCPU && name != corev1.ResourceMemory && name != storage
+}
+
+// refusedZero matches the error with which a LimitRange rejects a limit of 0 because of a minimum or a ratio. It captures the resource
+// and the minimum.
+var refusedZero = regexp.MustCompile(`minimum (\S+) usage per \w+ is (\d+[a-zA-Z]*)|([\w./-]+) max limit to request ratio`)
+
+// raiseToMinimum raises the limits that a refusal names, and reports whether there were any.
+func raiseToMinimum(zeros map[corev1.ResourceName][]*corev1.Container, refusal string) (hasChanged bool) {
+	for _, match := range refusedZero.FindAllStringSubmatch(refusal, -1) {
+		name := corev1.ResourceName(match[1] + match[3])
+		minimum, err := resource.ParseQuantity(cmp.Or(match[2], "1"))
+		for _, c := range zeros[name] {
+			if err == nil && minimum.Cmp(c.Resources.Limits[name]) > 0 {
+				c.Resources.Limits[name], hasChanged = minimum, true
+			}
+		}
+	}
+	return hasChanged
+}

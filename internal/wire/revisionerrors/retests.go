@@ -1,0 +1,71 @@
+package revisionerrors
+
+import "time"
+
+// A new Pod gets only its share of the traffic, so the failures of a client with few requests can take minutes to add up to a
+// verdict. The rollout does not wait for that. If the new version has failed a client's request and has never served one of that
+// kind, the client's next requests of that kind are therefore sent to the new version as retests.
+
+const (
+	// maxRetests limits the cost of failures that never lead to a verdict. A verdict usually needs five to eight.
+	maxRetests = 2 * minContradictions
+	// retestInterval keeps a busy client from turning a brief glitch into many failures.
+	retestInterval = time.Second
+)
+
+type clientAndKind struct{ client, kind string }
+
+// retest is what one comparison has shown about one kind of request from one client. Its zero value means that the requests need
+// no more retests.
+type retest struct {
+	left int
+	next time.Time
+}
+
+// retests has an entry for each client and kind with a result that starts or rules out retests.
+type retests struct {
+	all map[clientAndKind]retest
+	// open is the number of entries that have retests left.
+	open int
+}
+
+func (r *retests) note(o *Observation, now time.Time) {
+	key := clientAndKind{o.Client, o.Kind}
+	_, isKnown := r.all[key]
+	switch hasFailedOnNew := o.New.Contradictions > 0; {
+	case !canTrack(r.all, key, hasFailedOnNew):
+	case hasFailedOnNew && !isKnown:
+		r.set(key, retest{left: maxRetests, next: now.Add(retestInterval)})
+	case !hasFailedOnNew && (o.New.Requests > 0 || o.failures() > 0):
+		// The new version can serve these requests, or the old version fails them too. Retests would only skew the comparison.
+		r.set(key, retest{})
+	}
+}
+
+func (r *retests) set(key clientAndKind, value retest) {
+	if r.all == nil {
+		r.all = map[clientAndKind]retest{}
+	}
+	r.open += min(1, value.left) - min(1, r.all[key].left)
+	r.all[key] = value
+}
+
+// HasRetests reports whether any request might need a retest. Callers use it to avoid classifying requests needlessly.
+func (t *Tally) HasRetests() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.retests.open > 0
+}
+
+// TakeRetest reports whether the request should go to a new server as a retest, and counts the retest if so.
+func (t *Tally) TakeRetest(r *Request, now time.Time) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	key := clientAndKind{r.Client, r.Kind}
+	state := t.retests.all[key]
+	if state.left == 0 || now.Before(state.next) {
+		return false
+	}
+	t.retests.set(key, retest{left: state.left - 1, next: now.Add(retestInterval)})
+	return true
+}

@@ -1,0 +1,68 @@
+package modelnames
+
+import (
+	"fmt"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// Split returns the names of status.nameSplit, or nil if it does not matter for any name which revision a replica has.
+func (l ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatus {
+	var split workloadv1alpha1.NameSplitStatus
+	for _, name := range routed {
+		knowsIt := func(m servedRevision) bool { return !l.anyMayLack(name, m) }
+		switch {
+		case !knowsIt(l.newest) && slices.ContainsFunc(l.earlier, knowsIt):
+			split.Earlier = append(split.Earlier, name)
+		case knowsIt(l.newest) && l.anyMayLack(name, l.earlier...):
+			// An earlier canary may know the name too, but its replicas are those that the update revision will get.
+			split.Update = append(split.Update, name)
+		}
+	}
+	if len(split.Earlier)+len(split.Update) == 0 {
+		return nil
+	}
+	return &split
+}
+
+// FindUnserved describes the first name that none of the wanted or none of the available replicas knows, or returns "".
+func (l ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
+	firstUnknown := func(replicas func(servedRevision) int) int {
+		members := slices.DeleteFunc(append([]servedRevision{l.newest}, l.earlier...), func(m servedRevision) bool { return replicas(m) == 0 })
+		return slices.IndexFunc(routed, func(name string) bool { return l.allLack(name, members...) })
+	}
+	if i := firstUnknown(func(m servedRevision) int { return m.wanted }); i >= 0 {
+		return l.whyUnwanted(routed[i], isPaused)
+	}
+	// A model can be Ready without some of its replicas, such as the surge of a paused rollout.
+	if i := firstUnknown(func(m servedRevision) int { return m.available }); i >= 0 {
+		return fmt.Sprintf("no available Pod serves the model name %q, so requests for it fail: check the Pods that are not ready", routed[i])
+	}
+	return ""
+}
+
+func (l ServedRevisions) whyUnwanted(name string, isPaused bool) string {
+	wayOut := "add replicas, or lower the partition"
+	if isPaused {
+		wayOut = "resume the rollout"
+	}
+	switch {
+	case !l.allLack(name, l.newest):
+		return fmt.Sprintf("no Pod serves the new model name %q, because all replicas are kept at an earlier revision: %s", name, wayOut)
+	case len(l.earlier) > 0 && !l.allLack(name, l.earlier...):
+		return fmt.Sprintf("no Pod serves the previous model name %q, so requests for it fail; no replica is at that revision: make the name an alias, or %s", name, wayOut)
+	default:
+		return l.FindRefused(name)
+	}
+}
+
+// FindRefused describes the first of some models that the engine of the spec refuses, with the way out, or returns "".
+func (l ServedRevisions) FindRefused(models ...string) string {
+	i := slices.IndexFunc(models, l.newest.Refuses)
+	if i < 0 {
+		return ""
+	}
+	return fmt.Sprintf("no Pod serves the name %q in gatewayRef.models, so requests for it fail; the engine serves the model as %q: "+
+		"list that name first in models and move %[1]q to gatewayRef.aliases, or add the name to --served-model-name or --lora-modules", models[i], l.newest.Base[0])
+}

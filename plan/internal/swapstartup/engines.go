@@ -1,0 +1,134 @@
+package swapstartup
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
+	"github.com/gangway-serving/gangway/plan/internal/terminated"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// deviceRefusal is the reason of a Pod to which the kubelet could not give its devices.
+const deviceRefusal = "UnexpectedAdmissionError"
+
+// EngineFailure is the last attempt to start a Pod's engine, if the Pod's replica never served during that attempt.
+type EngineFailure struct {
+	Pod          *state.Pod
+	Began, Ended time.Time
+	// Exit is the exit code with the last error line.
+	Exit string
+	// RunsAgain is true if the kubelet has begun the next start.
+	RunsAgain bool
+	// Attempts is how often the kubelet has failed to prepare the Pod's DRA devices. It is 0 for other failures.
+	Attempts int32
+}
+
+// EngineFailures returns the failed starts that the Pods of one replica show, the earliest first. A crash of an engine that has
+// served may be the fault of a request, and a failed download is no fault of the node, so neither is among them.
+func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
+	if unprepared := deviceFailures(pods); len(unprepared) > 0 {
+		return unprepared
+	}
+	for _, p := range pods {
+		if p.Status.Reason == deviceRefusal && !p.IsTerminating() {
+			created := p.CreationTimestamp.Time
+			return []EngineFailure{{Pod: p, Began: created, Ended: created, Exit: withDetails(deviceRefusal, p.Status.Message)}}
+		}
+		if run, hasEnded := lastRun(p); hasEnded {
+			failures = append(failures, run)
+		}
+	}
+	// An engine also gives up while it waits for a Pod that has no node, pulls its image or downloads.
+	if len(failures) == 0 || slices.ContainsFunc(pods, hasNeverRun) {
+		return nil
+	}
+	down := downSince(pods)
+	initialized := later(down, initializedSince(pods))
+	failures = slices.DeleteFunc(failures, func(f EngineFailure) bool {
+		mayHaveServed := down.IsZero() || f.Began.Before(down)
+		return mayHaveServed || !f.Ended.After(initialized)
+	})
+	slices.SortStableFunc(failures, func(a, b EngineFailure) int { return a.Ended.Compare(b.Ended) })
+	return failures
+}
+
+// deviceFailures returns a failure for each Pod whose DRA devices the kubelet cannot prepare. It returns none while a Pod has no
+// node, because a driver can wait for all Pods of a replica, as NVIDIA's driver does for a ComputeDomain.
+func deviceFailures(pods []*state.Pod) (failures []EngineFailure) {
+	for _, p := range pods {
+		if !podstate.HasNode(p.Pod) {
+			return nil
+		}
+		if f := podstate.DeviceFailureOf(p.Pod); f != nil && !p.IsTerminating() {
+			exit := withDetails(podstate.ReasonDevicesNotPrepared, strings.TrimPrefix(f.Message, "Failed to prepare dynamic resources: "))
+			failures = append(failures, EngineFailure{Pod: p, Began: f.Time, Ended: f.Time, Exit: exit, Attempts: f.Attempts})
+		}
+	}
+	return failures
+}
+
+func lastRun(p *state.Pod) (run EngineFailure, hasEnded bool) {
+	// The reason of a Pod, such as Evicted, says that its containers were stopped from outside.
+	wasStopped := p.IsTerminating() || p.Status.Reason != ""
+	hasExit := func(c corev1.ContainerStatus) bool { return exitlog.Last(&c) != nil }
+	if wasStopped || !slices.ContainsFunc(p.Status.ContainerStatuses, hasExit) {
+		return run, false
+	}
+	c := engineStatus(p)
+	exit := exitlog.Last(c)
+	if exit == nil || !terminated.CountsRestarts(p, c.Name) || p.IsPlannedRestart(c) {
+		return run, false
+	}
+	run = EngineFailure{Pod: p, Began: exit.StartedAt.Time, Ended: exit.FinishedAt.Time, Exit: exitlog.Describe(exit), RunsAgain: c.State.Running != nil}
+	if run.Began.Unix() <= 0 {
+		run.Began = run.Ended // The runtime could not start the container, for example because the GPU's driver does not answer.
+	}
+	return run, true
+}
+
+// engineStatus returns an empty status until the kubelet reports one.
+func engineStatus(p *state.Pod) *corev1.ContainerStatus {
+	name := engine.Read(&p.Spec).Container().Name
+	for i := range p.Status.ContainerStatuses {
+		if c := &p.Status.ContainerStatuses[i]; c.Name == name {
+			return c
+		}
+	}
+	return &corev1.ContainerStatus{}
+}
+
+func hasNeverRun(p *state.Pod) bool {
+	c := engineStatus(p)
+	return c.State.Running == nil && exitlog.Last(c) == nil
+}
+
+// downSince returns a time since which a replica has not served, or zero if it serves. One Pod does not tell, because a worker
+// without probes is Ready whenever it runs.
+func downSince(pods []*state.Pod) (earliest time.Time) {
+	for _, p := range pods {
+		since := p.CreationTimestamp.Time
+		if p.HasBeenReady() {
+			since = p.ReadySince()
+		}
+		if !state.IsReady(p.Pod) && (earliest.IsZero() || since.Before(earliest)) {
+			earliest = since
+		}
+	}
+	return earliest
+}
+
+// initializedSince returns when the last of some Pods completed its init containers.
+func initializedSince(pods []*state.Pod) (latest time.Time) {
+	for _, p := range pods {
+		c := cmp.Or(p.Condition(corev1.PodInitialized), &corev1.PodCondition{})
+		latest = later(latest, c.LastTransitionTime.Time)
+	}
+	return latest
+}

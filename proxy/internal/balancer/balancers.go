@@ -1,0 +1,92 @@
+package balancer
+
+import (
+	"math/rand/v2"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+)
+
+// Balancer is a type of load balancing. It outlives changes of the servers, and the mutex guards it.
+type Balancer interface {
+	// Choose returns one of the candidates, of which there is at least one. It must not keep the list. The key is 0 and the
+	// prompt nil if the request has none.
+	Choose(key uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate
+}
+
+// IsPrefixAware reports whether the type of load balancing is PrefixAware.
+func (p *Picker) IsPrefixAware() bool {
+	kind := p.config.Settings.Type
+	return kind == balancing.PrefixAware || kind == "" && p.config.IsModel
+}
+
+func (p *Picker) newBalancer() Balancer {
+	if p.IsPrefixAware() {
+		return &prefixAware{work: p.memory.load, caches: &p.memory.caches, peers: p.config.Peers}
+	}
+	switch p.config.Settings.Type {
+	case balancing.RoundRobin:
+		return roundRobin{}
+	case balancing.Random:
+		return randomChoice{p.random}
+	case balancing.ConsistentHash:
+		return consistentHash{}
+	default:
+		return leastRequest{}
+	}
+}
+
+// leastRequest chooses the lowest load for the weight. Equal servers take turns.
+type leastRequest struct{}
+
+func (leastRequest) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
+	best := &candidates[0]
+	for i := range candidates {
+		c := &candidates[i]
+		if own, least := c.Busy*best.weight, best.Busy*c.weight; own < least || own == least && c.turn < best.turn {
+			best = c
+		}
+	}
+	return best
+}
+
+type roundRobin struct{}
+
+func (roundRobin) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
+	best := &candidates[0]
+	for i := range candidates {
+		if candidates[i].turn < best.turn {
+			best = &candidates[i]
+		}
+	}
+	return best
+}
+
+type randomChoice struct{ *rand.Rand }
+
+func (b randomChoice) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
+	for {
+		if c := &candidates[b.IntN(len(candidates))]; b.Float64() < c.weight {
+			return c
+		}
+	}
+}
+
+type consistentHash struct{}
+
+func (consistentHash) Choose(key uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
+	if key == 0 {
+		return leastRequest{}.Choose(0, nil, candidates)
+	}
+	// The address comes first, so that a key has the same Pod in data planes that know no ranks.
+	best, highest := &candidates[0], uint64(0)
+	for i := range candidates {
+		c := &candidates[i]
+		score := affinity.Score(key, c.port.id)
+		if score > highest || score == highest && affinity.Score(key, c.ID) > affinity.Score(key, best.ID) {
+			best, highest = c, score
+		}
+	}
+	return best
+}

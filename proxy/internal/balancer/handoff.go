@@ -1,0 +1,66 @@
+package balancer
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangway-serving/gangway/proxy/internal/balancer/prefixsync"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+)
+
+// IndexedServers returns the servers of this role whose caches a new proxy Pod copies from a peer. With data-parallel ranks, every
+// type of load balancing needs the index, because it also records which rank has a stored response.
+func (p *Picker) IndexedServers() (servers []prefixsync.Server) {
+	hasChoice := len(p.config.Servers)+len(p.config.Unrouted) > 1
+	// Even with a single server, the index decides whether a prompt is short enough to go ahead of the waiting requests.
+	sizesPrompts := p.config.Settings.ShortPromptsFirst || p.QueueCountsPrompts()
+	if !p.IsPrefixAware() && p.config.Settings.Ranks == nil || !hasChoice && !sizesPrompts {
+		return nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(p.recordsByID())) {
+		servers = append(servers, prefixsync.Server{Cluster: p.config.Name, ID: id})
+	}
+	return servers
+}
+
+// findInRoles returns a nil Record if neither role has the server.
+func (p *Picker) findInRoles(id uint64) (*Record, *SharedState) {
+	r := p.recordsByID()[id]
+	if r == nil && p.config.Prefill != nil {
+		return p.config.Prefill.findInRoles(id)
+	}
+	return r, p.memory
+}
+
+// Export implements prefixsync.Index.Export for a server of either role. It holds the mutex only while it copies the segment.
+func (p *Picker) Export(server uint64, number int) (prefixsync.Segment, bool) {
+	r, m := p.findInRoles(server)
+	if r == nil {
+		return prefixsync.Segment{}, false
+	}
+	m.mu.Lock()
+	if number < 0 || number >= r.history.Segments() {
+		m.mu.Unlock()
+		return prefixsync.Segment{}, false
+	}
+	segment, output := r.history.Segment(number, &m.caches), r.port.watch.output
+	m.mu.Unlock()
+	return prefixsync.Segment{Data: segment.Encode(), Output: output, Speed: m.load.MeasuredSpeed(r.Load)}, true
+}
+
+// Import implements prefixsync.Index.Import for a server of either role. It ignores a server that has been removed since the request.
+func (p *Picker) Import(server uint64, s prefixsync.Segment) (prefixes int, _ error) {
+	segment, err := prefix.DecodeSegment(s.Data)
+	r, m := p.findInRoles(server)
+	if err != nil || r == nil {
+		return 0, err
+	}
+	m.load.InheritSpeed(r.Load, s.Speed)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	// With the peer's token count, this Pod's first poll of the engine can detect a restart that the peer has not noticed.
+	if w := &r.port.watch; !w.hasAnswered {
+		w.output = s.Output
+	}
+	return r.history.Merge(segment, &m.caches), nil
+}

@@ -1,0 +1,151 @@
+package balancer
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+)
+
+// A model with prefill and decode has a Picker for each role. A request that goes to both roles gets two servers of one pool.
+
+// Pools returns Server.Pool for each server of a model with prefill and decode. A pool is one revision of a group. A group in
+// which no revision has both roles is one pool.
+func Pools(all []balancing.Server) []int {
+	type key struct{ group, revision string }
+	prefills, matched := map[key]bool{}, map[string]bool{}
+	for _, s := range all {
+		if s.Role == balancing.Prefill && !s.Draining {
+			prefills[key{s.Group, s.Revision}] = true
+		}
+	}
+	for _, s := range all {
+		if s.Role == balancing.Decode && !s.Draining && prefills[key{s.Group, s.Revision}] {
+			matched[s.Group] = true
+		}
+	}
+	numbers, pools := map[key]int{}, make([]int, len(all))
+	for i, s := range all {
+		// Health plays no part: a server that fails for a moment is no reason to mix revisions.
+		k := key{group: s.Group}
+		if matched[s.Group] {
+			k.revision = s.Revision
+		}
+		if _, known := numbers[k]; !known {
+			numbers[k] = len(numbers)
+		}
+		pools[i] = numbers[k]
+	}
+	return pools
+}
+
+// PickPair returns the indexes of a prefill server and of a decode server, or None for both. needsPair says that decode cannot
+// answer alone. The caller holds the mutexes of both roles.
+func (p *Picker) PickPair(r *Request, needsPair bool, now time.Time) (prefillIndex, decodeIndex int) {
+	prefill, decode := p.pairCandidates(r, needsPair, now)
+	if len(prefill) == 0 {
+		return None, None
+	}
+	chosen := withID(prefill, r.First)
+	if chosen == nil {
+		chosen = p.config.Prefill.choose(p.config.Prefill.balancer, r.Affinity, inOtherReplicas(prefill, r.TriedPrefill))
+	}
+	decode = slices.DeleteFunc(decode, func(s Candidate) bool { return s.Pool != chosen.Pool })
+	partner := withID(decode, r.SlotsAt)
+	if partner == nil {
+		partner = p.choose(leastRequest{}, r.Affinity, inOtherReplicas(decode, r.Tried))
+	} else {
+		partner = p.besidePeers(leastRequest{}, r, partner, decode, now)
+	}
+	return int(chosen.index), int(partner.index)
+}
+
+// pairCandidates returns the best decode servers, and the best prefill servers that have a partner among them. The caller holds
+// both mutexes.
+func (p *Picker) pairCandidates(r *Request, needsPair bool, now time.Time) (prefill, decode []Candidate) {
+	subset := p.serversForName(r.Affinity)
+	for skipped := slices.Clip(r.Tried); ; {
+		decode = p.candidates(scope{names: subset}, skipped, now)
+		if len(decode) == 0 {
+			return nil, nil
+		}
+		discountOwnWork(r, decode)
+		decode = p.trusted(decode, r.SlotsAt, now)
+		if i := slices.IndexFunc(decode, func(s Candidate) bool { return s.ID == r.First }); i >= 0 {
+			decode = decode[i : i+1]
+		} else if own := ownOf(r.Affinity, decode); own != nil {
+			decode = own
+		}
+		prefill = p.config.Prefill.partnersOf(decode, subset, r.TriedPrefill, now)
+		// Decode alone is better than a prefill server that fails, or that can exit before its cache is read.
+		switch {
+		case len(prefill) > 0 && (needsPair || prefill[0].tier(now) == 0):
+			return prefill, decode
+		case !needsPair:
+			return nil, nil
+		}
+		for _, s := range decode {
+			skipped = append(skipped, s.Record)
+		}
+	}
+}
+
+// partnersOf returns the prefill candidates that share a pool with one of the decode servers. Their load includes the mean load
+// of these decode servers, since the choice of a prefill server also chooses its pool.
+func (p *Picker) partnersOf(decode []Candidate, among *modelrenames.Subset, tried []*Record, now time.Time) []Candidate {
+	pools := make([]struct {
+		servers, working int
+		load             float64
+	}, len(p.config.Settings.PrefillDecode.Servers))
+	for _, d := range decode {
+		pool := &pools[d.Pool]
+		pool.servers++
+		pool.load += d.Busy
+		if !d.failing {
+			pool.working++
+		}
+	}
+	skipped := slices.Clip(tried)
+	for _, s := range p.config.Servers {
+		if pools[s.Pool].servers == 0 {
+			skipped = append(skipped, s.Record)
+		}
+	}
+	prefill := p.candidates(scope{names: among}, skipped, now)
+	if !slices.ContainsFunc(decode, hasFailedVersion) {
+		prefill = p.trusted(prefill, 0, now)
+	}
+	for i := range prefill {
+		s, pool := &prefill[i], pools[prefill[i].Pool]
+		s.Busy, s.failing = s.Busy+pool.load/float64(pool.servers), s.failing || pool.working == 0
+	}
+	return prefill
+}
+
+// HasPair reports whether a request has an untried pair left, and whether both servers of that pair are healthy.
+func (p *Picker) HasPair(r *Request, needsPair bool) (found, isHealthy bool) {
+	now := time.Now()
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	p.config.Prefill.memory.mu.Lock()
+	defer p.config.Prefill.memory.mu.Unlock()
+	prefill, decode := p.pairCandidates(r, needsPair, now)
+	found = len(prefill) > 0
+	return found, found && prefill[0].isHealthy(now) && decode[0].isHealthy(now)
+}
+
+// PickInPool returns the index of the least busy decode server of a pool, or None. The caller holds the mutex.
+func (p *Picker) PickInPool(a *Affinity, pool int, tried []*Record, now time.Time) int {
+	skipped := slices.Clip(tried)
+	for _, s := range p.config.Servers {
+		if s.Pool != pool {
+			skipped = append(skipped, s.Record)
+		}
+	}
+	decode := p.trusted(p.candidates(p.scopeOf(a), skipped, now), 0, now)
+	if len(decode) == 0 {
+		return None
+	}
+	return int(p.choose(leastRequest{}, a, decode).index)
+}

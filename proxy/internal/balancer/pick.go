@@ -1,0 +1,264 @@
+package balancer
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+)
+
+// minWeight is the weight of a server at the beginning of its slow start.
+const minWeight = 0.1
+
+// Candidate is a server that the request has not tried, and that is as healthy as any such server.
+type Candidate struct {
+	*Server
+	// Busy is its load: the number of its sequences and recent failures.
+	Busy float64
+	// weight is 1, and less during a slow start.
+	weight float64
+	// failing says that it has recent failures.
+	failing bool
+	// index is its place in Config.Servers.
+	index int32
+	// slotWait is how long the request would wait in the queue for a slot of this server.
+	slotWait time.Duration
+	// own counts the sequences of the request itself that have their slots on this server.
+	own int
+	// slotsByQueue is the size of the engine as the queue knows it. It is set only if other data planes have filled that engine.
+	slotsByQueue int
+}
+
+// Pick returns the index of the best server that the request has not tried, or None. The caller holds the mutex.
+func (p *Picker) Pick(r *Request, now time.Time) int {
+	candidates := p.candidates(p.scopeOf(r.Affinity), r.Tried, now)
+	if len(candidates) == 0 {
+		return None
+	}
+	discountOwnWork(r, candidates)
+	candidates = p.trusted(candidates, r.SlotsAt, now)
+	if r.AvoidsFailing {
+		// Servers that have just failed look idle, because they fail at once.
+		candidates = without(candidates, func(s Candidate) bool { return s.failing })
+	}
+	if first := withID(candidates, r.First); first != nil {
+		return int(p.besidePeers(p.balancer, r, first, candidates, now).index)
+	}
+	own := ownOf(r.Affinity, candidates)
+	if own == nil {
+		if preferred := p.firstOf(r.Preferred, r.Tried, now); preferred != None {
+			own = atPort(candidates, p.config.Servers[preferred].port.id)
+			if own == nil {
+				return preferred
+			}
+		}
+	}
+	switch {
+	case len(own) == 1:
+		return int(own[0].index)
+	case own != nil:
+		candidates = own
+	default:
+		candidates = inOtherReplicas(candidates, r.Tried)
+	}
+	// A retry, and a request for decode alone, have slots but no server from the queue.
+	if r.SlotsAt != 0 && p.IsPrefixAware() {
+		candidates = p.withRoom(candidates, 1, now)
+	}
+	return int(p.choose(p.balancer, r.Affinity, candidates).index)
+}
+
+// candidates returns the untried servers of the best tier, in a list that is valid until the mutex is released.
+func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Candidate {
+	list, best, window := p.memory.scratch[:0], math.MaxInt, p.config.Settings.SlowStart
+	for i := range p.config.Servers {
+		s := &p.config.Servers[i]
+		tier := s.tier(now)
+		if tier > best || !within.has(s) || slices.Contains(tried, s.Record) {
+			continue
+		}
+		if tier < best {
+			list, best = list[:0], tier
+		}
+		weight := 1.0
+		if window > 0 {
+			weight = min(1, max(minWeight, float64(now.Sub(s.Health.ReadySince()))/float64(window)))
+		}
+		failures := s.Health.RecentFailures(now)
+		busy := s.Load.Sequences() + failures
+		if isDecode := p.config.Prefill != nil; isDecode { // Nothing but its load decides, so all that its engine has counts.
+			busy += s.history.OfPeers() + s.overflowOfSiblings(now)
+		}
+		list = append(list, Candidate{Server: s, index: int32(i), Busy: float64(busy), weight: weight, failing: failures > 0})
+	}
+	p.memory.scratch = list
+	return list
+}
+
+// tier is lower for better servers.
+func (s *Server) tier(now time.Time) int {
+	tier := 2 * int(s.Health.AvoidedFor(now))
+	if s.Draining || s.Health.IsRetired() {
+		tier++
+	}
+	return tier
+}
+
+func (s *Server) isHealthy(now time.Time) bool { return s.Health.AvoidedFor(now) == health.Healthy }
+
+// without leaves out the unwanted candidates, unless all are unwanted.
+func without(candidates []Candidate, isUnwanted func(Candidate) bool) []Candidate {
+	if !slices.ContainsFunc(candidates, func(s Candidate) bool { return !isUnwanted(s) }) {
+		return candidates
+	}
+	return slices.DeleteFunc(candidates, isUnwanted)
+}
+
+// withID returns nil if no candidate has the ID.
+func withID(candidates []Candidate, id uint64) *Candidate {
+	for i := 0; id != 0 && i < len(candidates); i++ {
+		if candidates[i].ID == id {
+			return &candidates[i]
+		}
+	}
+	return nil
+}
+
+// ownOf returns the candidates to which a session or a stored response ties a request, or nil. If one rank of the address is
+// known to have made the response, it returns only that rank.
+func ownOf(a *Affinity, candidates []Candidate) []Candidate {
+	ranks := atPort(candidates, cmp.Or(a.Pinned, a.Session))
+	for i := 0; a.Response != 0 && i < len(ranks); i++ {
+		if !ranks[i].failing && ranks[i].history.HasName(a.Response) {
+			return ranks[i : i+1]
+		}
+	}
+	return ranks
+}
+
+// atPort returns the candidates at the address with a hash, or nil. The result is a part of the list, in which they are neighbors.
+func atPort(candidates []Candidate, id uint64) []Candidate {
+	for first := 0; id != 0 && first < len(candidates); first++ {
+		if p := candidates[first].port; p.id == id {
+			end := first + 1
+			for p.hasRanks() && end < len(candidates) && candidates[end].port == p {
+				end++
+			}
+			return candidates[first:end]
+		}
+	}
+	return nil
+}
+
+// firstOf returns the index of the first healthy server at the addresses, else of the first that is neither lost nor silent, or None.
+func (p *Picker) firstOf(addresses []string, tried []*Record, now time.Time) int {
+	servers, fallback := p.config.Servers, None
+	for _, address := range addresses {
+		i := slices.IndexFunc(servers, func(s Server) bool { return s.Address == address })
+		if i < 0 || slices.Contains(tried, servers[i].Record) {
+			continue
+		}
+		switch f := servers[i].Health.AvoidedFor(now); {
+		case f == health.Healthy:
+			return i
+		case f != health.Lost && f != health.Silent && fallback == None:
+			fallback = i
+		}
+	}
+	return fallback
+}
+
+// inOtherReplicas leaves out the candidates in the role replicas that a request has tried, unless no other is left. The ranks
+// of a mixture of experts hang and die together.
+func inOtherReplicas(candidates []Candidate, tried []*Record) []Candidate {
+	if len(tried) == 0 {
+		return candidates
+	}
+	return without(candidates, func(s Candidate) bool {
+		return slices.ContainsFunc(tried, func(other *Record) bool { return other.Health.SharesReplica(s.Health) })
+	})
+}
+
+// discountOwnWork keeps a request from avoiding a server only because its own slots are there.
+func discountOwnWork(r *Request, candidates []Candidate) {
+	for i := range candidates {
+		if s := &candidates[i]; s.ID == r.SlotsAt {
+			s.own = r.Work.SequencesAt(s.Load)
+			s.Busy -= float64(s.own)
+		}
+	}
+}
+
+// choose asks a balancer, and gives its choice the next turn. The caller holds the mutex.
+func (p *Picker) choose(b Balancer, a *Affinity, candidates []Candidate) *Candidate {
+	chosen := p.sampleForNewVersion(b.Choose(a.Key, a.Prompt, candidates), a.Prompt, candidates)
+	p.memory.turns++
+	// A server with less weight sits out some rounds.
+	chosen.turn = p.memory.turns + int64((1/chosen.weight-1)*float64(len(candidates)-1))
+	return chosen
+}
+
+// HasAlternative reports whether a request has a healthy server left to try. If an endpoint picker has named servers, only
+// these count, since the others may not suit the request.
+func (p *Picker) HasAlternative(r *Request) bool {
+	now, within := time.Now(), p.scopeOf(r.Affinity)
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	return slices.ContainsFunc(p.config.Servers, func(s Server) bool {
+		return s.isHealthy(now) && within.has(&s) && !slices.Contains(r.Tried, s.Record) &&
+			(len(r.Preferred) == 0 || slices.Contains(r.Preferred, s.Address))
+	})
+}
+
+// HasHealthyServer reports whether any server is healthy, or due for its probe, and stays in the backend.
+func (p *Picker) HasHealthyServer() bool {
+	now := time.Now()
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	return slices.ContainsFunc(p.config.Servers, func(s Server) bool { return s.tier(now) == 0 })
+}
+
+// HasTriedAll reports whether a request has no server left to try, whatever the health of the servers.
+func (p *Picker) HasTriedAll(r *Request) bool {
+	within := p.scopeOf(r.Affinity)
+	if within == (scope{}) {
+		return len(r.Tried) >= len(p.config.Servers)
+	}
+	return !slices.ContainsFunc(p.config.Servers, func(s Server) bool { return within.has(&s) && !slices.Contains(r.Tried, s.Record) })
+}
+
+// Continues reports whether the server that Affinity.Session names is healthy and stays in the backend.
+func (p *Picker) Continues(session uint64) bool {
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	return slices.ContainsFunc(p.config.Servers, func(s Server) bool {
+		return s.port.id == session && s.tier(time.Now()) == 0 && s.Version != balancing.FailedVersion
+	})
+}
+
+// PickAny returns the index of a random server that is not draining, or None. It prefers a server that works.
+func (p *Picker) PickAny() int {
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	fallback := None
+	for _, i := range p.random.Perm(len(p.config.Servers)) {
+		s := &p.config.Servers[i]
+		if s.Draining {
+			continue
+		}
+		if s.Health.IsAvailable() {
+			return i
+		}
+		fallback = i
+	}
+	return fallback
+}
+
+// CanSpread reports whether all ranks at the address of a server are healthy, so that the engine may choose among them. The caller
+// holds the mutex.
+func (r *Record) CanSpread(now time.Time) bool {
+	return !slices.ContainsFunc(r.port.records, func(rank *Record) bool { return rank.Health.AvoidedFor(now) != health.Healthy })
+}

@@ -1,0 +1,104 @@
+package balancer
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/proxy/internal/balancer/prefixsync"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+)
+
+// prefixAware chooses the server that is expected to give the first token soonest.
+type prefixAware struct {
+	work   *load.Backend
+	caches *prefix.Model
+	peers  *prefixsync.Exchange
+	// picker is large, so it is made for the first prompt.
+	picker  *prefix.Picker
+	servers []prefix.Server
+}
+
+func (b *prefixAware) Choose(_ uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
+	hasCallsOfPeers := func(c Candidate) bool { return c.history.OfPeers() > 0 }
+	if prompt == nil && b.picker == nil && !slices.ContainsFunc(candidates, hasCallsOfPeers) {
+		return leastRequest{}.Choose(0, nil, candidates)
+	}
+	return &candidates[b.readyPicker().Pick(prompt, b.describe(candidates))]
+}
+
+func (b *prefixAware) readyPicker() *prefix.Picker {
+	if b.picker == nil {
+		b.picker = &prefix.Picker{Model: b.caches}
+	}
+	b.picker.Informed = b.peers.Joined()
+	return b.picker
+}
+
+// describe returns a list that is valid until the next call.
+func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
+	now := time.Now()
+	b.servers = b.servers[:0]
+	for i := range candidates {
+		c := &candidates[i]
+		b.servers = append(b.servers, prefix.Server{
+			ID: c.ID, Ahead: b.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy + float64(c.history.OfPeers()), Weight: c.weight,
+			SlotWait: b.engineWait(c, now), Failing: c.failing, TieBreaker: c.turn, History: &c.history,
+		})
+	}
+	return b.servers
+}
+
+// UsesPrompts reports whether Affinity.Prompt makes a difference with the present servers.
+func (p *Picker) UsesPrompts() bool {
+	prefill := p.config.Prefill
+	return p.IsPrefixAware() && (len(p.config.Servers) > 1 || prefill != nil && len(prefill.config.Servers) > 1)
+}
+
+// Estimate says why prefix-aware picking would choose a server, or why not.
+type Estimate struct {
+	Address string
+	// Rank is nil unless the server is one data-parallel rank.
+	Rank   *int
+	Chosen bool
+	// Ahead is the size of the uncached prompts that the server has to compute first.
+	Ahead     int
+	Sequences int
+	// PassedOver says that it has just failed, or has no free slot.
+	PassedOver bool
+}
+
+// Explain returns the estimates of the healthiest servers for a request that no cache helps, and records nothing. With pairs,
+// these are prefill servers. It returns nil unless UsesPrompts.
+func (p *Picker) Explain(name modelrenames.Name) []Estimate {
+	prefill := p.config.Prefill
+	b, isPrefixAware := cmp.Or(prefill, p).balancer.(*prefixAware)
+	if !isPrefixAware || !p.UsesPrompts() {
+		return nil
+	}
+	now := time.Now()
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	subset := p.config.Names.Servers(name)
+	candidates := p.trusted(p.candidates(scope{names: subset}, nil, now), 0, now)
+	if prefill != nil {
+		prefill.memory.mu.Lock()
+		defer prefill.memory.mu.Unlock()
+		candidates = prefill.partnersOf(candidates, subset, nil, now)
+	}
+	if len(candidates) == 0 {
+		return nil
+	}
+	servers := b.describe(candidates)
+	best, passedOver := b.readyPicker().Explain(servers)
+	all := make([]Estimate, len(candidates))
+	for i, s := range candidates {
+		all[i] = Estimate{Address: s.Address, Chosen: i == best, Ahead: int(servers[i].Ahead), Sequences: s.Load.Sequences(), PassedOver: passedOver[i]}
+		if rank, isRank := s.GlobalRank(); isRank {
+			all[i].Rank = &rank
+		}
+	}
+	return all
+}

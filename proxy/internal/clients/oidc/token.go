@@ -1,0 +1,68 @@
+package oidc
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/go-jose/go-jose/v4"
+	"github.com/go-jose/go-jose/v4/jwt"
+
+	"github.com/gangway-serving/gangway/internal/wire/jwks"
+)
+
+var (
+	errMalformed = errors.New("the token is not a signed JWT with valid claims")
+	errAlgorithm = errors.New("the token's algorithm (alg) is not accepted; it must be signed with RSA, ECDSA or Ed25519")
+	errType      = errors.New("the token's type (typ) is not accepted; send an access token or an ID token")
+)
+
+// otherTypes are signed with the same keys, and can have the same audience, but say nothing about who sends them. All other
+// types are accepted, since issuers call their tokens JWT, at+jwt, JOSE and more.
+var otherTypes = []string{"logout+jwt", "secevent+jwt"}
+
+// Token is a JWT that has not been verified.
+type Token struct {
+	signed     *jwt.JSONWebToken
+	registered jwt.Claims
+	// claims returns all claims. It reads them only if a policy asks, and once for all policies.
+	claims func() (map[string]any, error)
+}
+
+// IsToken tells a JWT from an API key by its form: three parts, of which the first is a JSON object in Base64.
+func IsToken(credential string) bool {
+	beginsWithBrace := strings.HasPrefix(credential, "ey") || strings.HasPrefix(credential, "ew")
+	return beginsWithBrace && strings.Count(credential, ".") == 2
+}
+
+// Parse reads a token.
+func Parse(text string) (*Token, error) {
+	signed, err := jwt.ParseSigned(text, jwks.Algorithms)
+	if _, isAlgorithm := errors.AsType[*jose.ErrUnexpectedSignatureAlgorithm](err); isAlgorithm {
+		return nil, errAlgorithm
+	}
+	t := &Token{signed: signed}
+	if err != nil || signed.UnsafeClaimsWithoutVerification(&t.registered) != nil {
+		return nil, errMalformed
+	}
+	kind, _ := signed.Headers[0].ExtraHeaders[jose.HeaderType].(string)
+	if slices.Contains(otherTypes, strings.TrimPrefix(strings.ToLower(kind), "application/")) {
+		return nil, errType
+	}
+	t.claims = sync.OnceValues(func() (all map[string]any, err error) {
+		err = signed.UnsafeClaimsWithoutVerification(&all)
+		return all, err
+	})
+	return t, nil
+}
+
+func (t *Token) keyID() string { return t.signed.Headers[0].KeyID }
+
+// isSignedBy uses only the given keys, never one that the header of the token offers.
+func (t *Token) isSignedBy(keys jwks.Set) bool {
+	return slices.ContainsFunc(keys, func(key jose.JSONWebKey) bool {
+		fits := key.Algorithm == "" || key.Algorithm == t.signed.Headers[0].Algorithm
+		return fits && t.signed.Claims(key.Key) == nil
+	})
+}

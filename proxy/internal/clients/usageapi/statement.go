@@ -1,0 +1,151 @@
+// Package usageapi tells a client its own usage, budgets and limits.
+//
+// A Statement has nothing of other clients or users: no counter that they share, and no name of a policy, which often names a model.
+package usageapi
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
+)
+
+// The Problems of a Statement. The details of a store are for its operator, who finds them in the status of the policy.
+const (
+	notKept     = "usage is not tracked; ask your administrator to set usage or prices in the TokenPolicy"
+	noStore     = "the Gateway does not use Valkey, so these numbers come from only one of its proxy Pods"
+	unreadable  = "usage cannot be read right now, so actual spending may be higher than shown; try again later"
+	behind      = "recent usage is missing, because the Gateway cannot write it to Valkey"
+	unnamed     = "the client has too many users this month, so this user is not tracked individually and shares a budget with the other users over the limit"
+	onlyOfModel = "the Gateway does not track usage for this user, because only a model's TokenPolicy identifies the user"
+)
+
+// Statement is the answer to a client. Programs read it, so the names in JSON never change.
+type Statement struct {
+	Client string `json:"client"`
+	// Usage is nil if it is not known.
+	Usage    *Usage   `json:"usage"`
+	Budgets  []Budget `json:"budgets"`
+	Limits   []Limits `json:"limits"`
+	Problems []string `json:"problems,omitempty"`
+	// User is nil for a request without a user.
+	User *User `json:"user,omitempty"`
+}
+
+// User is the caller's own part of the client.
+type User struct {
+	Name string `json:"name"`
+	// Usage is nil if it is not known.
+	Usage   *Usage   `json:"usage"`
+	Budgets []Budget `json:"budgets"`
+}
+
+// Usage is what the client or the user has used of the whole Gateway in the current month.
+type Usage struct {
+	Month string `json:"month"`
+	// Row has the sums of the Models.
+	spending.Row
+	Models []spending.Row `json:"models"`
+	// Stored and Since are as in a spending.Report.
+	Stored bool      `json:"stored"`
+	Since  time.Time `json:"since,omitzero"`
+}
+
+// Access is a route on which the client has accounts.
+type Access struct {
+	// Model is the name by which the client asks for the route, or "".
+	Model    string
+	Accounts account.Accounts
+}
+
+// Of returns the Statement of a client, whom a policy of at least one of the routes has found.
+func (r *Reader) Of(ctx context.Context, routes []Access) Statement {
+	clients, users := payersOf(routes)
+	s, now := Statement{Client: clients[0].Name, Budgets: []Budget{}, Limits: []Limits{}}, time.Now()
+	gateway := ""
+	for _, t := range termsOf(routes) {
+		if t.User != "" && s.User == nil {
+			s.User = &User{Name: t.User, Budgets: []Budget{}}
+		}
+		if t.Spending != nil {
+			gateway = t.Spending.Gateway
+		}
+		if limit := t.Budget(); limit != nil {
+			s.Budgets = append(s.Budgets, t.budgetAt(now, r.ledger, limit, t.InLedger().Whole()))
+		}
+		if limit := t.UserBudget(); limit != nil {
+			s.User.Budgets = append(s.User.Budgets, t.budgetAt(now, r.ledger, limit, r.ledger.CountsAs(now, t.InLedger())))
+		}
+		if t.Limits() || t.MaxOpen() > 0 {
+			s.Limits = append(s.Limits, t.limits())
+		}
+	}
+	if gateway == "" {
+		s.Problems = []string{notKept}
+		return s
+	}
+	s.Usage = r.usage(ctx, now, gateway, clients)
+	s.Problems = r.problemsOf(s.Usage)
+	switch {
+	case s.User == nil || s.Usage == nil:
+	case len(users) == 0:
+		s.Problems = append(s.Problems, onlyOfModel)
+	case r.ledger.CountsAs(now, users[0]).User == spending.OtherUsers:
+		s.Problems = append(s.Problems, unnamed)
+	default:
+		s.User.Usage = r.usage(ctx, now, gateway, users)
+		s.Problems = r.problemsOf(s.User.Usage)
+	}
+	return s
+}
+
+// payersOf can return several clients and users, since the policies of two routes can know the same key, each as a client of its own.
+func payersOf(routes []Access) (clients, users []ledger.Client) {
+	for _, route := range routes {
+		payer := route.Accounts.Verified().InLedger()
+		if payer.Name != "" && !slices.Contains(clients, payer.Whole()) {
+			clients = append(clients, payer.Whole())
+		}
+		if payer.User != "" && !slices.Contains(users, payer) {
+			users = append(users, payer)
+		}
+	}
+	return clients, users
+}
+
+func (r *Reader) problemsOf(u *Usage) []string {
+	switch {
+	case u == nil:
+		return []string{unreadable}
+	case !u.Stored:
+		return []string{noStore}
+	case r.ledger.ValkeyState().Failure != "":
+		return []string{behind}
+	}
+	return nil
+}
+
+// usage returns nil if the ledger cannot be read. The ledger has logged why.
+func (r *Reader) usage(ctx context.Context, now time.Time, gateway string, payers []ledger.Client) *Usage {
+	var reports []spending.Report
+	for _, payer := range payers {
+		report, err := r.read(ctx, spending.Query{
+			Gateway: gateway, From: spending.Month.Start(now).Format(time.DateOnly), To: now.UTC().Format(time.DateOnly),
+			FoundBy: payer.FoundBy, Client: payer.Name, User: payer.User, ByModel: true,
+		})
+		if err != nil {
+			return nil
+		}
+		reports = append(reports, report)
+	}
+	sum := spending.Merge(reports...)
+	u := &Usage{Month: now.UTC().Format("2006-01"), Models: []spending.Row{}, Stored: reports[0].Stored, Since: sum.Since.UTC().Truncate(time.Second)}
+	for _, row := range sum.Rows {
+		u.Add(row)
+		u.Models = append(u.Models, row)
+	}
+	return u
+}

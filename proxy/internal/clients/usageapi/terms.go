@@ -1,0 +1,95 @@
+package usageapi
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
+)
+
+// Coverage says what counts against a budget or limits.
+type Coverage struct {
+	// Models are the names on this host. A model that takes any name has none.
+	Models []string `json:"models,omitempty"`
+	// Shared says that the requests of other clients count too, or for a user's budget the requests of other users.
+	Shared bool `json:"shared,omitempty"`
+}
+
+// Budget is the state of the client's or the user's budget under one policy.
+type Budget struct {
+	Coverage
+	spending.Limit
+	// Spent is nil for a shared budget.
+	Spent  *spending.Totals `json:"spent,omitempty"`
+	UsedUp bool             `json:"usedUp"`
+	Resets time.Time        `json:"resets"`
+}
+
+// Limits are the client's limits under one policy. What remains of them changes by the second, and is in the headers of each
+// response of a model.
+type Limits struct {
+	Coverage
+	tokenpolicy.Rates
+	Burst           float64 `json:"burst,omitempty"`
+	MaxOpenRequests int     `json:"maxOpenRequests,omitempty"`
+	Scope           string  `json:"scope,omitempty"`
+	OnLimit         string  `json:"onLimit,omitempty"`
+}
+
+// terms is an account, and the names of the models whose routes have it.
+type terms struct {
+	account.Account
+	models map[string]bool
+}
+
+// termsOf returns each account of the routes once.
+func termsOf(routes []Access) (all []terms) {
+	type key struct {
+		policy string
+		who    account.Identity
+	}
+	models := map[key]map[string]bool{}
+	for _, route := range routes {
+		for _, a := range route.Accounts {
+			k := key{a.Name, a.Identity}
+			if models[k] == nil {
+				models[k] = map[string]bool{}
+				all = append(all, terms{a, models[k]})
+			}
+			if route.Model != "" {
+				models[k][route.Model] = true
+			}
+		}
+	}
+	return all
+}
+
+// coverage is shared under a policy that comes before any keys, since that policy counts all clients as one.
+func (t terms) coverage() Coverage {
+	return Coverage{Models: slices.Sorted(maps.Keys(t.models)), Shared: t.Client == ""}
+}
+
+// budgetAt returns the state of a client's or a user's budget. It uses the sum against which this data plane checks requests,
+// and so needs no store.
+func (t terms) budgetAt(now time.Time, l Ledger, limit *spending.Limit, holder ledger.Client) Budget {
+	spent := l.Spent(now, t.Name, limit.Per, holder)
+	b := Budget{Coverage: t.coverage(), Limit: *limit, UsedUp: limit.CostIsSpent(spent) || limit.TokensAreSpent(spent), Resets: limit.Per.End(now)}
+	b.Shared = b.Shared || holder.User == spending.OtherUsers
+	if !b.Shared {
+		b.Spent = &spent
+	}
+	return b
+}
+
+func (t terms) limits() Limits {
+	l := Limits{
+		Coverage: t.coverage(), Burst: t.Burst, MaxOpenRequests: t.MaxOpen(), Scope: t.Scope, OnLimit: t.OnLimit,
+		Rates: tokenpolicy.Rates{TokensPerMinute: t.TokensPerMinute, TokensPerHour: t.TokensPerHour, RequestsPerMinute: t.RequestsPerMinute},
+	}
+	l.Shared = l.Shared || t.Scope == tokenpolicy.ScopeModel
+	return l
+}

@@ -1,0 +1,16 @@
+package responsewatch
+
+import (
+	"encoding/binary"
+	"encoding/hex"
+	"math/rand/v2"
+)
+
+// UniqueID appends a hyphen and 16 random hexadecimal digits to an ID that a client has chosen.
+func UniqueID(id string) string {
+	var random [8]byte
+	var digits [16]byte
+	binary.LittleEndian.PutUint64(random[:], rand.Uint64())
+	hex.Encode(digits[:], random[:])
+	return id + "-" + string(digits[:])
+}

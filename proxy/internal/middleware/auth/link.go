@@ -1,0 +1,124 @@
+// Package auth is the link that admits only the clients that the policies of a route know and allow, and removes their credentials.
+package auth
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
+)
+
+// New returns the link.
+func New(policies *account.Policies) middleware.Func {
+	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
+		ofRoute := policies.OfAll(t.Filters(knownfilters.TokenPolicy))
+		userHeaders := account.UserHeaders(ofRoute)
+		receivers := namespaces(t)
+		tokens := newTokenRule(policies, ofRoute, receivers, t)
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			err := admit(req, ofRoute, r)
+			if errors.Is(err, account.ErrNotAllowed) {
+				return answerOutsider(req, r, err)
+			}
+			if err != nil {
+				return nil, err
+			}
+			req.Client.UserHeaders = append(req.Client.UserHeaders, userHeaders...)
+			owners, accounts := policies.Owners(), req.Client.Accounts
+			if len(owners) == 0 && accounts.Verified().Client == "" && !tokens.guardsForeign(req) {
+				return next(req, attempt, r)
+			}
+			protocol := account.KeyProtocol(r.Header)
+			// The keys of other routes must not leave their namespace either: a misspelled model can lead a client to another team.
+			Remove(r, func(credential string) bool {
+				if req.Client.IsVerifiedToken(credential) || tokens.removes(req, credential) {
+					return true
+				}
+				hash := tokenpolicy.Hash(credential)
+				isOfRoute := slices.ContainsFunc(ofRoute, func(p *account.Policy) bool { return p.Keys[hash] != "" })
+				return isOfRoute || owners.Foreign(hash, receivers)
+			})
+			response, err := next(req, attempt, r)
+			if protocol != "" && err == nil && response.StatusCode == http.StatusSwitchingProtocols {
+				selectProtocol(response.Header, r.Header, protocol)
+			}
+			return response, err
+		}
+	}
+}
+
+// admit gives the client its accounts, or returns the error that it gets.
+func admit(req *request.Request, policies []*account.Policy, r *http.Request) error {
+	accounts, err := req.AccountsUnder(policies, r)
+	req.Client.Accounts = accounts
+	if err == nil || errors.Is(err, account.ErrNotAllowed) {
+		return err
+	}
+	refusal, isRefusal := errors.AsType[*account.Refusal](err)
+	if !isRefusal {
+		return request.ErrClosed.Because(err)
+	}
+	if refusal.IsAboutUser() {
+		return &request.Error{Status: http.StatusBadRequest, Code: refusal.Code, Message: refusal.Message, Format: request.API}
+	}
+	account.Account{Policy: policies[len(accounts)]}.Count(account.Unauthorized)
+	return &request.Error{
+		Status: http.StatusUnauthorized, Code: refusal.Code, Message: refusal.Message, Format: request.API,
+		Header: http.Header{"Www-Authenticate": {"Bearer"}},
+	}
+}
+
+// answerOutsider answers a client for which the route does not exist. No later link sees the request, not even a plugin.
+func answerOutsider(req *request.Request, r *http.Request, reason error) (*http.Response, error) {
+	if forHost := req.Attempt.RespondForHost; forHost != nil {
+		return forHost() // The host has no model for this client, and the answer says so.
+	}
+	response, err := modelrouter.RespondWithoutModels(req, r)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", err, reason)
+	}
+	return response, nil
+}
+
+// selectProtocol completes the handshake of a server that has selected no subprotocol: a browser that has offered any
+// would close the connection. forwarded are the headers that the server got, and withKey is the one that had the key.
+func selectProtocol(response, forwarded http.Header, withKey string) {
+	if response.Get(account.ProtocolHeader) == "" {
+		response.Set(account.ProtocolHeader, append(account.Protocols(forwarded), withKey)[0])
+	}
+}
+
+// namespaces returns those that can see a request: of the route, its plugins, and its backends, fallbacks and mirrors. An
+// endpoint picker has the namespace of its pool.
+func namespaces(t middleware.Target) []string {
+	all := []string{xdsname.RouteNamespace(t.Route.Name)}
+	for _, f := range t.Filters(knownfilters.Wasm) {
+		all = append(all, xdsname.Namespace(f.Policy))
+	}
+	for _, cluster := range clusters(t) {
+		all = append(all, xdsname.Namespace(cluster))
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// clusters returns the backends, fallbacks and mirrors of a route that exist.
+func clusters(t middleware.Target) (all []string) {
+	if f := t.Route.Forward; f != nil {
+		for _, d := range f.Destinations() {
+			all = append(all, d.Cluster)
+		}
+		for i := range f.Mirrors {
+			all = append(all, f.Mirrors[i].Cluster)
+		}
+	}
+	return slices.DeleteFunc(all, func(name string) bool { return t.Config.Table.Clusters[name] == nil })
+}

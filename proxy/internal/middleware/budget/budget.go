@@ -1,0 +1,150 @@
+// Package budget is the link that refuses the requests of a client or a user whose budget for the day or the month is spent.
+//
+// It reserves nothing and asks no store, so requests that are open when a budget runs out can exceed it.
+package budget
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// Middleware checks the budgets of all policies of a request.
+type Middleware struct {
+	policies *account.Policies
+	ledger   *ledger.Ledger
+	// rules are those that the ledger has.
+	rules map[string]*spending.Rules
+}
+
+// New returns the link. The registry can be nil.
+func New(policies *account.Policies, l *ledger.Ledger, registry prometheus.Registerer) *Middleware {
+	if registry != nil {
+		registry.MustRegister(metrics{policies, l})
+	}
+	return &Middleware{policies: policies, ledger: l}
+}
+
+// Configure implements middleware.Middleware.
+func (l *Middleware) Configure(c *request.Config) middleware.Func {
+	rules, claims := map[string]*spending.Rules{}, spending.UserClaims{}
+	for _, f := range c.Table.Filters {
+		if f.Name != knownfilters.TokenPolicy {
+			continue
+		}
+		p := l.policies.Of(f)
+		if p.Spending != nil {
+			rules[p.Name] = p.Spending
+		}
+		for _, issuer := range p.Issuers {
+			if !issuer.NamesUsersBySubject() {
+				claims[p.Name] = append(claims[p.Name], issuer.URL)
+			}
+		}
+	}
+	l.ledger.SetUserClaims(claims)
+	if !maps.Equal(l.rules, rules) {
+		l.rules = rules
+		l.ledger.Configure(rules)
+	}
+	return l.wrap
+}
+
+func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+	hasBudget := false
+	for _, f := range t.Filters(knownfilters.TokenPolicy) {
+		hasBudget = hasBudget || l.policies.Of(f).Spending.HasAnyBudget()
+	}
+	if !hasBudget {
+		return next
+	}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		if mayRunModel(attempt, r) {
+			if err := l.check(req); err != nil {
+				return nil, err
+			}
+		}
+		return next(req, attempt, r)
+	}
+}
+
+// mayRunModel lets a client without budget still list models, and fetch or cancel what it has paid for.
+func mayRunModel(attempt *request.Attempt, r *http.Request) bool {
+	hidesItsWork := attempt.GRPC || request.IsWebSocket(r.Header)
+	return attempt.RunsModel() || hidesItsWork && attempt.ToModel()
+}
+
+// check begins with the client's budgets under all policies, because a higher budget for the user would not help while one of
+// these is spent.
+func (l *Middleware) check(req *request.Request) error {
+	for _, a := range req.Client.Accounts {
+		if limit := a.Budget(); limit != nil && !req.WasCheckedBy(a) {
+			if err := l.checkBudget(req, a, limit, a.InLedger().Whole()); err != nil {
+				return err
+			}
+		}
+	}
+	for _, a := range req.Client.Accounts {
+		if limit := a.UserBudget(); limit != nil && !req.WasCheckedBy(a) {
+			if err := l.checkBudget(req, a, limit, l.ledger.CountsAs(req.Log.Time, a.InLedger())); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (l *Middleware) checkBudget(req *request.Request, a account.Account, limit *spending.Limit, holder ledger.Client) error {
+	arrived := req.Log.Time
+	var amount string
+	switch spent := l.ledger.Spent(arrived, a.Name, limit.Per, holder); {
+	case limit.CostIsSpent(spent):
+		amount = limit.Cost.String()
+	case limit.TokensAreSpent(spent):
+		amount = fmt.Sprint(limit.Tokens, " tokens")
+	default:
+		return nil
+	}
+	budget := "budget of " + amount + " per " + strings.ToLower(string(limit.Per))
+	if a.User != "" {
+		budget += " for " + describe(holder) // A user must be able to tell the two budgets apart.
+	}
+	req.Log.Limit = a.Name + ": " + budget
+	if limit.Rejects() {
+		a.Count(account.Rejected)
+		return refusal(budget, limit.Per.End(arrived))
+	}
+	a.Count(account.Warned)
+	return nil
+}
+
+func describe(holder ledger.Client) string {
+	switch holder.User {
+	case "":
+		return fmt.Sprintf("the client %q", holder.Name)
+	case spending.OtherUsers:
+		return fmt.Sprintf("all users of the client %q beyond the first %d of this month", holder.Name, spending.MaxUsers)
+	}
+	return fmt.Sprintf("the user %q", holder.User)
+}
+
+// refusal has no Retry-After, since some clients would sleep for weeks.
+func refusal(budget string, resets time.Time) error {
+	return &request.Error{
+		Status: http.StatusTooManyRequests, Code: inference.CodeQuotaSpent, Format: request.API, ByPolicy: true,
+		Header:  http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
+		Message: fmt.Sprintf("the %s is spent; wait until it resets on %s at 00:00 UTC, or ask for a higher budget", budget, resets.Format(time.DateOnly)),
+	}
+}

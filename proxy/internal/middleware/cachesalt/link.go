@@ -1,0 +1,87 @@
+// Package cachesalt is the middleware that isolates prefix caches. It sets cache_salt in each request to an engine, so that the
+// engine does not reuse cached tokens across clients or users.
+package cachesalt
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+var (
+	errForm = &request.Error{
+		Status: http.StatusBadRequest, Code: "unreadable_body", Message: "this model isolates its cache, which requires a JSON request body; send JSON instead of a form",
+	}
+	errSaltType = &request.Error{Status: http.StatusBadRequest, Code: "invalid_cache_salt", Message: "cache_salt must be a string; send one string, or omit the field"}
+)
+
+// Middleware must follow the fallbacks, so that a provider gets the original request. It must precede all middleware that splits,
+// copies or hashes the body.
+type Middleware struct{}
+
+// Configure implements middleware.Middleware.
+func (Middleware) Configure(c *request.Config) middleware.Func {
+	all := readPolicies(c)
+	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
+		isProvider := t.Config.Provider(t.Destination.Cluster) != nil
+		// A route without isolation still needs the middleware if another route has it, because it can be that route's fallback.
+		if len(all) == 0 || isProvider && len(t.Route.Forward.Mirrors) == 0 {
+			return next
+		}
+		own := all.of(t.Route)
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			var s scope
+			for route, accounts := range req.EarlierRoutes {
+				s.add(all.of(route), accounts)
+			}
+			s.add(own, req.Client.Accounts)
+			if s.err != nil {
+				return nil, request.ErrClosed.Because(s.err)
+			}
+			if s.key == nil || !req.Operation().TakesCacheSalt() {
+				return next(req, attempt, r)
+			}
+			// The request is rejected if its body cannot be read, because the engine might still serve it from the shared cache.
+			original, err := req.Body.Payload(r)
+			if err != nil {
+				return nil, err
+			}
+			if original == nil {
+				return next(req, attempt, r)
+			}
+			salted, err := withSalt(original, &s)
+			if err != nil {
+				return nil, err
+			}
+			if isProvider {
+				attempt.ProviderPayload = original // Only the mirrors get the salt.
+			}
+			changed := r.Clone(r.Context())
+			if err := req.Body.SetPayload(changed, salted); err != nil {
+				return nil, err
+			}
+			return next(req, attempt, changed)
+		}
+	}
+}
+
+// withSalt returns a copy of a body that has exactly one cache_salt. Engines differ in which of several equal keys they read,
+// and some ignore the case of keys, so all spellings that the caller has sent are removed.
+func withSalt(p *payload.Request, s *scope) (*payload.Request, error) {
+	if p.Form {
+		return nil, errForm
+	}
+	// SGLang also takes a list with a salt for each prompt. One salt for such a request would let its prompts share a cache.
+	var ofRequest string
+	if p.Has(payload.CacheSalt) && json.Unmarshal(p.Raw(payload.CacheSalt), &ofRequest) != nil {
+		return nil, errSaltType
+	}
+	salt := s.salt(ofRequest)
+	isSalt := func(name string) bool { return strings.EqualFold(name, payload.CacheSalt.String()) }
+	topLevelOnly := func(string) bool { return false }
+	return p.Without(isSalt, topLevelOnly).With(payload.Edit{Field: payload.CacheSalt, Value: []byte(`"` + salt + `"`)}), nil
+}

@@ -1,0 +1,102 @@
+// Package concurrencylimit is the link that enforces maxOpenRequests of TokenPolicies. It comes before the other limits, so that a
+// request that waits here has reserved nothing.
+package concurrencylimit
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
+)
+
+// graceTime is how long a request waits before onLimit: reject refuses it. A client can have the end of its last answer
+// before the data plane has ended that request.
+const graceTime = 100 * time.Millisecond
+
+// New returns the link.
+func New(queues *queue.Queues) middleware.Func {
+	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
+		if len(t.Filters(knownfilters.TokenPolicy)) == 0 {
+			return next
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			for _, a := range req.Client.Accounts {
+				if a.MaxOpen() == 0 || !mayUseModel(req, r) || req.WasCountedBy(a) {
+					continue
+				}
+				if err := admit(queues, a, req, attempt, r); err != nil {
+					return nil, err
+				}
+			}
+			return next(req, attempt, r)
+		}
+	}
+}
+
+func mayUseModel(req *request.Request, r *http.Request) bool {
+	return req.Operation().Work != inference.NoWork || req.Client.MayUpgrade && request.IsWebSocket(r.Header)
+}
+
+// admit returns when the request is within the limit of an account, and counts it there until the engines are done with it.
+func admit(queues *queue.Queues, a account.Account, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	// A client can also replace a waiting request before the data plane has seen it leave.
+	limit := balancing.Queue{RequestsPerServer: a.MaxOpen(), MaxWaiting: 2 * a.MaxOpen(), Timeout: graceTime}
+	if a.OnLimit == tokenpolicy.Queue {
+		limit.MaxWaiting, limit.Timeout = int(a.QueueLength), time.Duration(a.QueueSeconds)*time.Second
+	}
+	key := a.Counter(attempt.Backend(), attempt.ToModel(), req.Body.Scanned())
+	counter := queue.Limit{Name: key.Owner + "\n" + key.Part, Queue: limit, Owner: fairshare.OwnerOf(attempt.Backend())}
+	ticket := queues.EnterLimit(counter, queue.Request{Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Ended: req.Context.Done()})
+	if a.OnLimit == tokenpolicy.Warn {
+		req.AtEnd(ticket.Leave) // Abandoned work is no reason to refuse a request, and so none to warn.
+	} else {
+		req.AfterWork(ticket.Leave)
+	}
+	if a.Scope == tokenpolicy.ScopeModel {
+		req.AtReroute(ticket.Leave)
+	}
+	switch {
+	case ticket.Admitted():
+		return nil
+	case a.OnLimit == tokenpolicy.Warn:
+		report(req, a, account.Warned)
+		return nil
+	case a.OnLimit == tokenpolicy.Queue:
+		report(req, a, account.Queued)
+	}
+	done := req.Waiting("open_requests")
+	err := req.Await(ticket, attempt, r)
+	done()
+	attempt.UseLatestServers(req.Config)
+	if refusal, refused := errors.AsType[*queue.Refusal](err); refused {
+		return refuse(req, a, refusal)
+	}
+	return err
+}
+
+func refuse(req *request.Request, a account.Account, refusal *queue.Refusal) error {
+	if refusal.Reason == queue.Stopped {
+		return request.ErrStopping
+	}
+	report(req, a, account.Rejected)
+	return &request.Error{
+		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, ByPolicy: true,
+		Message: fmt.Sprintf("the limit of %d open requests is reached; try again when one has finished", a.MaxOpen()),
+		Header:  http.Header{"Retry-After": {request.RetryAfter(refusal)}},
+	}
+}
+
+func report(req *request.Request, a account.Account, action account.Action) {
+	req.Log.Limit = fmt.Sprintf("%s: %d open requests", a.Name, a.MaxOpen())
+	a.Count(action)
+}

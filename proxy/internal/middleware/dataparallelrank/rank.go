@@ -1,0 +1,51 @@
+// Package dataparallelrank is the link that finds out whether a client has chosen the data-parallel rank of its request, as routers in front
+// of the Gateway do. Such a request keeps its rank, and counts as the load of that one.
+package dataparallelrank
+
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/dataparallel"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// Middleware must follow all links that change headers or the body. With prefill and decode, an earlier one has removed the choice.
+func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
+	settings := &t.Cluster.Balancing
+	// A model that sleeps has no ports yet, and its first requests wait behind this link.
+	mayWake := t.Cluster.ScaleToZero.Model != "" && settings.Ranks == nil
+	if settings.Ranks == nil && !mayWake || settings.PrefillDecode != nil {
+		return next
+	}
+	readsBody := hasSGLang(settings.Ranks)
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		attempt.Rank = dataparallel.InHeader(r.Header)
+		mayReadBody := readsBody || mayWake && !req.Config.HasReadyServer(t.Cluster.Name)
+		if attempt.Rank.Made || !mayReadBody || !attempt.RunsModel() {
+			return next(req, attempt, r)
+		}
+		p, err := req.PeekPrompt(r)
+		if err != nil {
+			return nil, err
+		}
+		attempt.Rank = dataparallel.Unknown
+		if p != nil {
+			attempt.Rank = dataparallel.InBody(p)
+		}
+		return next(req, attempt, r)
+	}
+}
+
+func hasSGLang(all *balancing.Ranks) bool {
+	if all == nil {
+		return false
+	}
+	for _, port := range all.Ports {
+		if port.Engine == balancing.SGLang {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,82 @@
+package fallback
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
+	"github.com/gangway-serving/gangway/internal/wire/routerules"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
+)
+
+// ToModels is the link for the routes of models with a weight or a fallback. The function returns the Chooser of the configuration
+// that is being applied.
+type ToModels func() *modelrouter.Chooser
+
+// Configure implements middleware.Middleware.
+func (currentChooser ToModels) Configure(*request.Config) middleware.Func {
+	chooser := currentChooser()
+	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
+		rules := t.Config.Rules(t.Route)
+		if !rules.SharesAlias && rules.Fallback == "" {
+			return next
+		}
+		m := &model{rules: rules, chooser: chooser, next: next, restart: t.Restart}
+		return m.handle
+	}
+}
+
+// model is the link on one route.
+type model struct {
+	rules         *routerules.Rules
+	chooser       *modelrouter.Chooser
+	next, restart middleware.Handler
+}
+
+func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+	// The default route of a host matches no name, so the log gets the name of its HTTPRoute.
+	req.Log.RespondingModel = cmp.Or(m.rules.Model, req.NameOfRoute(), xdsname.Route(req.Route.Name))
+	hasFallback := m.rules.Fallback != "" && (!req.Model.IsFallback || m.chooser.WasAskedFor(req, r))
+	holder, isStored := m.chooser.StoredAt(req, r)
+	if holder != nil && hasFallback {
+		req.Reroute(holder, r)
+		return m.restartAsFallback(req, req.Attempt, r)
+	}
+	// Other requests are about the model itself, such as those for its tokenizer or its adapters.
+	runsModel := req.Operation().Known() && req.Operation().Work != inference.NoWork
+	if isStored || !runsModel || !req.Model.SelectsRoute || body.Of(r) == nil || req.IsBack() {
+		return m.next(req, attempt, r)
+	}
+	body.Of(r).Keep()
+	req.HasFallback, req.HasAlternativeBackend = hasFallback, req.HasAlternativeBackend || hasFallback || req.Model.HasPeer
+	first := send(m.next, req, attempt, r)
+	if req.Model.HasPeer {
+		first = first.readRefusal()
+	}
+	if !first.backendFailed() && !first.isTooLong {
+		return first.unpack()
+	}
+	return m.afterFailure(req, r.WithContext(req.Context), first).unpack() // The timeout of this route goes on.
+}
+
+// restartAsFallback passes a request that was rerouted through its new route, as if its client had asked for the fallback.
+func (m *model) restartAsFallback(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+	name := m.rules.Fallback
+	req.Model.IsFallback, req.Log.RespondingModel = true, cmp.Or(req.Config.Rules(req.Route).Model, name)
+	modelrenames.RenameOutsideBody(r, r.Header.Get(modelrouting.Header), name)
+	modelrouting.Select(r, name)
+	p, err := req.Body.Payload(r)
+	if p != nil {
+		err = req.Body.SetPayload(r, p.With(p.ModelEdit(name)))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return m.restart(req, attempt, r)
+}

@@ -1,0 +1,81 @@
+package fallback
+
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/providers/providerclient"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// ToServices returns the link that tries the AIServices of a rule, in their order.
+func ToServices(providers *providerclient.Clients) middleware.Func {
+	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
+		destinations := t.Route.Forward.Reserves()
+		if len(destinations) == 0 {
+			return next
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			services := servicesFor(req, r.Method, destinations, providers)
+			if len(services) == 0 || body.Of(r) == nil || attempt.GRPC {
+				return next(req, attempt, r)
+			}
+			body.Of(r).Keep()
+			req.HasFallback, req.HasAlternativeBackend = true, true
+			chosen := send(next, req, attempt, r)
+			if chosen.backendFailed() && chosen.mayGoElsewhere(r) {
+				chosen = fallBack(t, req, r, services, chosen)
+			}
+			if chosen.wasSkipped() && canRepeat(r) { // The services refuse the request, and the model may work after all.
+				req.HasAlternativeBackend, attempt.Call.HasFallback = false, false
+				chosen = send(next, req, attempt, r)
+			}
+			req.Attempt = chosen.attempt
+			return chosen.unpack()
+		}
+	}
+}
+
+func servicesFor(req *request.Request, method string, destinations []*routing.Destination, providers *providerclient.Clients) (services []*routing.Destination) {
+	for _, d := range destinations {
+		f := req.Config.Provider(d.Cluster)
+		if f == nil {
+			continue
+		}
+		if client := providers.Get(f); client != nil && client.Fallback && client.Serves(method, req.Operation()) {
+			services = append(services, d)
+		}
+	}
+	return services
+}
+
+// fallBack returns the result of the first service that succeeds, or else that of the last one. If the last one has refused the
+// request, the first failure stands: a client would not retry after status 400, although its own model may soon be back.
+func fallBack(t middleware.Target, req *request.Request, r *http.Request, services []*routing.Destination, first result) result {
+	reason := first.describe()
+	first = first.inMemory()
+	// A request that has got no slot has reserved no tokens yet. One that its limit has refused is refused here too.
+	for !req.ReserveTokens() {
+		if err := req.Usage.Limits.Await(r); err != nil {
+			return result{attempt: first.attempt, err: err}
+		}
+	}
+	req.Log.NoteFallback(reason)
+	for i, service := range services {
+		next := send(t.Rest(middleware.Fallback, service), req, req.NewAttempt(first.attempt, service), r)
+		isLast := i == len(services)-1 || !canRepeat(r) || next.mayHaveActed()
+		if !next.refused() && (isLast || !next.backendFailed()) {
+			noteDemand(req, r, first.attempt, next)
+			return next
+		}
+		req.Log.NoteFallback(next.describe())
+		next.close()
+		if isLast {
+			break
+		}
+	}
+	noteDemand(req, r, first.attempt, first)
+	return first
+}

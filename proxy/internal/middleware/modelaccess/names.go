@@ -1,0 +1,103 @@
+package modelaccess
+
+import (
+	"bytes"
+	"cmp"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+var errAdapterByID = &request.Error{
+	Status: http.StatusBadRequest, Code: "adapter_by_id", Format: request.API,
+	Message: `the client can access only specific models, so its requests cannot contain "lora" or "lora_id"; specify the adapter in "model"`,
+}
+
+// readName returns the model that a server reads from a request, or "". It is an error if the request names one anywhere that its
+// client may not use.
+func readName(req *request.Request, client account.Accounts, r *http.Request, readsBody bool) (name string, err error) {
+	names := r.URL.Query()["model"]
+	if _, entry, found := strings.Cut(decodedPath(req), "/models/"); found && isRead(r) {
+		names = append(names, entry)
+	}
+	if err := checkPath(req, client, r); err != nil {
+		return "", err
+	}
+	// Servers look at the query only for a request without a body.
+	if r.Body == nil {
+		name = cmp.Or(names...)
+	} else if readsBody {
+		p, err := modelrouter.ReadPayload(req, r)
+		if err == nil {
+			err = checkAdapters(p, client)
+		}
+		if err != nil {
+			return "", err
+		}
+		name, names = p.Model, append(names, p.Model)
+	}
+	for _, named := range names {
+		if named != "" && !client.MayUse(named) {
+			return "", modelrouter.UnknownModel(named)
+		}
+	}
+	return name, nil
+}
+
+// checkPath looks at the APIs that run the model in their path, whatever the body says: /v1/models/NAME:predict of KServe,
+// /v2/models/NAME/generate of Triton, and /v1beta/models/NAME:generateContent of Gemini.
+func checkPath(req *request.Request, client account.Accounts, r *http.Request) error {
+	before, rest, found := strings.Cut(decodedPath(req), "/models/")
+	if !found || isRead(r) || !slices.Contains([]string{"v1", "v2", "v1beta"}, path.Base(before)) {
+		return nil
+	}
+	name := rest
+	if end := strings.LastIndexAny(rest, "/:"); end >= 0 {
+		name, _, _ = strings.Cut(rest[:end], "/versions/")
+	}
+	if !client.MayUse(name) {
+		return modelrouter.UnknownModel(name)
+	}
+	return nil
+}
+
+// checkAdapters looks at the members by which SGLang and llama.cpp select an adapter, whatever the model of the request is.
+func checkAdapters(p *payload.Request, client account.Accounts) error {
+	// This spares most bodies a second pass. An escape could hide the name of a member.
+	if p.Form || !bytes.Contains(p.Data, []byte(`"lora`)) && !bytes.Contains(p.Data, []byte(`\u00`)) {
+		return nil
+	}
+	return checkMembers(gjson.ParseBytes(p.Data[bytes.IndexByte(p.Data, '{'):]), client, 0)
+}
+
+// maxDepth reaches the requests within the envelope of Vertex AI: a list of instances.
+const maxDepth = 2
+
+func checkMembers(object gjson.Result, client account.Accounts, depth int) error {
+	for key, value := range object.ForEach {
+		isEnvelope := object.IsArray() || key.Str == "parameters" || key.Str == "instances"
+		switch {
+		case key.Str == "lora_path":
+			for _, adapter := range value.Array() {
+				if adapter.Type != gjson.Null && !client.MayUse(adapter.String()) {
+					return modelrouter.UnknownModel(adapter.String())
+				}
+			}
+		case (key.Str == "lora" || key.Str == "lora_id") && len(value.Array()) > 0:
+			return errAdapterByID
+		case isEnvelope && value.Type == gjson.JSON && depth < maxDepth:
+			if err := checkMembers(value, client, depth+1); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,218 @@
+// Package queueing is the link that wakes a model that scales to zero, and lets a request wait until the model is awake and has
+// a slot for it. Package queue has the rules.
+package queueing
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/coldstart"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// timeoutWithoutFallback is the default timeout of a queue. Users set a shorter one to make requests fail over, which is impossible
+// for a list whose response has begun. The shorter timeout would only break the response and discard the finished parts.
+const timeoutWithoutFallback = 5 * time.Minute
+
+// Middleware connects requests with the queues of their backends.
+type Middleware struct {
+	queues   *queue.Queues
+	sleepers *coldstart.Models
+	load     *load.Counts
+}
+
+// New returns a Middleware. The registry can be nil.
+func New(queues *queue.Queues, sleepers *coldstart.Models, counts *load.Counts, registry prometheus.Registerer) *Middleware {
+	if registry != nil {
+		registry.MustRegister(collector{queues})
+	}
+	return &Middleware{queues, sleepers, counts}
+}
+
+func hasQueue(c *routing.Cluster) bool { return c.Balancing.Queue.RequestsPerServer > 0 }
+
+func sleeps(c *routing.Cluster) bool { return c.ScaleToZero.Model != "" }
+
+// Configure implements middleware.Middleware.
+func (l *Middleware) Configure(c *request.Config) middleware.Func {
+	sleeping, queued := map[string]coldstart.Backend{}, map[string]queue.Backend{}
+	for name, cluster := range c.Table.Clusters {
+		if !sleeps(cluster) && !hasQueue(cluster) && !cluster.Balancing.ShortPromptsFirst {
+			continue
+		}
+		ready := c.HasReadyServer(name)
+		if sleeps(cluster) {
+			sleeping[name] = coldstart.Backend{Settings: cluster.ScaleToZero, Ready: ready}
+		}
+		queued[name] = queue.Backend{
+			Queue: cluster.Balancing.Queue, ScaleToZero: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
+			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: fairshare.OwnerOf(name),
+			IsDown:            c.Clusters[name].IsSurelyDown,
+			ShortPromptsFirst: cluster.Balancing.ShortPromptsFirst, HasPrefill: cluster.Balancing.PrefillDecode != nil,
+		}
+	}
+	l.sleepers.Configure(sleeping)
+	l.queues.Configure(queued)
+	return l.wrap
+}
+
+func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+	cluster, isPinned := t.Cluster, t.Kind != middleware.Balanced
+	ordersPrompts := cluster.Balancing.ShortPromptsFirst && !isPinned
+	if !t.IsQueued() && !ordersPrompts {
+		return next
+	}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (response *http.Response, _ error) {
+		if err := req.NoteName(attempt, r); err != nil {
+			return nil, err
+		}
+		wanted := describe(req, attempt, r)
+		awake := l.sleepers.Begin(cluster.Name)
+		if awake != nil {
+			wanted.NotBefore = awake.ServersStableAt
+		}
+		if isPinned && !wanted.Slot {
+			req.AtEnd(awake.End)
+			return next(req, attempt, r)
+		}
+		attempt.Ticket = l.queues.Enter(cluster.Name, wanted)
+		admitted := &admission{ticket: attempt.Ticket, awake: awake, pair: attempt.Pair}
+		if wanted.Slot {
+			defer func() { admitted.endWith(response) }()
+		} else {
+			req.AtEnd(admitted.end) // A WebSocket keeps its model awake for as long as it is open.
+		}
+		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
+			if req.HasAlternativeBackend && r.Context().Err() == nil {
+				awake.Divert()
+			}
+			return nil, err
+		}
+		if err := l.followPort(cluster, admitted, req, attempt, r); err != nil {
+			return nil, err
+		}
+		if err := l.reserveTokens(req, attempt, r); err != nil {
+			return nil, err
+		}
+		req.NoteAdmitted()
+		attempt.UseLatestServers(req.Config)
+		return next(req, attempt, r)
+	}
+}
+
+func describe(req *request.Request, attempt *request.Attempt, r *http.Request) queue.Request {
+	// The AIServices of a rule cost money, so they get no request for which a slot is free.
+	fallsBackByName := req.HasFallback && len(req.Route.Forward.Reserves()) == 0
+	wanted := queue.Request{
+		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
+		Slot: attempt.RunsModel(), Affinity: attempt.Affinity, Overflows: fallsBackByName || req.Model.IsFallback,
+		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasFallback && !req.IsProbe,
+	}
+	if req.MissedFallback {
+		wanted.MinTimeout = timeoutWithoutFallback
+	}
+	if wanted.LeavesIfDown {
+		wanted.Alternatives = req.Model.ScaledToZeroPeers
+	}
+	if req.Model.ActivatingBackend != "" {
+		wanted.Alternatives = append([]string{req.Model.ActivatingBackend}, wanted.Alternatives...)
+	}
+	if attempt.Prompt == nil && attempt.Cluster.Picker().QueueCountsPrompts() {
+		wanted.TextSize = textSize(req, r)
+	}
+	return wanted
+}
+
+// textSize stands for the prompt of a request without hashes, such as a short chat or a batch of embeddings. The bytes of an
+// uploaded file say nothing about the work for it.
+func textSize(req *request.Request, r *http.Request) int {
+	switch p := req.Body.Scanned(); {
+	case p != nil && !p.Form:
+		return prefix.TextSize(p)
+	case strings.HasPrefix(r.Header.Get("Content-Type"), "application/json"):
+		return int(max(0, r.ContentLength))
+	}
+	return 0
+}
+
+func (l *Middleware) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	ticket := attempt.Ticket
+	if !ticket.Admitted() {
+		return l.awaitTurn(req, attempt, r)
+	}
+	if ticket.Slot && hasQueue(cluster) {
+		observeWait(req, ticket.Priority, 0)
+	}
+	return nil
+}
+
+// followPort lets a request wait again if its queue has ended, because the model has a new port and so a new cluster.
+func (l *Middleware) followPort(entered *routing.Cluster, admitted *admission, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	attempt.UseLatestServers(req.Config)
+	if attempt.Cluster.Name() == entered.Name {
+		return nil
+	}
+	attempt.Ticket.Leave()
+	attempt.Ticket = l.queues.Enter(attempt.Cluster.Name(), attempt.Ticket.Request)
+	admitted.ticket = attempt.Ticket
+	if attempt.Ticket.Admitted() {
+		return nil
+	}
+	return l.awaitTurn(req, attempt, r)
+}
+
+// reserveTokens is for a request that has its slot. While it waits for its own limit, other requests get that slot.
+func (l *Middleware) reserveTokens(req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	for !req.ReserveTokens() {
+		attempt.Ticket.Yield()
+		if err := req.Usage.Limits.Await(r); err != nil {
+			return err
+		}
+		if err := l.awaitTurn(req, attempt, r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (l *Middleware) awaitTurn(req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	ticket, reason := attempt.Ticket, "queue"
+	if ticket.Activating() {
+		reason = "cold_start"
+		// The servers that wake can be of several revisions.
+		if err := req.ReadName(attempt, r); err != nil {
+			return err
+		}
+		ticket.Name = attempt.Name
+	}
+	// There can be a choice of servers at its turn, also if there is none now.
+	isPicked := attempt.Destination.Picker != nil || attempt.Pinned != 0
+	if attempt.Prompt == nil && attempt.Cluster.Picker().IsPrefixAware() && !isPicked {
+		if err := req.ReadPrompt(attempt, r, true); err != nil {
+			return err
+		}
+		ticket.Prompt = attempt.Prompt
+	}
+	defer req.Waiting(reason)()
+	defer req.PauseTimeout()()
+	defer func(start time.Time) { observeWait(req, ticket.Priority, time.Since(start)) }(time.Now())
+	if p := req.Body.Scanned(); p != nil && ticket.Prompt != nil && attempt.Cluster.Picker().IsPrefixAware() {
+		ticket.TextSize = prefix.TextSize(p)
+	}
+	err := req.Await(ticket, attempt, r)
+	noteDemand(req, attempt, r, err)
+	if refusal, refused := errors.AsType[*queue.Refusal](err); refused {
+		return forClient(refusal)
+	}
+	return err
+}

@@ -1,0 +1,111 @@
+package responseaffinity
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request/responseid"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/jsonrewrite"
+)
+
+// ids translates the ids in the answer of a server for one client.
+type ids struct {
+	key    *responseid.Key
+	at     responseid.Location
+	client string
+	// server returns the engine that has the request now, or "" for a provider. It can be nil. A stream can move to another engine
+	// after its headers, so at is final only when the first ID arrives.
+	server func() string
+	// known has what the client has sent or got for each id of the server.
+	known map[string]string
+	// created is called with the id of a new response. It can be nil.
+	created func(id string)
+}
+
+// maxKnown limits the memory for a stream. A stream has two ids: the id of its response, and the previous_response_id.
+const maxKnown = 8
+
+func (t *ids) seal(id string) string {
+	if sealed, ok := t.known[id]; ok {
+		return sealed
+	}
+	if !responseid.CanSeal(id) {
+		return id
+	}
+	if t.server != nil && t.server() != "" {
+		t.at.Server = responseid.ShortHash(t.server())
+	}
+	sealed := t.key.Seal(id, t.at, t.client)
+	if len(t.known) < maxKnown {
+		t.known[id] = sealed
+	}
+	if t.created != nil {
+		t.created(id)
+	}
+	return sealed
+}
+
+// replaceIn replaces the known ids where they are whole words of a text.
+func (t *ids) replaceIn(text string) string {
+	var out strings.Builder
+	inWord := false
+	for text != "" {
+		if id := t.knownPrefix(text); id != "" && !inWord {
+			out.WriteString(t.known[id])
+			text = text[len(id):]
+			continue
+		}
+		n := 1
+		if strings.HasPrefix(text, `\u`) {
+			n = len(`\u0027`)
+		} else if text[0] == '\\' {
+			n = len(`\n`)
+		}
+		n = min(n, len(text))
+		out.WriteString(text[:n])
+		inWord, text = responseid.IsWordCharacter(rune(text[0])), text[n:]
+	}
+	return out.String()
+}
+
+// knownPrefix returns the known id that is the first word of a text, or "".
+func (t *ids) knownPrefix(text string) string {
+	for id := range t.known {
+		if rest, found := strings.CutPrefix(text, id); found && (rest == "" || !responseid.IsWordCharacter(rune(rest[0]))) {
+			return id
+		}
+	}
+	return ""
+}
+
+// translate replaces the ids in an answer while the client reads it.
+func (t *ids) translate(r *http.Response) { jsonrewrite.Response(r, t) }
+
+// Field implements jsonrewrite.Editor. It selects the members that have an id, and the messages of errors, which can quote an id.
+// Text of the model or of the client is never edited.
+func (*ids) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
+	switch {
+	case of == jsonrewrite.Event && string(name) == "response":
+		return jsonrewrite.Document
+	case of == jsonrewrite.Event && string(name) == "response_id", of == jsonrewrite.Document && (string(name) == "id" || string(name) == "previous_response_id"):
+		return jsonrewrite.Value
+	case string(name) == "error", string(name) == "message":
+		return jsonrewrite.Message
+	}
+	return jsonrewrite.Other
+}
+
+// eventNames are the ends of the names that Field selects in an event. They lack their first letters, because a search is
+// faster if it begins with a rare letter.
+var eventNames = [][]byte{[]byte(`ponse"`), []byte(`ponse_id"`), []byte(`rror"`), []byte(`ge"`)}
+
+// Hints implements jsonrewrite.Editor.
+func (*ids) Hints() [][]byte { return eventNames }
+
+// Edit implements jsonrewrite.Editor.
+func (t *ids) Edit(role jsonrewrite.Role, text string) string {
+	if role == jsonrewrite.Value {
+		return t.seal(text)
+	}
+	return t.replaceIn(text)
+}

@@ -1,0 +1,134 @@
+package tokenlimit
+
+import (
+	"context"
+	"math"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
+)
+
+// defaultReservationWait is below the minute after which many load balancers close a silent connection.
+const defaultReservationWait = 30 * time.Second
+
+// Capacity limits the requests that wait for all token limits together.
+type Capacity struct {
+	Requests int
+	// Bytes is the memory of their bodies.
+	Bytes int64
+	// ReservationWait is how long a request waits under onLimit: reject if only reservations stand in its way. Default: 30 s.
+	// If it is negative, no such request waits.
+	ReservationWait time.Duration
+}
+
+// arrive takes the first step, and waits for it if the policies allow that. The request keeps its place in a line until it
+// has its room, so that the next one does not overtake it.
+func (a *admission) arrive(r *http.Request) error {
+	defer a.leaveLines()
+	for !a.Reserve() {
+		if err := a.awaitRoom(r); err != nil {
+			return err
+		}
+		a.req.Attempt.UseLatestServers(a.req.Config)
+	}
+	return nil
+}
+
+// Await leaves the line when there is room, because the request may have to wait for a slot next.
+func (a *admission) Await(r *http.Request) error {
+	defer a.leaveLines()
+	return a.awaitRoom(r)
+}
+
+// awaitRoom returns nil when the blocker has room. A request that it refuses costs nothing under any policy.
+func (a *admission) awaitRoom(r *http.Request) error {
+	if a.refusal != nil {
+		return a.refusal
+	}
+	c := a.blocker
+	if c.isWorthWaiting(c.decision, a.timeLeft(c)) {
+		a.refusal = a.waitInLine(c, r)
+	}
+	if a.refusal == nil && c.decision.Exceeded {
+		a.record(c, account.Rejected)
+		a.refusal = rateLimited(c.exceededLimit(), c.decision)
+	}
+	if a.refusal != nil {
+		a.cancel(ratelimit.ArrivalAndStart)
+	}
+	return a.refusal
+}
+
+// waitInLine updates the decision of the counter. It returns an error only if the request itself has failed or ended.
+func (a *admission) waitInLine(c *counter, r *http.Request) error {
+	req := a.req
+	if err := request.LoadBeforeWait(req.Attempt, r); err != nil {
+		return err
+	}
+	if c.place == nil {
+		a.leaveLines()
+		c.place = a.link.limiter.Join(c.wanted, c.decision, c.maxLineLength())
+	}
+	if c.place == nil {
+		return nil
+	}
+	size := max(req.Body.Memory(), a.link.minWaitingSize)
+	claim := a.link.waiting.NewReservation(fairshare.OwnerOf(req.Attempt.Backend()), evictable{c.place})
+	if fits := claim.Grow(size); !fits {
+		return nil
+	}
+	defer claim.Shrink(size)
+	if !c.queued {
+		c.queued = true
+		c.Count(account.Queued)
+	}
+	defer req.Waiting("rate_limit")()
+	defer req.PauseTimeout()()
+
+	start := time.Now()
+	deadline := start.Add(a.timeLeft(c))
+	ctx, cancel := context.WithDeadline(r.Context(), deadline)
+	defer cancel()
+	c.decision = c.place.Await(ctx, func(d ratelimit.Decision) bool { return c.isWorthWaiting(d, time.Until(deadline)) })
+	c.waited += time.Since(start)
+	return r.Context().Err()
+}
+
+func (a *admission) leaveLines() {
+	for i := range a.counters {
+		if c := &a.counters[i]; c.place != nil {
+			c.place.Leave()
+			c.place = nil
+		}
+	}
+}
+
+// isWorthWaiting reports whether the policy lets a request wait after a refusal, and whether there can be room in time.
+func (c *counter) isWorthWaiting(refusal ratelimit.Decision, timeLeft time.Duration) bool {
+	mayWait := c.OnLimit == tokenpolicy.Queue || !refusal.UsedUp
+	return mayWait && timeLeft > 0 && refusal.Earliest <= timeLeft
+}
+
+func (a *admission) timeLeft(c *counter) time.Duration {
+	if c.OnLimit == tokenpolicy.Queue {
+		return time.Duration(c.QueueSeconds)*time.Second - c.waited
+	}
+	return a.link.reservationWait - c.waited
+}
+
+func (c *counter) maxLineLength() int {
+	if c.OnLimit == tokenpolicy.Queue {
+		return int(c.QueueLength)
+	}
+	return math.MaxInt // The Capacity still applies.
+}
+
+// evictable is the fairshare.Holder of a request that waits.
+type evictable struct{ place *ratelimit.Waiter }
+
+func (e evictable) Evict(*fairshare.Pool) { e.place.Leave() }

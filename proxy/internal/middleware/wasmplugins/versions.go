@@ -1,0 +1,126 @@
+package wasmplugins
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"sync/atomic"
+
+	"github.com/gangway-serving/gangway/internal/wasm"
+	"github.com/gangway-serving/gangway/internal/wasm/settings"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+var errNoModule = errors.New("the control plane has not sent the module")
+
+// plugin is a version of a WasmPlugin. It is compiled in the background, so that other changes do not wait for it.
+type plugin struct {
+	settings.Plugin
+	source   *routing.Filter
+	failures atomic.Uint64
+	// previous is the version that serves until this one is loaded, if there is one.
+	previous atomic.Pointer[plugin]
+
+	// loading is done when the fields below are set.
+	loading  context.Context
+	compiled *wasm.Module
+	module   *wasm.Plugin
+	err      error
+}
+
+// update loads the plugins that are new or have changed, retires those that are gone, and returns all by policy.
+func (l *Middleware) update(t *routing.Table) map[string]*plugin {
+	last, next := *l.current.Load(), map[string]*plugin{}
+	for _, f := range t.Filters {
+		if f.Name != knownfilters.Wasm {
+			continue
+		}
+		p := last[f.Policy]
+		if p == nil || !p.implements(f) {
+			p = l.load(f, p)
+		}
+		if len(f.Secret) > 0 {
+			p.source = f
+		}
+		next[f.Policy] = p
+	}
+	l.current.Store(&next)
+	for name, p := range last {
+		if next[name] == nil {
+			p.retire()
+		}
+	}
+	return next
+}
+
+// load returns a version that follows last, which can be nil.
+func (l *Middleware) load(f *routing.Filter, last *plugin) *plugin {
+	loading, done := context.WithCancel(context.Background())
+	p := &plugin{source: f, loading: loading}
+	p.previous.Store(last)
+	p.err = json.Unmarshal(f.Config, &p.Plugin)
+	if p.err == nil && len(f.Secret) == 0 {
+		p.err = errNoModule
+	}
+	sameModule := last != nil && bytes.Equal(last.source.Secret, f.Secret)
+	go func() {
+		if sameModule {
+			<-last.loading.Done()
+			p.compiled = last.compiled
+		}
+		if p.err == nil && p.compiled == nil {
+			p.compiled, p.err = wasm.Compile(f.Secret)
+		}
+		if p.err == nil {
+			p.module, p.err = p.compiled.Start(p.Plugin, l.memory, l.log)
+		}
+		if p.err != nil {
+			l.log.Error(p.err, "Cannot load a plugin", "plugin", p.Name)
+		}
+		done()
+		p.previous.Store(nil)
+		last.retire()
+	}()
+	return p
+}
+
+func (p *plugin) loaded() bool { return p.loading.Err() != nil }
+
+// inForce returns the newest version that is loaded. If none is that can serve requests, they have to wait for p.
+func (p *plugin) inForce() *plugin {
+	if previous := p.previous.Load(); previous != nil && !p.loaded() {
+		if v := previous.inForce(); v.loaded() && (v.err == nil || v.FailOpen) {
+			return v
+		}
+	}
+	return p
+}
+
+// implements is also true without a module, which a restarted control plane may be unable to fetch.
+func (p *plugin) implements(f *routing.Filter) bool {
+	return p.source == f || bytes.Equal(p.source.Config, f.Config) && (len(f.Secret) == 0 || bytes.Equal(p.source.Secret, f.Secret))
+}
+
+// failed counts a failure, and returns nil if the request goes on.
+func (p *plugin) failed(err error) error {
+	p.failures.Add(1)
+	if p.FailOpen {
+		return nil
+	}
+	return fmt.Errorf("%w: WasmPlugin %s: %w", errPlugin, p.Name, err)
+}
+
+// retire ends the instances of a version once it is loaded. p can be nil.
+func (p *plugin) retire() {
+	if p == nil {
+		return
+	}
+	context.AfterFunc(p.loading, func() {
+		if p.module != nil {
+			p.module.Retire()
+		}
+	})
+}

@@ -1,0 +1,167 @@
+package modelrouter
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
+)
+
+const (
+	// refreshInterval is the least time between two fetches from a backend.
+	refreshInterval = 10 * time.Second
+	// Clients wait for a fetch for at most the fetchPatience. The fetch goes on without them until the fetchTimeout.
+	fetchPatience = 500 * time.Millisecond
+	fetchTimeout  = 5 * time.Second
+	// maxFetches is how many backends are asked at once.
+	maxFetches  = 64
+	maxListSize = 1 << 20
+)
+
+// Catalog remembers what engines say of their models. It outlasts configurations, so a model that sleeps keeps its card.
+type Catalog struct {
+	// fetches has an element for each open request to an engine.
+	fetches chan struct{}
+
+	mu sync.Mutex
+	// lists are kept by backend, so that an engine describes only the models that are routed to it.
+	lists map[string]*engineList
+}
+
+// engineList is the last list of models that a backend has given.
+type engineList struct {
+	cards      map[string]card
+	isFetching bool
+	fetched    time.Time
+	// awaited is closed when the latest fetch has ended, or has used up the fetchPatience.
+	awaited <-chan struct{}
+	// ended is closed when the latest fetch has ended.
+	ended <-chan struct{}
+}
+
+// NewCatalog returns an empty Catalog. It asks engines only when a request needs their lists.
+func NewCatalog() *Catalog {
+	return &Catalog{fetches: make(chan struct{}, maxFetches), lists: map[string]*engineList{}}
+}
+
+// Configure forgets the backends that no longer exist.
+func (c *Catalog) Configure(config *request.Config) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	maps.DeleteFunc(c.lists, func(backend string, _ *engineList) bool { return !config.IsEngine(backend) })
+}
+
+// card returns a model's card from the first backend that lists the model with a card, or nil.
+func (c *Catalog) card(backends []string, model string) card {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, backend := range backends {
+		if list := c.lists[backend]; list != nil && list.cards[model] != nil {
+			return list.cards[model]
+		}
+	}
+	return nil
+}
+
+// ListsAny reports whether one of the backends has one of the names in its list. isCertain is false if a backend has never given a list.
+// It waits for an engine only if the lists that it remembers have none of the names. A request fails without the answer, so it waits
+// beyond the fetchPatience.
+func (c *Catalog) ListsAny(req *request.Request, backends, names []string) (isListed, isCertain bool) {
+	pending := c.startFetches(req.Config, backends)
+	isListed, isCertain = c.remembersAny(backends, names)
+	if isListed {
+		return isListed, isCertain
+	}
+	for _, list := range pending {
+		select {
+		case <-list.ended:
+		case <-req.Context.Done():
+		}
+	}
+	return c.remembersAny(backends, names)
+}
+
+func (c *Catalog) remembersAny(backends, names []string) (isListed, isCertain bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	isCertain = true
+	for _, backend := range backends {
+		list := c.lists[backend]
+		if list == nil || list.cards == nil {
+			isCertain = false
+			continue
+		}
+		for _, name := range names {
+			if _, has := list.cards[name]; has {
+				return true, true
+			}
+		}
+	}
+	return false, isCertain
+}
+
+// refresh fetches the outdated lists of the backends that are awake. It returns after the fetchPatience at the latest.
+func (c *Catalog) refresh(config *request.Config, backends []string) {
+	for _, list := range c.startFetches(config, backends) {
+		<-list.awaited
+	}
+}
+
+func (c *Catalog) startFetches(config *request.Config, backends []string) (pending []engineList) {
+	for _, backend := range backends {
+		if config.IsEngine(backend) && config.HasReadyServer(backend) {
+			pending = append(pending, c.startFetch(backend, config.Clusters[backend]))
+		}
+	}
+	return pending
+}
+
+// startFetch begins a fetch if one is due. It returns a copy of the list, for the channels of the latest fetch.
+func (c *Catalog) startFetch(backend string, engine *upstream.Cluster) engineList {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	list := c.lists[backend]
+	if list == nil {
+		list = &engineList{}
+		c.lists[backend] = list
+	}
+	if list.isFetching || time.Since(list.fetched) < refreshInterval {
+		return *list
+	}
+	patience, endWait := context.WithTimeout(context.Background(), fetchPatience)
+	ended := make(chan struct{})
+	list.isFetching, list.awaited, list.ended = true, patience.Done(), ended
+	go func() {
+		defer close(ended)
+		defer endWait()
+		cards := c.fetch(engine)
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		list.isFetching, list.fetched = false, time.Now()
+		if cards != nil {
+			list.cards = cards
+		}
+	}()
+	return *list
+}
+
+// fetch returns nil if the engine gives no list.
+func (c *Catalog) fetch(engine *upstream.Cluster) map[string]card {
+	c.fetches <- struct{}{}
+	defer func() { <-c.fetches }()
+	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
+	defer cancel()
+	question, err := http.NewRequestWithContext(ctx, http.MethodGet, "/v1/models", nil) //nolint:gocritic // The transports take nil for no body.
+	if err != nil {
+		return nil
+	}
+	answer, err := engine.Ask(question, maxListSize)
+	if err != nil || answer.Status != http.StatusOK {
+		return nil
+	}
+	return parseCards(answer.Body)
+}

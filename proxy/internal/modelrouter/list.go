@@ -1,0 +1,82 @@
+package modelrouter
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"net/http"
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// list answers with the models that the client may use. If wanted is not empty, it answers with only the model of that name.
+func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*http.Response, error) {
+	admitted := slices.DeleteFunc(slices.Clone(req.Model.Offered), func(m *routing.Model) bool {
+		accounts, err := rt.accounts(req, m.Route, r)
+		return m.Name == "" || err != nil || !accounts.MayUse(m.Name)
+	})
+	models, forPage := rt.modelsOfPage(req, r, admitted)
+	routes := map[string][]*routing.Route{}
+	for _, m := range models {
+		switch known := routes[m.Name]; {
+		case len(known) == 0, known[0].Forward == nil: // A model can have further routes, which only refuse its closed paths.
+			routes[m.Name] = []*routing.Route{m.Route}
+		case rt.shareName(known[0], m.Route):
+			routes[m.Name] = append(known, m.Route)
+		}
+	}
+	names := slices.Sorted(maps.Keys(routes))
+	outcome := modelrouting.List(names, wanted, req.Route != nil)
+	if outcome == modelrouting.ToDefault {
+		return rt.handlers.Handle(req, r)
+	}
+	maps.Copy(req.ResponseHeaders(), forPage)
+	if outcome != modelrouting.Listed {
+		return rt.refuse(req, r, errorOf(outcome, wanted))
+	}
+	return rt.answer(req, r, func() (*http.Response, error) {
+		if wanted != "" {
+			return req.ReplyJSON(rt.entries([]string{wanted}, routes)[0]), nil
+		}
+		return req.ReplyJSON(map[string]any{"object": "list", "data": rt.entries(names, routes)}), nil
+	})
+}
+
+// shareName reports whether two routes that match the same name divide its requests between them.
+func (c *Chooser) shareName(a, b *routing.Route) bool {
+	return c.config.Rules(a).SharesAlias && c.config.Rules(b).SharesAlias && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
+}
+
+// entries describes each name with the cards from the backends of its routes. An alias gets the card of its model.
+func (rt *Router) entries(names []string, routes map[string][]*routing.Route) []json.RawMessage {
+	var backends []string
+	for _, name := range names {
+		for _, route := range routes[name] {
+			backends = append(backends, backendsOf(route)...)
+		}
+	}
+	rt.catalog.refresh(rt.config, backends)
+	entries := make([]json.RawMessage, len(names))
+	for i, name := range names {
+		var cards []card
+		for _, route := range routes[name] {
+			cards = append(cards, rt.catalog.card(backendsOf(route), cmp.Or(rt.config.Rules(route).Model, name)))
+		}
+		entries[i] = withSmallestContext(cards).entry(name)
+	}
+	return entries
+}
+
+func backendsOf(route *routing.Route) (backends []string) {
+	if route.Forward == nil {
+		return nil
+	}
+	for _, to := range route.Forward.Destinations() {
+		backends = append(backends, to.Cluster)
+	}
+	return backends
+}

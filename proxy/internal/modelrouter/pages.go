@@ -1,0 +1,146 @@
+package modelrouter
+
+import (
+	"maps"
+	"net/http"
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/cors"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// AllowPage lets a web page read a response that precedes the choice of a route, if the CORS filter of any route would.
+func AllowPage(req *request.Request, routes *routing.Routes, r *http.Request) {
+	if allowed := AllowedByFilters(req, routes, r); allowed != nil {
+		maps.Copy(req.ResponseHeaders(), allowed)
+	}
+}
+
+// AllowedByFilters asks the CORS filters of all routes that a request can end up with. routes can be nil.
+func AllowedByFilters(req *request.Request, routes *routing.Routes, r *http.Request) http.Header {
+	if r.Header["Origin"] == nil {
+		return nil
+	}
+	models := req.Model.Offered
+	if !req.Model.SelectsRoute && req.Route == nil && routes != nil {
+		models, _ = routes.Models(r, req.Path()) // No model of the host serves this path.
+	}
+	candidates := []*routing.Route{req.Route}
+	for _, m := range models {
+		candidates = append(candidates, m.Route)
+	}
+	return cors.Allow(r, candidates...)
+}
+
+// modelsOfPage returns the models that the web page of a request may call, and the CORS headers of their engines. If the page
+// cannot read the list anyway, it returns all models: other clients than browsers can send Origin too.
+func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*routing.Model) ([]*routing.Model, http.Header) {
+	if r.Header["Origin"] == nil {
+		return models, nil
+	}
+	routes := make([]*routing.Route, len(models))
+	for i, m := range models {
+		routes[i] = m.Route
+	}
+	byEngines, refusing := rt.poll(rt.votersOf(req, routes, r), r, req.Path())
+	open := slices.DeleteFunc(slices.Clone(models), func(m *routing.Model) bool {
+		if m.Route.CORS == nil {
+			// The route that refuses the closed paths of a model must not keep it in the list.
+			return byEngines == nil || rt.config.Rules(m.Route).Unlisted ||
+				slices.ContainsFunc(backendsOf(m.Route), func(backend string) bool { return refusing[backend] })
+		}
+		return cors.Allow(r, m.Route) == nil
+	})
+	if readable := byEngines != nil || AllowedByFilters(req, nil, r) != nil; readable {
+		return open, byEngines
+	}
+	return models, nil
+}
+
+// IsFinal reports whether the answer of the CORS filters to a preflight is final, because no engine of the host could allow more.
+func IsFinal(req *request.Request, byFilters http.Header) bool {
+	return byFilters != nil && (!req.Model.SelectsRoute || cors.AllowsCredentials(byFilters))
+}
+
+// allowedByAny returns the most permissive answer to a preflight among the filters and engines of a host. It returns nil if
+// none of them allows the preflight, or if there is only one engine, which can get the preflight itself.
+func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *http.Request) http.Header {
+	// The data plane serves the list of models even if the paths of the models' routes do not include it.
+	isForList := modelrouting.InList(req.Path())
+	candidates, named := []*routing.Route{req.Route}, r.Clone(r.Context())
+	for _, m := range req.Model.Offered {
+		named.Header.Set(routing.ModelHeader, m.Name)
+		if m.Route.CORS == nil && (isForList || routes.Match(named, req.Path()) == m.Route) {
+			candidates = append(candidates, m.Route)
+		}
+	}
+	byFilters, voters := AllowedByFilters(req, routes, r), rt.votersOf(req, candidates, r)
+	if byFilters == nil && len(voters) == 1 && !isForList {
+		return nil
+	}
+	byEngines, _ := rt.poll(voters, r, req.Path())
+	return cors.MorePermissive(byFilters, byEngines)
+}
+
+// preflight forwards the question of a browser for which allowedByAny has no answer. The state of one model must not keep
+// browsers from the others.
+func (rt *Router) preflight(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+	best, least, header := req.Route, rt.obstacle(req, req.Route, r), r.Header[routing.ModelHeader]
+	for _, m := range req.Model.Offered {
+		if o := rt.obstacle(req, m.Route, r); o < least && r.Body == nil {
+			r.Header.Set(routing.ModelHeader, m.Name)
+			if routes.Match(r, req.Path()) == m.Route {
+				best, least, header = m.Route, o, []string{m.Name}
+			}
+		}
+	}
+	r.Header[routing.ModelHeader] = header
+	if header == nil {
+		delete(r.Header, routing.ModelHeader)
+	}
+	if best == nil {
+		return rt.refuse(req, r, request.ErrNoRoute)
+	}
+	req.SetRoute(best, r)
+	return rt.handlers.Handle(req, r)
+}
+
+// obstacle is what speaks against asking a route on behalf of its host. A greater value is worse.
+type obstacle int
+
+const (
+	noObstacle obstacle = iota
+	runsPlugins
+	keepsAwake
+	wakes
+	// refusesPage is the obstacle of a route whose CORS filter answers in place of its engine.
+	refusesPage
+	cannotAnswer
+	noRoute
+)
+
+func (rt *Router) obstacle(req *request.Request, route *routing.Route, r *http.Request) obstacle {
+	switch {
+	case route == nil:
+		return noRoute
+	case route.CORS != nil:
+		return refusesPage
+	case route.Forward == nil || !rt.admits(req, route, r):
+		return cannotAnswer
+	}
+	name := route.Forward.Destination().Cluster
+	c := rt.config.Table.Clusters[name]
+	switch ready, sleeps := rt.config.HasReadyServer(name), c != nil && c.ScaleToZero.Model != ""; {
+	case sleeps && ready:
+		return keepsAwake
+	case sleeps:
+		return wakes
+	case !ready:
+		return cannotAnswer
+	case rt.pluginCount(route) > 0:
+		return runsPlugins
+	}
+	return noObstacle
+}

@@ -1,0 +1,212 @@
+// Package modelrouter routes the requests of a host with many models, where the model in the body selects the route.
+//
+// Some requests are for no single model: the list of models, the usage of a client, the preflights of browsers, and requests with
+// an unknown name. The models of a host can belong to different teams, so no model's keys, plugins or state may decide these
+// answers for the others.
+package modelrouter
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usageapi"
+	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/responseaffinity"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// ErrNoModel is for a request that needs a model, and names none.
+var ErrNoModel = &request.Error{
+	Status: http.StatusBadRequest, Code: "missing_model", Format: request.API,
+	Message: `the request body must contain "model" as a string; GET /v1/models lists the names`,
+}
+
+// Find returns the models of the host if the route that the headers have matched is not final.
+func Find(req *request.Request, routes *routing.Routes, r *http.Request) request.Model {
+	// The body of gRPC is not read: its messages are no JSON, and a client can wait for a response before it ends the body.
+	if req.Attempt.GRPC || req.Client.GRPC && req.Route == nil {
+		return request.Model{}
+	}
+	if models := modelsForUsage(req, routes, r); len(models) > 0 {
+		return request.Model{SelectsRoute: true, AsksForUsage: true, Offered: models}
+	}
+	models, decides := routes.Models(r, req.Path())
+	h := modelrouting.Host{HasModels: len(models) > 0, Decides: decides, Matches: req.Route != nil}
+	if !h.Applies(r, req.Path()) {
+		return request.Model{}
+	}
+	return request.Model{SelectsRoute: true, Offered: models}
+}
+
+// Router handles the requests for which Find has found models, under one configuration.
+type Router struct {
+	*Chooser
+	handlers   *middleware.Handlers
+	catalog    *Catalog
+	statements *usageapi.Reader
+}
+
+// NewRouter returns a Router that passes requests on to the handlers.
+func NewRouter(chooser *Chooser, handlers *middleware.Handlers, catalog *Catalog, statements *usageapi.Reader) *Router {
+	return &Router{Chooser: chooser, handlers: handlers, catalog: catalog, statements: statements}
+}
+
+// Handle matches a request again with the model of its body, and returns its response.
+func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+	if req.Model.AsksForUsage {
+		return rt.usage(req, r)
+	}
+	_ = rt.dropPrivateRoute(req, r) // The body can still select another route.
+	if wanted, asksForList := modelrouting.ListEntry(r, req.Path()); asksForList {
+		return rt.list(req, r, wanted)
+	}
+	if routing.IsPreflight(r) {
+		if allowed := rt.allowedByAny(req, routes, r); allowed != nil {
+			return req.Reply(http.StatusOK, allowed, ""), nil
+		}
+	}
+	// A client without a valid key must not occupy the memory for bodies.
+	if r.Body != nil && rt.isUnknownToAll(req, r) {
+		return rt.refuse(req, r, request.ErrNoRoute) // The check of keys refuses first, and says why.
+	}
+	name, err := readModel(req, r)
+	if err != nil && !request.IsUnreadable(err) {
+		return rt.refuse(req, r, err)
+	}
+	req.SetRoute(nil, r) // The rewrite of the host's default route must not change the operation.
+	if id := responseaffinity.NamedBy(req, r); id != nil && !continuesWithModel(req) {
+		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
+		name, err = rt.nameOfStored(req, r, id), responseaffinity.NoModelHas(req, id)
+	}
+	selected := modelrouting.Select(r, name)
+	if selected {
+		req.Model.Name = name
+	}
+	req.SetRoute(routes.Match(r, req.Path()), r)
+	if req.Route != nil {
+		rt.chooseRoute(req, r)
+	}
+	whyHidden := rt.dropPrivateRoute(req, r)
+	switch {
+	case routing.IsPreflight(r):
+		return rt.preflight(req, routes, r)
+	case req.Route != nil && selected && len(modelsForUsage(req, routes, r)) > 0:
+		return rt.usage(req, r) // Another application has the path, unless the query names a model.
+	case req.Route != nil:
+		return rt.handlers.Handle(req, r)
+	case err == nil:
+		err = errorOf(modelrouting.Unmatched(r, name), name)
+	}
+	if whyHidden != nil {
+		err = fmt.Errorf("%w: %w", err, whyHidden)
+	}
+	return rt.refuse(req, r, err)
+}
+
+// continuesWithModel reports whether a request with a sealed id has a model in its body, beside the previous_response_id.
+func continuesWithModel(req *request.Request) bool {
+	return req.Operation().Stores && req.Body.Scanned().Model != ""
+}
+
+func readModel(req *request.Request, r *http.Request) (string, error) {
+	p, err := ReadPayload(req, r)
+	if err != nil {
+		return "", err
+	}
+	return modelrouting.Name(r, p), nil
+}
+
+// ReadPayload returns the body of a request, or nil. It corrects the Content-Type of JSON, so that the server reads the same
+// model from the body as the data plane.
+func ReadPayload(req *request.Request, r *http.Request) (*payload.Request, error) {
+	p, err := req.Body.Payload(r)
+	if kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";"); p != nil && !p.Form && !strings.HasSuffix(kind, "json") {
+		// With curl's default, a server would read the body as a form.
+		r.Header.Set("Content-Type", "application/json")
+	}
+	return p, err
+}
+
+// UnknownModel returns the error for a name that does not exist, or not for this client.
+func UnknownModel(name string) error {
+	message := fmt.Sprintf("the model %.256q does not exist; GET /v1/models lists the names", name)
+	return &request.Error{Status: http.StatusNotFound, Code: "model_not_found", Message: message, Format: request.API}
+}
+
+func errorOf(outcome modelrouting.Outcome, name string) error {
+	switch outcome {
+	case modelrouting.UnknownModel:
+		return UnknownModel(name)
+	case modelrouting.MissingModel:
+		return ErrNoModel
+	}
+	return request.ErrNoRoute
+}
+
+func (rt *Router) admits(req *request.Request, route *routing.Route, r *http.Request) bool {
+	_, err := rt.accounts(req, route, r)
+	return err == nil
+}
+
+// isUnknownToAll reports whether no route that a request can end up with knows its client.
+func (rt *Router) isUnknownToAll(req *request.Request, r *http.Request) bool {
+	for _, m := range req.Model.Offered {
+		_, err := rt.accounts(req, m.Route, r)
+		if _, isRefusal := errors.AsType[*account.Refusal](err); !isRefusal {
+			return false
+		}
+	}
+	return req.Route == nil || !rt.admits(req, req.Route, r)
+}
+
+// answer responds for the whole host. The Gateway's keys and plugins apply to such a request too, and only routes have them, so
+// the request first passes the checks of one route.
+func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (*http.Response, error)) (*http.Response, error) {
+	route := rt.mostOpenRoute(req, r)
+	AllowPage(req, nil, r)
+	req.SetRoute(nil, r) // The request counts for no route in the log and the metrics.
+	req.Route, req.Attempt.RespondForHost = route, respond
+	return rt.handlers.Handle(req, r)
+}
+
+// mostOpenRoute prefers a route that admits the client, then a private route that knows the client, and then the route with the
+// most helpful refusal.
+func (rt *Router) mostOpenRoute(req *request.Request, r *http.Request) *routing.Route {
+	var admitting, private, refusing *routing.Route
+	var reason *account.Refusal
+	if req.Route != nil {
+		_, err := rt.accounts(req, req.Route, r)
+		reason, _ = errors.AsType[*account.Refusal](err)
+	}
+	for _, m := range req.Model.Offered {
+		if admitting != nil && rt.pluginCount(m.Route) >= rt.pluginCount(admitting) {
+			continue // The plugins of one model should neither see nor fail the requests for the other models.
+		}
+		_, err := rt.accounts(req, m.Route, r)
+		switch refusal, isRefusal := errors.AsType[*account.Refusal](err); {
+		case err == nil:
+			admitting = m.Route
+		case errors.Is(err, account.ErrNotAllowed):
+			private = m.Route
+		case isRefusal && refusal.SaysMoreThan(reason):
+			refusing, reason = m.Route, refusal
+		}
+	}
+	return cmp.Or(admitting, private, refusing, req.Route, req.Model.Offered[0].Route)
+}
+
+func (rt *Router) refuse(req *request.Request, r *http.Request, err error) (*http.Response, error) {
+	return rt.answer(req, r, func() (*http.Response, error) { return nil, err })
+}
+
+func (rt *Router) pluginCount(route *routing.Route) int {
+	return len(rt.config.Filters(route, knownfilters.Wasm))
+}

@@ -1,0 +1,112 @@
+package modelrouter
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usageapi"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+var (
+	errNoClients = &request.Error{
+		Status: http.StatusNotFound, Code: "no_clients", Format: request.API,
+		Message: "no model on this host requires an API key or a token, so usage cannot be attributed to a client; ask your administrator for a TokenPolicy with apiKeys",
+	}
+	errOtherPeriod = &request.Error{
+		Status: http.StatusBadRequest, Code: "unsupported_parameter", Format: request.API,
+		Message: "this path shows only the current month; omit month and day from the query, or ask your administrator for other periods",
+	}
+)
+
+// modelsForUsage returns all models of the host if the data plane answers a request with the usage of its client, or else nil.
+func modelsForUsage(req *request.Request, routes *routing.Routes, r *http.Request) []*routing.Model {
+	// The first test spares other requests the rewrite of their path.
+	if !strings.Contains(req.Path(), "/gangway/") || !modelrouting.AsksForUsage(r, req.Path(), req.BackendPath()) {
+		return nil
+	}
+	// If the route belongs to another application on the host, that application keeps the path. A closed route has no backend, and
+	// must not close the path for the whole host.
+	if req.Route != nil && req.Route.Closed == "" && !isOfModel(req.Config, req.Route) {
+		return nil
+	}
+	models, _ := routes.Models(r, req.Path())
+	isNamed := map[*routing.Route]bool{}
+	for _, m := range models {
+		isNamed[m.Route] = true
+	}
+	routes.Trace(r, req.Path(), func(route *routing.Route, failed string) {
+		if isReachable := failed == "" || failed == ":path" || failed == ":method"; isReachable && !isNamed[route] && isOfModel(req.Config, route) {
+			models = append(models, &routing.Model{Route: route})
+		}
+	})
+	return models
+}
+
+func isOfModel(c *request.Config, route *routing.Route) bool {
+	return c.Rules(route).Unlisted || slices.ContainsFunc(backendsOf(route), func(backend string) bool {
+		return c.IsEngine(backend) || c.Provider(backend) != nil
+	})
+}
+
+// usage answers with the statement of the client. The request counts against no limit, and reaches no server.
+func (rt *Router) usage(req *request.Request, r *http.Request) (*http.Response, error) {
+	AllowPage(req, nil, r)
+	req.SetRoute(nil, r)
+	if routing.IsPreflight(r) {
+		// No engine is asked: the answer needs a key, and for routes with keys only CORS filters decide.
+		return req.Reply(http.StatusOK, http.Header{}, ""), nil
+	}
+	access, guarded := rt.accessOf(req, r)
+	if len(guarded) > 0 {
+		req.Model.Offered = guarded // A model without keys would admit the request, and hide that its key is wrong.
+	}
+	switch query := r.URL.Query(); {
+	case len(access) == 0:
+		return rt.refuse(req, r, errNoClients) // A route that asks for a key refuses first, and says why.
+	case query.Has("month") || query.Has("day"):
+		return rt.refuse(req, r, errOtherPeriod)
+	}
+	return rt.answer(req, r, func() (*http.Response, error) {
+		req.ResponseHeaders().Set("Cache-Control", "no-store") // Caches do not know that X-Api-Key selects the answer.
+		return req.ReplyJSON(rt.statements.Of(req.Context, access)), nil
+	})
+}
+
+// accessOf returns the accounts that the client may see, or none if no policy knows the client. It also returns the models with
+// keys that the client may use, or else the models that are hidden from the client, or else the models that refuse it.
+func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usageapi.Access, guarded []*routing.Model) {
+	var hidden, refusing, closed []*routing.Model
+	var ofHidden []usageapi.Access
+	for _, m := range req.Model.Offered {
+		accounts, err := rt.accounts(req, m.Route, r)
+		finder := slices.IndexFunc(accounts, func(a account.Account) bool { return a.Client != "" })
+		_, isRefusal := errors.AsType[*account.Refusal](err)
+		switch {
+		case errors.Is(err, account.ErrNotAllowed), err == nil && m.Name != "" && !accounts.MayUse(m.Name):
+			hidden, ofHidden = append(hidden, m), append(ofHidden, usageapi.Access{Accounts: accounts[:finder+1]})
+		case isRefusal:
+			refusing = append(refusing, m)
+		case err != nil:
+			closed = append(closed, m)
+		default:
+			access = append(access, usageapi.Access{Model: m.Name, Accounts: accounts})
+			if finder >= 0 {
+				guarded = append(guarded, m)
+			}
+		}
+	}
+	switch {
+	case len(guarded) > 0:
+		return access, guarded
+	case len(hidden) > 0:
+		// A client without a model on this host still sees the policy that knows it, but no policy below that policy.
+		return append(access, ofHidden...), hidden
+	}
+	return nil, append(refusing, closed...)
+}

@@ -1,0 +1,155 @@
+package providerclient
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"math"
+	"math/rand/v2"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/retryafter"
+)
+
+// maxWait is the longest time between two attempts.
+const maxWait = 30 * time.Second
+
+// ErrTimeout says that a provider was silent for too long.
+var ErrTimeout = errors.New("spec.timeout of the AIService has expired")
+
+// Do sends the request until it succeeds or has no retry left, and returns the response for the client.
+func (c *Call) Do(ctx context.Context) (*http.Response, error) {
+	for {
+		response, err := c.repeat(ctx)
+		if err != nil {
+			return nil, err
+		}
+		response, corrected := c.correct(response)
+		if !corrected {
+			return c.translate(response)
+		}
+		response.Body.Close()
+	}
+}
+
+// repeat sends the body as it is now, until the provider does not fail or no retry is left.
+func (c *Call) repeat(ctx context.Context) (*http.Response, error) {
+	content, err := body.FromBytes(c.data, c.Budget)
+	if err != nil {
+		return nil, err
+	}
+	defer content.Close()
+	for {
+		response, err := c.attempt(ctx, content)
+		wait, again := c.retryAfter(response, err, time.Now())
+		switch {
+		case !again:
+			return response, err
+		case err == nil:
+			response.Body.Close()
+		}
+		select {
+		case <-time.After(wait):
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+}
+
+func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response, error) {
+	c.Attempts++
+	client, code := c.client, "none"
+	defer func() { client.clients.attempts.WithLabelValues(client.name, code).Inc() }()
+	ctx, cancel := context.WithCancelCause(ctx)
+	watched := &watchedBody{ctx: ctx, cancel: cancel, timeout: cmp.Or(client.Timeout, math.MaxInt64)}
+	watched.timer = time.AfterFunc(watched.timeout, func() { cancel(ErrTimeout) })
+	r := &http.Request{Method: c.method, URL: c.url(), Header: c.header, ContentLength: int64(len(c.data))}
+	if len(c.data) > 0 {
+		r.Body, r.GetBody = &sentOnce{content: content.Clone()}, func() (io.ReadCloser, error) { return &sentOnce{content: content.Clone()}, nil }
+	}
+	span := c.Span.StartSend(ctx, c.call, client.Host()) // A provider does not learn the IDs of a trace.
+	answer, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
+	response, err := client.connections(time.Now()).RoundTrip(r)
+	watched.timer.Stop()
+	if err == nil {
+		watched.body, response.Body = response.Body, watched
+		if c.Decompress || c.call.ReadsEvents(response) {
+			responsewatch.Decompress(response)
+		}
+	}
+	response, err = answer.Follow(response, err, true)
+	span.Follow(response, err)
+	if err != nil {
+		cancel(err)
+		return nil, err
+	}
+	code = strconv.Itoa(response.StatusCode)
+	return response, nil
+}
+
+// sentOnce frees a body when it has been read. With HTTP/2, net/http would close it only after the whole answer.
+type sentOnce struct {
+	content *body.Body
+	ended   bool
+}
+
+func (s *sentOnce) Read(p []byte) (int, error) {
+	if s.ended {
+		return 0, io.EOF
+	}
+	n, err := s.content.Read(p)
+	if errors.Is(err, io.EOF) {
+		s.ended = true
+		s.content.Close()
+	}
+	return n, err
+}
+
+func (s *sentOnce) Close() error { return s.content.Close() }
+
+// retryAfter returns whether another attempt follows the result of one, and when.
+func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time.Duration, again bool) {
+	failures := c.Attempts - c.corrections
+	if failures > c.client.Retries || !resend.ByProvider(r, err) {
+		return 0, false
+	}
+	wait = c.client.Backoff << (failures - 1)
+	// Requests that failed together must not return together.
+	wait = min(wait+rand.N(wait/4+1), maxWait)
+	if err != nil {
+		return wait, true
+	}
+	wait = max(wait, retryafter.Delay(r.Header, now))
+	return wait, wait <= maxWait
+}
+
+// watchedBody limits the time of each read. The time that a slow client takes between them does not count.
+type watchedBody struct {
+	body    io.ReadCloser
+	ctx     context.Context
+	cancel  context.CancelCauseFunc
+	timer   *time.Timer
+	timeout time.Duration
+}
+
+func (b *watchedBody) Read(p []byte) (int, error) {
+	b.timer.Reset(b.timeout)
+	defer b.timer.Stop()
+	n, err := b.body.Read(p)
+	if err != nil && !errors.Is(err, io.EOF) {
+		err = cmp.Or(context.Cause(b.ctx), err)
+	}
+	return n, err
+}
+
+func (b *watchedBody) Close() error {
+	defer b.cancel(nil)
+	return b.body.Close()
+}

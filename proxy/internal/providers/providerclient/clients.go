@@ -1,0 +1,152 @@
+// Package providerclient sends requests to the providers of AIServices.
+package providerclient
+
+import (
+	"context"
+	"encoding/json"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+const (
+	connectTimeout = 10 * time.Second
+	// connectionAge is how long a connection gets new requests. A busy one would never follow a change in DNS.
+	connectionAge = time.Minute
+)
+
+// Clients has a Client for each AIService.
+type Clients struct {
+	// Dial opens the connections to providers and to the HTTP proxy.
+	Dial egress.Dial
+
+	exit     atomic.Pointer[egressConfig]
+	attempts *prometheus.CounterVec
+
+	mu sync.Mutex
+	// clients have the Policy of their Filter.
+	clients map[string]*Client
+}
+
+// NewClients returns Clients that keep requests and answers within a budget. The registry is optional.
+func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
+	factory := promauto.With(registry)
+	c := &Clients{
+		attempts: factory.NewCounterVec(prometheus.CounterOpts{
+			Name: "gangway_proxy_provider_attempts_total",
+			Help: "Number of attempts to call an AIService (`NAMESPACE/NAME`), by the provider's status code. The `code` label is " +
+				"`none` if the provider did not respond.",
+		}, []string{"aiservice", "code"}),
+	}
+	c.exit.Store(&egressConfig{guard: guard})
+	c.Dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
+		return tcp.Dialer{Timeout: connectTimeout, LostAfter: tcp.LostAfter, Control: check}.Dial(ctx, address)
+	}
+	return c
+}
+
+// HTTPProxy returns the company's proxy and authorities from the last configuration.
+func (c *Clients) HTTPProxy() egress.Proxy { return c.exit.Load().proxy }
+
+// Configure makes the Clients those of a Table. Open requests continue.
+func (c *Clients) Configure(t *routing.Table) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.exit.Store(c.exit.Load().after(t))
+	next := map[string]*Client{}
+	for _, f := range t.Filters {
+		if old := c.clients[f.Policy]; old != nil && old.filter == f {
+			next[f.Policy] = old
+		} else if f.Name == aiservice.Filter {
+			if client := c.newClient(f); client != nil {
+				next[f.Policy] = client
+			}
+		}
+	}
+	for policy, old := range c.clients {
+		if next[policy] != old {
+			old.connections(time.Now()).CloseIdleConnections()
+		}
+		if next[policy] == nil {
+			c.attempts.DeletePartialMatch(prometheus.Labels{"aiservice": old.name})
+		}
+	}
+	c.clients = next
+}
+
+// Get returns the latest Client for the AIService of a Filter, or nil if there is no valid one.
+func (c *Clients) Get(f *routing.Filter) *Client {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.clients[f.Policy]
+}
+
+// Client calls one provider.
+type Client struct {
+	aiservice.Config
+
+	clients *Clients
+	filter  *routing.Filter
+	name    string
+	base    *url.URL
+
+	mu        sync.Mutex
+	transport *egress.Transport
+	// exit is the one for which the transport was made.
+	exit    *egressConfig
+	renewAt time.Time
+}
+
+// newClient returns nil for a configuration that it cannot read.
+func (c *Clients) newClient(f *routing.Filter) *Client {
+	client := &Client{clients: c, filter: f}
+	err := json.Unmarshal(f.Config, &client.Config)
+	if err == nil {
+		client.base, err = url.Parse(client.URL)
+	}
+	if err != nil {
+		return nil
+	}
+	_, client.name, _ = strings.Cut(f.Policy, "/")
+	c.attempts.WithLabelValues(client.name, "none")
+	return client
+}
+
+// Host returns that of the endpoint.
+func (c *Client) Host() string { return c.base.Host }
+
+// connections returns the transport for new requests.
+func (c *Client) connections(now time.Time) *egress.Transport {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	exit := c.clients.exit.Load()
+	if now.Before(c.renewAt) && exit == c.exit {
+		return c.transport
+	}
+	if c.transport != nil {
+		go c.transport.CloseIdleConnections()
+	}
+	c.renewAt, c.exit = now.Add(connectionAge), exit
+	way := egress.Options{Guard: exit.guard, Proxy: exit.proxy, Authorities: string(c.Authorities), Dial: c.clients.Dial}
+	c.transport = egress.NewTransport(way, &http.Transport{
+		TLSHandshakeTimeout:    connectTimeout,
+		ForceAttemptHTTP2:      true,
+		DisableCompression:     true,
+		MaxIdleConnsPerHost:    256,
+		IdleConnTimeout:        connectionAge / 2,
+		MaxResponseHeaderBytes: 64 << 10,
+	})
+	return c.transport
+}

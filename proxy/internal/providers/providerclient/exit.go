@@ -1,0 +1,56 @@
+package providerclient
+
+import (
+	"encoding/json"
+
+	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// egressConfig has what holds for the connections to all providers. It does not change.
+type egressConfig struct {
+	guard egress.Guard
+	proxy egress.Proxy
+	from  egressFilters
+}
+
+// egressFilters are those that configure an exit. Each can be nil.
+type egressFilters struct{ clusterRanges, proxy, login *routing.Filter }
+
+// after returns the exit for a Table. It returns e itself if nothing has changed, so that the connections stay, and also if it
+// cannot read a filter, because the last settings are better than none.
+func (e *egressConfig) after(t *routing.Table) *egressConfig {
+	next := &egressConfig{guard: egress.Guard{Private: e.guard.Private}, from: exitFiltersOf(t)}
+	if next.from == e.from {
+		return e
+	}
+	if f := next.from.clusterRanges; f != nil && json.Unmarshal(f.Config, &next.guard.Cluster) != nil {
+		return e
+	}
+	if f := next.from.proxy; f != nil {
+		var login []byte
+		if next.from.login != nil {
+			login = next.from.login.Secret
+		}
+		proxy, err := egress.ReadProxy(f.Config, login)
+		if err != nil {
+			return e
+		}
+		next.proxy = proxy
+	}
+	return next
+}
+
+func exitFiltersOf(t *routing.Table) (found egressFilters) {
+	for _, f := range t.Filters {
+		switch f.Name {
+		case egress.ClusterFilter:
+			found.clusterRanges = f
+		case egress.ProxyFilter:
+			found.proxy = f
+		case egress.LoginFilter:
+			found.login = f
+		}
+	}
+	return found
+}

@@ -1,0 +1,94 @@
+package authwarnings
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicies"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Aliases reads nothing unless the applied object is a TokenPolicy, or a model with a weight.
+func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, _ error) {
+	if _, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); !isPolicy && AliasMemberOf(applied) == nil {
+		return a, nil
+	}
+	byGateway, err := r.sharersByGateway(ctx, applied.GetNamespace())
+	if err != nil || len(byGateway) == 0 {
+		return a, err
+	}
+	var visible []policies.Level
+	namespaces := sets.New(applied.GetNamespace())
+	for gateway, models := range byGateway {
+		if !r.MayGet("gateways", gateway) {
+			a.Models, a.Policies = append(a.Models, models...), append(a.Policies, unknownKeysOn(gateway))
+			continue
+		}
+		found, err := getAll[gatewayv1.Gateway](ctx, r.Live, gateway)
+		if err != nil {
+			return Aliases{}, err
+		}
+		if !slices.ContainsFunc(found, r.ignoresWeights) { // A Gateway that does not exist may be applied next.
+			a.Models = append(a.Models, models...)
+			visible = append(visible, models[0].Gateway())
+			namespaces.Insert(gateway.Namespace)
+		}
+	}
+	slices.SortFunc(a.Models, aliaspolicies.CompareAge)
+	for namespace := range namespaces {
+		stored, err := r.policies(ctx, namespace, nil)
+		if err != nil {
+			return Aliases{}, err
+		}
+		for _, p := range stored {
+			isOn := func(gateway policies.Level) bool { return policies.NamesPartOf(&p, gateway) }
+			if namespace == applied.GetNamespace() || slices.ContainsFunc(visible, isOn) {
+				a.Policies = append(a.Policies, p)
+			}
+		}
+	}
+	return a, nil
+}
+
+func (r Reader) sharersByGateway(ctx context.Context, namespace string) (_ map[client.ObjectKey][]*aliaspolicies.Model, err error) {
+	byGateway := map[client.ObjectKey][]*aliaspolicies.Model{}
+	for _, all := range []client.ObjectList{&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}} {
+		err = errors.Join(err, list(ctx, r.Live, all, client.InNamespace(namespace)), meta.EachListItem(all, func(o runtime.Object) error {
+			if m := AliasMemberOf(o.(client.Object)); m != nil {
+				gateway := m.Gateway().NamespacedName
+				byGateway[gateway] = append(byGateway[gateway], m)
+			}
+			return nil
+		}))
+	}
+	return byGateway, err
+}
+
+func (r Reader) ignoresWeights(g *gatewayv1.Gateway) bool {
+	return !r.MayBeOurs(g) || meta.IsStatusConditionTrue(g.Status.Conditions, names.ConditionEnvoy)
+}
+
+// unknownKeysOn stands in for the policies of a Gateway that the requester may not get. So a team is still warned of its own
+// policies, and cannot learn the clients of the Gateway from which warnings it gets.
+func unknownKeysOn(gateway client.ObjectKey) gangwayv1alpha1.TokenPolicy {
+	target := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: gatewayv1.ObjectName(gateway.Name)}
+	return gangwayv1alpha1.TokenPolicy{
+		ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace},
+		Spec: gangwayv1alpha1.TokenPolicySpec{
+			TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: target}},
+			APIKeys:    &gangwayv1alpha1.TokenPolicyKeys{Secret: aliaspolicies.AnyClient},
+		},
+	}
+}

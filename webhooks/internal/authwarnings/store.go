@@ -1,0 +1,33 @@
+package authwarnings
+
+import (
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+var warnNoStore = validating.Rule{
+	ID: "budget-store", Effect: validating.Warns, Field: "spec.budget, spec.userBudget, spec.clients[].budget, spec.clients[].userBudget (TokenPolicy)",
+	Requirement: "without Valkey, each proxy Pod grants the full budget and resets it on restart",
+	Example:     "a budget when neither the Gateway nor its class has parameters",
+	Fix:         conditions.ValkeyAdvice,
+}
+
+// storeWarnings is silent about a Gateway with parameters, because the manager may not read ConfigMaps. The status of the policy
+// covers all cases.
+func (s State) storeWarnings(p *gangwayv1alpha1.TokenPolicy) []validating.Warning {
+	if s.Class == nil || s.Class.Spec.ParametersRef != nil || hasParameters(s.Gateway) {
+		return nil
+	}
+	for path := range policies.Budgets(&p.Spec) {
+		return []validating.Warning{warn(warnNoStore, path.String(), "Gateway %q does not use Valkey: %s", s.Gateway.Name, warnNoStore.Fix)}
+	}
+	return nil
+}
+
+func hasParameters(g *gatewayv1.Gateway) bool {
+	return g.Spec.Infrastructure != nil && g.Spec.Infrastructure.ParametersRef != nil
+}

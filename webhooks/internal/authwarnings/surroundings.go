@@ -1,0 +1,196 @@
+package authwarnings
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
+	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// PolicyContext are what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
+// neither Secrets nor AIServices, and does not follow GRPCRoutes. The status of the policy covers all cases.
+type PolicyContext struct {
+	Policy *gangwayv1alpha1.TokenPolicy
+	// Gateways and ListenerSets are those above the policy's targets that the requester may know of.
+	Gateways     []*gatewayv1.Gateway
+	ListenerSets []*gatewayv1.ListenerSet
+	// Policies come from the namespaces of the policy, the Gateways and the ListenerSets.
+	Policies []gangwayv1alpha1.TokenPolicy
+	// Objects are models and HTTPRoutes. A model stands for its own HTTPRoute, which may still have to be created.
+	Objects []client.Object
+}
+
+// objectOf returns the model or HTTPRoute that a target names, or nil.
+func (s PolicyContext) objectOf(t policies.Target) client.Object {
+	for _, o := range s.Objects {
+		if t.Kind == "HTTPRoute" && o.GetNamespace() == s.Policy.Namespace && o.GetName() == t.Name && len(routeOf(o).parents) > 0 {
+			return o
+		}
+	}
+	return nil
+}
+
+// parents leaves out a ListenerSet whose Gateway is not known, since the policies above it are not known either.
+func (s PolicyContext) parents() (all []parent) {
+	for _, g := range s.Gateways {
+		all = append(all, gatewayAsParent(g))
+		for _, set := range s.ListenerSets {
+			if g.Spec.AllowedListeners != nil && policies.GatewayOf(set) == client.ObjectKeyFromObject(g) {
+				all = append(all, setAsParent(set))
+			}
+		}
+	}
+	return all
+}
+
+// ways returns those on which requests reach the policy. areAll is false if there may be others.
+func (s PolicyContext) ways() (ways []tokenpolicycheck.AuthenticatorChain, areAll bool) {
+	paths, areAll := s.paths()
+	for _, levels := range paths {
+		ways = append(ways, s.wayThrough(levels))
+	}
+	return ways, areAll
+}
+
+// paths returns the levels that requests pass up to each target of the policy. areAll is false if there may be other paths.
+func (s PolicyContext) paths() (paths [][]policies.Level, areAll bool) {
+	areAll = true
+	parents := s.parents()
+	for _, t := range policies.TargetsOf(s.Policy) {
+		target := t.In(s.Policy.Namespace)
+		isTarget := func(p parent) bool { return p.Level == target.Whole() }
+		switch o, i := s.objectOf(t), slices.IndexFunc(parents, isTarget); {
+		case t.Kind == "Gateway": // Nothing is above a Gateway, so it need not exist yet.
+			paths = append(paths, policies.Levels(target.NamespacedName, target))
+		case i >= 0:
+			paths = append(paths, policies.Levels(parents[i].gateway, target))
+		case o == nil:
+			areAll = false
+		default:
+			r := routeOf(o)
+			for _, ref := range r.parents {
+				found := s.pathsFrom(ref, r, target)
+				paths, areAll = append(paths, found...), areAll && len(found) > 0
+			}
+		}
+	}
+	return paths, areAll
+}
+
+// pathsFrom returns a path for each listener that a parentRef of a route selects.
+func (s PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (paths [][]policies.Level) {
+	for _, p := range s.parents() {
+		for _, l := range p.listeners {
+			if isHTTP(l) && p.serves(l, r, ref) {
+				paths = append(paths, policies.Levels(p.gateway, p.levelOf(l), target))
+			}
+		}
+	}
+	return paths
+}
+
+// wayThrough returns the Finders that come before the policy.
+func (s PolicyContext) wayThrough(levels []policies.Level) (way tokenpolicycheck.AuthenticatorChain) {
+	for _, p := range policies.TokenPoliciesOn(s.Policies, levels...) {
+		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(s.Policy) {
+			break
+		}
+		if f := tokenpolicycheck.NewAuthenticator(p, nil); f != nil {
+			way = append(way, f)
+		}
+	}
+	return way
+}
+
+// losesConflict reports whether another policy takes the place of this one on a target.
+func (s PolicyContext) losesConflict() bool {
+	return slices.ContainsFunc(policies.TargetsOf(s.Policy), func(t policies.Target) bool {
+		inForce := policies.TokenPoliciesOn(s.Policies, t.In(s.Policy.Namespace))
+		return len(inForce) > 0 && inForce[0].Name != s.Policy.Name
+	})
+}
+
+// backend is an object to which a route sends requests.
+type backend struct {
+	tokenpolicycheck.Model
+	// isModel is false if nothing shows the backend to be a model behind the policy. A price can match it all the same.
+	isModel bool
+}
+
+// backends returns those behind the policy. areAll is false if there may be others.
+func (s PolicyContext) backends() (all []backend, areAll bool) {
+	for _, t := range policies.TargetsOf(s.Policy) {
+		isTarget := func(g *gatewayv1.Gateway) bool {
+			return t.Kind == "Gateway" && g.Namespace == s.Policy.Namespace && g.Name == t.Name
+		}
+		switch o, i := s.objectOf(t), slices.IndexFunc(s.Gateways, isTarget); {
+		case o != nil:
+			all = append(all, backendsOf(o, t.Section)...)
+		case i >= 0:
+			all = append(all, s.backendsOn(s.Gateways[i], t.Section)...)
+		default:
+			return nil, false
+		}
+	}
+	return all, true
+}
+
+// backendsOn returns those of a listener, or for "" those of a whole Gateway.
+func (s PolicyContext) backendsOn(g *gatewayv1.Gateway, listener string) (all []backend) {
+	isListenerSet := func(ref gatewayv1.ParentReference) bool { return ptr.Deref(ref.Kind, "") == "ListenerSet" }
+	for _, o := range s.Objects {
+		r := routeOf(o)
+		isServed := slices.ContainsFunc(g.Spec.Listeners, func(l gatewayv1.Listener) bool {
+			return (listener == "" || listener == string(l.Name)) && gatewayAsParent(g).serves(l, r, r.parents...)
+		})
+		if isServed || g.Spec.AllowedListeners != nil && slices.ContainsFunc(r.parents, isListenerSet) {
+			for _, b := range backendsOf(o, "") {
+				all = append(all, backend{b.Model, b.isModel && isServed})
+			}
+		}
+	}
+	return all
+}
+
+// backendsOf returns a model itself, or the backends of the rule of an HTTPRoute, or for "" those of all its rules.
+func backendsOf(o client.Object, section string) (all []backend) {
+	h, isRoute := o.(*gatewayv1.HTTPRoute)
+	if !isRoute {
+		in, _ := route.For(o)
+		return []backend{{tokenpolicycheck.Model{ID: client.ObjectKeyFromObject(o).String(), Kind: in.Owner.Kind, Names: in.Models}, true}}
+	}
+	for _, rule := range h.Spec.Rules {
+		if section != "" && section != string(ptr.Deref(rule.Name, "")) {
+			continue
+		}
+		requested := requestedNames(rule)
+		for _, ref := range rule.BackendRefs {
+			kind, namespace := string(ptr.Deref(ref.Kind, "Service")), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(h.Namespace)))
+			model := tokenpolicycheck.Model{ID: spending.ModelOf(path.Join(kind, namespace, string(ref.Name))), Kind: kind, Names: append([]string{h.Name}, requested...)}
+			// Anyone can refer to a model of another namespace, and must not learn its names without a ReferenceGrant.
+			all = append(all, backend{model, namespace == h.Namespace && (isModel(ref) || len(requested) > 0)})
+		}
+	}
+	return all
+}
+
+func requestedNames(rule gatewayv1.HTTPRouteRule) (names []string) {
+	for _, match := range rule.Matches {
+		for _, header := range match.Headers {
+			if strings.EqualFold(string(header.Name), modelrouting.Header) {
+				names = append(names, header.Value)
+			}
+		}
+	}
+	return names
+}

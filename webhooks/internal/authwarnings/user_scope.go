@@ -1,0 +1,47 @@
+package authwarnings
+
+import (
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+var warnUnlimitedClient = validating.Rule{
+	ID: "user-scope-only", Effect: validating.Warns, Field: "spec.scope, spec.clients[] (TokenPolicy)",
+	Requirement: "with scope: user, each user gets the full limit",
+	Example:     "scope: user in the only policy that has tokensPerMinute",
+	Fix:         tokenpolicycheck.LimitBoth,
+}
+
+// userScopeWarnings looks at the policies above and on each listener. Policies on routes do not count for a policy above them,
+// because the next model would be unlimited.
+func (s PolicyContext) userScopeWarnings() []validating.Warning {
+	if s.Policy.Spec.Scope != tokenpolicy.ScopeUser {
+		return nil
+	}
+	var chains [][]*gangwayv1alpha1.TokenPolicy
+	paths, _ := s.paths() // A path that is not known causes no warning.
+	for _, path := range paths {
+		for _, levels := range s.toListeners(path) {
+			chains = append(chains, policies.TokenPoliciesOn(s.Policies, levels...))
+		}
+	}
+	return warnOf(warnUnlimitedClient, tokenpolicycheck.UnlimitedClients(s.Policy, chains))
+}
+
+// toListeners extends a path that ends at a whole Gateway or ListenerSet to each of its HTTP listeners.
+func (s PolicyContext) toListeners(path []policies.Level) (extended [][]policies.Level) {
+	for _, p := range s.parents() {
+		for _, l := range p.listeners {
+			if p.Level == path[len(path)-1] && isHTTP(l) {
+				extended = append(extended, policies.Levels(p.gateway, p.levelOf(l)))
+			}
+		}
+	}
+	if len(extended) == 0 {
+		return [][]policies.Level{path}
+	}
+	return extended
+}
