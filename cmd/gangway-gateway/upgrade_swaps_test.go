@@ -1,6 +1,6 @@
 package main
 
-// This file covers the parts of model swapping that upgrade_turns_test.go does not: failed startups and withheld replicas.
+// This file covers the parts of model swapping that upgrade_swap_phases_test.go does not: failed startups and withheld replicas.
 //
 //	node     models
 //	retry    "crashed-once" has failed one startup, and requests for "queued" wait for its GPU.

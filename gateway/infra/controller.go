@@ -2,7 +2,7 @@
 // its certificate, a Service, a PodDisruptionBudget and a Deployment, all in the namespace of the Gateway.
 //
 // objects.go has the objects, and inputs.go reads what they depend on. Errors are in the status and Events of the Gateway,
-// and do not change what runs. store.go gives Gateways their users in the built-in store. kueue.go moves a Deployment to another
+// and do not change what runs. valkey.go gives Gateways their users in the built-in store. kueue.go moves a Deployment to another
 // Kueue queue. service.go chooses the Service's name.
 package infra
 

@@ -11,7 +11,7 @@
 //     rollout replaces (causes_test.go).
 //  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
 //     and resume, an edit that never starts and its undo (round_trips_test.go).
-//  5. Models that share GPUs are swapped in when requested, and none is swapped out needlessly (turns_test.go). No model starves
+//  5. Models that share GPUs are swapped in when requested, and none is swapped out needlessly (swapping_test.go). No model starves
 //     (fairness_test.go). Advice ends a wait (advice_test.go).
 //  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
 //  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
@@ -20,9 +20,9 @@
 //     Pod that fails them is blamed instead of its version (suspects_test.go).
 //  10. A replica leaves a node on which it cannot start, and moves at most three times (moves_test.go). If it shares GPUs,
 //     an idle model is swapped out for it (failing_nodes_test.go).
-//  11. A replica whose node is going away gets its stand-in at once, within maxSurge (stand_ins_test.go).
+//  11. A replica whose node is going away gets its stand-in at once, within maxSurge (replacements_test.go).
 //  12. Each Pod finds the draft that its flags name, and no edit, undo or failure moves the draft's commit (drafts_test.go).
-//  13. During a window of its autoscaler, a model has the window's replicas, and is awake or asks for its turn (windows_test.go).
+//  13. During a window of its autoscaler, a model has the window's replicas, and is awake or asks for its turn (schedules_test.go).
 //
 // exceptions_test.go lists the exceptions to these promises.
 //

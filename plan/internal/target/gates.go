@@ -100,7 +100,7 @@ func coordinationGate(m *Model, members iter.Seq[poolUnit]) {
 	}
 }
 
-// unprovenGate lets an unproven revision reach only maxUnavailable + maxSurge units. trial.go defines the limits and which units go first.
+// unprovenGate lets an unproven revision reach only maxUnavailable + maxSurge units. unproven.go defines the limits and which units go first.
 func unprovenGate(m *Model, members iter.Seq[poolUnit]) {
 	if m.Unproven.Fallback == nil {
 		return

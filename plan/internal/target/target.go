@@ -9,7 +9,7 @@
 // (strategy.go), so later stages do not need to know the type.
 //
 // The update revision is unproven until a unit has served with it for minReadySeconds. That period is its trial, during which only a
-// limited number of units get it (trial.go). The others use a fallback, which is an older revision that is known to work (fallback.go).
+// limited number of units get it (unproven.go). The others use a fallback, which is an older revision that is known to work (fallback.go).
 //
 // # The algorithm
 //

@@ -59,11 +59,11 @@
 //
 //   - call.go turns the events of one call into a verdict on its server.
 //   - ejection.go turns verdicts into ejections, probes and returns, and journal.go tells operators of them.
-//   - doubts.go decides whether the server or the request is to blame.
+//   - unattributed.go decides whether the server or the request is to blame.
 //   - silence.go finds a frozen engine, and latency.go says which waits are unusual. watch.go finds it behind keep-alives.
 //   - stuck.go examines a server that has lost a worker.
 //   - checks.go runs the checks of a BackendLBPolicy. Package inferenceprobe has the check for one token.
-//   - deaths.go confirms deaths for the quarantine, and trials.go finds the servers for its trials.
+//   - crashes.go confirms deaths for the quarantine, and isolation.go finds the servers for its trials.
 //
 // # The mutex
 //

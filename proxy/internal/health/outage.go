@@ -11,7 +11,7 @@ import (
 
 // The last servers of a model are not ejected, since its requests have no better server. But a request with a fallback or a
 // shared alias has another model. For such a request, a model is down while each of its servers is ejected, fails a check, or
-// would be ejected if it could be spared. From time to time, one request is let through as the probe of the whole model (visit.go).
+// would be ejected if it could be spared. From time to time, one request is let through as the probe of the whole model (modelattempt.go).
 
 // keep is for a server that has earned an ejection, but cannot be spared. The caller holds the mutex.
 func (g *Group) keep(s *Server, f FailureMode, now time.Time) {

@@ -1,8 +1,8 @@
 // Package attachment is the step of the translator that decides on which listeners and host names each route is served, in three
 // parts:
 //
-//  1. claims.go: what each parentRef asks for and its listeners allow, whatever other routes there are.
-//  2. contest.go: what a route does not get of that, because older ones have it or have used up a limit.
+//  1. parent_requests.go: what each parentRef asks for and its listeners allow, whatever other routes there are.
+//  2. allocation.go: what a route does not get of that, because older ones have it or have used up a limit.
 //  3. this file: what is left, and the status that says so.
 package attachment
 

@@ -1,7 +1,7 @@
 // Package crosscheck is the step of the translator that compares each TokenPolicy with the models behind it and the policies above
 // it, from which it takes clients and prices. The step changes only the status:
 //
-//   - passages.go: which policies the requests of each rule pass, and which backends they reach.
+//   - request_flows.go: which policies the requests of each rule pass, and which backends they reach.
 //   - prices.go: the models that a budget does not count, and the prices that match no model.
 //   - clients.go: the names that are no clients, and the keys that a policy above refuses.
 //   - scopes.go: the clients that have limits only for each of their users.

@@ -1,7 +1,7 @@
 // Package fallback has the links that give a request to another backend when its own has failed.
 //
 //   - ToServices tries the AIServices of the same rule, under the policies of that rule.
-//   - ToModels reroutes the request to another model: one that shares its alias, or its gatewayRef.fallback. standins.go has
+//   - ToModels reroutes the request to another model: one that shares its alias, or its gatewayRef.fallback. search.go has
 //     their order.
 //   - SkipIfDown keeps the request from a model whose servers are all frozen or failing, so that these links get it at once.
 //

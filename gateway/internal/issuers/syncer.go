@@ -3,7 +3,7 @@
 // The translator reads the keys from there, and never from the memory of one replica. So all replicas compute the same
 // configuration whenever they have fetched, and one that starts while an issuer is down has its last keys.
 //
-// The leader fetches the keys of each issuer regularly (keeper.go), which is how a removed key ends. Any replica fetches them
+// The leader fetches the keys of each issuer regularly (syncer.go), which is how a removed key ends. Any replica fetches them
 // when a data plane meets a key that it does not know (refresh.go), which is how a new key begins.
 package issuers
 

@@ -1,7 +1,7 @@
 // Package aliaspolicies compares the guards of models that share an alias. A request goes to any model of its alias that admits it, even
 // at weight 0, so an alias is as open as its most open model.
 //
-//   - clients.go: keys, sign-ins, allowedClients and the models of a client. gates.go reads these from the policies of a route, and
+//   - clients.go: keys, sign-ins, allowedClients and the models of a client. authenticators.go reads these from the policies of a route, and
 //     requests.go looks for a request that passes only one of two routes.
 //   - paths.go: gatewayRef.paths.
 //   - cors.go: gatewayRef.cors.

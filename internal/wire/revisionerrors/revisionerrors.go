@@ -2,7 +2,7 @@
 //
 // A contradiction is a request that fails on one Pod before any output and then succeeds on another. If it failed on a new Pod,
 // the other Pod must be old. Invalid requests fail everywhere, so they are never contradictions. Each proxy Pod keeps a Tally and
-// reports its Evidence. The control plane adds up the reports and asks for a verdict (verdict.go).
+// reports its Evidence. The control plane adds up the reports and asks for a verdict (analysis.go).
 package revisionerrors
 
 import (

@@ -7,10 +7,10 @@
 // confirmed capacity on other nodes. Otherwise it restarts in place, and gets a stand-in if maxSurge allows one.
 //
 //	count.go    counts the failed starts, and names the node
-//	moves.go    says whether a replica moves, or why it stays
+//	badnodemoves.go    says whether a replica moves, or why it stays
 //	records.go  says how long a record lasts, and which nodes new Pods avoid
 //	served.go   says whether a revision has served
-//	standin.go  follows the stand-in of a replica that has no capacity to move
+//	replacement.go  follows the stand-in of a replica that has no capacity to move
 package badnodemoves
 
 import (
