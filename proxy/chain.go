@@ -38,7 +38,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/timeout"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/tokenlimit"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/wasmplugins"
-	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
@@ -58,7 +58,7 @@ func (p *Proxy) newChain() middleware.Chain {
 
 		// Which model answers? A request that goes to another model begins again with the first link, under that model's route.
 		{Middleware: middleware.Func(modelalias.Restore), For: middleware.Balanced},
-		{Middleware: fallback.ToModels(func() *modelrouter.Chooser { return p.chooser }), For: middleware.Balanced},
+		{Middleware: fallback.ToModels(func() *modelchoice.Chooser { return p.chooser }), For: middleware.Balanced},
 
 		// What is asked for? The gate follows the plugins, which can change the path. An alias is resolved before anything
 		// counts, so that a model has the same limits and prefix caches under all its names.

@@ -25,6 +25,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/tokenlimit"
+	"github.com/gangway-serving/gangway/proxy/internal/modelcatalog"
+	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/providerclient"
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
@@ -47,7 +49,7 @@ type Proxy struct {
 	tracer   *spans.Tracer
 	audit    *audit.Log
 	chain    middleware.Chain
-	catalog  *modelrouter.Catalog
+	catalog  *modelcatalog.Catalog
 
 	// Several links use these, or a link and the Proxy.
 	policies   *account.Policies
@@ -60,7 +62,7 @@ type Proxy struct {
 	mu sync.Mutex
 	// config is in force. Each server has a copy with its own listener.
 	config  config
-	chooser *modelrouter.Chooser
+	chooser *modelchoice.Chooser
 	servers map[string]socket
 	// failures are the reasons why Listeners are not open, by name.
 	failures map[string]string
@@ -108,7 +110,7 @@ func New(o Options) *Proxy {
 		metrics:   newMetrics(o.Registry, l),
 		upstream:  upstream.NewMetrics(o.Registry),
 		tracer:    spans.NewTracer(),
-		catalog:   modelrouter.NewCatalog(),
+		catalog:   modelcatalog.NewCatalog(),
 		policies:  account.NewPolicies(o.Registry),
 		providers: providerclient.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, o.Registry),
 		sleepers:  coldstart.New(),
@@ -188,9 +190,9 @@ func (p *Proxy) use(table *routing.Table) {
 	// This comes before the links, because the requests that a queue then lets go need the new servers.
 	p.latest.Store(c)
 	p.catalog.Configure(c)
-	p.chooser = modelrouter.NewChooser(c, p.policies)
+	p.chooser = modelchoice.NewChooser(c, p.policies)
 	handlers := p.chain.Configure(c, endOfChain)
-	p.config = config{Config: c, handlers: handlers, models: modelrouter.NewRouter(p.chooser, handlers, p.catalog, p.statements)}
+	p.config = config{Config: c, handlers: handlers, models: modelrouter.NewRouter(c, p.chooser, handlers, p.catalog, p.statements)}
 	p.open()
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {

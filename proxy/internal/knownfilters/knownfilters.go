@@ -2,6 +2,8 @@
 package knownfilters
 
 import (
+	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/egress"
@@ -9,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // The control plane reads these names, so they never change.
@@ -48,4 +51,19 @@ func Features() []string {
 	}
 	slices.Sort(features)
 	return slices.Compact(features) // Some features are filters too.
+}
+
+// Unenforced returns why a route is closed, or nil.
+func Unenforced(route *routing.Route, table *routing.Table) error {
+	if route.Closed != "" {
+		return errors.New(route.Closed)
+	}
+	for _, ref := range route.Filters {
+		f := table.Filters[ref.ID]
+		canRun := f != nil && Has(f.Name)
+		if !canRun && !ref.Optional {
+			return fmt.Errorf("this proxy Pod does not support the filter %s", ref.ID)
+		}
+	}
+	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
+	"github.com/gangway-serving/gangway/proxy/internal/modelcatalog"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -16,7 +17,7 @@ import (
 // list answers with the models that the client may use. If wanted is not empty, it answers with only the model of that name.
 func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*http.Response, error) {
 	admitted := slices.DeleteFunc(slices.Clone(req.Model.Offered), func(m *routing.Model) bool {
-		accounts, err := rt.accounts(req, m.Route, r)
+		accounts, err := rt.Accounts(req, m.Route, r)
 		return m.Name == "" || err != nil || !accounts.MayUse(m.Name)
 	})
 	models, forPage := rt.modelsOfPage(req, r, admitted)
@@ -47,8 +48,8 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 }
 
 // shareName reports whether two routes that match the same name divide its requests between them.
-func (c *Chooser) shareName(a, b *routing.Route) bool {
-	return c.config.Rules(a).SharesAlias && c.config.Rules(b).SharesAlias && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
+func (rt *Router) shareName(a, b *routing.Route) bool {
+	return rt.config.Rules(a).SharesAlias && rt.config.Rules(b).SharesAlias && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
 }
 
 // entries describes each name with the cards from the backends of its routes. An alias gets the card of its model.
@@ -59,14 +60,14 @@ func (rt *Router) entries(names []string, routes map[string][]*routing.Route) []
 			backends = append(backends, backendsOf(route)...)
 		}
 	}
-	rt.catalog.refresh(rt.config, backends)
+	rt.catalog.Refresh(rt.config, backends)
 	entries := make([]json.RawMessage, len(names))
 	for i, name := range names {
-		var cards []card
+		var cards []modelcatalog.Card
 		for _, route := range routes[name] {
-			cards = append(cards, rt.catalog.card(backendsOf(route), cmp.Or(rt.config.Rules(route).Model, name)))
+			cards = append(cards, rt.catalog.Card(backendsOf(route), cmp.Or(rt.config.Rules(route).Model, name)))
 		}
-		entries[i] = withSmallestContext(cards).entry(name)
+		entries[i] = modelcatalog.WithSmallestContext(cards).Entry(name)
 	}
 	return entries
 }

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
-	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -16,10 +14,10 @@ import (
 // route can lead to the same model, or give the prompt to another team.
 func (rt *Router) dropPrivateRoute(req *request.Request, r *http.Request) (reason error) {
 	// A preflight keeps its route: it has no key, even if it comes from the web page of an allowed client.
-	if req.Route == nil || !rt.isPrivate(req.Route) || routing.IsPreflight(r) {
+	if req.Route == nil || !rt.IsPrivate(req.Route) || routing.IsPreflight(r) {
 		return nil
 	}
-	_, reason = rt.accounts(req, req.Route, r)
+	_, reason = rt.Accounts(req, req.Route, r)
 	refusal, isRefusal := errors.AsType[*account.Refusal](reason)
 	isUnknown := isRefusal && !refusal.IsAboutUser()
 	// If the route has keys of its own, its status 401 would show the clients of other models that the name exists.
@@ -29,23 +27,4 @@ func (rt *Router) dropPrivateRoute(req *request.Request, r *http.Request) (reaso
 	}
 	req.SetRoute(nil, r)
 	return reason
-}
-
-func (c *Chooser) isPrivate(route *routing.Route) bool {
-	return c.config.Filters(route, tokenpolicy.AllowedClientsFilter) != nil
-}
-
-// RespondWithoutModels answers for a private route that the headers alone have selected, as a host without any model would.
-func RespondWithoutModels(req *request.Request, r *http.Request) (*http.Response, error) {
-	name, asksForList := modelrouting.ListEntry(r, req.Path())
-	if asksForList && name == "" {
-		return req.ReplyJSON(map[string]any{"object": "list", "data": []any{}}), nil
-	}
-	if !asksForList && req.Attempt.ToModel() && !req.Attempt.GRPC {
-		name, _ = readModel(req, r) // A body that cannot be read names no model.
-	}
-	if name == "" {
-		return nil, request.ErrNoRoute
-	}
-	return nil, UnknownModel(name)
 }

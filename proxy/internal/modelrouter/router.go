@@ -10,24 +10,18 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
-	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usageapi"
 	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/responseaffinity"
+	"github.com/gangway-serving/gangway/proxy/internal/modelcatalog"
+	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
-
-// ErrNoModel is for a request that needs a model, and names none.
-var ErrNoModel = &request.Error{
-	Status: http.StatusBadRequest, Code: "missing_model", Format: request.API,
-	Message: `the request body must contain "model" as a string; GET /v1/models lists the names`,
-}
 
 // Find returns the models of the host if the route that the headers have matched is not final.
 func Find(req *request.Request, routes *routing.Routes, r *http.Request) request.Model {
@@ -48,15 +42,16 @@ func Find(req *request.Request, routes *routing.Routes, r *http.Request) request
 
 // Router handles the requests for which Find has found models, under one configuration.
 type Router struct {
-	*Chooser
+	*modelchoice.Chooser
+	config     *request.Config
 	handlers   *middleware.Handlers
-	catalog    *Catalog
+	catalog    *modelcatalog.Catalog
 	statements *usageapi.Reader
 }
 
 // NewRouter returns a Router that passes requests on to the handlers.
-func NewRouter(chooser *Chooser, handlers *middleware.Handlers, catalog *Catalog, statements *usageapi.Reader) *Router {
-	return &Router{Chooser: chooser, handlers: handlers, catalog: catalog, statements: statements}
+func NewRouter(c *request.Config, chooser *modelchoice.Chooser, handlers *middleware.Handlers, catalog *modelcatalog.Catalog, statements *usageapi.Reader) *Router {
+	return &Router{Chooser: chooser, config: c, handlers: handlers, catalog: catalog, statements: statements}
 }
 
 // Handle matches a request again with the model of its body, and returns its response.
@@ -77,14 +72,14 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	if r.Body != nil && rt.isUnknownToAll(req, r) {
 		return rt.refuse(req, r, request.ErrNoRoute) // The check of keys refuses first, and says why.
 	}
-	name, err := readModel(req, r)
+	name, err := modelchoice.ReadModel(req, r)
 	if err != nil && !request.IsUnreadable(err) {
 		return rt.refuse(req, r, err)
 	}
 	req.SetRoute(nil, r) // The rewrite of the host's default route must not change the operation.
-	if id := responseaffinity.NamedBy(req, r); id != nil && !continuesWithModel(req) {
+	if id := req.StoredResponseID(r); id != nil && !continuesWithModel(req) {
 		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
-		name, err = rt.nameOfStored(req, r, id), responseaffinity.NoModelHas(req, id)
+		name, err = rt.NameOfStored(req, r, id), responseaffinity.NoModelHas(req, id)
 	}
 	selected := modelrouting.Select(r, name)
 	if selected {
@@ -92,7 +87,7 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	}
 	req.SetRoute(routes.Match(r, req.Path()), r)
 	if req.Route != nil {
-		rt.chooseRoute(req, r)
+		rt.ChooseRoute(req, r)
 	}
 	whyHidden := rt.dropPrivateRoute(req, r)
 	switch {
@@ -116,50 +111,25 @@ func continuesWithModel(req *request.Request) bool {
 	return req.Operation().Stores && req.Body.Scanned().Model != ""
 }
 
-func readModel(req *request.Request, r *http.Request) (string, error) {
-	p, err := ReadPayload(req, r)
-	if err != nil {
-		return "", err
-	}
-	return modelrouting.Name(r, p), nil
-}
-
-// ReadPayload returns the body of a request, or nil. It corrects the Content-Type of JSON, so that the server reads the same
-// model from the body as the data plane.
-func ReadPayload(req *request.Request, r *http.Request) (*payload.Request, error) {
-	p, err := req.Body.Payload(r)
-	if kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";"); p != nil && !p.Form && !strings.HasSuffix(kind, "json") {
-		// With curl's default, a server would read the body as a form.
-		r.Header.Set("Content-Type", "application/json")
-	}
-	return p, err
-}
-
-// UnknownModel returns the error for a name that does not exist, or not for this client.
-func UnknownModel(name string) error {
-	message := fmt.Sprintf("the model %.256q does not exist; GET /v1/models lists the names", name)
-	return &request.Error{Status: http.StatusNotFound, Code: "model_not_found", Message: message, Format: request.API}
-}
-
 func errorOf(outcome modelrouting.Outcome, name string) error {
 	switch outcome {
 	case modelrouting.UnknownModel:
-		return UnknownModel(name)
+		return modelchoice.UnknownModel(name)
 	case modelrouting.MissingModel:
-		return ErrNoModel
+		return modelchoice.ErrNoModel
 	}
 	return request.ErrNoRoute
 }
 
 func (rt *Router) admits(req *request.Request, route *routing.Route, r *http.Request) bool {
-	_, err := rt.accounts(req, route, r)
+	_, err := rt.Accounts(req, route, r)
 	return err == nil
 }
 
 // isUnknownToAll reports whether no route that a request can end up with knows its client.
 func (rt *Router) isUnknownToAll(req *request.Request, r *http.Request) bool {
 	for _, m := range req.Model.Offered {
-		_, err := rt.accounts(req, m.Route, r)
+		_, err := rt.Accounts(req, m.Route, r)
 		if _, isRefusal := errors.AsType[*account.Refusal](err); !isRefusal {
 			return false
 		}
@@ -183,14 +153,14 @@ func (rt *Router) mostOpenRoute(req *request.Request, r *http.Request) *routing.
 	var admitting, private, refusing *routing.Route
 	var reason *account.Refusal
 	if req.Route != nil {
-		_, err := rt.accounts(req, req.Route, r)
+		_, err := rt.Accounts(req, req.Route, r)
 		reason, _ = errors.AsType[*account.Refusal](err)
 	}
 	for _, m := range req.Model.Offered {
 		if admitting != nil && rt.pluginCount(m.Route) >= rt.pluginCount(admitting) {
 			continue // The plugins of one model should neither see nor fail the requests for the other models.
 		}
-		_, err := rt.accounts(req, m.Route, r)
+		_, err := rt.Accounts(req, m.Route, r)
 		switch refusal, isRefusal := errors.AsType[*account.Refusal](err); {
 		case err == nil:
 			admitting = m.Route

@@ -84,7 +84,7 @@ func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usag
 	var hidden, refusing, closed []*routing.Model
 	var ofHidden []usageapi.Access
 	for _, m := range req.Model.Offered {
-		accounts, err := rt.accounts(req, m.Route, r)
+		accounts, err := rt.Accounts(req, m.Route, r)
 		finder := slices.IndexFunc(accounts, func(a account.Account) bool { return a.Client != "" })
 		_, isRefusal := errors.AsType[*account.Refusal](err)
 		switch {

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
-	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
@@ -81,7 +81,7 @@ func answerOutsider(req *request.Request, r *http.Request, reason error) (*http.
 	if forHost := req.Attempt.RespondForHost; forHost != nil {
 		return forHost() // The host has no model for this client, and the answer says so.
 	}
-	response, err := modelrouter.RespondWithoutModels(req, r)
+	response, err := modelchoice.RespondWithoutModels(req, r)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", err, reason)
 	}

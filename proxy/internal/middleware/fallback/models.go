@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
-	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
@@ -17,7 +17,7 @@ import (
 
 // ToModels is the link for the routes of models with a weight or a fallback. The function returns the Chooser of the configuration
 // that is being applied.
-type ToModels func() *modelrouter.Chooser
+type ToModels func() *modelchoice.Chooser
 
 // Configure implements middleware.Middleware.
 func (currentChooser ToModels) Configure(*request.Config) middleware.Func {
@@ -35,7 +35,7 @@ func (currentChooser ToModels) Configure(*request.Config) middleware.Func {
 // model is the link on one route.
 type model struct {
 	rules         *routerules.Rules
-	chooser       *modelrouter.Chooser
+	chooser       *modelchoice.Chooser
 	next, restart middleware.Handler
 }
 

@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
-	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/modelcatalog"
+	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -28,7 +29,7 @@ var errNamesUnknown = &request.Error{
 }
 
 // New returns the link.
-func New(policies *account.Policies, catalog *modelrouter.Catalog) middleware.Func {
+func New(policies *account.Policies, catalog *modelcatalog.Catalog) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		listsModels := func(p *account.Policy) bool { return len(p.Models) > 0 }
 		filters := t.Filters(knownfilters.TokenPolicy)
@@ -73,7 +74,7 @@ func accountsToCheck(req *request.Request, filters []*routing.Filter) (accounts 
 
 // route knows which names the backends of a route have.
 type route struct {
-	catalog *modelrouter.Catalog
+	catalog *modelcatalog.Catalog
 	// names are those of the objects behind the backends, and of the models of AIServices.
 	names []string
 	// engines are the backends that can be asked for further names.
@@ -81,7 +82,7 @@ type route struct {
 	isLocal, hasModel bool
 }
 
-func newRoute(t middleware.Target, catalog *modelrouter.Catalog) *route {
+func newRoute(t middleware.Target, catalog *modelcatalog.Catalog) *route {
 	rt := &route{catalog: catalog, isLocal: t.Destination == nil}
 	if rt.isLocal {
 		return rt
@@ -108,7 +109,7 @@ func newRoute(t middleware.Target, catalog *modelrouter.Catalog) *route {
 func (rt *route) check(req *request.Request, client account.Accounts, r *http.Request) error {
 	ofRoute := req.NameOfRoute()
 	if ofRoute != "" && !client.MayUse(ofRoute) {
-		return modelrouter.UnknownModel(ofRoute)
+		return modelchoice.UnknownModel(ofRoute)
 	}
 	if rt.isLocal {
 		return nil
@@ -122,13 +123,13 @@ func (rt *route) check(req *request.Request, client account.Accounts, r *http.Re
 	case runsModel && rt.runsHiddenBase(req, client, name):
 		return errAdapterIgnored
 	case name == "" && runsModel:
-		return modelrouter.ErrNoModel
+		return modelchoice.ErrNoModel
 	case ofRoute != "" && (name == "" || name == ofRoute), name == "" && asksForList(req, r):
 		return nil
 	case !rt.hasModel && !req.Attempt.GRPC:
 		return nil // Nothing says which models such a backend has, so the name is all there is to check.
 	case name != "":
-		return rt.hasAny(req, []string{name}, modelrouter.UnknownModel(name))
+		return rt.hasAny(req, []string{name}, modelchoice.UnknownModel(name))
 	}
 	return rt.hasAny(req, client.Models(), request.ErrNoRoute)
 }

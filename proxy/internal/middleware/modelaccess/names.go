@@ -12,7 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
-	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
+	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
@@ -35,7 +35,7 @@ func readName(req *request.Request, client account.Accounts, r *http.Request, re
 	if r.Body == nil {
 		name = cmp.Or(names...)
 	} else if readsBody {
-		p, err := modelrouter.ReadPayload(req, r)
+		p, err := modelchoice.ReadPayload(req, r)
 		if err == nil {
 			err = checkAdapters(p, client)
 		}
@@ -46,7 +46,7 @@ func readName(req *request.Request, client account.Accounts, r *http.Request, re
 	}
 	for _, named := range names {
 		if named != "" && !client.MayUse(named) {
-			return "", modelrouter.UnknownModel(named)
+			return "", modelchoice.UnknownModel(named)
 		}
 	}
 	return name, nil
@@ -64,7 +64,7 @@ func checkPath(req *request.Request, client account.Accounts, r *http.Request) e
 		name, _, _ = strings.Cut(rest[:end], "/versions/")
 	}
 	if !client.MayUse(name) {
-		return modelrouter.UnknownModel(name)
+		return modelchoice.UnknownModel(name)
 	}
 	return nil
 }
@@ -88,7 +88,7 @@ func checkMembers(object gjson.Result, client account.Accounts, depth int) error
 		case key.Str == "lora_path":
 			for _, adapter := range value.Array() {
 				if adapter.Type != gjson.Null && !client.MayUse(adapter.String()) {
-					return modelrouter.UnknownModel(adapter.String())
+					return modelchoice.UnknownModel(adapter.String())
 				}
 			}
 		case (key.Str == "lora" || key.Str == "lora_id") && len(value.Array()) > 0:

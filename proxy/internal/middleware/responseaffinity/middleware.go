@@ -31,7 +31,7 @@ func New(providers *providerclient.Clients) middleware.Func {
 		})
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			isForModel := (toModel || req.Model.SelectsRoute) && !attempt.GRPC
-			if !isForModel || !concerns(r.Method, req.Operation()) {
+			if !isForModel || !request.ConcernsStoredResponse(r.Method, req.Operation()) {
 				return next(req, attempt, r)
 			}
 			req.Client.JSON = true // OpenAI's SDKs do not say so when they delete a response.

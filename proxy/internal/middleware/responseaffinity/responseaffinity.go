@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -41,26 +40,6 @@ func notFound(id string, isPrevious bool, reason string) error {
 		field, code = "the previous_response_id", "previous_response_not_found"
 	}
 	return &request.Error{Status: http.StatusNotFound, Code: code, Message: fmt.Sprintf("%s %.128q was not found: %s", field, id, reason)}
-}
-
-// concerns reports whether a request needs the link. A request for an id without a seal does not, nor does the preflight of a
-// browser, which has no API key.
-func concerns(method string, o *inference.Operation) bool {
-	creates := o.Stores && method == http.MethodPost
-	return creates || responseid.IsSealed(o.ResponseID) && method != http.MethodOptions
-}
-
-// NamedBy returns the sealed id by which a request names a stored response, or nil.
-func NamedBy(req *request.Request, r *http.Request) *responseid.ID {
-	o := req.Operation()
-	sealed := o.ResponseID
-	if o.Stores {
-		sealed = previousID(req.Body.Scanned())
-	}
-	if req.Config.ResponseKey == nil || !concerns(r.Method, o) || !responseid.IsSealed(sealed) {
-		return nil
-	}
-	return req.DecryptResponseID(sealed)
 }
 
 // NoModelHas returns the error for an id that leads to no route.
@@ -99,7 +78,7 @@ func (t *ids) create(c *call) (*http.Response, error) {
 		return nil, err
 	}
 	t.created = func(id string) { c.req.Attempt.NoteStoredResponse(id) }
-	previous := previousID(p)
+	previous := request.PreviousResponseID(p)
 	if !responseid.IsSealed(previous) {
 		if responseid.CanSeal(previous) {
 			t.known[previous] = previous // The client finds it in the answer as it has sent it.
@@ -118,14 +97,6 @@ func (t *ids) create(c *call) (*http.Response, error) {
 	}
 	t.at = locate(at, c)
 	return c.sendTo(at, middleware.Continued, id)
-}
-
-// previousID returns the previous_response_id of a body, which can be nil.
-func previousID(p *payload.Request) string {
-	if p == nil || p.Form {
-		return ""
-	}
-	return p.Text(payload.PreviousResponseID)
 }
 
 // find opens an id, and returns the server of the route that has its response, or the reason why there is none.

@@ -1,4 +1,4 @@
-package modelrouter
+package modelcatalog
 
 import (
 	"cmp"
@@ -17,23 +17,23 @@ const (
 	maxCardDepth = 16
 )
 
-// card is a JSON object with what an engine says of a model, such as max_model_len. It has none of the ownFields, and is nil
+// Card is a JSON object with what an engine says of a model, such as max_model_len. It has none of the ownFields, and is nil
 // if nothing else is known.
-type card []byte
+type Card []byte
 
 // ownFields are the fields of a listedModel, which no engine can change.
 var ownFields = []string{"id", "object", "created", "owned_by"}
 
 // parseCards returns the cards in an engine's list of models by name, or nil if the text is no such list. Each card is encoded
 // anew and limited, so that one engine cannot make the list of the whole host unreadable.
-func parseCards(text []byte) map[string]card {
+func parseCards(text []byte) map[string]Card {
 	var list struct {
 		Data []map[string]any `json:"data"`
 	}
 	if err := json.Unmarshal(text, &list); err != nil || list.Data == nil {
 		return nil
 	}
-	cards := map[string]card{}
+	cards := map[string]Card{}
 	for _, fields := range list.Data {
 		name, _ := fields["id"].(string)
 		maps.DeleteFunc(fields, func(field string, value any) bool { return isOwnField(field) || depth(value) > maxCardDepth })
@@ -68,20 +68,20 @@ func depth(value any) (levels int) {
 const contextField = "max_model_len"
 
 // context returns the tokens that the model takes, or 0 if the card does not say.
-func (c card) context() int64 {
+func (c Card) context() int64 {
 	return cmp.Or(gjson.GetBytes(c, contextField).Int(), gjson.GetBytes(c, "meta.n_ctx").Int()) // llama.cpp has the second field.
 }
 
-// withSmallestContext returns the card for a name that any of several models can answer. A prompt that fits the smallest
+// WithSmallestContext returns the card for a name that any of several models can answer. A prompt that fits the smallest
 // context fits all these models.
-func withSmallestContext(cards []card) card {
+func WithSmallestContext(cards []Card) Card {
 	smallest := cards[0]
 	for _, c := range cards[1:] {
 		if smallest == nil || c.context() > 0 && (smallest.context() == 0 || c.context() < smallest.context()) {
 			smallest = c
 		}
 	}
-	hasField := func(c card) bool { return gjson.GetBytes(c, contextField).Exists() }
+	hasField := func(c Card) bool { return gjson.GetBytes(c, contextField).Exists() }
 	if smallest.context() > 0 && !hasField(smallest) && slices.ContainsFunc(cards, hasField) {
 		return fmt.Appendf(nil, "{%q:%d,%s", contextField, smallest.context(), []byte(smallest[1:]))
 	}
@@ -96,8 +96,8 @@ type listedModel struct {
 	OwnedBy string `json:"owned_by"`
 }
 
-// entry returns what the list shows under a name: a listedModel, followed by the fields of the card.
-func (c card) entry(name string) json.RawMessage {
+// Entry returns what the list shows under a name: a listedModel, followed by the fields of the card.
+func (c Card) Entry(name string) json.RawMessage {
 	own, _ := json.Marshal(listedModel{ID: name, Object: "model", OwnedBy: "gangway"}) // It has only strings and a number.
 	if c == nil {
 		return own

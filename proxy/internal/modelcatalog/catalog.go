@@ -1,4 +1,6 @@
-package modelrouter
+// Package modelcatalog caches the model lists of engines. The proxy builds its response to GET /v1/models from them, and checks
+// whether an engine serves a name.
+package modelcatalog
 
 import (
 	"context"
@@ -34,7 +36,7 @@ type Catalog struct {
 
 // engineList is the last list of models that a backend has given.
 type engineList struct {
-	cards      map[string]card
+	cards      map[string]Card
 	isFetching bool
 	fetched    time.Time
 	// awaited is closed when the latest fetch has ended, or has used up the fetchPatience.
@@ -55,8 +57,8 @@ func (c *Catalog) Configure(config *request.Config) {
 	maps.DeleteFunc(c.lists, func(backend string, _ *engineList) bool { return !config.IsEngine(backend) })
 }
 
-// card returns a model's card from the first backend that lists the model with a card, or nil.
-func (c *Catalog) card(backends []string, model string) card {
+// Card returns a model's card from the first backend that lists the model with a card, or nil.
+func (c *Catalog) Card(backends []string, model string) Card {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, backend := range backends {
@@ -104,8 +106,8 @@ func (c *Catalog) remembersAny(backends, names []string) (isListed, isCertain bo
 	return false, isCertain
 }
 
-// refresh fetches the outdated lists of the backends that are awake. It returns after the fetchPatience at the latest.
-func (c *Catalog) refresh(config *request.Config, backends []string) {
+// Refresh fetches the outdated lists of the backends that are awake. It returns after the fetchPatience at the latest.
+func (c *Catalog) Refresh(config *request.Config, backends []string) {
 	for _, list := range c.startFetches(config, backends) {
 		<-list.awaited
 	}
@@ -150,7 +152,7 @@ func (c *Catalog) startFetch(backend string, engine *upstream.Cluster) engineLis
 }
 
 // fetch returns nil if the engine gives no list.
-func (c *Catalog) fetch(engine *upstream.Cluster) map[string]card {
+func (c *Catalog) fetch(engine *upstream.Cluster) map[string]Card {
 	c.fetches <- struct{}{}
 	defer func() { <-c.fetches }()
 	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)

@@ -1,4 +1,6 @@
-package modelrouter
+// Package modelchoice reads which model a request asks for, and chooses the route when several models can serve that name: the models
+// that share an alias, or a model and its fallback. Both the model router and the middleware use it.
+package modelchoice
 
 import (
 	"math/rand/v2"
@@ -9,9 +11,9 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
-	"github.com/gangway-serving/gangway/proxy/internal/middleware/policycheck"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
@@ -47,8 +49,8 @@ func (m candidate) SharesName() bool { return m.rules.SharesAlias }
 // backend returns the cluster of the model. A model's route has exactly one backend.
 func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].Cluster }
 
-// chooseRoute replaces the route that a name has matched, if several models share that name.
-func (c *Chooser) chooseRoute(req *request.Request, r *http.Request) {
+// ChooseRoute replaces the route that a name has matched, if several models share that name.
+func (c *Chooser) ChooseRoute(req *request.Request, r *http.Request) {
 	rules := c.config.Rules(req.Route)
 	if rules.Fallback != "" {
 		req.Client.ReadCredentials(r) // The fallback can need them, after this route has removed or replaced them.
@@ -64,7 +66,7 @@ func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
 	if len(admitting) == 0 {
 		// The client gets the refusal that it would get without the private models.
 		for _, m := range c.behind(req, r, req.Model.Name) {
-			if !c.isPrivate(m.Route) {
+			if !c.IsPrivate(m.Route) {
 				return m.Route
 			}
 		}
@@ -148,7 +150,7 @@ func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []c
 func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candidate, name string) []candidate {
 	found := all[:0]
 	for _, m := range all {
-		accounts, err := c.accounts(req, m.Route, r)
+		accounts, err := c.Accounts(req, m.Route, r)
 		servesPath := m.Route.Forward != nil && m.rules.Refusal(r.Method, req.Path()) == ""
 		if err != nil || name != "" && !accounts.MayUse(name) || !servesPath {
 			continue
@@ -210,10 +212,15 @@ func (c *Chooser) readiness(m candidate) modelrouting.Readiness {
 	return readiness
 }
 
-// accounts returns the accounts that the client would have on a route, or why the route would refuse the client. It counts nothing.
-func (c *Chooser) accounts(req *request.Request, route *routing.Route, r *http.Request) (account.Accounts, error) {
-	if policycheck.Unenforced(route, c.config.Table) != nil {
+// Accounts returns the accounts that the client would have on a route, or why the route would refuse the client. It counts nothing.
+func (c *Chooser) Accounts(req *request.Request, route *routing.Route, r *http.Request) (account.Accounts, error) {
+	if knownfilters.Unenforced(route, c.config.Table) != nil {
 		return nil, request.ErrClosed
 	}
 	return req.AccountsUnder(c.policies.OfAll(c.config.Filters(route, knownfilters.TokenPolicy)), r)
+}
+
+// IsPrivate reports whether a route has a policy with allowedClients, which hides it from all other clients.
+func (c *Chooser) IsPrivate(route *routing.Route) bool {
+	return c.config.Filters(route, tokenpolicy.AllowedClientsFilter) != nil
 }

@@ -1,11 +1,10 @@
-package modelrouter
+package modelchoice
 
 import (
 	"cmp"
 	"net/http"
 	"slices"
 
-	"github.com/gangway-serving/gangway/proxy/internal/middleware/responseaffinity"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/responseid"
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
@@ -14,13 +13,13 @@ import (
 
 // A stored response stays with the model that has made it, whatever the weights say, and also if that model was a fallback.
 
-// nameOfStored returns the name through which a client reaches the model that has stored its response. If that model has answered
+// NameOfStored returns the name through which a client reaches the model that has stored its response. If that model has answered
 // as a fallback, the client may not be allowed to ask for it by its own name.
-func (c *Chooser) nameOfStored(req *request.Request, r *http.Request, id *responseid.ID) string {
+func (c *Chooser) NameOfStored(req *request.Request, r *http.Request, id *responseid.ID) string {
 	offered := req.Model.Offered
 	name := c.creatorOf(id, offered)
 	mayUse := func(m *routing.Model) bool {
-		accounts, err := c.accounts(req, m.Route, r)
+		accounts, err := c.Accounts(req, m.Route, r)
 		return err == nil && accounts.MayUse(m.Name)
 	}
 	i := slices.IndexFunc(offered, func(m *routing.Model) bool { return m.Name == name && c.hasStored(m, id) })
@@ -67,7 +66,7 @@ func (c *Chooser) creatorOf(id *responseid.ID, models []*routing.Model) string {
 
 // wayToStored returns the route of the candidate that has the response which a request names, or whose fallback has it, or nil.
 func (c *Chooser) wayToStored(req *request.Request, r *http.Request, all []candidate) *routing.Route {
-	id := responseaffinity.NamedBy(req, r)
+	id := req.StoredResponseID(r)
 	if id == nil {
 		return nil
 	}
@@ -85,7 +84,7 @@ func (c *Chooser) wayToStored(req *request.Request, r *http.Request, all []candi
 // StoredAt reports whether a request names a stored response, which no other model could answer for. If the fallback of its route
 // has made that response, it also returns the route of the fallback.
 func (c *Chooser) StoredAt(req *request.Request, r *http.Request) (fallback *routing.Route, isStored bool) {
-	id := responseaffinity.NamedBy(req, r)
+	id := req.StoredResponseID(r)
 	if id == nil {
 		return nil, false
 	}
