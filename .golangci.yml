@@ -26,8 +26,8 @@ linters:
     - unused
     - usestdlibvars
   settings:
-    # The rules for imports, by room; see docs/architecture.md. A new package follows those of its room.
-    # A room without side effects lists what it may import. Its tests may import more.
+    # The rules for imports, by top-level directory; see docs/architecture.md. A new package follows the rules of its directory.
+    # A directory without side effects lists what it may import. Its tests may import more.
     depguard:
       rules:
         api:
@@ -45,13 +45,13 @@ linters:
           # The released methods of a gang scheduler have types of plan in their signatures.
           files: ["${base-path}/internal/**", "!${base-path}/internal/testing/**", "!${base-path}/internal/gang/released.go", "!$test"]
           deny:
-            - {pkg: github.com/gangway-serving/gangway/plan, desc: internal imports no room that imports it}
-            - {pkg: github.com/gangway-serving/gangway/webhooks, desc: internal imports no room that imports it}
-            - {pkg: github.com/gangway-serving/gangway/controllers, desc: internal imports no room that imports it}
-            - {pkg: github.com/gangway-serving/gangway/certs, desc: internal imports no room that imports it}
-            - {pkg: github.com/gangway-serving/gangway/gateway, desc: internal imports no room that imports it}
-            - {pkg: github.com/gangway-serving/gangway/proxy, desc: internal imports no room that imports it}
-            - {pkg: github.com/gangway-serving/gangway/cmd, desc: internal imports no room that imports it}
+            - {pkg: github.com/gangway-serving/gangway/plan, desc: internal must not import the directories that import it}
+            - {pkg: github.com/gangway-serving/gangway/webhooks, desc: internal must not import the directories that import it}
+            - {pkg: github.com/gangway-serving/gangway/controllers, desc: internal must not import the directories that import it}
+            - {pkg: github.com/gangway-serving/gangway/certs, desc: internal must not import the directories that import it}
+            - {pkg: github.com/gangway-serving/gangway/gateway, desc: internal must not import the directories that import it}
+            - {pkg: github.com/gangway-serving/gangway/proxy, desc: internal must not import the directories that import it}
+            - {pkg: github.com/gangway-serving/gangway/cmd, desc: internal must not import the directories that import it}
         # These decide with values alone. plan/purity_test.go also checks what the planner's imports import.
         pure:
           list-mode: strict
@@ -95,7 +95,6 @@ linters:
             - {pkg: github.com/gangway-serving/gangway/internal/kube, desc: no client of the Kubernetes API here}
             - {pkg: github.com/gangway-serving/gangway/internal/pki, desc: no client of the Kubernetes API here}
             - {pkg: github.com/gangway-serving/gangway/internal/command, desc: no client of the Kubernetes API here}
-            - {pkg: github.com/gangway-serving/gangway/internal/kube/scalingadapters, desc: no client of the Kubernetes API here}
         webhooks:
           files: ["${base-path}/webhooks/**"]
           deny:
@@ -131,41 +130,41 @@ linters:
           deny:
             - {pkg: github.com/gangway-serving/gangway/gateway/discovery, desc: the Store is between the source and the data planes}
         # A step of the translator imports only earlier ones. Each rule lists those that come before its step.
-        translate-cluster:
+        translate-objectindex:
           files: ["${base-path}/gateway/translate/internal/{memo,report}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/objectindex, desc: it is a later step}]
         translate-listeners:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/listeners, desc: it is a later step}]
         translate-backends:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/backends, desc: it is a later step}]
-        translate-servers:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends}/**"]
+        translate-backendservers:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/backendservers, desc: it is a later step}]
         translate-routes:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends,backendservers}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/routes, desc: it is a later step}]
         translate-attachment:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends,backendservers,routes}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/attachment, desc: it is a later step}]
         translate-policy:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends,backendservers,routes,attachment}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/policy, desc: it is a later step}]
         translate-targets:
           files: ["${base-path}/gateway/translate/internal/policy/*.go", "${base-path}/gateway/translate/internal/policy/kinds/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets, desc: it is a later step}]
         translate-crosscheck:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends,backendservers,routes,attachment,policy}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/crosscheck, desc: it is a later step}]
-        translate-aliasguards:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
+        translate-aliaspolicycheck:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends,backendservers,routes,attachment,policy}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/aliaspolicycheck, desc: it is a later step}]
         translate-hosts:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends,backendservers,routes,attachment,policy}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/hosts, desc: it is a later step}]
         translate-assembly:
-          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy,hosts}/**"]
+          files: ["${base-path}/gateway/translate/internal/{memo,report,objectindex,certificates,sessions,listeners,backends,backendservers,routes,attachment,policy,hosts}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/assembly, desc: it is a later step}]
         translate-kinds:
           files: ["${base-path}/gateway/translate/internal/**"]
@@ -195,23 +194,72 @@ linters:
             - {pkg: k8s.io/, desc: data planes know only xDS}
             - {pkg: github.com/gangway-serving/gangway/gateway, desc: data planes know only xDS}
             - {pkg: github.com/gangway-serving/gangway/plan, desc: data planes know only xDS}
-        proxy-links:
+        proxy-middleware:
           files: ["${base-path}/proxy/internal/middleware/**", "!$test"]
           deny:
-            - {pkg: github.com/gangway-serving/gangway/proxy/internal/middleware/, desc: a link knows the request and no other link}
-        # health, picking and waiting decide, each on the results of those before it. upstream connects them.
-        proxy-health:
-          files: ["${base-path}/proxy/internal/health/**"]
-          deny:
-            - {pkg: github.com/gangway-serving/gangway/proxy/internal/balancer, desc: health knows no balancer}
-        proxy-picking:
-          files: ["${base-path}/proxy/internal/{health,picking}/**"]
-          deny:
-            - {pkg: github.com/gangway-serving/gangway/proxy/internal/waiting/queue, desc: the queue asks picking}
-        proxy-decisions:
-          files: ["${base-path}/proxy/internal/{health,picking,waiting}/**"]
-          deny:
-            - {pkg: github.com/gangway-serving/gangway/proxy/internal/upstream, desc: upstream asks these packages}
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/middleware/, desc: middleware packages share data only through the request}
+        # The folders of proxy/internal are ordered from top to bottom, and only the folders above a folder may import it. A new folder
+        # is at the bottom until it is listed here.
+        proxy-folder-simulation:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/simulation/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/simulation, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-modelrouter:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/modelrouter, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-middleware:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/middleware, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-modelcatalog:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/modelcatalog, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-modelchoice:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/modelchoice, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-request:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/request, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-upstream:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/upstream, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-providers:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/providers, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-waiting:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/waiting, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-balancer:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/balancer, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-health:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/health, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-load:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/load, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-prefix:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/prefix, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-telemetry:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/telemetry, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-clients:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/clients, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-engines:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/engines, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-quarantine:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,quarantine}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/quarantine, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-transport:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,quarantine,transport}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/transport, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-testhooks:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,quarantine,transport,testhooks}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/testhooks, desc: import only lower folders; see docs/architecture.md}]
+        proxy-bottom-folders:
+          files: ["${base-path}/proxy/internal/{affinity,knownfilters,random,xdsname}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/, desc: import only lower folders; see docs/architecture.md}]
         # Volcano's API is only in its adapter, and in the released signatures of plan.
         gang-scheduler:
           files:
