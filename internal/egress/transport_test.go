@@ -46,7 +46,7 @@ var names = map[string]string{
 	"engine": "10.1.0.2", "engine.team": "10.1.0.2", "engine.team.svc": "10.2.0.2",
 }
 
-// newWay returns a Options on which each connection ends at a server of the test: at the proxy, or at one that answers "directly".
+// newWay returns Options with which each connection ends at a server of the test: at the proxy, or at one that answers "directly".
 func newWay(t *testing.T, proxy http.HandlerFunc) Options {
 	direct := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "directly") }))
 	t.Cleanup(direct.Close)

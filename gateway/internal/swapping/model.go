@@ -49,7 +49,7 @@ type Model struct {
 
 // Demand combines what the proxy Pods and the autoscalers report about a model.
 type Demand struct {
-	// Use is Wanted, Wished or Busy if any proxy Pod reports it, and Spare or Released only if all of them do.
+	// Use is Wanted, Diverted or Busy if any proxy Pod reports it, and Spare or Released only if all of them do.
 	Use demand.Use
 	// Since is when requests began to wait or, for an idle model, when the last request ended.
 	Since time.Time

@@ -1,9 +1,9 @@
-// Package clients has no code. Its folders answer the question: who asks, and what does it cost?
+// Package clients groups the packages that identify a client, and measure and limit its usage.
 //
-//   - account finds the client of a request under the TokenPolicies of its route. Begin there.
-//   - signin verifies the bearer token of a client that has signed in.
-//   - usage finds out how many tokens a request takes.
-//   - quota decides whether a client has room for a request within its limits.
-//   - ledger keeps what clients have used, for bills and budgets.
-//   - statement tells a client its own usage, budgets and limits.
+//   - account finds a request's client under the route's TokenPolicies. Begin there.
+//   - oidc verifies the bearer token of a client that uses single sign-on.
+//   - usage counts a request's tokens.
+//   - ratelimit decides whether a request fits within its client's rate limits.
+//   - ledger records usage for bills and budgets.
+//   - usageapi reports a client's own usage, budgets and limits to that client.
 package clients

@@ -1,6 +1,7 @@
-// Package engines has no code. Its folders answer the question: how does one talk to the engine of a model?
+// Package engines groups the packages that implement the protocols of inference engines.
 //
-//   - engine follows the answer of one server, for its tokens and its failures. Begin there.
-//   - pair sends a request to a prefill and a decode server.
-//   - transfer removes from a client's request the parameters by which engines hand a cache to each other.
+//   - responsewatch inspects one server's response for tokens and failures. Begin there.
+//   - prefilldecode sends a request to a prefill server and a decode server.
+//   - kvtransfer removes the KV cache transfer parameters from a client's request.
+//   - dataparallel reads and sets the data-parallel rank that a request names.
 package engines

@@ -5,7 +5,7 @@
 // Server.AvoidedFor says so, as a FailureMode. A server is avoided while it fails a check, or while it is ejected. Each ejection and
 // each return writes a line to the log. Its Reason is the FailureMode in lower case. For a failed check, it is path_check or token_check.
 //
-//	FailureMode        cause                                                              first ejection
+//	FailureMode  cause                                                              first ejection
 //	Failing      outliers.Failures requests have failed there in a row              outliers.BaseEjection
 //	Silent       clients have given up, after an unusually long wait in which the   5 times as long
 //	             engine sent nothing to anybody; or the check for one token fails;

@@ -1,7 +1,7 @@
-// Package middleware defines a step that requests pass between their route and their server, and chains such steps.
+// Package middleware defines the steps that a request passes between route matching and its server, and chains them.
 //
-// Each link is a package in proxy/internal/middleware and one line in proxy/chain.go. It knows the request, and no other link.
-// Package middlewaretest runs a link without a server.
+// Each middleware is a package in this folder. It shares data with other middleware only through the request. Begin with
+// proxy/chain.go, which lists the steps in order, with the reason for each position. Package middlewaretest runs one step without a server.
 package middleware
 
 import (

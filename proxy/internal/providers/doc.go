@@ -1,6 +1,6 @@
-// Package providers has no code. Its folders answer the question: how does one talk to the provider of an AIService?
+// Package providers groups the packages that call the hosted provider behind an AIService.
 //
-//   - provider sends the request. Begin there.
+//   - providerclient sends the request. Begin there.
 //   - parameters adapts a request that was written for another model.
 //   - anthropic translates between OpenAI's API and Anthropic's.
 package providers

@@ -1,5 +1,5 @@
 // Package simulation answers the question: do the features of the data plane keep their promises where they meet? It has only
-// tests, and package testhooks.
+// tests, which control the proxy through package testhooks.
 //
 // Two real data planes run with a simulated clock, on a network in memory. Around them are simulated clients and engines, and a
 // control plane that answers their reports of load. The engines schedule as vLLM does, speak each API that generates text, and

@@ -1,12 +1,12 @@
-// Package transport has no code. Its folders answer the question: how do bytes travel, and which memory do they take?
+// Package transport groups the packages that move bytes and bound the memory that they take.
 //
-//   - tcp opens connections, and http1 keeps them for further requests.
-//   - body shares the body of a request among its readers.
-//   - pool divides memory and connections among teams, and decides who is refused when they run out.
-//   - sse splits a stream into events, and splice replaces values in an answer while it passes.
-//   - clientstream gives a client whole events, and ends a stream that breaks with an error event.
+//   - tcp opens connections, and http1 keeps them for later requests.
+//   - body shares a request's body among its readers.
+//   - resend decides when the proxy may send a request again, and retryafter parses the Retry-After header.
+//   - fairshare divides memory and connections among teams, and decides which requests are rejected when they run out.
+//   - sse splits a stream into events, and jsonrewrite replaces values in a response while it is streamed.
+//   - clientstream writes whole events to a client, and ends a broken stream with an error event.
 //   - keepalive writes to a client whose stream is silent.
-//   - readahead takes an answer from its engine while the client is too slow for it.
-//   - retryafter reads how long a server asks its client to wait.
-//   - stack keeps the stacks of open streams small.
+//   - readahead buffers an engine's response for a slow client.
+//   - smallstack keeps the goroutine stacks of open streams small.
 package transport

@@ -30,7 +30,7 @@ type assignment struct {
 	namedRank bool
 	// spreads says that the request has several sequences, and that the engine is left to spread them over its ranks.
 	spreads bool
-	// reported is Answered unless the wording of an error shows another ending.
+	// reported is Responded unless the wording of an error shows another ending.
 	reported resend.Ending
 	// failure is the error that the server has reported, in an event or with its status, or nil.
 	failure *inference.Failure

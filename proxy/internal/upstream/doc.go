@@ -6,7 +6,7 @@
 //   - cluster.go builds a Cluster for each version of a backend, and connects those packages. ports.go has its addresses.
 //   - delivery.go and round.go take a request from server to server. try.go sends it to one server, and stream.go moves a
 //     stream whose server fails before the first event.
-//   - pick.go gets the next server, as a lease. assignment.go passes on what happens during the lease.
+//   - pick.go gets the next server, as an assignment. assignment.go reports what happens while the request is there.
 //   - names.go, ranks.go and requestid.go adapt a request to its server.
 //   - versions.go compares the versions of a rollout, and lostworkers.go ends the requests of a server that has lost a worker.
 //   - pair_sender.go and pair_calls.go send to a prefill and a decode server.

@@ -13,12 +13,12 @@
 //
 //   - This data plane's part of the server's window is full of prompts of the request's priority or a higher one. With prefill and
 //     decode, the same holds if the windows of all prefill servers are full (queue/prompts.go). An engine that does not count its
-//     prompts has no window (sizing/window.go), and a request that a full queue would refuse ignores it (queue/refusal.go).
+//     prompts has no window (load/concurrency/window.go), and a request that a full queue would refuse ignores it (queue/refusal.go).
 //   - The slot belongs to another data plane, or a higher priority waits there. All data planes divide the slots by the rule of
 //     package internal/wire/demand, and a change of the division takes a report (queue/slots.go).
 //   - The slot is in the reserve, and the request's priority has no right to the reserve (queue/vacancy.go).
 //   - The server has fewer slots than its flag says, because its cache is full, or because it has a limit that Gangway cannot
-//     read (sizing/estimate.go).
+//     read (load/concurrency/estimate.go).
 //   - The server is avoided, or draining beside servers that stay (balancer/queued.go). While it awaits its probe, it has one slot.
 //   - Retries have overfilled another server, and as many slots stay empty elsewhere (queue/vacancy.go).
 //   - The request has more sequences than the server has free slots. Or the server keeps its slots for such a request, which

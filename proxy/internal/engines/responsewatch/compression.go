@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// ReadsEvents reports whether a response is a stream in which an Response looks for tokens and failures. The Call can be nil.
+// ReadsEvents reports whether a response is a stream in which a Response looks for tokens and failures. The Call can be nil.
 func (c *Call) ReadsEvents(r *http.Response) bool {
 	return c != nil && c.Work != inference.NoWork && r.StatusCode/100 == 2 && sse.Announced(r.Header)
 }

@@ -27,7 +27,7 @@ func (e *TimeoutError) Error() string {
 
 func (*TimeoutError) Unwrap() error { return context.DeadlineExceeded }
 
-// clock ends an Response whose server takes too long. It runs only while the server is awaited, so a slow client uses
+// clock ends a Response whose server takes too long. It runs only while the server is awaited, so a slow client uses
 // none of the time. Its zero value has no limit.
 type clock struct {
 	cancel context.CancelCauseFunc

@@ -32,7 +32,7 @@ type Authenticator struct {
 	isUsed atomic.Bool
 }
 
-// New returns a Authenticator with new secrets for an address on loopback.
+// New returns an Authenticator with new secrets for an address on loopback.
 func New(address *net.TCPAddr) *Authenticator {
 	return &Authenticator{address: address.String(), port: strconv.Itoa(address.Port), token: secret(), ticket: secret()}
 }
