@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
+	"github.com/gangway-serving/gangway/plan/internal/report"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
@@ -35,7 +37,12 @@ type GroupState struct {
 	WantedReplicas []ReplicaState
 	// Waits are what the plan does later.
 	Waits []action.Wait
+
+	problemDetails
 }
+
+// problemDetails passes the typed cause of the Problem to package explain.
+type problemDetails = podproblem.Carrier
 
 // ReplicaState is a role replica that is wanted.
 type ReplicaState struct {
@@ -50,7 +57,7 @@ func Explain(s state.Snapshot, now time.Time) Explanation {
 	if why == nil || len(why.outcome.Groups) == 0 {
 		return Explanation{Plan: p}
 	}
-	o, problems := why.outcome, status.Problems(why.status)
+	o, problems := why.outcome, report.Problems(why.status)
 	out := Explanation{Plan: p, MinAvailable: o.Pool.Limits.MinAvailable(o.Pool.Wanted)}
 	for i, g := range o.Groups {
 		e := GroupState{
@@ -59,7 +66,8 @@ func Explain(s state.Snapshot, now time.Time) Explanation {
 			RevisionName: o.Revisions.NameOf(g.Hash), Waits: o.Waits(g, why.writes.Groups[i].Drain),
 		}
 		if p, ok := problems[g.Name]; ok && !g.Available { // The plan may replace an available group.
-			e.Problem = &p
+			e.Problem = &status.Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient}
+			e.problemDetails = podproblem.Carry(p.Details)
 		}
 		for r := range g.WantedReplicas() {
 			if r.Target() != nil {

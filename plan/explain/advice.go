@@ -52,7 +52,7 @@ func refusalAdvice(why *gang.Refusal) string {
 // problemOfGroup returns the problem of a ServingGroup with its details. The reason is empty if the group has no problem.
 func problemOfGroup(g *plan.GroupState) podproblem.Problem {
 	p := ptr.Deref(g.Problem, status.Problem{})
-	return podproblem.Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient, Details: podproblem.DetailsOf(p)}
+	return podproblem.Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient, Details: podproblem.DetailsOf(g)}
 }
 
 // problemOfPod returns the problem of a single Pod. The reason is empty if the Pod has no problem.

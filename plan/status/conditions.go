@@ -197,7 +197,7 @@ func (r *report) progressing(found *podproblem.Problem, update metav1.Condition)
 	}
 }
 
-// isNamedBy reports whether the UpdateInProgress condition of a rolling rollout already describes a lasting problem; see obstacle.
+// isNamedBy reports whether the UpdateInProgress condition of an active rollout already describes a lasting problem; see obstacle.
 func isNamedBy(update metav1.Condition, found *podproblem.Problem) bool {
 	return update.Reason == workloadv1alpha1.ReasonRolloutStalled || found.Cause == podproblem.QueueRefusal && !found.HasPendingRecovery
 }

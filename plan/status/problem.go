@@ -12,12 +12,10 @@ type Problem struct {
 	Message string
 	// Transient: it is a normal step of a start, a rollout or a recovery, and ends without an action.
 	Transient bool
-
-	carrier
 }
 
-// carrier passes the typed cause to the rest of the planner, which reads it with podproblem.DetailsOf.
-type carrier = podproblem.Carrier
+// problemCollector passes the typed causes of Problems to the rest of the planner.
+type problemCollector = podproblem.Collector
 
 // Problems returns the first problem of each group that is desired and not available, by the name of the group. The
 // conditions report only one of them. The messages do not describe recoveries that are not due yet.
@@ -26,7 +24,8 @@ func Problems(in Input) map[string]Problem {
 	d := &diagnoser{Input: &in}
 	for i := range in.Groups {
 		if p, _ := d.firstProblem(in.Groups[i : i+1]); p != nil {
-			problems[in.Groups[i].Name] = Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient, carrier: podproblem.Carry(p.Details)}
+			problems[in.Groups[i].Name] = Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient}
+			podproblem.Note(&in, in.Groups[i].Name, *p)
 		}
 	}
 	return problems

@@ -56,6 +56,8 @@ type Input struct {
 	// Weights is the condition WeightsReady, nil without spec.weights. WeightsFailed is true if it reports an error.
 	Weights       *metav1.Condition
 	WeightsFailed bool
+
+	problemCollector
 }
 
 // Group is a ServingGroup that is desired or still has objects.

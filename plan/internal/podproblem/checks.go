@@ -186,7 +186,7 @@ func isCrash(p *state.Pod, c *corev1.ContainerStatus, last *corev1.ContainerStat
 	return (again || failing) && !p.IsPlannedRestart(c)
 }
 
-// PodFailed reports a Pod in phase Failed or Succeeded, or a container, that never runs again. The Pod's own reason, for
+// PodFailed reports a finished Pod, or a container that will not restart. The Pod's own reason, for
 // example Evicted, comes before the exit codes of its containers.
 func PodFailed(p *state.Pod) *Problem {
 	if !p.IsFinished() {

@@ -14,7 +14,7 @@ type Problem struct {
 	Details
 }
 
-// Details are the facts behind a problem that its reason does not tell.
+// Details supplement a problem's reason.
 type Details struct {
 	Cause Cause
 	// Obstacle is the most specific obstacle that the message names.
@@ -27,7 +27,7 @@ type Details struct {
 type Cause int
 
 const (
-	// Unspecified means that the reason tells enough.
+	// Unspecified means that the reason alone identifies the cause.
 	Unspecified Cause = iota
 	// IgnoredByScheduler means that no scheduler has looked at the Pods, so free capacity would not help them.
 	IgnoredByScheduler
@@ -44,15 +44,3 @@ const (
 	// KueuePodSetGroupGate is KueueTopologyGate for a Pod in a PodSet group.
 	KueuePodSetGroupGate
 )
-
-// Carrier lets the released type status.Problem carry Details. It has no exported fields or methods, so a type that embeds it
-// under an unexported name adds nothing to the public API.
-type Carrier struct{ carried Details }
-
-// Carry wraps details for DetailsOf.
-func Carry(details Details) Carrier { return Carrier{details} }
-
-func (c Carrier) details() Details { return c.carried }
-
-// DetailsOf returns the details of a value that embeds a Carrier.
-func DetailsOf(problem interface{ details() Details }) Details { return problem.details() }

@@ -25,8 +25,8 @@ var refusalsOfRoom = []string{
 }
 
 // isRefusal is false for Pods that the scheduler has not looked at, because room would not help them.
-func isRefusal(p status.Problem) bool {
-	return slices.Contains(refusalsOfRoom, p.Reason) && podproblem.DetailsOf(p).Cause != podproblem.IgnoredByScheduler
+func isRefusal(p podproblem.Problem) bool {
+	return slices.Contains(refusalsOfRoom, p.Reason) && p.Cause != podproblem.IgnoredByScheduler
 }
 
 // schedulerCheck is when to look again at a group that the scheduler has not judged yet. The status asks for another plan only
@@ -52,7 +52,7 @@ func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
 
 func observeStart(o *arbiter.Outcome, in *status.Input) swapstartup.Observed {
 	seen := swapstartup.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
-	problems := status.Problems(*in)
+	problems := Problems(*in)
 	groups, anyRefused := startingGroups(o, problems)
 	var anyComplete, anyUndecided bool
 	for _, g := range groups {
@@ -88,7 +88,7 @@ func hasAllPods(o *arbiter.Outcome, groups []*arbiter.Group) bool {
 
 // startingGroups leaves out the stranded groups while a stand-in is refused. They neither load nor free room that the model could
 // use, so the stand-in counts as the first replica.
-func startingGroups(o *arbiter.Outcome, problems map[string]status.Problem) (groups []*arbiter.Group, hasRefusedStandIn bool) {
+func startingGroups(o *arbiter.Outcome, problems map[string]podproblem.Problem) (groups []*arbiter.Group, hasRefusedStandIn bool) {
 	if !isStandInRefused(o, problems) {
 		return o.Groups, false
 	}
@@ -96,7 +96,7 @@ func startingGroups(o *arbiter.Outcome, problems map[string]status.Problem) (gro
 }
 
 // isStandInRefused reports whether the scheduler finds no room for the stand-in of a group or of a role replica.
-func isStandInRefused(o *arbiter.Outcome, problems map[string]status.Problem) bool {
+func isStandInRefused(o *arbiter.Outcome, problems map[string]podproblem.Problem) bool {
 	for _, g := range o.Groups {
 		if g.IsPendingReplacement() && isRefusal(problems[g.Name]) {
 			return true

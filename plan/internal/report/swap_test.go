@@ -7,15 +7,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
 func TestOnlyTheCauseTellsThatASchedulerIgnoresPods(t *testing.T) {
 	pod := &state.Pod{Pod: &corev1.Pod{}}
-	problem := func() status.Problem {
+	problem := func() podproblem.Problem {
 		group := status.Group{Group: &state.Group{Name: "g", Replicas: []*state.Replica{{Pods: []*state.Pod{pod}}}}, Kept: true}
-		return status.Problems(status.Input{ModelServing: &workloadv1alpha1.ModelServing{}, Groups: []status.Group{group}, Now: time.Unix(0, 0)})["g"]
+		return Problems(status.Input{ModelServing: &workloadv1alpha1.ModelServing{}, Groups: []status.Group{group}, Now: time.Unix(0, 0)})["g"]
 	}
 
 	ignored := problem()

@@ -1,0 +1,13 @@
+package report
+
+import (
+	"github.com/gangway-serving/gangway/plan/internal/podproblem"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+// Problems returns the result of status.Problems with the typed causes, which that released function cannot return.
+func Problems(in status.Input) map[string]podproblem.Problem {
+	problems := podproblem.Collect(&in)
+	status.Problems(in)
+	return problems
+}
