@@ -75,7 +75,7 @@ func (d *podDryRun) validate(ctx context.Context, namespace string, templates, o
 		oldResults = d.run(ctx, namespace, before, false)
 	}
 	for i := range results {
-		if len(old) > 0 && capacity.IsQuotaRefusal(results[i].Rejection) {
+		if len(old) > 0 && capacity.BeginsWithQuotaRefusal(results[i].Rejection) {
 			results[i].Rejection += quotaHint
 		}
 	}

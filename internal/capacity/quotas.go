@@ -17,7 +17,12 @@ import (
 
 // IsQuotaRefusal reports whether a message has the words with which the API server refuses an object for a full quota.
 // The ResourceQuota admission plugin sets no typed cause.
-func IsQuotaRefusal(message string) bool { return strings.Contains(message, "exceeded quota") }
+func IsQuotaRefusal(message string) bool { return strings.Contains(message, quotaRefusal) }
+
+// BeginsWithQuotaRefusal is false for a refusal by a webhook or a policy, which begins with its name and can quote the same words.
+func BeginsWithQuotaRefusal(reason string) bool { return strings.HasPrefix(reason, quotaRefusal) }
+
+const quotaRefusal = "exceeded quota"
 
 // keyOfAllPods also counts the Pods that have finished.
 const keyOfAllPods = "count/pods"

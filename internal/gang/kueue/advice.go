@@ -34,8 +34,8 @@ const (
 		"to each Pod template that has no topology annotation, and then restart Kueue"
 )
 
-// fixes match Kueue's messages, and the stored conditions that quote them. Gangway's own phrases appear here only if a client can get
-// them from nothing but a stored condition, because most users may not read Workloads. Those phrases must keep their wording.
+// fixes match Kueue's messages, and the stored conditions that quote them. Gangway's own phrases appear here because users who may not
+// read Workloads see only the stored condition. Those phrases must keep their wording.
 // The first match wins, so current obstacles come before past evictions, which remain in the message.
 var fixes = []struct {
 	cause *regexp.Regexp

@@ -43,7 +43,7 @@ func (s WorkloadStatus) MarshalJSON() ([]byte, error) {
 
 // UnmarshalJSON includes the StatusDetails.
 func (s *WorkloadStatus) UnmarshalJSON(data []byte) error {
-	var decoded statusJSON
+	decoded := statusJSON{statusFields(*s), s.details}
 	err := json.Unmarshal(data, &decoded)
 	*s = WorkloadStatus(decoded.statusFields)
 	s.details = decoded.StatusDetails

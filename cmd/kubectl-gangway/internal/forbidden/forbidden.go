@@ -43,5 +43,6 @@ func ParseDenial(message string) (Denial, bool) {
 	return Denial{Message: match[0], Verb: match[1], IsAboutSecrets: strings.Contains(match[0], `resource "secrets"`)}, true
 }
 
-// IsAboutGateway reports whether a refusal of the API server is about a Gateway or a GatewayClass. It begins with the resource.
+// IsAboutGateway reports whether a refusal of the API server is about a Gateway or a GatewayClass. The refusal must begin with the
+// resource name.
 func IsAboutGateway(refusal string) bool { return strings.HasPrefix(refusal, "gateway") }

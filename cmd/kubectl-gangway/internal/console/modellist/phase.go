@@ -70,7 +70,8 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 	case isReady:
 		return Phase{Tone: Serving, Word: "Ready", Message: message}
 	default:
-		return Phase{Tone: Changing, Word: HumanizeReason(reason), Message: message, IsUpdating: reason == workloadv1alpha1.ReasonRollingUpdate}
+		isUpdating := reason == workloadv1alpha1.ReasonRollingUpdate || reason == aiinfrav1alpha1.ReasonDeploymentProgressing
+		return Phase{Tone: Changing, Word: HumanizeReason(reason), Message: message, IsUpdating: isUpdating}
 	}
 }
 
