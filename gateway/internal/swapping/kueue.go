@@ -25,7 +25,7 @@ import (
 //
 //  1. b is Waiting, and gets a gated Pod. Kueue reports that it needs one more GPU.
 //  2. a is swapped out, and b is Next. Its Workload stays in the queue, ahead of any Job that is submitted from now on.
-//  3. The Pod of a stops, and b is Woken. Kueue admits it.
+//  3. The Pod of a stops, and b is Activated. Kueue admits it.
 
 // submission is the state of a model whose Pods need Kueue's admission.
 type submission struct {

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// schedulerTimeout is how long a Woken model keeps its claim. During this time, it stays up even without requests.
+	// schedulerTimeout is how long an Activated model keeps its claim. During this time, it stays up even without requests.
 	schedulerTimeout = time.Minute
 	// rejectionTimeout replaces schedulerTimeout once the scheduler or a quota has rejected the model's Pods.
 	rejectionTimeout = 15 * time.Second

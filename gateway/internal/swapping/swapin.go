@@ -24,7 +24,7 @@ func (p *pass) swapIn() {
 	for i, m := range largestFirst {
 		with := slices.Concat(starting, m.FirstReplica)
 		if !p.present.HasRoom(with) {
-			continue // Even if it is already Woken, it cannot take any capacity yet.
+			continue // Even if it is already Activated, it cannot take any capacity yet.
 		}
 		if m.next.Swap.Phase == swapstate.Next && !m.hasOldPods() && !p.awaitsReleasedQuota(m) && !p.couldDisplace(m, largestFirst[:i]) {
 			p.enter(m, swapstate.Activated)

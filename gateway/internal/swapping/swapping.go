@@ -4,16 +4,16 @@
 // A model that yields its GPUs is called a victim, as in scheduler preemption. It passes through two phases:
 //
 //	Asked    It is paused: its Pods still run, but the proxy Pods buffer its new requests and confirm that none is in flight.
-//	GaveWay  It scales to zero. All victims enter this phase together, so none stops for a swap that does not happen.
+//	Yielded  It scales to zero. All victims enter this phase together, so none stops for a swap that does not happen.
 //
 // A model that needs GPUs joins a queue (queue.go), and passes through three phases:
 //
-//	Waiting  Other models keep the GPUs. It has no Pods, so it cannot take GPUs that are freed for another model.
-//	Next     It has claimed capacity that becomes free when the victims' Pods have stopped.
-//	Woken    It has Pods, and waits for the scheduler.
+//	Waiting    Other models keep the GPUs. It has no Pods, so it cannot take GPUs that are freed for another model.
+//	Next       It has claimed capacity that becomes free when the victims' Pods have stopped.
+//	Activated  It has Pods, and waits for the scheduler.
 //
 // For example, a is busy and b is idle on two GPUs, and requests arrive for c and then for d. b is Asked, confirms, and scales
-// to zero, and c is Next. A request for b arrives, so b joins the queue behind d. c is Woken when the Pod of b has stopped. d
+// to zero, and c is Next. A request for b arrives, so b joins the queue behind d. c is Activated when the Pod of b has stopped. d
 // gets the GPU of a or c, whichever becomes idle first.
 //
 // A model that fails to start on a node gets another node (failingnodes.go), and standby replicas do not keep a waiting model from its GPUs

@@ -8,11 +8,30 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// This file contains the reasons why a model is Waiting for its GPUs. The same rules make the decision and produce the message in
-// the model's status. kueue.go adds the reasons that come from Kueue.
+// These are the reasons why a model does not get its GPUs, by phase. The same rules make the decision and produce the message in the
+// model's status.
 //
-// A model without GPUs can also be in other phases. It is Next while its victims' Pods stop, or while larger Pods are scheduled
-// first (swapin.go). If no swap can help it, it gets Pending Pods, and the scheduler explains the problem (queue.go).
+// Waiting, with no swap under way:
+//
+//   - A model that uses the GPUs cannot yield them. The list of obstacles below has each case.
+//   - The model's last swap failed, so it is in a backoff (backoff.go), or a proxy Pod's report is missing.
+//   - The victims were paused for too long without all becoming idle, or another workload's Pending Pods would take their GPUs.
+//   - Kueue has not evaluated the model's Workload, is preempting for it, awaits an admission check, or would not admit it. Or a swap
+//     would not free enough quota, or Kueue could give that quota to another Workload. The end of kueue.go has these messages.
+//
+// Waiting, while the victims are paused (swapout.go):
+//
+//   - A proxy Pod has not yet confirmed that a victim has no requests in flight.
+//   - The manager has not yet deleted the Pending or gated Pods of other models that could take the capacity.
+//   - Another model is being scheduled on the same nodes, and its placement decides which victims are needed.
+//
+// Next (swapin.go):
+//
+//   - The victims' Pods or the model's own old Pods are still stopping, or their quota has not been released yet.
+//   - The model's Pods could take the capacity of a larger or earlier model, which is scheduled first.
+//
+// Activated (queue.go): the model has Pending Pods, and the scheduler explains the problem. That is also the outcome if no swap can
+// help, because the model is too large or has no waiting request, or if the nodes cannot be read.
 
 // claimOrWait decides for a model in the queue that has no claim yet.
 func (p *pass) claimOrWait(m *modelState) {

@@ -10,15 +10,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gates lists every reason why a rollout does not yet replace a unit, which is a ServingGroup or a role replica. They are checked in
+// gates lists the checks that can postpone the replacement of a unit, which is a ServingGroup or a role replica. They run in
 // this order, and the first closed gate determines the wait reason, shown in parentheses. A recovery that escalates to its whole
 // group passes through the same list.
 //
-// A rollout can also wait before or after the gates. Outcome.Waits in waits.go reports these cases:
+// A rollout can also wait for other reasons. Outcome.Waits in waits.go reports these cases:
 //
-//   - Before: the rollout is paused (Paused), or the partition protects the unit (Partition), so no replacement is proposed.
-//   - After: open requests get time to finish (Drain, or Images for an in-place update), the old Pods are still terminating
-//     (Terminating), or the containers are restarting with their new images (Restart).
+//   - Before the gates: the rollout is paused (Paused), or the partition protects the unit (Partition), so no replacement is proposed.
+//   - At a budget gate: the unit's probes have only just failed, so it still counts as available (ProbeGrace).
+//   - After the gates: open requests get time to finish (Drain, or Images for an in-place update), the old Pods are still terminating
+//     (Terminating, or ForceDelete on an unresponsive node), the unit's ControllerRevision is missing (Revision), or the containers are
+//     restarting with their new images (Restart).
 //
 // holdGate, weightsGate, coordinationGate, pairGate and unprovenGate each have a counterpart with the same name in package target,
 // which keeps the update revision from a unit that has no Pods. If only the counterpart were closed, the rollout would delete a unit

@@ -13,8 +13,8 @@ import (
 // gates have chosen for all units.
 //
 // Each gate has a counterpart with the same name in package arbiter, which keeps the rollout from deleting a running unit for the
-// same reason. Without it, the rollout would delete a unit again and again, because the unit would keep coming back with an old
-// revision. TestGateListsAgree and TestPairedGatesAgree check this. The arbiter's list also explains why a rollout waits.
+// same reason. Without the counterpart, the rollout would delete a unit again and again, because the unit would keep coming back with
+// an old revision. TestGateListsAgree and TestPairedGatesAgree check this. The arbiter's list also explains why a rollout waits.
 var gates = []func(*Model, iter.Seq[poolUnit]){
 	// The revision fails requests. This gate is first because it also rejects older revisions, and because it chooses the update
 	// revision if there is no fallback. The other gates must check that choice.
