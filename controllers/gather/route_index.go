@@ -17,7 +17,7 @@ const (
 	// IndexGateway finds ModelServings and VLLMServices by the GatewayKey of their gatewayRef.
 	IndexGateway = "gangway.gatewayRef"
 	// IndexClaim finds ModelServings and VLLMServices by the ClaimKey of their gatewayRef: listener and host. Package
-	// claimants also finds those whose hosts overlap.
+	// hostindex also finds those whose hosts overlap.
 	IndexClaim = "gangway.hostClaim"
 	// IndexPVC finds the models of a namespace by the PersistentVolumeClaims of their storage and weights.
 	IndexPVC = "gangway.pvc"

@@ -72,7 +72,7 @@ type Observation struct {
 // Decision is the result of Decide.
 type Decision struct {
 	Replicas int
-	// Backlogged are the requests that add no replicas, because they have piled up.
+	// Backlogged counts the requests that add no replicas, because they have piled up.
 	Backlogged int
 	// Peak is the highest number of requests in the last half minute.
 	Peak int

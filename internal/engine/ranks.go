@@ -118,7 +118,7 @@ type FlagConflict struct {
 	Flags, Fix string
 }
 
-// RankFlagConflict returns the first one among the flags for data parallelism, or nil.
+// RankFlagConflict returns the first conflict among the data parallelism flags, or nil.
 func (s *Server) RankFlagConflict() *FlagConflict {
 	if s.call.form == hidden || s.call.hasBranches() || s.Engine.ranksContradiction == nil {
 		return nil

@@ -69,7 +69,7 @@ const (
 	CountTokens = "messages/count_tokens"
 )
 
-// FieldPath is a member of a request, or with Inner a member of that one. Dots in Inner lead further down.
+// FieldPath identifies a request field or, with Inner, a field nested in it. Dots in Inner lead further down.
 type FieldPath struct {
 	Field payload.Field
 	Inner string

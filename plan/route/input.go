@@ -104,7 +104,7 @@ type Input struct {
 	StillAliases []string
 	// aliases come from the spec, and nextAliases go to the HTTPRoute. They differ during a rename.
 	aliases, nextAliases routerules.Aliases
-	// lineup has the revisions of the model. The planners set it through modelnames.ServedRevisionsIn.
+	// servedRevisions has the revisions of the model. The planners set it through modelnames.ServedRevisionsIn.
 	servedRevisions
 	// weight and fallback are those fields of the gatewayRef.
 	weight   *int32

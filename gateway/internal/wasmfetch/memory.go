@@ -13,7 +13,7 @@ const (
 	namespaceShare = maxModuleSize
 )
 
-// memoryRequest is the room that the module of a plugin needs.
+// memoryRequest is the memory that the module of a plugin needs.
 type memoryRequest struct {
 	namespace string
 	size      int

@@ -73,5 +73,5 @@ func (f *Authenticator) mayFind(name string) bool {
 // canBeListed reports whether an entry of a Secret, or of clients, can have a name.
 func canBeListed(name string) bool { return len(validation.IsConfigMapKey(name)) == 0 }
 
-// AuthenticatorChain has the Finders that requests on one way pass before they reach a policy, the widest first.
+// AuthenticatorChain lists the Authenticators that requests on one path pass before they reach a policy, the widest first.
 type AuthenticatorChain []*Authenticator

@@ -34,7 +34,7 @@ func NoCommonCredential(own *Authenticator, ways []AuthenticatorChain) []Mistake
 	return nil
 }
 
-// mayAdmit reports whether one key or token can pass all Finders, of which there must be some. Audiences and claims are not
+// mayAdmit reports whether one key or token can pass all Authenticators, of which there must be some. Audiences and claims are not
 // compared, since a token can have several.
 func (w AuthenticatorChain) mayAdmit() bool {
 	issuers := sets.New(w[0].issuers...)

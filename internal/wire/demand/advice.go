@@ -10,13 +10,13 @@ type Advice map[string]BackendAdvice
 
 // BackendAdvice is what a data plane cannot see itself.
 type BackendAdvice struct {
-	// SlotClaims has those of each data plane, in an order that is the same for all of them, and Own is the index of the data
+	// SlotClaims has the claims of each data plane, in an order that is the same for all of them, and Own is the index of the data
 	// plane that gets the advice. SlotClaims is empty if the control plane, or a data plane with requests, is of a release
 	// without claims.
 	SlotClaims [][]Claim `json:"claims,omitempty"`
 	Own        int       `json:"own,omitempty"`
 	// Others has the requests of each other data plane that has some, in ascending order. It decides the shares where
-	// Claims is empty or not understood.
+	// SlotClaims is empty or not understood.
 	Others []int `json:"others,omitempty"`
 	// Measured has the mean slots that data planes have measured on the servers of each role, or 0. A new one begins with them.
 	Measured [Roles]int `json:"measured,omitzero"`

@@ -6,11 +6,11 @@
 // The experiment must not cost a replica its GPUs, which a waiting Pod would take. So a replica is deleted only if the manager has
 // confirmed capacity on other nodes. Otherwise it restarts in place, and gets a stand-in if maxSurge allows one.
 //
-//	count.go    counts the failed starts, and names the node
-//	badnodemoves.go    says whether a replica moves, or why it stays
-//	records.go  says how long a record lasts, and which nodes new Pods avoid
-//	served.go   says whether a revision has served
-//	replacement.go  follows the stand-in of a replica that has no capacity to move
+//	count.go         counts the failed starts, and names the node
+//	badnodemoves.go  says whether a replica moves, or why it stays
+//	records.go       says how long a record lasts, and which nodes new Pods avoid
+//	served.go        says whether a revision has served
+//	replacement.go   follows the stand-in of a replica that has no capacity to move
 package badnodemoves
 
 import (

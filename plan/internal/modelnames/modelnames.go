@@ -24,7 +24,7 @@ func ForPairing(ms *workloadv1alpha1.ModelServing, t revision.Template) *pairing
 	return &pairing.Revision{Model: modelOf(ms, t), RoleHashes: t.RoleHashes}
 }
 
-// Carrier takes a ServedRevisions to package route inside of a released type, which embeds it and so gains no exported name.
+// Carrier takes ServedRevisions to package route inside of a released type, which embeds it and so gains no exported name.
 type Carrier struct{ lineup ServedRevisions }
 
 func (c *Carrier) carried() *ServedRevisions { return &c.lineup }

@@ -23,7 +23,7 @@ import (
 // Entry is an entry of status.judgedRevisions.
 type Entry = workloadv1alpha1.JudgedRevision
 
-// Analyzer is the Gateway of a model, with the model's setting.
+// Analyzer represents the Gateway of a model, with the model's setting.
 type Analyzer struct {
 	// HoldRolloutOn is as the gatewayRef has it.
 	HoldRolloutOn string

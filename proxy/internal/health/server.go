@@ -36,7 +36,7 @@ type Group struct {
 	hasVisits bool
 	// nextProbe is when a model that is down gets one request again. probeBegan is zero unless that request is open.
 	nextProbe, probeBegan time.Time
-	// unanswered counts the Visits that have ended in silence since the last output. The first of them began at silentSince.
+	// unanswered counts the ModelAttempts that have ended in silence since the last output. The first of them began at silentSince.
 	unanswered  int
 	silentSince time.Time
 }

@@ -9,7 +9,7 @@ import (
 // fails everybody's requests, and a bad request fails on every server. So a failure before any output is first only a doubt,
 // which makes its server less attractive. It counts towards an ejection when another server has answered the same request.
 
-// serverUnattributedFailures are the doubts about a server since its last success.
+// serverUnattributedFailures are a server's unattributed failures since its last success.
 type serverUnattributedFailures struct {
 	count int
 	// untested is the number of doubts whose requests no other server could get. since is the time of the first such doubt, and

@@ -34,7 +34,7 @@ type Segment struct {
 	newest  stamp
 }
 
-// segmentHeader is a wire format. Changing it requires a new peers.handoffVersion.
+// segmentHeader is a wire format. Changing it requires a new prefixsync.handoffVersion.
 type segmentHeader struct {
 	Tokens, LastTokens, Held        uint32
 	KeepsNothing                    bool

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// PolicyContext are what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
+// PolicyContext is what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
 // neither Secrets nor AIServices, and does not follow GRPCRoutes. The status of the policy covers all cases.
 type PolicyContext struct {
 	Policy *gangwayv1alpha1.TokenPolicy
@@ -99,7 +99,7 @@ func (s PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target 
 	return paths
 }
 
-// wayThrough returns the Finders that come before the policy.
+// wayThrough returns the Authenticators that come before the policy.
 func (s PolicyContext) wayThrough(levels []policies.Level) (way tokenpolicycheck.AuthenticatorChain) {
 	for _, p := range policies.TokenPoliciesOn(s.Policies, levels...) {
 		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(s.Policy) {

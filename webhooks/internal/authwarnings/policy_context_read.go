@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// PolicyContext reads those of a policy. It leaves out the Gateways and ListenerSets that the requester may not get.
+// PolicyContext reads the context of a policy. It leaves out the Gateways and ListenerSets that the requester may not get.
 func (r Reader) PolicyContext(ctx context.Context, p *gangwayv1alpha1.TokenPolicy) (s PolicyContext, err error) {
 	s.Policy = p
 	s.Objects, err = r.objectsBehind(ctx, p)

@@ -3,15 +3,15 @@
 // The page has no logic of its own: it shows the values of the commands status, why, gpus, top and usage. A tab asks for its view
 // once a second, and the view is made from what is in memory. So the cluster is asked no more for ten tabs than for one.
 //
-//	watched  the objects of the cluster, from watches, and whether these are current
-//	meter    the traffic of the last minutes
-//	recent   all other answers, for a few seconds
-//	fleet    the models, and what status and why say of them, with description
-//	podlog   the log of a Pod, without its secrets
-//	page     the HTML, with plot, picture and snippets
-//	chat     the way to a model, through a tunnel
-//	markdown the HTML of its answers
-//	guard    who may ask
+//	watchcache      the objects of the cluster, from watches, and whether these are current
+//	traffichistory  the traffic of the last minutes
+//	ttlcache        all other responses, cached for a few seconds
+//	modellist       the models, and what status and why say of them, with modeldetails
+//	podlog          the log of a Pod, without its secrets
+//	page            the HTML, with plot, topology and snippets
+//	chat            the connection to a model, through a tunnel
+//	markdown        the HTML of the model's responses
+//	localauth       who may use the console
 package console
 
 import (

@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// reducedRequest is what is left of a claim after the older routes of its Gateway have had their turn.
+// reducedRequest is what is left of a parentRequest after the older routes of its Gateway have had their turn.
 type reducedRequest struct {
 	route objectindex.Ref
 	// position is that of the claim in its claimant.
@@ -27,7 +27,8 @@ type reducedRequest struct {
 	left     parentRequest
 }
 
-// findReducedRequests returns those of each route. Most routes have none, so a new route concerns only those that it displaces.
+// findReducedRequests returns each route's reduced requests. Most routes have none, so a new route concerns only
+// those that it displaces.
 func findReducedRequests(claimants *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limits Limits) *memo.Table[objectindex.Ref, []reducedRequest] {
 	byGateway := memo.Group(claimants, func(a, b *routeCandidate) int { return routes.CompareAge(a.route, b.route) },
 		func(_ objectindex.Ref, c *routeCandidate, put func(types.NamespacedName, *routeCandidate)) {
@@ -95,7 +96,7 @@ type gatewayAllocation struct {
 	isFull bool
 }
 
-// listenerAllocation are those of one listener.
+// listenerAllocation is the part of a gatewayAllocation for one listener.
 type listenerAllocation struct {
 	routes int
 	last   *routes.Route

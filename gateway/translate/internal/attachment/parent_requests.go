@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// routeCandidate is a route with a claim for each entry of its status.
+// routeCandidate is a route with a parentRequest for each entry of its status.
 type routeCandidate struct {
 	route  *routes.Route
 	claims []parentRequest

@@ -53,7 +53,7 @@ func finderOf(c *objectindex.Cluster, name objectindex.Ref) *tokenpolicycheck.Au
 	return tokenpolicycheck.NewAuthenticator(p, keys)
 }
 
-// waysTo returns the Finders above a policy in each of some chains.
+// waysTo returns the Authenticators above a policy in each of some chains.
 func (c *clients) waysTo(name objectindex.Ref, chains []chain) (ways []tokenpolicycheck.AuthenticatorChain) {
 	for _, one := range chains {
 		var way tokenpolicycheck.AuthenticatorChain

@@ -47,7 +47,7 @@ type Cluster struct {
 	KeySets *memo.Table[string, policies.KeySet]
 	// FrontendValidations have the listeners of each Gateway that have tls.frontendValidation.
 	FrontendValidations *memo.Table[types.NamespacedName, []gatewayv1.SectionName]
-	// NodeHealth are by the name of the node.
+	// NodeHealth is indexed by node name.
 	NodeHealth *memo.Table[string, modelbackends.NodeHealth]
 
 	namespaces *memo.Table[types.NamespacedName, *corev1.Namespace]

@@ -28,7 +28,7 @@ func (r Rank) compare(other Rank) int {
 }
 
 // waitQueue has the requests that wait for one counter. It exists while it has any, and requires the lock of the Limiter.
-// Only its first request looks at the counter, so that the load on a ValkeyStore does not grow with the line.
+// Only its first request looks at the counter, so that the load on a ValkeyStore does not grow with the queue.
 type waitQueue struct {
 	// places are sorted by Rank.
 	places []*Waiter
@@ -36,7 +36,7 @@ type waitQueue struct {
 	refusal Decision
 }
 
-// Waiter is that of a request in the line of a counter. It reserves nothing.
+// Waiter is a request's position in the waitQueue of a counter. It reserves nothing.
 type Waiter struct {
 	limiter *Limiter
 	request Request

@@ -119,7 +119,7 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 	}
 }
 
-// field is one of the top level of a body, with its value as JSON.
+// field is a top-level field of a body, with its value as JSON.
 type field struct{ name, value string }
 
 // releaseMembers returns those with which decode reads a hand-over only to free it.

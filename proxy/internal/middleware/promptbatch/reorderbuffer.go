@@ -33,7 +33,7 @@ func (s *reorderBuffer) isFull() bool {
 	return s.size >= heldLimit(s.budget) || s.unread > 0
 }
 
-// bufferedPart is what one part has of a shelf, whose mutex guards it.
+// bufferedPart is one part's share of a reorderBuffer, whose mutex guards it.
 type bufferedPart struct {
 	shelf *reorderBuffer
 	// other is the size of what the part needs beside its answer.

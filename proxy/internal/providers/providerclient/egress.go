@@ -14,7 +14,7 @@ type egressConfig struct {
 	from  egressFilters
 }
 
-// egressFilters are those that configure an exit. Each can be nil.
+// egressFilters are the filters from which an egressConfig is built. Each can be nil.
 type egressFilters struct{ clusterRanges, proxy, login *routing.Filter }
 
 // after returns the exit for a Table. It returns e itself if nothing has changed, so that the connections stay, and also if it

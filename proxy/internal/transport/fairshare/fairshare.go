@@ -29,7 +29,7 @@ type account struct {
 	newest *Reservation
 }
 
-// New returns an empty Pool. headroom says how much must stay free after a Claim of the largest Owner has grown to a size.
+// New returns an empty Pool. headroom says how much must stay free after a Reservation of the largest Owner has grown to a size.
 func New(limit int64, headroom func(claimSize int64) int64) *Pool {
 	return &Pool{limit: limit, headroom: headroom, accounts: map[Owner]*account{}}
 }
@@ -37,14 +37,14 @@ func New(limit int64, headroom func(claimSize int64) int64) *Pool {
 // NoHeadroom is for a Pool in which an eviction costs no more than a refusal.
 func NoHeadroom(int64) int64 { return 0 }
 
-// Used returns the sum of all claims.
+// Used returns the sum of all reservations.
 func (p *Pool) Used() int64 { return p.used.Load() }
 
-// HasCapacity reports whether any Owner would get a new Claim of this size.
+// HasCapacity reports whether any Owner would get a new Reservation of this size.
 func (p *Pool) HasCapacity(size int64) bool { return p.Used()+size <= p.limit-p.headroom(size) }
 
-// decide reports whether a Claim may grow by n, and which others must be evicted for that. It changes nothing, so that
-// nobody is evicted for a Claim that is refused after all.
+// decide reports whether a Reservation may grow by n, and which others must be evicted for that. It changes nothing, so that
+// nobody is evicted for a Reservation that is refused after all.
 func (p *Pool) decide(c *Reservation, n int64) (victims []*Reservation, ok bool) {
 	if c.evicted {
 		return nil, false
@@ -95,7 +95,7 @@ func (a *account) evictable(amount int64) (claims []*Reservation) {
 	return claims
 }
 
-// resize sets the size of a Claim, which is in the account of its Owner while that is not 0.
+// resize sets the size of a Reservation, which is in the account of its Owner while that is not 0.
 func (p *Pool) resize(c *Reservation, size int64) {
 	if size == c.size {
 		return

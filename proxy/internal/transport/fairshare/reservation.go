@@ -1,17 +1,17 @@
 package fairshare
 
-// Holder is the request or the connection that has a Claim.
+// Holder is the request or the connection that has a Reservation.
 type Holder interface {
-	// Evict says that its Claim on a Pool was given to another Owner. The Holder must end soon, because the Pool no longer
+	// Evict says that its Reservation in a Pool was given to another Owner. The Holder must end soon, because the Pool no longer
 	// counts it. Evict runs on the goroutine of the other request and must not block. The Holder may just have ended.
 	Evict(from *Pool)
 }
 
-// State says how readily a Claim is evicted.
+// State says how readily a Reservation is evicted.
 type State uint8
 
 const (
-	// Busy is the State of a new Claim.
+	// Busy is the State of a new Reservation.
 	Busy State = iota
 	// Idle claims are evicted first.
 	Idle
@@ -34,7 +34,7 @@ type Reservation struct {
 	older, newer *Reservation
 }
 
-// NewReservation returns an empty NewReservation. Without a Holder, it is never evicted.
+// NewReservation returns an empty Reservation. Without a Holder, it is never evicted.
 func (p *Pool) NewReservation(owner Owner, holder Holder) Reservation {
 	return Reservation{pool: p, owner: owner, holder: holder}
 }
@@ -82,14 +82,14 @@ func (c *Reservation) CanGrow(n int64) bool {
 	return ok
 }
 
-// Shrink gives n back, or all that the Claim has if that is less.
+// Shrink gives n back, or all that the Reservation has if that is less.
 func (c *Reservation) Shrink(n int64) {
 	c.pool.mu.Lock()
 	defer c.pool.mu.Unlock()
 	c.pool.resize(c, max(0, c.size-n))
 }
 
-// MoveTo makes the Claim count for another Owner. It returns false if that Owner would not have got it. The caller must
+// MoveTo makes the Reservation count for another Owner. It returns false if that Owner would not have got it. The caller must
 // then refuse its request.
 func (c *Reservation) MoveTo(owner Owner) bool {
 	p := c.pool
@@ -107,7 +107,7 @@ func (c *Reservation) MoveTo(owner Owner) bool {
 	return ok
 }
 
-// SetState changes how readily the Claim is evicted.
+// SetState changes how readily the Reservation is evicted.
 func (c *Reservation) SetState(s State) {
 	c.pool.mu.Lock()
 	defer c.pool.mu.Unlock()

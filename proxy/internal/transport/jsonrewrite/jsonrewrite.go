@@ -67,7 +67,7 @@ func edit(r *http.Response, s scanner) {
 	}
 }
 
-// editedBody is an edited body.
+// editedBody is a response body that is edited as it is read.
 type editedBody struct {
 	io.ReadCloser
 	scanner scanner

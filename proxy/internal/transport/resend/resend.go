@@ -7,7 +7,8 @@
 //     [UnderOwnName] and [WithoutRank] (upstream), [WithoutUsageOption] (usage)
 //  3. to another server of its backend, if the first has failed before any output: [Rules.ToAnotherServer] and
 //     [ToOldVersion] (upstream)
-//  4. to the same backend after a pause, if the route or the AIService has retries: [ByRoute] (middleware/retry), [ByProvider] (provider)
+//  4. to the same backend after a pause, if the route or the AIService has retries: [ByRoute] (middleware/retry),
+//     [ByProvider] (providerclient)
 //  5. to an AIService or another model, if its backend has failed and the route has a fallback: [BackendFailed] (middleware/fallback)
 //
 // Each step begins when those before it have given up. None is taken once the client has left or has got an event, or if a part

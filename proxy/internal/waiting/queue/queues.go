@@ -204,7 +204,7 @@ type Capacity struct {
 	Window int
 }
 
-// Capacity returns the Capacity in a cluster. It changes with the shares of the data planes.
+// Capacity returns the Capacity of a cluster. It changes with the shares of the data planes.
 func (all *Queues) Capacity(cluster string, priority int) Capacity {
 	all.mu.Lock()
 	defer all.mu.Unlock()

@@ -64,7 +64,7 @@ func unescape(text string) string {
 	return text
 }
 
-// fallbackTransport takes the second way from the first request that the first way fails.
+// fallbackTransport switches to the second transport once a request fails on the first.
 type fallbackTransport struct {
 	first, second http.RoundTripper
 	// proxy is the host of the second way.

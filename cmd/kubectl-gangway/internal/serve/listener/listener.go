@@ -41,7 +41,7 @@ type Cluster struct {
 	Models []route.Input
 }
 
-// Options is what the user has fixed.
+// Options are the settings that the user has specified.
 type Options struct {
 	// Gateway is NAME or NAMESPACE/NAME.
 	Gateway, Listener, Host string

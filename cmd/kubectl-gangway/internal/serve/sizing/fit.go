@@ -40,7 +40,7 @@ type Layout struct {
 	hasFewSequences bool
 }
 
-// Constraints has what the user has fixed. A field is 0 if the choice is free.
+// Constraints are the values that the user has specified. A field is 0 if the choice is free.
 type Constraints struct {
 	Settings Settings
 	// NoPipeline says why the engine cannot divide the layers of the model among stages. It is empty if the engine can.
