@@ -248,14 +248,14 @@ linters:
         proxy-folder-engines:
           files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines}/**", "!$test"]
           deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/engines, desc: import only lower folders; see docs/architecture.md}]
-        proxy-folder-quarantine:
-          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,quarantine}/**", "!$test"]
-          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/quarantine, desc: import only lower folders; see docs/architecture.md}]
+        proxy-folder-requestquarantine:
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,requestquarantine}/**", "!$test"]
+          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/requestquarantine, desc: import only lower folders; see docs/architecture.md}]
         proxy-folder-transport:
-          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,quarantine,transport}/**", "!$test"]
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,requestquarantine,transport}/**", "!$test"]
           deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/transport, desc: import only lower folders; see docs/architecture.md}]
         proxy-folder-testhooks:
-          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,quarantine,transport,testhooks}/**", "!$test"]
+          files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream,providers,waiting,balancer,health,load,prefix,telemetry,clients,engines,requestquarantine,transport,testhooks}/**", "!$test"]
           deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/testhooks, desc: import only lower folders; see docs/architecture.md}]
         proxy-bottom-folders:
           files: ["${base-path}/proxy/internal/{affinity,knownfilters,random,xdsname}/**", "!$test"]

@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -15,7 +15,7 @@ import (
 // resourceVersion, as after any update without effect.
 type admittedClient struct {
 	client.Client
-	memory *admissionchanges.Tracker
+	memory *foreignmutations.Tracker
 }
 
 func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...client.UpdateOption) error {
@@ -24,7 +24,7 @@ func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...c
 		return c.Client.Update(ctx, obj, opts...)
 	}
 	read := func(current client.Object) error { return c.Get(ctx, client.ObjectKeyFromObject(obj), current) }
-	if repeats, defeat := admissionchanges.Repeats(c.memory, obj, read); repeats {
+	if repeats, defeat := foreignmutations.Repeats(c.memory, obj, read); repeats {
 		return defeat
 	}
 	sent := obj.DeepCopyObject().(client.Object)
@@ -37,14 +37,14 @@ func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...c
 // undoAdmission gives the planner the HTTPRoute as it was last sent, and reports whether that differs from the observed
 // one. RouteReady would otherwise wait for an update that a policy always changes. Timeouts that are dropped stay
 // visible, because the planner reports them.
-func undoAdmission(memory *admissionchanges.Tracker, in *route.Input) bool {
+func undoAdmission(memory *foreignmutations.Tracker, in *route.Input) bool {
 	if in.HTTPRoute == nil {
 		return false
 	}
 	hasTimeouts := func(r *gatewayv1.HTTPRoute) bool {
 		return slices.ContainsFunc(r.Spec.Rules, func(rule gatewayv1.HTTPRouteRule) bool { return rule.Timeouts != nil })
 	}
-	sent, defeat := admissionchanges.AsSent(memory, in.HTTPRoute)
+	sent, defeat := foreignmutations.AsSent(memory, in.HTTPRoute)
 	if defeat != nil || sent == in.HTTPRoute || hasTimeouts(sent) && !hasTimeouts(in.HTTPRoute) {
 		return false
 	}

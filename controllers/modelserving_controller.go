@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/internal/disruptionmetrics"
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/managermemory"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -46,7 +46,7 @@ type ModelServingReconciler struct {
 	own      *ownWrites
 	pace     *pace
 	memos    *memos
-	admitted *admissionchanges.Tracker
+	admitted *foreignmutations.Tracker
 	memory   managermemory.Limit
 	reported *cache.Expiring
 	// hashes is Options.RevisionHashes.

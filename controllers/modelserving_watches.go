@@ -23,9 +23,9 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
@@ -40,8 +40,8 @@ import (
 // +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceslices;deviceclasses;devicetaintrules;resourceclaims;resourceclaimtemplates,verbs=list
 
 // newMoveGate returns a gate that logs failed capacity checks. The gate caches a failure, so it is logged once for all models.
-func newMoveGate(mgr ctrl.Manager, opts Options) *movecheck.Gate {
-	return &movecheck.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {
+func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
+	return &moveroom.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {
 		view, err := nodeinventory.ReadSummary(ctx, mgr.GetAPIReader())
 		if err != nil {
 			mgr.GetLogger().Error(err, "Cannot check the cluster's capacity, so failing replicas restart in place until the next check")
@@ -50,7 +50,7 @@ func newMoveGate(mgr ctrl.Manager, opts Options) *movecheck.Gate {
 	}}
 }
 
-func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admissionchanges.Tracker, gangScheduler *schedulerObjects) error {
+func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *foreignmutations.Tracker, gangScheduler *schedulerObjects) error {
 	indexer := mgr.GetFieldIndexer()
 	if err := gather.Index(context.Background(), indexer); err != nil {
 		return err

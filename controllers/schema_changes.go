@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
@@ -29,7 +29,7 @@ type schemaChange struct {
 
 // setupSchemaChanges has objects written once more after an upgrade of their CRD. A field that the old CRD has dropped looks
 // like one that an admission policy removes, so it would otherwise never be sent again.
-func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *admissionchanges.Tracker) error {
+func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *foreignmutations.Tracker) error {
 	enqueue := func(_ context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[schemaChange]) {
 		change := schemaChange{Capability(e.ObjectNew.GetName()), e.ObjectNew.GetGeneration()}
 		if writtenKinds[change.of] != "" && change.generation != e.ObjectOld.GetGeneration() {

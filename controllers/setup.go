@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 )
 
 // Options configure the reconcilers. The zero value is suitable for production.
@@ -99,7 +99,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	if err != nil {
 		return err
 	}
-	policies := admissionchanges.NewTracker()
+	policies := foreignmutations.NewTracker()
 	if err := setupModelServing(mgr, opts, capabilities, routes, downloads, policies, gangScheduler); err != nil {
 		return fmt.Errorf("set up the ModelServing controller: %w", err)
 	}

@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -48,7 +48,7 @@ type VLLMServiceReconciler struct {
 	gather   *gather.VLLMServices
 	volcano  *schedulerObjects
 	writer   *apply.Writer
-	admitted *admissionchanges.Tracker
+	admitted *foreignmutations.Tracker
 	clock    clock.PassiveClock
 	failures workqueue.TypedRateLimiter[reconcile.Request]
 
@@ -130,7 +130,7 @@ func (r *VLLMServiceReconciler) emit(ctx context.Context, v *aiinfrav1alpha1.VLL
 }
 
 // setupVLLMService registers the controller of VLLMServices.
-func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *admissionchanges.Tracker, gangScheduler *schedulerObjects) error {
+func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *foreignmutations.Tracker, gangScheduler *schedulerObjects) error {
 	pods, err := vllmPods(mgr, opts.Namespaces)
 	if err != nil {
 		return err

@@ -16,7 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 )
 
 // The test is not parallel, because other tests count the GPUs of the cluster.
@@ -69,7 +69,7 @@ func (p *pool) addRealNode(kind string) {
 	if kind == "" {
 		return
 	}
-	like := realnodes.Node(p, kind)
+	like := nodefixtures.Node(p, kind)
 	p.addNodes(1, "", func(node *corev1.Node) {
 		maps.Copy(node.Labels, like.Labels)
 		node.Labels[poolTaint] = p.namespace

@@ -14,13 +14,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	estimate "github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/plan"
 )
 
 // gatedCluster has models that share a manager. Each has failed to start three times on its own node. It runs in a synctest bubble.
 type gatedCluster struct {
-	*movecheck.Gate
+	*moveroom.Gate
 	models    []movingFixture
 	spareGPUs string
 	reads     atomic.Int32
@@ -31,7 +31,7 @@ type gatedCluster struct {
 func newGatedCluster(t *testing.T, spareGPUs string, names ...string) *gatedCluster {
 	t.Helper()
 	c := &gatedCluster{spareGPUs: spareGPUs}
-	c.Gate = &movecheck.Gate{Now: time.Now, Read: c.read}
+	c.Gate = &moveroom.Gate{Now: time.Now, Read: c.read}
 	for _, name := range names {
 		ms := gpuModel(gpuRole("a")).MaxSurge("1")
 		ms.ObjectMeta.Namespace = name

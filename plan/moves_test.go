@@ -16,7 +16,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	estimate "github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan"
@@ -62,7 +62,7 @@ func (f movingFixture) checkCapacity() {
 	read := func() (estimate.View, error) {
 		return estimate.View{Cluster: estimate.New(nodes, pods), Pods: pods}, nil
 	}
-	if err := movecheck.Confirm(f.ModelServing, f.Pods, f.Nodes, read); err != nil {
+	if err := moveroom.Confirm(f.ModelServing, f.Pods, f.Nodes, read); err != nil {
 		f.t.Fatal(err)
 	}
 }

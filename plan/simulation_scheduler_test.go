@@ -8,7 +8,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	estimate "github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -127,7 +127,7 @@ func (sim *simulation) confirmCapacity(s *state.Snapshot) {
 		}
 		return estimate.View{Cluster: estimate.New(nodes, nil)}, nil
 	}
-	if err := movecheck.Confirm(s.ModelServing, s.Pods, s.Nodes, read); err != nil {
+	if err := moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, read); err != nil {
 		sim.violate("%v", err)
 	}
 }

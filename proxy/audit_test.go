@@ -21,7 +21,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
@@ -57,7 +57,7 @@ func newAudited(t *testing.T, s *ir.Snapshot, settings auditlog.Settings) *audit
 	if settings.Endpoint.URL == "" {
 		endpoint := httptest.NewServer(&b.Receiver)
 		t.Cleanup(endpoint.Close)
-		settings.Endpoint = otlp.Endpoint{URL: endpoint.URL}
+		settings.Endpoint = otlpsettings.Endpoint{URL: endpoint.URL}
 	}
 	b.observed = newProviderBed(t, s, func(o *Options) { o.AuditLog = &settings })
 	return b
@@ -360,7 +360,7 @@ func TestRejectStopsRequestsBeforeTheModel(t *testing.T) {
 		replyAtNoon(w, r)
 	}
 	b := newAudited(t, newHost(t).fallingBack("", "").served(big, replyAtNoon),
-		auditlog.Settings{Endpoint: otlp.Endpoint{URL: endpoint.URL}, OnFailure: auditlog.Reject, ExcludedModels: excluded})
+		auditlog.Settings{Endpoint: otlpsettings.Endpoint{URL: endpoint.URL}, OnFailure: auditlog.Reject, ExcludedModels: excluded})
 	b.expectAnswers(t, map[string]string{auditedChat("big"): `^503 .*"audit_log_unavailable"`, auditedChat("small"): "^200 "})
 	expectStatus(t, b.openWebSocket(t, "/v1/realtime?model=big", "rejected"), http.StatusServiceUnavailable)
 	if state := b.audit.State(); state.Failure != auditlog.Unauthorized || !state.Rejecting {

@@ -28,7 +28,6 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/providerdispatch"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/queueing"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/readprompt"
-	"github.com/gangway-serving/gangway/proxy/internal/middleware/requestid"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/responseaffinity"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/retry"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/rewrite"
@@ -37,6 +36,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/streamusage"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/timeout"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/tokenlimit"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/uniquerequestid"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/wasmplugins"
 	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -86,7 +86,7 @@ func (p *Proxy) newChain() middleware.Chain {
 		{Middleware: promptbatch.New(queues), For: middleware.Balanced}, // Each part of a list of prompts passes the rest alone.
 		{Middleware: middleware.Func(session.Middleware), For: middleware.Balanced},
 		{Middleware: middleware.Func(hashkey.Middleware), For: middleware.Forwarded},
-		{Middleware: requestid.New(), For: middleware.Forwarded},
+		{Middleware: uniquerequestid.New(), For: middleware.Forwarded},
 		{Middleware: middleware.Func(rewrite.Middleware), For: middleware.Forwarded | middleware.Fallback},
 		{Middleware: middleware.Func(streamisolation.Middleware), For: middleware.Forwarded},
 		{Middleware: endpointpicker.New(o.PickerTimeout, o.Registry), For: middleware.Balanced | middleware.Continued, Filter: knownfilters.EndpointPicker},

@@ -72,7 +72,7 @@ type Options struct {
 	reservationWait time.Duration
 	// lastRequestWait lets a test replace defaultLastRequestWait.
 	lastRequestWait time.Duration
-	// listTrialTime lets a test replace quarantine.IsolationTime for lists of prompts.
+	// listTrialTime lets a test replace requestquarantine.IsolationTime for lists of prompts.
 	listTrialTime time.Duration
 	// minWatchPeriod lets a test replace health.MinWatchPeriod.
 	minWatchPeriod  time.Duration

@@ -29,9 +29,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/modelchoice"
 	"github.com/gangway-serving/gangway/proxy/internal/modelrouter"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/providerclient"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/responseid"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
@@ -57,7 +57,7 @@ type Proxy struct {
 	sleepers   *coldstart.Models
 	ledger     *ledger.Ledger
 	statements *usageapi.Reader
-	quarantine *quarantine.Records
+	quarantine *requestquarantine.Records
 
 	mu sync.Mutex
 	// config is in force. Each server has a copy with its own listener.
@@ -128,7 +128,7 @@ func New(o Options) *Proxy {
 		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, testhooks.Of(&o).DialAuditLog, testhooks.Of(&o).Seed)
 	}
 	if !testhooks.Of(&o).LacksRules {
-		p.quarantine = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.IsolationTime))
+		p.quarantine = requestquarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, requestquarantine.IsolationTime))
 	}
 	p.statements = usageapi.NewReader(p.ledger)
 	p.chain = p.newChain()

@@ -10,7 +10,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/plan/route"
-	"github.com/gangway-serving/gangway/webhooks/internal/userroutes"
+	"github.com/gangway-serving/gangway/webhooks/internal/fallbacklookup"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -20,7 +20,7 @@ const fallbackTimeout = 400 * time.Millisecond
 // withoutKnownFallback drops the warning that no model has the name of a fallback, if the HTTPRoute of a user has the name.
 // The cache has no such routes, so they are read only for this warning.
 func (c *clusterReader) withoutKnownFallback(ctx context.Context, model client.Object, warnings []validating.Warning) []validating.Warning {
-	unknown := slices.IndexFunc(warnings, userroutes.IsUnknownFallback)
+	unknown := slices.IndexFunc(warnings, fallbacklookup.IsUnknownFallback)
 	if unknown < 0 {
 		return warnings
 	}
@@ -34,8 +34,8 @@ func (c *clusterReader) withoutKnownFallback(ctx context.Context, model client.O
 		return warnings
 	}
 	in, _ := route.For(model)
-	if slices.ContainsFunc(routes.Items, func(r gatewayv1.HTTPRoute) bool { return userroutes.HasFallback(&r, in) }) {
-		return slices.DeleteFunc(warnings, userroutes.IsUnknownFallback)
+	if slices.ContainsFunc(routes.Items, func(r gatewayv1.HTTPRoute) bool { return fallbacklookup.HasFallback(&r, in) }) {
+		return slices.DeleteFunc(warnings, fallbacklookup.IsUnknownFallback)
 	}
 	return warnings
 }

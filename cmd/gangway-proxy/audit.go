@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
@@ -56,7 +56,7 @@ func (a *auditFlags) parse() (*auditlog.Settings, field.ErrorList) {
 	}
 	s := &auditlog.Settings{HeadersDir: a.headersDir}
 	var err error
-	s.Endpoint, err = otlp.ParseEndpoint(a.endpoint)
+	s.Endpoint, err = otlpsettings.ParseEndpoint(a.endpoint)
 	check("audit-log-endpoint", valkeyurl.Redact(a.endpoint), err)
 	s.OnFailure, err = auditlog.ParseOnFailure(a.onFailure)
 	check("audit-log-on-failure", a.onFailure, err)

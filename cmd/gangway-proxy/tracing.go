@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
@@ -37,10 +37,10 @@ func (t *tracing) addFlags(fs *pflag.FlagSet) {
 }
 
 func (t *tracing) validate() (errs field.ErrorList) {
-	if _, err := otlp.ParseEndpoint(t.endpoint); err != nil && t.endpoint != "" {
+	if _, err := otlpsettings.ParseEndpoint(t.endpoint); err != nil && t.endpoint != "" {
 		errs = append(errs, command.Invalid("tracing-endpoint", valkeyurl.Redact(t.endpoint), err.Error()))
 	}
-	if _, err := otlp.ParseRatio(t.ratio); err != nil {
+	if _, err := otlpsettings.ParseRatio(t.ratio); err != nil {
 		errs = append(errs, command.Invalid("tracing-sample-ratio", t.ratio, err.Error()))
 	}
 	return errs
@@ -52,7 +52,7 @@ func (t *tracing) start(ctx context.Context, node string, log logr.Logger) (stop
 		return func() {}, nil
 	}
 	var exporter sdk.SpanExporter
-	if endpoint, _ := otlp.ParseEndpoint(t.endpoint); endpoint.GRPC {
+	if endpoint, _ := otlpsettings.ParseEndpoint(t.endpoint); endpoint.GRPC {
 		exporter, err = otlptracegrpc.New(ctx, otlptracegrpc.WithEndpointURL(endpoint.URL))
 	} else {
 		exporter, err = otlptracehttp.New(ctx, otlptracehttp.WithEndpointURL(endpoint.URL))
@@ -66,7 +66,7 @@ func (t *tracing) start(ctx context.Context, node string, log logr.Logger) (stop
 			log.Error(err, "Traces are lost; check the collector at tracingEndpoint", "endpoint", t.endpoint)
 		})
 	}))
-	ratio, _ := otlp.ParseRatio(t.ratio)
+	ratio, _ := otlpsettings.ParseRatio(t.ratio)
 	// The batcher drops spans while its queue is full, so no request waits for the collector.
 	provider := sdk.NewTracerProvider(
 		sdk.WithBatcher(exporter), sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(ratio))), sdk.WithResource(describe(node)))

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/pod/deletioncost"
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -212,7 +212,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 		return outcome{}
 	}
 	written, wrote, fault := r.write(ctx, a)
-	overwritten := fault != nil && (fault.Kind == action.Overwritten || fault.Kind == admissionchanges.KindHarmfulChange)
+	overwritten := fault != nil && (fault.Kind == action.Overwritten || fault.Kind == foreignmutations.KindHarmfulChange)
 	limiter.release(fault == nil || overwritten)
 	gvk := r.gvk(a.Object)
 	if fault != nil {

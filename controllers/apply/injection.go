@@ -17,7 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/pod/ganginjection"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -128,6 +128,6 @@ func (r *run) reportLostGang(planned, stored action.Object) {
 	if !isPod || pod.Spec.SchedulingGroup == nil || kubernetes.API.GangOf(pod) == kubernetes.API.GangOf(stored.(*corev1.Pod)) {
 		return
 	}
-	defeat := &admissionchanges.HarmfulChange{Kind: "Pod", Name: pod.Name, Field: "spec.schedulingGroup"}
+	defeat := &foreignmutations.HarmfulChange{Kind: "Pod", Name: pod.Name, Field: "spec.schedulingGroup"}
 	r.Emit(r.owner, string(action.Create), action.Event{Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonOverwritten, Message: defeat.Error()})
 }

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -23,7 +23,7 @@ const maxRevisionNames = 10
 func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Object, bool, *writeFailure) {
 	name := a.Object.GetName()
 	if r.isChangedByAdmission(ctx, a.Object.(*appsv1.ControllerRevision)) {
-		defeat := &admissionchanges.HarmfulChange{Kind: r.kind(a.Object), Name: name, Field: "data"}
+		defeat := &foreignmutations.HarmfulChange{Kind: r.kind(a.Object), Name: name, Field: "data"}
 		return nil, false, refused(a, defeat.Error())
 	}
 	for n := 1; ; n++ {

@@ -9,8 +9,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -20,8 +20,8 @@ import (
 // conflicts, timeouts, throttling and a terminating namespace. All other errors are worth a retry, for
 // example a webhook that cannot be called or a broken connection.
 func kindOf(err error) action.FaultKind {
-	if defeat := (*admissionchanges.HarmfulChange)(nil); errors.As(err, &defeat) {
-		return admissionchanges.KindHarmfulChange
+	if defeat := (*foreignmutations.HarmfulChange)(nil); errors.As(err, &defeat) {
+		return foreignmutations.KindHarmfulChange
 	}
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
@@ -62,7 +62,7 @@ func failed(a action.Action, err error) *writeFailure {
 	kind := kindOf(err)
 	return &writeFailure{
 		Fault:        action.Fault{Action: a, Kind: kind, Message: err.Error()},
-		stopsCreates: kind != admissionchanges.KindHarmfulChange && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
+		stopsCreates: kind != foreignmutations.KindHarmfulChange && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
 		stale:        apierrors.IsConflict(err),
 	}
 }

@@ -15,7 +15,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
@@ -34,7 +34,7 @@ type ModelServings struct {
 	// Live reads from the API server. It is used for a Node that is not in the cache, for Events, and to find capacity for a move.
 	Live client.Reader
 	// Moves confirms that the cluster has capacity for a move. If it is nil, each Snapshot that needs to know reads the cluster from Live.
-	Moves *movecheck.Gate
+	Moves *moveroom.Gate
 	// Gang returns which gang schedulers are installed, with their features. When their PodGroups are
 	// served, their index is registered.
 	Gang func(context.Context) (state.GangSupport, error)
@@ -121,7 +121,7 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 		g.Moves.Confirm(ctx, s.ModelServing, s.Pods, s.Nodes)
 		return nil
 	}
-	return movecheck.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
+	return moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
 		found, err := nodeinventory.Read(ctx, g.Live, s.ModelServing.Namespace)
 		return found.View, err
 	})

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/internal/dataplane"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/proxy"
 )
 
@@ -25,7 +25,7 @@ type object = map[string]any
 // startProxy returns the address of a proxy in front of a model server. Apart from the endpoint, its audit log has the defaults.
 func startProxy(t *testing.T, server, auditEndpoint string) string {
 	t.Helper()
-	endpoint, err := otlp.ParseEndpoint(auditEndpoint)
+	endpoint, err := otlpsettings.ParseEndpoint(auditEndpoint)
 	if err != nil {
 		t.Fatal(err)
 	}

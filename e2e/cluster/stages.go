@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/gangway-serving/gangway/e2e/internal/pullableimages"
+	"github.com/gangway-serving/gangway/e2e/internal/simulatedimages"
 )
 
 // Annotations that control a simulated Pod or Node. They also apply to running
@@ -56,7 +56,7 @@ func writeStages(dir string) ([]string, error) {
 		names[i] = filepath.Join(dir, name)
 		text, err := stages.ReadFile(name)
 		if err == nil {
-			err = os.WriteFile(names[i], bytes.ReplaceAll(text, []byte("KNOWN_IMAGES"), []byte(pullableimages.Pattern)), 0o600)
+			err = os.WriteFile(names[i], bytes.ReplaceAll(text, []byte("KNOWN_IMAGES"), []byte(simulatedimages.Pattern)), 0o600)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("write the known images into a stage of kwok: %w", err)

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/e2e/internal/pullableimages"
+	"github.com/gangway-serving/gangway/e2e/internal/simulatedimages"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -34,9 +34,9 @@ func newGuideWithoutKeys(t *testing.T, flags string) *guide {
 
 func followRollouts(t *testing.T, g *guide) {
 	gangwaytesting.Variant(t)
-	const newImage, images = pullableimages.MockEngine + "-new", "kubectl get pods -l gangway.dev/serving=true -o jsonpath='{..image}'"
+	const newImage, images = simulatedimages.MockEngine + "-new", "kubectl get pods -l gangway.dev/serving=true -o jsonpath='{..image}'"
 	g.replace(t, "vllm/vllm-openai-cpu:v0.35.0", newImage)
-	g.replace(t, "vllm/vllm-openai-cpu:v0.36.0", pullableimages.MockEngine)
+	g.replace(t, "vllm/vllm-openai-cpu:v0.36.0", simulatedimages.MockEngine)
 	g.replace(t, "30m", "3m") // A Pod from before finishRollout still drains for half a minute.
 	g.mustRun(t, finishRollout)
 	g.follow(t, "Change the image")
@@ -44,10 +44,10 @@ func followRollouts(t *testing.T, g *guide) {
 	g.follow(t, "Roll back")
 
 	// The page's loop over all models comes to this model first, and must neither change it nor stop at it.
-	g.mustRun(t, "kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu --name=another --image="+pullableimages.MockEngine+"-patched")
+	g.mustRun(t, "kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu --name=another --image="+simulatedimages.MockEngine+"-patched")
 	g.replace(t, "IMAGE\n", "IMAGE\n...\n")
 	g.follow(t, "Upgrade the engine for multiple models")
-	g.awaitOutput(t, "kubectl get ms -o jsonpath='{.items[*].spec..image}'", pullableimages.MockEngine+"-patched "+newImage)
+	g.awaitOutput(t, "kubectl get ms -o jsonpath='{.items[*].spec..image}'", simulatedimages.MockEngine+"-patched "+newImage)
 	g.mustRun(t, "kubectl delete ms/another")
 }
 

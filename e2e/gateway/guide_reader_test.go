@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/gangway-serving/gangway/e2e/internal/pullableimages"
+	"github.com/gangway-serving/gangway/e2e/internal/simulatedimages"
 	"github.com/gangway-serving/gangway/e2e/internal/transcript"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
@@ -40,9 +40,9 @@ func newGuide(t *testing.T) *guide {
 	ns := namespace(t, nil)
 	g := &guide{wholeTest: t, hub: hubtest.Start(t), pageShell: newPageShell(t, ns,
 		// Other tests have Gateways too.
-		"kubectl gangway serve ", "kubectl gangway serve --image="+pullableimages.MockEngine+" --gateway="+ns+"/llm --timeout=3m ",
+		"kubectl gangway serve ", "kubectl gangway serve --image="+simulatedimages.MockEngine+" --gateway="+ns+"/llm --timeout=3m ",
 		"kubectl gangway usage", "kubectl gangway usage -n "+ns,
-		"vllm/vllm-openai-cpu:v0.36.0", pullableimages.MockEngine,
+		"vllm/vllm-openai-cpu:v0.36.0", simulatedimages.MockEngine,
 		"config/samples/", root+"/config/samples/",
 		"--month="+monthOfThePages, "--month="+thisMonth(),
 		// forwardPortTo sets ADDRESS. The second line does what /etc/hosts does for the reader.

@@ -24,7 +24,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
-	"github.com/gangway-serving/gangway/e2e/internal/pullableimages"
+	"github.com/gangway-serving/gangway/e2e/internal/simulatedimages"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -217,7 +217,7 @@ func (q *team) newModelWithWeights(t *testing.T, kind string) *service {
 	t.Helper()
 	ns := &weightsNamespace{name: q.namespace, gateway: makeGateway(q.namespace)}
 	create(t, sharedClaim(q.namespace, "8Mi"), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "hub"}})
-	s := ns.newModel(t, kind, pullableimages.MockEngine, 1).service
+	s := ns.newModel(t, kind, simulatedimages.MockEngine, 1).service
 	s.SetLabels(map[string]string{queueLabel: localQueue})
 	switch o := s.Object.(type) {
 	case *workloadv1alpha1.ModelServing:

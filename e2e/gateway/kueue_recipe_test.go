@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/e2e/internal/pullableimages"
+	"github.com/gangway-serving/gangway/e2e/internal/simulatedimages"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )
@@ -29,8 +29,8 @@ func TestKueueRecipe(t *testing.T) {
 	g := &guide{hub: hubtest.Start(t), pageShell: newPageShell(t, q.namespace,
 		// The shell would otherwise replace these texts.
 		corev1.DefaultSchedulerName, corev1.DefaultSchedulerName, "nvidia.com/gpu: 1", "nvidia.com/gpu: 1",
-		"kubectl gangway serve ", "kubectl gangway serve --image="+pullableimages.MockEngine+" --gpu-memory=80Gi --allow-unauthenticated --gateway="+q.namespace+"/"+gatewayName+" --timeout=3m ",
-		"vllm/vllm-openai:v0.36.0", pullableimages.MockEngine,
+		"kubectl gangway serve ", "kubectl gangway serve --image="+simulatedimages.MockEngine+" --gpu-memory=80Gi --allow-unauthenticated --gateway="+q.namespace+"/"+gatewayName+" --timeout=3m ",
+		"vllm/vllm-openai:v0.36.0", simulatedimages.MockEngine,
 		`nvidia.com/gpu.present: "true"`, "type: kwok",
 		"--timeout=3h", "--timeout=2m",
 	)}

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/e2e/internal/hub"
+	"github.com/gangway-serving/gangway/e2e/internal/hubdownload"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )
@@ -31,11 +31,11 @@ type trainer struct {
 
 func newTrainer(t *testing.T, hubURL string) *trainer {
 	t.Helper()
-	source, err := hub.NewClientOf(realHub, os.Stdout)
+	source, err := hubdownload.NewClientOf(realHub, os.Stdout)
 	if err != nil {
 		t.Fatal(err)
 	}
-	folder, err := source.Get(t.Context(), hub.SmolLM2)
+	folder, err := source.Get(t.Context(), hubdownload.SmolLM2)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
@@ -82,7 +82,7 @@ func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *ga
 	case !metav1.IsControlledBy(current, gateway):
 		return nil, fmt.Errorf("%s %s exists and does not belong to Gateway %s: delete it, or create a Gateway with another name", kind, key, gateway.Name)
 	}
-	sent, defeat := admissionchanges.AsSent(r.admitted, current)
+	sent, defeat := foreignmutations.AsSent(r.admitted, current)
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sent)
 	if err != nil {
 		return nil, fmt.Errorf("convert %s %s: %w", kind, key, err)

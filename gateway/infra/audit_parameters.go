@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 )
 
 const (
@@ -36,9 +36,9 @@ var auditSettings = map[string]setting{
 }
 
 func auditEndpoint(text string) (value, rule string) {
-	_, err := otlp.ParseEndpoint(text)
+	_, err := otlpsettings.ParseEndpoint(text)
 	switch {
-	case errors.Is(err, otlp.ErrCredentials):
+	case errors.Is(err, otlpsettings.ErrCredentials):
 		return "", "must not contain a user, query or fragment; put credentials into a Secret, with one key for each request header, and set " + keyAuditSecret
 	case err != nil:
 		return "", err.Error()

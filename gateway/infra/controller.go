@@ -39,7 +39,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 	"github.com/gangway-serving/gangway/internal/pod/runasuser"
@@ -93,7 +93,7 @@ type reconciler struct {
 	owned    client.Reader // cache of the objects of data planes, and of ConfigMaps in the control plane's namespace
 	live     client.Reader
 	writer   client.Client
-	admitted *admissionchanges.Tracker
+	admitted *foreignmutations.Tracker
 	recorder events.EventRecorder
 	// successors maps a successorKey to the configuration of a Deployment that is being recreated.
 	successors sync.Map
@@ -134,7 +134,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	}
 	r := &reconciler{
 		Options: opts, gateways: mgr.GetCache(), owned: owned, live: mgr.GetAPIReader(), writer: mgr.GetClient(),
-		recorder: mgr.GetEventRecorder("gangway-gateway"), admitted: admissionchanges.NewTracker(),
+		recorder: mgr.GetEventRecorder("gangway-gateway"), admitted: foreignmutations.NewTracker(),
 	}
 	all := handler.EnqueueRequestsFromMapFunc(r.allGateways)
 	b := ctrl.NewControllerManagedBy(mgr).Named("gateway-infra").WithOptions(workqueues.Infrastructure.Options()).

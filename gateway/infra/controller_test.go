@@ -28,7 +28,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/identity"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -261,7 +261,7 @@ func TestAPassThatHasReadADeletedSecretDoesNotRestoreItsKey(t *testing.T) {
 	if err := errors.Join(f.read(secret), server.Client.Delete(t.Context(), secret)); err != nil {
 		t.Fatal(err)
 	}
-	r := &reconciler{owned: server.Client, live: server.Client, writer: server.Client, admitted: admissionchanges.NewTracker()}
+	r := &reconciler{owned: server.Client, live: server.Client, writer: server.Client, admitted: foreignmutations.NewTracker()}
 	if err := r.apply(t.Context(), gateway, dataPlane{gateway: gateway, certificate: secret.Data, secretUID: secret.UID}.secret()); err != nil {
 		t.Fatal(err)
 	}

@@ -12,7 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
@@ -39,8 +39,8 @@ var settings = map[string]setting{
 	"pickerTimeout":       {"picker-timeout", positiveDuration},
 	"upstreamIdleTimeout": {"upstream-idle-timeout", positiveDuration},
 
-	keyTracingEndpoint:     {"tracing-endpoint", checked(otlp.ParseEndpoint)},
-	"tracingSampleRatio":   {"tracing-sample-ratio", checked(otlp.ParseRatio)},
+	keyTracingEndpoint:     {"tracing-endpoint", checked(otlpsettings.ParseEndpoint)},
+	"tracingSampleRatio":   {"tracing-sample-ratio", checked(otlpsettings.ParseRatio)},
 	"allowedPrivateRanges": {"allowed-private-ranges", ranges},
 }
 

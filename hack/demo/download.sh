@@ -8,5 +8,5 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 [[ $EUID == 0 && ${GATEWAY:-} != 0 ]] || exit 0 # Only root can run the model servers.
 make --keep-going need-iproute need-curl llama-server || true # The demo says what it leaves out.
 [[ -x bin/llama-server && -z ${MODEL:-} ]] || exit 0
-go build -o bin/ ./e2e/internal/hub/cmd/demo-model
+go build -o bin/ ./e2e/internal/hubdownload/cmd/demo-model
 bin/demo-model bin/smollm2.gguf 2>bin/smollm2.log || true

@@ -92,7 +92,7 @@ bench-queue: llama-server vllm bin/random.gguf ## Waits, throughput, fairness an
 	go test -vet=off -run='^$$' -bench=FullEngine -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 
 bin/smollm2.gguf:
-	go run ./e2e/internal/hub/cmd/demo-model $@
+	go run ./e2e/internal/hubdownload/cmd/demo-model $@
 
 .PHONY: bin/random.gguf
 bin/random.gguf:

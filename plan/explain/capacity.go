@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/internal/podstoschedule"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -62,12 +62,12 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproble
 	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
 	if main := installed.Main(g.Name, g.PodGroup); main != nil {
 		scheduler := installed.OfGang(main)
-		w.pods = unscheduled.OfGang(scheduler, main, g.Group)
+		w.pods = podstoschedule.OfGang(scheduler, main, g.Group)
 		_, w.obstacles = gang.Diagnose(scheduler, main, w.pods)
 		w.fewest = firstReplicas(w.pods)
 	} else {
 		for _, r := range g.Replicas {
-			w.pods = append(w.pods, unscheduled.OfReplica(r)...)
+			w.pods = append(w.pods, podstoschedule.OfReplica(r)...)
 		}
 	}
 	ofPods := ptr.Deref(podproblem.First(w.pods...), podproblem.Problem{})

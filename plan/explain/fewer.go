@@ -12,7 +12,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/plan"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/internal/podstoschedule"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -55,7 +55,7 @@ func (x *explanation) placedSize() (groups int, inEachGroup map[string]int) {
 		}
 		placed, total := map[string]int{}, 0
 		for _, r := range g.Replicas {
-			if r.Complete && len(unscheduled.OfReplica(r)) == 0 && standInWait(g, r.ID) == nil {
+			if r.Complete && len(podstoschedule.OfReplica(r)) == 0 && standInWait(g, r.ID) == nil {
 				placed[r.Role]++
 				total++
 			}

@@ -9,11 +9,11 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-func wantFault(t *testing.T, f *fixture.Fixture, fault realnodes.Failure) {
+func wantFault(t *testing.T, f *fixture.Fixture, fault nodefixtures.Failure) {
 	t.Helper()
 	got := format(explain.ModelServing(f.Snapshot, f.Observed))
 	if !strings.Contains(got, fault.Cause) || !strings.Contains(got, fault.Remedy) {
@@ -35,7 +35,7 @@ func recreate(t *testing.T, f *fixture.Fixture) {
 }
 
 func TestAnEvictionIsStillNamedAfterItsRecovery(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures["kubelet-full-disk"]
+	f, fault := fixture.New(t, model(1, 1)).Converge(), nodefixtures.Failures["kubelet-full-disk"]
 	event := fault.Inject(&f.Pod("ms-0-a-0-0").Pod)
 	event.LastTimestamp.Time = f.Now
 	f.Events = append(f.Events, *event)
@@ -44,14 +44,14 @@ func TestAnEvictionIsStillNamedAfterItsRecovery(t *testing.T) {
 }
 
 func TestACrashIsStillNamedAfterItsRecovery(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures["torch-old-driver"]
+	f, fault := fixture.New(t, model(1, 1)).Converge(), nodefixtures.Failures["torch-old-driver"]
 	f.Pod("ms-0-a-0-0").Restarted(f.Now).Status.ContainerStatuses[0].LastTerminationState.Terminated.Message = fault.Message
 	recreate(t, f)
 	wantFault(t, f, fault)
 }
 
 func TestAFaultOfTheDownloadJob(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)), realnodes.Failures["containerd-full-disk"]
+	f, fault := fixture.New(t, model(1, 1)), nodefixtures.Failures["containerd-full-disk"]
 	f.ChangeSpec(func(spec *workloadv1alpha1.ModelServingSpec) {
 		spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B"}
 	})
@@ -62,7 +62,7 @@ func TestAFaultOfTheDownloadJob(t *testing.T) {
 }
 
 func TestCompiledCodeOnADiskWithNoexec(t *testing.T) {
-	f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures["linker-noexec"]
+	f, fault := fixture.New(t, model(1, 1)).Converge(), nodefixtures.Failures["linker-noexec"]
 	fault.Inject(&f.Pod("ms-0-a-0-0").Pod)
 	wantFault(t, f, fault)
 }
@@ -70,7 +70,7 @@ func TestCompiledCodeOnADiskWithNoexec(t *testing.T) {
 func TestFaultsOfTheContainerToolkit(t *testing.T) {
 	for _, name := range []string{"toolkit-geforce", "toolkit-no-driver", "toolkit-1.18-no-driver", "toolkit-1.19-no-driver", "containerd-stale-cdi"} {
 		t.Run(name, func(t *testing.T) {
-			f, fault := fixture.New(t, model(1, 1)).Converge(), realnodes.Failures[name]
+			f, fault := fixture.New(t, model(1, 1)).Converge(), nodefixtures.Failures[name]
 			fault.Inject(&f.Pod("ms-0-a-0-0").Pod)
 			wantFault(t, f, fault)
 		})

@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/internal/words"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/internal/podstoschedule"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -197,7 +197,7 @@ func nextStartupStep(pods []*corev1.Pod) string {
 	switch {
 	case len(pods) == 0:
 		return ready
-	case slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return len(unscheduled.Gates(pod)) > 0 }):
+	case slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return len(podstoschedule.Gates(pod)) > 0 }):
 		return "the scheduling gates to be removed"
 	case slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !podstate.HasNode(pod) }):
 		return "the scheduler to place the Pods"

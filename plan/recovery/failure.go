@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -108,7 +108,7 @@ func checkDeleted(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *
 // period does not apply to them.
 func checkFinished(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *failure {
 	if !p.IsFinished() {
-		if c := terminated.Container(p.Pod); c != nil {
+		if c := exitedcontainers.Container(p.Pod); c != nil {
 			return &failure{what: fmt.Sprintf("container %q of Pod %q terminated and will not be restarted", c.Name, p.Name), exit: exitOf(c), due: now}
 		}
 		return nil
@@ -130,7 +130,7 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 	for _, list := range [...][]corev1.ContainerStatus{p.Status.ContainerStatuses, p.Status.InitContainerStatuses} {
 		for i := range list {
 			c := &list[i]
-			restartsUnplanned := isRestarting(p, c) && terminated.CountsRestarts(p, c.Name) && !p.IsPlannedRestart(c)
+			restartsUnplanned := isRestarting(p, c) && exitedcontainers.CountsRestarts(p, c.Name) && !p.IsPlannedRestart(c)
 			if !restartsUnplanned || !isRestartFailure(p, lastTermination(c), unit, grace, now) {
 				continue
 			}

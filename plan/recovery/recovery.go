@@ -38,7 +38,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/backoff"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -219,7 +219,7 @@ func (d *decision) replacePods() {
 		}
 		var finished []*state.Pod
 		for _, p := range r.Pods {
-			if terminated.Pod(p) && !p.IsTerminating() {
+			if exitedcontainers.Pod(p) && !p.IsTerminating() {
 				finished = append(finished, p)
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -25,7 +25,7 @@ func (o Output) WithFaults(faults []action.Fault) Output {
 		switch f.Kind {
 		case action.NameConflict:
 			reason = workloadv1alpha1.ReasonNameConflict
-		case admissionchanges.KindHarmfulChange:
+		case foreignmutations.KindHarmfulChange:
 			reason = workloadv1alpha1.ReasonOverwritten
 		}
 		o.Condition = &metav1.Condition{Type: o.Condition.Type, Status: metav1.ConditionFalse, Reason: reason, Message: f.Message}

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/internal/podstoschedule"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -73,7 +73,7 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 		return nil
 	}
 	main, scheduler := d.gangOf(g)
-	waiting := unscheduled.OfGang(scheduler, main, g.Group)
+	waiting := podstoschedule.OfGang(scheduler, main, g.Group)
 	message, obstacles := gang.Diagnose(scheduler, main, waiting)
 	if message == "" {
 		for _, r := range g.Replicas {
@@ -163,7 +163,7 @@ func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 	if g.ActivePods < scheduler.State(main).MinPods || d.awaitsEvaluation(g) {
 		return nil
 	}
-	_, obstacles := gang.Diagnose(scheduler, main, unscheduled.OfGang(scheduler, main, g.Group))
+	_, obstacles := gang.Diagnose(scheduler, main, podstoschedule.OfGang(scheduler, main, g.Group))
 	found.Message, found.Obstacle = withObstacles(found.Message, obstacles), obstacles.MostSpecific()
 	return found
 }

@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -60,7 +60,7 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 	switch worst.Kind {
 	case action.NameConflict:
 		reason = workloadv1alpha1.ReasonNameConflict
-	case admissionchanges.KindHarmfulChange:
+	case foreignmutations.KindHarmfulChange:
 		reason = workloadv1alpha1.ReasonOverwritten
 	}
 	progressing := reason
@@ -119,7 +119,7 @@ func isReadyButForRoute(st *workloadv1alpha1.ModelServingStatus) bool {
 
 // isDefeatedGang reports whether a policy changes the minimum of a gang. The model may serve all the same.
 func isDefeatedGang(f *action.Fault) bool {
-	return f.Kind == admissionchanges.KindHarmfulChange && action.KindOf(f.Action.Object) == "PodGroup"
+	return f.Kind == foreignmutations.KindHarmfulChange && action.KindOf(f.Action.Object) == "PodGroup"
 }
 
 // restore replaces a planned condition with the observed one, so that lastTransitionTime does not change when
@@ -155,7 +155,7 @@ func severity(f *action.Fault) int {
 	switch {
 	case f.Kind == action.NameConflict:
 		return 3
-	case f.Kind == action.Refused, f.Kind == action.QuotaExceeded, f.Kind == admissionchanges.KindHarmfulChange:
+	case f.Kind == action.Refused, f.Kind == action.QuotaExceeded, f.Kind == foreignmutations.KindHarmfulChange:
 		return 2
 	case f.Action.Verb == action.Create:
 		return 1

@@ -12,7 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -59,7 +59,7 @@ func checkFaults(faults []action.Fault, kind string, exists bool) (result, bool)
 		switch f.Kind {
 		case action.NameConflict:
 			r.reason, r.permanent, r.exists = v1alpha1.ReasonNameConflict, true, false
-		case admissionchanges.KindHarmfulChange:
+		case foreignmutations.KindHarmfulChange:
 			r.reason = workloadv1alpha1.ReasonOverwritten
 		case action.Refused:
 			r.permanent = true

@@ -7,7 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 )
 
 // says checks the answers for both models of createWithPods, and for their Pods.
@@ -24,7 +24,7 @@ func (s shell) says(texts ...string) {
 }
 
 func TestFaultsOfRealNodes(t *testing.T) {
-	for name, fault := range realnodes.Failures {
+	for name, fault := range nodefixtures.Failures {
 		t.Run(name, func(t *testing.T) {
 			namespace := createWithPods(t, func(pod *corev1.Pod) {
 				event := fault.Inject(pod)
@@ -38,15 +38,15 @@ func TestFaultsOfRealNodes(t *testing.T) {
 }
 
 func TestFaultThatOnlyTheLogHas(t *testing.T) {
-	fault := realnodes.Failures["torch-old-driver"]
+	fault := nodefixtures.Failures["torch-old-driver"]
 	namespace := createExited(t, corev1.ContainerStateTerminated{ExitCode: 1, Reason: "Error"})
 	shell{t, withLogs(t, http.StatusOK, fault.Message), namespace}.says(fault.Cause, fault.Remedy)
 }
 
 func TestWarningsAndMendedFaultsExplainNoCrash(t *testing.T) {
-	crash := realnodes.Failure{Reason: "Error", Message: "WARNING: libcuda.so.1: cannot open shared object file\nValueError: no such parser\n"}
+	crash := nodefixtures.Failure{Reason: "Error", Message: "WARNING: libcuda.so.1: cannot open shared object file\nValueError: no such parser\n"}
 	namespace := createWithPods(t, func(pod *corev1.Pod) {
-		create(t, pod.Namespace, realnodes.Failures["kubelet-read-only"].Inject(pod))
+		create(t, pod.Namespace, nodefixtures.Failures["kubelet-read-only"].Inject(pod))
 		crash.Inject(pod)
 	})
 	shell{t, withLogs(t, http.StatusOK, ""), namespace}.says("read its logs")

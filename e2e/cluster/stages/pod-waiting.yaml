@@ -17,7 +17,7 @@ spec:
     event:
       type: Warning
       reason: Failed
-      message: 'Failed to pull image: the simulated nodes have only the images of e2e/internal/pullableimages'
+      message: 'Failed to pull image: the simulated nodes have only the images of e2e/internal/simulatedimages'
     patches:
     - subresource: status
       root: status

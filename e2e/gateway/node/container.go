@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/e2e/internal/pullableimages"
+	"github.com/gangway-serving/gangway/e2e/internal/simulatedimages"
 )
 
 const (
@@ -127,7 +127,7 @@ func (c *container) runWithRestarts() {
 
 // runOnce returns the time until the next attempt.
 func (c *container) runOnce() time.Duration {
-	if name := *c.imageName.Load(); !pullableimages.Has(name) {
+	if name := *c.imageName.Load(); !simulatedimages.Has(name) {
 		c.reportWaiting("ImagePullBackOff", fmt.Sprintf("Back-off pulling image %q", name))
 		return restartDelay
 	}

@@ -9,7 +9,7 @@
 //     vLLM, and for workers.
 //   - Jobs and init containers with the image of an engine run their command with the engine's real Python and this machine's
 //     shell. In other images, a Job fails to start, and an init container succeeds without running. With
-//     pullableimages.MockEngine, a Job reports a complete download.
+//     simulatedimages.MockEngine, a Job reports a complete download.
 //   - The default StorageClass gives each claim a file system of its size, in memory, until the claim is deleted.
 //   - For these containers, it acts as the kubelet: probes, restarts, preStop, SIGTERM, SIGKILL, logs, and the renewal
 //     of tokens.

@@ -10,7 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/e2e/internal/pullableimages"
+	"github.com/gangway-serving/gangway/e2e/internal/simulatedimages"
 )
 
 // hasWeights reports whether Gangway has downloaded the model of a Pod.
@@ -21,7 +21,7 @@ func hasWeights(pod *corev1.Pod) bool {
 
 // skipsDownload also accepts a longer tag, so that a test can change the image.
 func skipsDownload(pod *corev1.Pod) bool {
-	return strings.HasPrefix(pod.Spec.Containers[0].Image, pullableimages.MockEngine)
+	return strings.HasPrefix(pod.Spec.Containers[0].Image, simulatedimages.MockEngine)
 }
 
 // skippedDownload stands for the Job of the weights, and only writes its report.

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 )
 
 const (
@@ -60,10 +60,10 @@ func HasParameter[V any](keys map[string]V) bool {
 // Destination is a Target with the content of its Secret.
 type Destination struct {
 	// ID changes whenever the Secret or one of the other fields changes. Pods report it.
-	ID       string        `json:"id"`
-	Endpoint otlp.Endpoint `json:"endpoint"`
-	UseProxy bool          `json:"useProxy,omitzero"`
-	Headers  http.Header   `json:"headers,omitzero"`
+	ID       string                `json:"id"`
+	Endpoint otlpsettings.Endpoint `json:"endpoint"`
+	UseProxy bool                  `json:"useProxy,omitzero"`
+	Headers  http.Header           `json:"headers,omitzero"`
 	// SecretProblem says why the Secret cannot be used. Nothing is sent to the endpoint in that case.
 	SecretProblem string `json:"secretProblem,omitzero"`
 }
@@ -71,7 +71,7 @@ type Destination struct {
 // WithSecret returns the Destination for the UID and the data of the Target's Secret. Both are empty if it does not exist.
 func (t Target) WithSecret(uid string, data map[string][]byte) Destination {
 	d := Destination{UseProxy: t.UseProxy}
-	d.Endpoint, _ = otlp.ParseEndpoint(t.Endpoint) // It was validated with the other parameters.
+	d.Endpoint, _ = otlpsettings.ParseEndpoint(t.Endpoint) // It was validated with the other parameters.
 	if t.Secret != "" {
 		d.SetHeaders(data)
 	}

@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 )
 
 const (
@@ -49,7 +49,7 @@ const (
 
 // Settings configure the audit log of one proxy Pod.
 type Settings struct {
-	Endpoint otlp.Endpoint
+	Endpoint otlpsettings.Endpoint
 	// HeadersDir is a mounted Secret. Each file in it is a header of the export requests. It can be empty.
 	HeadersDir string
 	// ConfirmedFile is the path of the mounted ConfirmedKey. It can be empty, and the file need not exist.

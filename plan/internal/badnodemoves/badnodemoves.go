@@ -24,7 +24,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/movecheck"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -121,11 +121,11 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 
 // decideByCapacity is the rest of decide for a replica that another node matches.
 func (e *Entry) decideByCapacity(m *target.Model) {
-	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, movecheck.Postponed(e.Failure.Pod.Pod, m.View.Nodes)
+	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, moveroom.Postponed(e.Failure.Pod.Pod, m.View.Nodes)
 	e.Record.State = ""
 	switch {
 	case e.awaitsRoom(m):
-	case e.losesNodesAnyway(m), movecheck.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.standIn.isInUse:
+	case e.losesNodesAnyway(m), moveroom.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.standIn.isInUse:
 		e.IsDue = e.mayInterrupt(m.Clock.Now)
 	case wait > 0:
 		// A replica must not get a replacement yet, which could take the capacity that another model is moving to.

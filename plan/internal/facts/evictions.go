@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -110,7 +110,7 @@ func (m *Model) DoomedReplicas() map[*state.Replica]bool {
 		return doomed
 	}
 	hasFailed := func(r *state.Replica) bool {
-		return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.IsDeletedExternally() || terminated.Pod(p) && !p.Removing })
+		return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.IsDeletedExternally() || exitedcontainers.Pod(p) && !p.Removing })
 	}
 	isLost := func(r workloadv1alpha1.RecoveryStatus) bool { return r.Lost }
 	for _, g := range m.View.Groups {

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/podmeta"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -160,7 +160,7 @@ func (g *Group) IsUpdating() bool {
 // IsUntroubled reports whether no Pod of the group has failed or restarted, or is being deleted or updated.
 func (g *Group) IsUntroubled() bool {
 	hasFailed := func(p *state.Pod) bool {
-		return terminated.Pod(p) || HasRestarted(p.Status.ContainerStatuses) || HasRestarted(p.Status.InitContainerStatuses)
+		return exitedcontainers.Pod(p) || HasRestarted(p.Status.ContainerStatuses) || HasRestarted(p.Status.InitContainerStatuses)
 	}
 	return g.TerminatingPods == 0 && !g.IsUpdating() && (g.Remembered || !g.HasPod(hasFailed))
 }

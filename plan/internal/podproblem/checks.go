@@ -16,9 +16,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
-	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/internal/podstoschedule"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -56,7 +56,7 @@ func gated(p *state.Pod) *Problem {
 // TopologyGated reports an admitted Pod for which Kueue has not chosen a node. Gates that users have added come first.
 func TopologyGated(p *state.Pod) *Problem {
 	why := kueuepod.WhyTopologyGated(p.Pod)
-	if why == "" || len(unscheduled.Gates(p.Pod)) > 0 {
+	if why == "" || len(podstoschedule.Gates(p.Pod)) > 0 {
 		return nil
 	}
 	cause := KueueTopologyGate
@@ -94,7 +94,7 @@ func PrependNeed(reason, requests string, pods ...*corev1.Pod) string {
 
 // ImagePull reports a container whose image cannot be pulled.
 func ImagePull(p *state.Pod) *Problem {
-	return waitingFor(p, terminated.PullReasons, workloadv1alpha1.ReasonImagePullFailed)
+	return waitingFor(p, exitedcontainers.PullReasons, workloadv1alpha1.ReasonImagePullFailed)
 }
 
 // ConfigError reports a container that the kubelet cannot create, or whose devices it cannot prepare.
@@ -102,7 +102,7 @@ func ConfigError(p *state.Pod) *Problem {
 	if failure := podstate.DeviceFailureOf(p.Pod); failure != nil {
 		return &Problem{Reason: workloadv1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf("Pod %q: %.1000s", p.Name, words.Printable(failure.Message))}
 	}
-	return waitingFor(p, terminated.ConfigReasons, workloadv1alpha1.ReasonContainerConfigError)
+	return waitingFor(p, exitedcontainers.ConfigReasons, workloadv1alpha1.ReasonContainerConfigError)
 }
 
 func waitingFor(p *state.Pod, reasons []string, reason string) *Problem {
@@ -190,7 +190,7 @@ func isCrash(p *state.Pod, c *corev1.ContainerStatus, last *corev1.ContainerStat
 // example Evicted, comes before the exit codes of its containers.
 func PodFailed(p *state.Pod) *Problem {
 	if !p.IsFinished() {
-		if c := terminated.Container(p.Pod); c != nil {
+		if c := exitedcontainers.Container(p.Pod); c != nil {
 			return &Problem{Reason: workloadv1alpha1.ReasonPodFailed, Message: fmt.Sprintf(
 				"Pod %q, container %q terminated and will not be restarted: %s", p.Name, c.Name, exitlog.Describe(c.State.Terminated))}
 		}
@@ -215,7 +215,7 @@ func NotReady(p *state.Pod) *Problem {
 	message, cause := "its containers have not started yet", Unspecified
 	if c := p.Condition(corev1.PodScheduled); p.Spec.NodeName == "" && c != nil && c.Reason == corev1.PodReasonSchedulerError {
 		message = "the scheduler reports an error: " + c.Message
-	} else if gates := unscheduled.Gates(p.Pod); len(gates) > 0 {
+	} else if gates := podstoschedule.Gates(p.Pod); len(gates) > 0 {
 		cause = SchedulingGate
 		message = "it cannot be scheduled while it has the scheduling " + words.Plural(len(gates), "gate ", "gates ") + strings.Join(gates, ", ")
 	} else if p.Spec.NodeName == "" {

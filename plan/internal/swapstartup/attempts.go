@@ -11,8 +11,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -70,7 +70,7 @@ func failedRuns(p *state.Pod, since time.Time) (runs []attempt) {
 	for i := range containers {
 		c := &containers[i]
 		exit := exitlog.Last(c)
-		if exit == nil || !terminated.CountsRestarts(p, c.Name) || p.IsPlannedRestart(c) {
+		if exit == nil || !exitedcontainers.CountsRestarts(p, c.Name) || p.IsPlannedRestart(c) {
 			continue
 		}
 		// vLLM exits with 0 when its engine has died, so only an init container can succeed.
@@ -102,9 +102,9 @@ func findObstacle(rejection string, pods []*state.Pod) string {
 		for i := range containers {
 			switch c := &containers[i]; {
 			case c.State.Waiting == nil, p.IsFinished():
-			case slices.Contains(terminated.PullReasons, c.State.Waiting.Reason):
+			case slices.Contains(exitedcontainers.PullReasons, c.State.Waiting.Reason):
 				causes = append(causes, fmt.Sprintf("the image of container %q cannot be pulled", c.Name))
-			case slices.Contains(terminated.ConfigReasons, c.State.Waiting.Reason):
+			case slices.Contains(exitedcontainers.ConfigReasons, c.State.Waiting.Reason):
 				causes = append(causes, withDetails(fmt.Sprintf("container %q cannot be started", c.Name), c.State.Waiting.Message))
 			}
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -83,7 +83,7 @@ func lastRun(p *state.Pod) (run EngineFailure, hasEnded bool) {
 	}
 	c := engineStatus(p)
 	exit := exitlog.Last(c)
-	if exit == nil || !terminated.CountsRestarts(p, c.Name) || p.IsPlannedRestart(c) {
+	if exit == nil || !exitedcontainers.CountsRestarts(p, c.Name) || p.IsPlannedRestart(c) {
 		return run, false
 	}
 	run = EngineFailure{Pod: p, Began: exit.StartedAt.Time, Ended: exit.FinishedAt.Time, Exit: exitlog.Describe(exit), RunsAgain: c.State.Running != nil}

@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/terminated"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -172,7 +172,7 @@ func (d *drainer) hasFailed(r *state.Replica) bool {
 	}
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
 		// The end of another container than the engine's does not show that the server has ended.
-		switch c := terminated.Container(p.Pod); {
+		switch c := exitedcontainers.Container(p.Pod); {
 		case p.IsFinished(), c != nil && c.Name == engine.Read(&p.Spec).Container().Name:
 			return true
 		case p.DeletionTimestamp != nil:

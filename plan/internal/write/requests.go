@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/admissionchanges"
+	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -78,7 +78,7 @@ func (d *drainer) cannotLoseLabel(p *state.Pod) bool {
 
 // UndrainablePods returns status.undrainablePods after some writes have failed. The result is sorted.
 func UndrainablePods(faults []action.Fault) (pods []string) {
-	lasting := []action.FaultKind{action.Refused, action.QuotaExceeded, admissionchanges.KindHarmfulChange}
+	lasting := []action.FaultKind{action.Refused, action.QuotaExceeded, foreignmutations.KindHarmfulChange}
 	for _, f := range faults {
 		removesLabel := f.Action.Reason == action.ReasonSelect && f.Action.Object.GetLabels()[names.LabelServing] == ""
 		if removesLabel && slices.Contains(lasting, f.Kind) {

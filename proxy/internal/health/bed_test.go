@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
 // model is a Group whose servers have the addresses "0", "1" and so on. Only one goroutine begins calls.
@@ -24,7 +24,7 @@ type model struct {
 	t *testing.T
 	// members are all servers, also those that a test has removed.
 	members []ConfiguredServer
-	records *quarantine.Records
+	records *requestquarantine.Records
 	// next is the index of the server whose turn it is.
 	next int
 }
@@ -72,7 +72,7 @@ func withModel(t *testing.T, servers int, test func(*model)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		work := load.NewBackend()
-		m, config := &model{Group: NewGroup(new(sync.Mutex), work, true), t: t, records: quarantine.NewRecords(nil, quarantine.IsolationTime)}, Config{
+		m, config := &model{Group: NewGroup(new(sync.Mutex), work, true), t: t, records: requestquarantine.NewRecords(nil, requestquarantine.IsolationTime)}, Config{
 			Outliers: balancing.DefaultOutliers, Watch: WatchSettings{Period: MinWatchPeriod},
 		}
 		for i := range servers {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
@@ -54,7 +54,7 @@ type Request struct {
 	// Sequences is the number of the answers that the request asks for.
 	Sequences int
 	// IsolationState is zero unless the request is a suspect of the quarantine, or a part of a list.
-	IsolationState quarantine.IsolationState
+	IsolationState requestquarantine.IsolationState
 }
 
 // Begin begins a call to a server that has just been chosen. The caller holds the mutex.

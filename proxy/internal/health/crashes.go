@@ -8,11 +8,11 @@ import (
 	"os"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
-// Package quarantine has the rule for requests that crash engines. This file tells the quarantine which calls were open at a
+// Package requestquarantine has the rule for requests that crash engines. This file tells the quarantine which calls were open at a
 // failure, and whether their server has died.
 
 // lifeCheckTimeout is how long a server gets to say that its engine has died. The API server of a dead engine says so at once.
@@ -21,8 +21,8 @@ const lifeCheckTimeout = time.Second
 // CallLog is what the quarantine needs to know of a server, or of all ranks of a role replica. Its zero value is ready for use.
 type CallLog struct {
 	// deaths belongs to the quarantine. The mutex of the Group guards the rest.
-	deaths quarantine.Server
-	calls  quarantine.Calls
+	deaths requestquarantine.Server
+	calls  requestquarantine.Calls
 	open   int
 	// peerAfter is the number of the last call that had begun when another data plane sent the server a prompt.
 	peerAfter uint64
@@ -31,17 +31,17 @@ type CallLog struct {
 }
 
 type markedCall struct {
-	quarantine.IsolationState
+	requestquarantine.IsolationState
 	// trialEnds is in the past unless the call is a suspect's, and has had no output.
 	trialEnds time.Time
 }
 
 // begin numbers a call.
-func (log *CallLog) begin(c *Call, standing quarantine.IsolationState, now time.Time) {
+func (log *CallLog) begin(c *Call, standing requestquarantine.IsolationState, now time.Time) {
 	log.calls.Last++
 	log.open++
 	c.number = log.calls.Last
-	if standing == (quarantine.IsolationState{}) {
+	if standing == (requestquarantine.IsolationState{}) {
 		return
 	}
 	if log.marked == nil {
@@ -49,7 +49,7 @@ func (log *CallLog) begin(c *Call, standing quarantine.IsolationState, now time.
 	}
 	log.marked[c] = &markedCall{IsolationState: standing}
 	if standing.IsSuspect {
-		log.marked[c].trialEnds = now.Add(quarantine.IsolationTime)
+		log.marked[c].trialEnds = now.Add(requestquarantine.IsolationTime)
 	}
 }
 
@@ -73,7 +73,7 @@ func (log *CallLog) end(c *Call) {
 }
 
 // hasOtherRequests reports whether a call shares its server with anything but the parts of its own list.
-func (log *CallLog) hasOtherRequests(c *Call, standing quarantine.IsolationState) bool {
+func (log *CallLog) hasOtherRequests(c *Call, standing requestquarantine.IsolationState) bool {
 	others := log.open
 	if !c.ended {
 		others--
@@ -92,11 +92,11 @@ func (log *CallLog) hasOtherRequests(c *Call, standing quarantine.IsolationState
 func (s *Server) NoteCallOfPeer() { s.port.Log.peerAfter = s.port.Log.calls.Last }
 
 // InQuarantine returns the record by which the quarantine knows the server.
-func (s *Server) InQuarantine() *quarantine.Server { return &s.port.Log.deaths }
+func (s *Server) InQuarantine() *requestquarantine.Server { return &s.port.Log.deaths }
 
 // AsFailure adds to f what is known of the call. It returns nothing for a server that has left its backend, as in a rollout,
 // since no request has ended that server.
-func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.IsolationState) []quarantine.Failure {
+func (c *Call) AsFailure(f requestquarantine.Failure, standing requestquarantine.IsolationState) []requestquarantine.Failure {
 	p, mu := c.server.port, c.server.group.mu
 	mu.Lock()
 	defer mu.Unlock()
@@ -106,13 +106,13 @@ func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.IsolationStat
 	log := p.Log
 	f.Server, f.Call, f.Calls, f.WasShared = &log.deaths, c.number, log.calls, log.hasOtherRequests(c, standing)
 	f.Calls.Last = cmp.Or(c.lastBeforeEnd, f.Calls.Last)
-	f.Ask = func() (quarantine.Health, uint64) {
+	f.Ask = func() (requestquarantine.Health, uint64) {
 		health := p.askHealth()
 		mu.Lock()
 		defer mu.Unlock()
 		return health, log.calls.Last
 	}
-	return []quarantine.Failure{f}
+	return []requestquarantine.Failure{f}
 }
 
 // HasCrashedSince reports whether the server's engine is down now, or has been seen down since the given time. It probes the server,
@@ -121,14 +121,14 @@ func (s *Server) HasCrashedSince(since time.Time) bool {
 	found := s.port.askHealth()
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
-	if found == quarantine.Dead || found == quarantine.Gone {
+	if found == requestquarantine.Dead || found == requestquarantine.Gone {
 		s.port.lastDown = time.Now()
 	}
 	return !s.port.lastDown.Before(since)
 }
 
-// askHealth implements quarantine.Failure.Ask.
-func (p *port) askHealth() quarantine.Health {
+// askHealth implements requestquarantine.Failure.Ask.
+func (p *port) askHealth() requestquarantine.Health {
 	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
 	defer cancel()
 	health, err := p.readHealth(ctx)
@@ -137,27 +137,27 @@ func (p *port) askHealth() quarantine.Health {
 	case err == nil:
 		return health
 	case ctx.Err() != nil, os.IsTimeout(err), tcp.IsLost(err):
-		return quarantine.Unknown
+		return requestquarantine.Unknown
 	case acceptsNoConnection:
-		return quarantine.Gone
+		return requestquarantine.Gone
 	}
-	return quarantine.Dead // A mesh accepts the connections for a server that is gone, and then closes them.
+	return requestquarantine.Dead // A mesh accepts the connections for a server that is gone, and then closes them.
 }
 
 // readHealth asks the path at which vLLM, SGLang and llama.cpp say that their engine is dead, or loads after a restart. A server
 // without that path shows with its 404 that it is alive.
-func (p *port) readHealth(ctx context.Context) (quarantine.Health, error) {
+func (p *port) readHealth(ctx context.Context) (requestquarantine.Health, error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+p.Address+"/health", nil) //nolint:gocritic // The transports take nil for no body.
 	if err != nil {
-		return quarantine.Unknown, nil
+		return requestquarantine.Unknown, nil
 	}
 	response, err := p.Client.SendWithoutKey(r)
 	if err != nil {
-		return quarantine.Unknown, err
+		return requestquarantine.Unknown, err
 	}
 	defer response.Body.Close()
 	if IsServerError(response) {
-		return quarantine.Dead, nil
+		return requestquarantine.Dead, nil
 	}
-	return quarantine.Alive, nil
+	return requestquarantine.Alive, nil
 }

@@ -44,7 +44,7 @@
 //
 // With the code request_quarantined, it is in quarantine, because servers have died while it was open. Each data plane knows
 // a request by its client, host, path and body. Each such death is a strike. A request with three strikes is refused, or with
-// two if it was alone. A list of prompts counts as one request. The comment of package quarantine has the whole rule, which a
+// two if it was alone. A list of prompts counts as one request. The comment of package requestquarantine has the whole rule, which a
 // BackendLBPolicy can disable. Any other 422 is the server's.
 //
 // # Words

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
-// Package quarantine says which requests need a trial. This file finds the servers on which such a request may begin.
+// Package requestquarantine says which requests need a trial. This file finds the servers on which such a request may begin.
 
 const (
 	// maxTrialWait is how long a request waits for such a server. After that it takes any server.
@@ -19,7 +19,7 @@ const (
 
 // AwaitIsolation lets a suspect or a part of a list wait until it may begin on a server. place reports whether the wait is over.
 // AwaitIsolation reports false if the request has to take any server after all.
-func AwaitIsolation(ctx context.Context, r *quarantine.Request, place func() bool) (isPlaced bool, _ error) {
+func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, place func() bool) (isPlaced bool, _ error) {
 	for deadline := time.Now().Add(maxTrialWait); time.Now().Before(deadline); {
 		listAnswered := r.ListResponded()
 		isPlaced = place()
@@ -41,7 +41,7 @@ func AwaitIsolation(ctx context.Context, r *quarantine.Request, place func() boo
 }
 
 // BarredFor returns the indexes of the servers on which a request may not begin now.
-func (g *Group) BarredFor(r *quarantine.Request, servers []*Server, ofPrefill bool) (barred []int) {
+func (g *Group) BarredFor(r *requestquarantine.Request, servers []*Server, ofPrefill bool) (barred []int) {
 	standing := r.IsolationState()
 	if standing.IsPart {
 		for _, s := range servers {
@@ -57,7 +57,7 @@ func (g *Group) BarredFor(r *quarantine.Request, servers []*Server, ofPrefill bo
 		var ofCopy *CallLog
 		taken, ofCopy = g.findSuspects(standing, servers)
 		if ofCopy != nil { // On different servers, each copy could end one.
-			only, taken = []*quarantine.Server{&ofCopy.deaths}, nil
+			only, taken = []*requestquarantine.Server{&ofCopy.deaths}, nil
 		}
 	}
 	for i, s := range servers {
@@ -69,7 +69,7 @@ func (g *Group) BarredFor(r *quarantine.Request, servers []*Server, ofPrefill bo
 }
 
 // findSuspects returns the servers on which another suspect is on trial, and nil or the server with a copy of this suspect.
-func (g *Group) findSuspects(suspect quarantine.IsolationState, servers []*Server) (taken map[*CallLog]bool, ofCopy *CallLog) {
+func (g *Group) findSuspects(suspect requestquarantine.IsolationState, servers []*Server) (taken map[*CallLog]bool, ofCopy *CallLog) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	taken, now := map[*CallLog]bool{}, time.Now()

@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
@@ -19,31 +19,31 @@ import (
 var errRefusedConnection = &tcp.ConnectError{Err: syscall.ECONNREFUSED}
 
 // track returns a new try of the request with a text.
-func (m *model) track(text string) *quarantine.Request {
+func (m *model) track(text string) *requestquarantine.Request {
 	content, err := body.FromBytes([]byte(text), &body.Budget{Each: 1 << 10, Total: 1 << 10})
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	return new(m.records.Track(quarantine.Identity{Client: "alice"}, content))
+	return new(m.records.Track(requestquarantine.Identity{Client: "alice"}, content))
 }
 
 // split returns a function that makes the parts of a list.
-func (m *model) split(prompts, parameters string) (newPart func() *quarantine.Request) {
+func (m *model) split(prompts, parameters string) (newPart func() *requestquarantine.Request) {
 	first, err := m.track(prompts+parameters).Split(m.t.Context(), []byte(parameters))
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	return func() *quarantine.Request { return new(first) }
+	return func() *requestquarantine.Request { return new(first) }
 }
 
 // tracked is a call whose request the quarantine knows.
 type tracked struct {
 	*Call
-	request *quarantine.Request
+	request *requestquarantine.Request
 }
 
 // begin waits until a request may begin on one of the servers with these indexes, and takes the first of them.
-func (m *model) begin(r *quarantine.Request, indexes ...int) (tracked, error) {
+func (m *model) begin(r *requestquarantine.Request, indexes ...int) (tracked, error) {
 	if err := r.Check(m.t.Context()); err != nil {
 		return tracked{}, err
 	}
@@ -73,7 +73,7 @@ func (m *model) begin(r *quarantine.Request, indexes ...int) (tracked, error) {
 }
 
 // expectBegin is begin for a request that must begin after some time.
-func (m *model) expectBegin(wait time.Duration, r *quarantine.Request, indexes ...int) tracked {
+func (m *model) expectBegin(wait time.Duration, r *requestquarantine.Request, indexes ...int) tracked {
 	m.t.Helper()
 	start := time.Now()
 	c, err := m.begin(r, indexes...)
@@ -83,7 +83,7 @@ func (m *model) expectBegin(wait time.Duration, r *quarantine.Request, indexes .
 	return c
 }
 
-func (c tracked) asFailure(f quarantine.Failure) []quarantine.Failure {
+func (c tracked) asFailure(f requestquarantine.Failure) []requestquarantine.Failure {
 	c.server.group.mu.Lock()
 	c.End()
 	c.server.group.mu.Unlock()
@@ -94,7 +94,7 @@ func (c tracked) asFailure(f quarantine.Failure) []quarantine.Failure {
 func (m *model) cut(err error, calls ...tracked) {
 	for _, c := range calls {
 		m.lineOf(c.server).set(func(l *line) { l.err = err })
-		c.request.Failed(c.asFailure(quarantine.Failure{WasCut: true})...)
+		c.request.Failed(c.asFailure(requestquarantine.Failure{WasCut: true})...)
 		synctest.Wait()
 	}
 }
@@ -121,9 +121,9 @@ func TestAServerGetsOneSuspectAtATime(t *testing.T) {
 		a.Worked()
 		m.expectBegin(0, m.track("c"), 2)
 		// An answer without a stream does not show its first token.
-		m.expectBegin(quarantine.IsolationTime, m.track("d"), 2)
+		m.expectBegin(requestquarantine.IsolationTime, m.track("d"), 2)
 
-		time.Sleep(quarantine.Duration)
+		time.Sleep(requestquarantine.Duration)
 		m.expectBegin(0, m.track("d"), 2)
 		m.expectBegin(0, m.track("e"), 2)
 	})
@@ -155,7 +155,7 @@ func TestTheCopiesOfASuspectEndOneServer(t *testing.T) {
 			t.Fatalf("a copy has gone to server %s", second.address())
 		}
 		m.cut(errRefusedConnection, first, second)
-		if _, err := m.begin(m.track("a"), 3); !errors.Is(err, quarantine.ErrRefused) {
+		if _, err := m.begin(m.track("a"), 3); !errors.Is(err, requestquarantine.ErrRefused) {
 			t.Errorf("after three deaths, the request has the error %v", err)
 		}
 		m.expectBegin(0, m.track("b"), 3)
@@ -194,7 +194,7 @@ func TestAListBeginsOnTwoServers(t *testing.T) {
 		for _, server := range []int{0, 1, 0, 1} {
 			m.expectBegin(0, part(), server)
 		}
-		m.expectBegin(quarantine.IsolationTime, part(), 2)
+		m.expectBegin(requestquarantine.IsolationTime, part(), 2)
 		m.expectBegin(0, part(), 3)
 	})
 }
@@ -213,9 +213,9 @@ func TestAJobOfListsHasOneTrial(t *testing.T) {
 			return m.expectBegin(wait, part(), 2)
 		}
 		second := expectList("parameters", 0)
-		expectList("other parameters", quarantine.IsolationTime)
+		expectList("other parameters", requestquarantine.IsolationTime)
 		m.cut(nil, second)
-		expectList("parameters", quarantine.IsolationTime)
+		expectList("parameters", requestquarantine.IsolationTime)
 	})
 }
 
@@ -229,11 +229,11 @@ func TestAfterAFailureAListBeginsOnOneServer(t *testing.T) {
 		if moved := m.expectBegin(0, failing.request, 2, 1); moved.address() != "1" {
 			t.Errorf("the part has moved to server %s", moved.address())
 		}
-		m.expectBegin(quarantine.IsolationTime, part(), 2)
+		m.expectBegin(requestquarantine.IsolationTime, part(), 2)
 
 		retry := m.split("list", "")
 		m.expectBegin(0, retry(), 3)
-		m.expectBegin(quarantine.IsolationTime, retry(), 4)
+		m.expectBegin(requestquarantine.IsolationTime, retry(), 4)
 	})
 }
 
@@ -244,7 +244,7 @@ func TestAServerThatTakesNoPartIsNoPlaceOfATrial(t *testing.T) {
 		refused.request.NotTaken(refused.server.InQuarantine())
 		m.expectBegin(0, part(), 1)
 		m.expectBegin(0, part(), 2)
-		m.expectBegin(quarantine.IsolationTime, part(), 3)
+		m.expectBegin(requestquarantine.IsolationTime, part(), 3)
 	})
 }
 
@@ -257,7 +257,7 @@ func TestAListFailsAtItsSecondStrike(t *testing.T) {
 				ask(m, "1")
 			}
 			m.cut(errRefusedConnection, calls...)
-			if _, err := m.begin(part(), 2); err == nil || errors.Is(err, quarantine.ErrRefused) != isAlone {
+			if _, err := m.begin(part(), 2); err == nil || errors.Is(err, requestquarantine.ErrRefused) != isAlone {
 				t.Errorf("alone: %t; the next part has the error %v", isAlone, err)
 			}
 		})
@@ -269,12 +269,12 @@ func TestADeathCountsAfterTheListHasEnded(t *testing.T) {
 		part := m.split("list", "")
 		failing, abandoned := m.expectBegin(0, part(), 0), m.expectBegin(0, part(), 1)
 		m.cut(errRefusedConnection, failing)
-		abandoned.request.Abandoned(abandoned.asFailure(quarantine.Failure{})...)
+		abandoned.request.Abandoned(abandoned.asFailure(requestquarantine.Failure{})...)
 		for _, err := range []error{errRefusedConnection, nil} { // The server dies, and is back before the retry.
 			time.Sleep(time.Second)
 			m.lineOf(abandoned.server).set(func(l *line) { l.err = err })
 		}
-		if err := m.track("list").Check(m.t.Context()); !errors.Is(err, quarantine.ErrRefused) {
+		if err := m.track("list").Check(m.t.Context()); !errors.Is(err, requestquarantine.ErrRefused) {
 			t.Errorf("the retry has the error %v", err)
 		}
 	})

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
@@ -112,7 +112,7 @@ var (
 		Status: http.StatusUnprocessableEntity, Code: "request_quarantined", Limit: LimitQuarantine,
 		Header: http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
 		Message: fmt.Sprintf("several of the model's servers crashed while processing this request, so it may be the cause and is blocked for %.0f minutes; "+
-			"change the request, send it again after that time, or ask the model's operator to clear the quarantine", quarantine.Duration.Minutes()),
+			"change the request, send it again after that time, or ask the model's operator to clear the quarantine", requestquarantine.Duration.Minutes()),
 	}
 )
 
@@ -168,7 +168,7 @@ func (req *Request) Cause(err error) error {
 		return ErrNoMemory
 	case errors.Is(err, upstream.ErrOverloaded):
 		return errCircuitOpen
-	case errors.Is(err, quarantine.ErrRefused):
+	case errors.Is(err, requestquarantine.ErrRefused):
 		return errQuarantined
 	}
 	return err

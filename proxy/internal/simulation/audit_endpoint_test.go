@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/proxy"
 	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 )
@@ -40,7 +40,7 @@ const originalHost, mistypedHost, newHost auditHost = "10.9.9.1:4318", "10.9.9.2
 func (h auditHost) credential() string { return "Bearer key-of-" + string(h) }
 
 func (h auditHost) destination() *auditlog.Destination {
-	return &auditlog.Destination{ID: string(h), Endpoint: otlp.Endpoint{URL: "http://" + string(h)}, Headers: http.Header{"Authorization": {h.credential()}}}
+	return &auditlog.Destination{ID: string(h), Endpoint: otlpsettings.Endpoint{URL: "http://" + string(h)}, Headers: http.Header{"Authorization": {h.credential()}}}
 }
 
 // endpointFailure completes the sentence "The endpoint ...".

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
 // A list of prompts begins on two engines. During that trial, its other parts hold slots that no engine sees.
@@ -22,7 +22,7 @@ func (r *request) noteEngine(e *engine, now time.Duration) {
 // mayHaveListOnTrial is true until the parts that have waited have arrived at their engines.
 func (d *deployment) mayHaveListOnTrial(now time.Duration) bool {
 	return len(d.engines) > 2 && slices.ContainsFunc(d.requests, func(r *request) bool {
-		return r.sequences() > 1 && len(r.engines) >= 2 && now <= r.spread+quarantine.IsolationTime+2*step
+		return r.sequences() > 1 && len(r.engines) >= 2 && now <= r.spread+requestquarantine.IsolationTime+2*step
 	})
 }
 

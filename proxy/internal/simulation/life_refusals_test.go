@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
 // This file judges that no alias or fallback gets a request around a refusal.
@@ -26,7 +26,7 @@ func (j *judge) refusalsCauseNoFallback() {
 			// A later reason is the refusal of a fallback, which the request has reached for another reason.
 			firstReason, _, _ := strings.Cut(line.Fallback, "; ")
 			says := func(refusal string) bool { return strings.Contains(firstReason, refusal) }
-			if slices.ContainsFunc(finalRefusals, says) || says(quarantine.ErrRefused.Error()) && !r.mayLeaveQuarantine() {
+			if slices.ContainsFunc(finalRefusals, says) || says(requestquarantine.ErrRefused.Error()) && !r.mayLeaveQuarantine() {
 				j.violate(violation{kind: "a refused request goes to another model", detail: fmt.Sprintf("%v leaves %s", r, firstReason)}, r)
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
@@ -24,7 +24,7 @@ func (d *round) admit(first uint64) (*assignment, error) {
 	if err := tracked.Check(ctx); err != nil {
 		return nil, err
 	}
-	if tracked.IsolationState() == (quarantine.IsolationState{}) {
+	if tracked.IsolationState() == (requestquarantine.IsolationState{}) {
 		d.beforePick()
 		return d.leaseByVersion(first)
 	}
@@ -85,9 +85,9 @@ func (d *round) barredIn(c *Cluster) (barred []*balancer.Record) {
 	return barred
 }
 
-func (d *Delivery) standing() quarantine.IsolationState {
+func (d *Delivery) standing() requestquarantine.IsolationState {
 	if d.request.Call == nil {
-		return quarantine.IsolationState{}
+		return requestquarantine.IsolationState{}
 	}
 	return d.request.Call.Quarantine.IsolationState()
 }
@@ -102,21 +102,21 @@ func (d *round) reportToQuarantine(r result, e resend.Ending) {
 		tracked.NotTaken(r.lease.Health.InQuarantine())
 		return
 	}
-	tracked.Failed(r.asFailures(quarantine.Failure{ReportedCrash: e == resend.Dead, WasCut: e == resend.Broken}, tracked)...)
+	tracked.Failed(r.asFailures(requestquarantine.Failure{ReportedCrash: e == resend.Dead, WasCut: e == resend.Broken}, tracked)...)
 }
 
 // reportAbandoned is for a call that nobody waits for any more. The Call can be nil.
 func reportAbandoned(call *responsewatch.Call, r result) {
 	if call != nil && call.Quarantine.IsPartOfFailedList() {
-		call.Quarantine.Abandoned(r.asFailures(quarantine.Failure{}, &call.Quarantine)...)
+		call.Quarantine.Abandoned(r.asFailures(requestquarantine.Failure{}, &call.Quarantine)...)
 	}
 }
 
 // asFailures completes f for the server of the result, and adds a Failure for its partner.
-func (r result) asFailures(f quarantine.Failure, tracked *quarantine.Request) []quarantine.Failure {
+func (r result) asFailures(f requestquarantine.Failure, tracked *requestquarantine.Request) []requestquarantine.Failure {
 	failures := r.lease.call.AsFailure(f, tracked.IsolationState())
 	if r.partner != nil {
-		failures = append(failures, r.partner.call.AsFailure(quarantine.Failure{WasCut: f.WasCut}, tracked.IsolationState())...)
+		failures = append(failures, r.partner.call.AsFailure(requestquarantine.Failure{WasCut: f.WasCut}, tracked.IsolationState())...)
 	}
 	return failures
 }

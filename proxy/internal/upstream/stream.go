@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
@@ -143,7 +143,7 @@ func (s *stream) end(err error) {
 
 func (s *stream) reportToQuarantine(saysDead bool) {
 	tracked := &s.call.Quarantine
-	tracked.Failed(s.lease.call.AsFailure(quarantine.Failure{ReportedCrash: saysDead, WasCut: true}, tracked.IsolationState())...)
+	tracked.Failed(s.lease.call.AsFailure(requestquarantine.Failure{ReportedCrash: saysDead, WasCut: true}, tracked.IsolationState())...)
 }
 
 func (s *stream) stopPending() {

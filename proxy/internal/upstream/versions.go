@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/balancer"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
@@ -54,7 +54,7 @@ func (d *round) leaseByVersion(first uint64) (*assignment, error) {
 // of its errors. The comparison would otherwise get too few results before the rollout moves on. This costs the client little,
 // because an old server gets the retry.
 func (d *round) leaseSampleOrNext(first uint64) (*assignment, error) {
-	if d.count > 0 || !d.isCounted() || d.standing() != (quarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
+	if d.count > 0 || !d.isCounted() || d.standing() != (requestquarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
 		return d.leaseNext(d.sender, first)
 	}
 	for role := d.cluster; role != nil; role = role.prefill {

@@ -32,7 +32,7 @@
 //
 // A request can also wait for reasons that are unrelated to slots. It can wait for its client's token quota (package clients/ratelimit),
 // or so that short prompts can go first (queue/shortfirst.go). A suspect request or a part of a new list can wait for a quarantine
-// trial, and keeps its slot meanwhile (package quarantine).
+// trial, and keeps its slot meanwhile (package requestquarantine).
 //
 // # Where to look
 //

@@ -32,8 +32,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
 	"github.com/gangway-serving/gangway/webhooks/internal/authwarnings"
+	"github.com/gangway-serving/gangway/webhooks/internal/fallbacklookup"
 	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
-	"github.com/gangway-serving/gangway/webhooks/internal/userroutes"
 	"github.com/gangway-serving/gangway/webhooks/mutating"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -109,7 +109,7 @@ func (w *world) admit() (all complaints) {
 	if r := get[*gatewayv1.HTTPRoute](w, "route"); r != nil {
 		all.add(nil, authwarnings.CORSWarnings(r))
 		all = slices.DeleteFunc(all, func(c complaint) bool {
-			return userroutes.IsUnknownFallback(validating.Warning{Rule: c.rule}) && userroutes.HasFallback(r, w.routeInput(w.object("model")))
+			return fallbacklookup.IsUnknownFallback(validating.Warning{Rule: c.rule}) && fallbacklookup.HasFallback(r, w.routeInput(w.object("model")))
 		})
 	}
 	if policy := w.object("policy"); policy != nil {

@@ -6,7 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicies"
+	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicydiff"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -21,20 +21,20 @@ var warnAliasGuards = validating.Rule{
 
 // Aliases has the models of one namespace that can share an alias, as they are stored before an object is applied.
 type Aliases struct {
-	Models []*aliaspolicies.Model
+	Models []*aliaspolicydiff.Model
 	// Policies has each policy in that namespace or on a Gateway of the Models.
 	Policies []gangwayv1alpha1.TokenPolicy
 }
 
 // AliasMemberOf returns nil unless an object is a model with a weight. It goes by the HTTPRoute that the model will get.
-func AliasMemberOf(o metav1.Object) *aliaspolicies.Model {
+func AliasMemberOf(o metav1.Object) *aliaspolicydiff.Model {
 	in, isModel := route.For(o)
 	if !isModel || in.Ref == nil || o.GetDeletionTimestamp() != nil {
 		return nil
 	}
 	desired := route.HTTPRoute(in)
 	desired.CreationTimestamp = o.GetCreationTimestamp()
-	return aliaspolicies.Read(desired)
+	return aliaspolicydiff.Read(desired)
 }
 
 // Warnings returns those for a model or a TokenPolicy that is applied.
@@ -47,7 +47,7 @@ func (a Aliases) Warnings(applied metav1.Object) (warnings []validating.Warning)
 		return nil
 	}
 	for _, other := range a.Models {
-		for _, d := range aliaspolicies.Compare(model, other, a.Policies) {
+		for _, d := range aliaspolicydiff.Compare(model, other, a.Policies) {
 			warnings = append(warnings, warn(warnAliasGuards, d.Field, "%s", d.Message))
 		}
 	}
@@ -60,10 +60,10 @@ func (a Aliases) policyWarnings(policy *gangwayv1alpha1.TokenPolicy) (warnings [
 	after := withApplied(slices.Clone(a.Policies), policy)
 	for i, model := range a.Models {
 		for _, other := range a.Models[:i] {
-			for _, d := range aliaspolicies.Compare(model, other, after) {
+			for _, d := range aliaspolicydiff.Compare(model, other, after) {
 				isNamed := policies.NamesPartOf(policy, model.Route) || policies.NamesPartOf(policy, other.Route)
-				isNew := !slices.Contains(aliaspolicies.Compare(model, other, a.Policies), d)
-				if d.Field == aliaspolicies.ClientsField && (isNamed || isNew) {
+				isNew := !slices.Contains(aliaspolicydiff.Compare(model, other, a.Policies), d)
+				if d.Field == aliaspolicydiff.ClientsField && (isNamed || isNew) {
 					warnings = append(warnings, warn(warnAliasGuards, "spec.targetRefs", "%s", d.Message))
 				}
 			}

@@ -15,7 +15,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicies"
+	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicydiff"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -46,7 +46,7 @@ func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, 
 			namespaces.Insert(gateway.Namespace)
 		}
 	}
-	slices.SortFunc(a.Models, aliaspolicies.CompareAge)
+	slices.SortFunc(a.Models, aliaspolicydiff.CompareAge)
 	for namespace := range namespaces {
 		stored, err := r.policies(ctx, namespace, nil)
 		if err != nil {
@@ -62,8 +62,8 @@ func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, 
 	return a, nil
 }
 
-func (r Reader) sharersByGateway(ctx context.Context, namespace string) (_ map[client.ObjectKey][]*aliaspolicies.Model, err error) {
-	byGateway := map[client.ObjectKey][]*aliaspolicies.Model{}
+func (r Reader) sharersByGateway(ctx context.Context, namespace string) (_ map[client.ObjectKey][]*aliaspolicydiff.Model, err error) {
+	byGateway := map[client.ObjectKey][]*aliaspolicydiff.Model{}
 	for _, all := range []client.ObjectList{&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}} {
 		err = errors.Join(err, list(ctx, r.Live, all, client.InNamespace(namespace)), meta.EachListItem(all, func(o runtime.Object) error {
 			if m := AliasMemberOf(o.(client.Object)); m != nil {
@@ -88,7 +88,7 @@ func unknownKeysOn(gateway client.ObjectKey) gangwayv1alpha1.TokenPolicy {
 		ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace},
 		Spec: gangwayv1alpha1.TokenPolicySpec{
 			TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: target}},
-			APIKeys:    &gangwayv1alpha1.TokenPolicyKeys{Secret: aliaspolicies.AnyClient},
+			APIKeys:    &gangwayv1alpha1.TokenPolicyKeys{Secret: aliaspolicydiff.AnyClient},
 		},
 	}
 }

@@ -9,13 +9,13 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 func TestFaultsOfRealNodes(t *testing.T) {
 	ns := server.Namespace(t, nil)
-	for name, fault := range realnodes.Failures {
+	for name, fault := range nodefixtures.Failures {
 		role := gangwaytesting.MakeRole("server").Obj()
 		f := fixture.New(t, gangwaytesting.MakeModelServing(name).Namespace(ns).SchedulerName("default-scheduler").Role(role)).Converge()
 		named := metav1.ObjectMeta{Namespace: ns, Name: name, Labels: map[string]string{names.LabelVLLMService: name}}
@@ -31,7 +31,7 @@ func TestFaultsOfRealNodes(t *testing.T) {
 		server.Store(t, &aiinfrav1alpha1.VLLMService{ObjectMeta: named, Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm", ModelPath: "org/model", ModelName: name}})
 	}
 	c := run(t, "--kubeconfig="+server.KubeConfig(t, "admin", "system:masters"), "--cache-dir="+t.TempDir(), "--namespace="+ns)
-	for name, fault := range realnodes.Failures {
+	for name, fault := range nodefixtures.Failures {
 		for _, kind := range []string{"/ms/", "/vllm/"} {
 			c.await(t, "/models/"+ns+kind+name, fault.Cause)
 			c.await(t, "/models/"+ns+kind+name, fault.Remedy)

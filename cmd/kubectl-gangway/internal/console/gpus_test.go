@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 )
 
 func TestAllPodsAreReadOnceAndOnlyIfNeeded(t *testing.T) {
@@ -48,8 +48,8 @@ func TestGPUsThatOnlyDRAOffers(t *testing.T) {
 	if err := server.Client.DeleteAllOf(t.Context(), &corev1.Node{}); err != nil {
 		t.Fatal(err)
 	}
-	server.Store(t, realnodes.Node(t, "dra"))
-	server.Store(t, realnodes.Slice("dra"))
+	server.Store(t, nodefixtures.Node(t, "dra"))
+	server.Store(t, nodefixtures.Slice("dra"))
 	c := run(t, "--kubeconfig="+server.KubeConfig(t, "admin", "system:masters"), "--cache-dir="+t.TempDir())
 	c.await(t, "/gpus", "1 of 1 GPU free")
 	c.await(t, "/gpus", "deviceclass/gpu.nvidia.com")

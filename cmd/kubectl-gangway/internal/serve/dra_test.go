@@ -22,8 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
 )
 
 const (
@@ -239,7 +239,7 @@ func TestDRAFollowsTheRulesForDriversAndGenerations(t *testing.T) {
 	w.addDRANode(nvidia.Slice("a100", nvidia.A100, 8))
 	w.onOwnNodes(quickStart).succeeds().lacks("has 550", "affinity").claims(1, map[string]int{"a100": 8})
 
-	smallDisk := realnodes.Node(t, "eks")
+	smallDisk := nodefixtures.Node(t, "eks")
 	smallDisk.Labels[corev1.LabelHostname] = smallDisk.Name
 	delete(smallDisk.Status.Allocatable, "nvidia.com/gpu")
 	delete(smallDisk.Status.Capacity, "nvidia.com/gpu")

@@ -12,7 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 )
 
 func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
@@ -36,9 +36,9 @@ func TestModelOfAnEarlierServeStaysUnchanged(t *testing.T) {
 
 func TestAnEarlierModelStaysUnchangedBesideAnOldDriver(t *testing.T) {
 	w := newWorld(t)
-	w.addRealNode(realnodes.Node(t, "operator-580"))
+	w.addRealNode(nodefixtures.Node(t, "operator-580"))
 	w.createAsEarlier(w.onOwnNodes(quickStart).succeeds().stdout.String())
-	old := realnodes.Node(t, "operator-580")
+	old := nodefixtures.Node(t, "operator-580")
 	old.Name, old.Labels["nvidia.com/cuda.driver-version.major"] = "old", "550"
 	w.addRealNode(old)
 

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/testing/realnodes"
+	"github.com/gangway-serving/gangway/internal/testing/nodefixtures"
 )
 
 const (
@@ -60,7 +60,7 @@ func TestRealNodesGetAManifestOrAWayOut(t *testing.T) {
 		t.Run(tt.node, func(t *testing.T) {
 			w := newWorld(t)
 			t.Setenv("HF_TOKEN", token)
-			node := w.addRealNode(realnodes.Node(t, tt.node))
+			node := w.addRealNode(nodefixtures.Node(t, tt.node))
 			if tt.note != "" {
 				w.onOwnNodes(tt.command).succeeds(tt.note)
 			}
@@ -73,7 +73,7 @@ func TestRealNodesGetAManifestOrAWayOut(t *testing.T) {
 }
 
 func TestPodsKeepOffEqualGPUsOnWhichTheyWouldNotStart(t *testing.T) {
-	oldGKE, oldTalos := realnodes.Node(t, "gke"), realnodes.Node(t, "talos")
+	oldGKE, oldTalos := nodefixtures.Node(t, "gke"), nodefixtures.Node(t, "talos")
 	oldGKE.Name, oldGKE.Labels["cloud.google.com/gke-nodepool"] = "old", "old"
 	oldGKE.Annotations["cloud.google.com/cuda.driver-version.major"] = "535"
 	oldTalos.Labels["extensions.talos.dev/nvidia-container-toolkit-lts"] = "570.211.01-v1.18.2"
@@ -81,8 +81,8 @@ func TestPodsKeepOffEqualGPUsOnWhichTheyWouldNotStart(t *testing.T) {
 		bad              *corev1.Node
 		good, flag, note string
 	}{
-		{realnodes.Node(t, "operator-550"), "operator-580", "", "driver 580 or later, but node operator-550 has 550"},
-		{realnodes.Node(t, "eks"), "eksctl", "--gpu-memory=45Gi", "use nodes with 38.6 GiB of free disk space"},
+		{nodefixtures.Node(t, "operator-550"), "operator-580", "", "driver 580 or later, but node operator-550 has 550"},
+		{nodefixtures.Node(t, "eks"), "eksctl", "--gpu-memory=45Gi", "use nodes with 38.6 GiB of free disk space"},
 		{oldGKE, "gke", "", "node old has 535"},
 		{oldTalos, "operator-580", "", "node talos has 570"},
 	} {
@@ -90,7 +90,7 @@ func TestPodsKeepOffEqualGPUsOnWhichTheyWouldNotStart(t *testing.T) {
 			w := newWorld(t)
 			w.addRealNode(tt.bad)
 			w.onOwnNodes(quickStart + tt.flag).succeeds(tt.note)
-			good := w.addRealNode(realnodes.Node(t, tt.good))
+			good := w.addRealNode(nodefixtures.Node(t, tt.good))
 			c := w.onOwnNodes(quickStart + tt.flag).succeeds().lacks(warnings...)
 			if c.admits(tt.bad) || !c.admits(good) {
 				t.Errorf("want only %s:\n%s", tt.good, c.stdout.String())
@@ -102,7 +102,7 @@ func TestPodsKeepOffEqualGPUsOnWhichTheyWouldNotStart(t *testing.T) {
 
 func TestAWrongFolderIsALesserObstacleThanAnOldDriver(t *testing.T) {
 	w := newWorld(t)
-	old, talos := w.addRealNode(realnodes.Node(t, "operator-550")), w.addRealNode(realnodes.Node(t, "talos"))
+	old, talos := w.addRealNode(nodefixtures.Node(t, "operator-550")), w.addRealNode(nodefixtures.Node(t, "talos"))
 	c := w.onOwnNodes(quickStart + "--host-path=/mnt/models").succeeds("read-only").lacks("has 550")
 	if c.admits(old) || !c.admits(talos) {
 		t.Errorf("want only the node with the new driver:\n%s", c.stdout.String())
@@ -111,7 +111,7 @@ func TestAWrongFolderIsALesserObstacleThanAnOldDriver(t *testing.T) {
 
 func TestCompiledCodeStaysOutOfAFolderWithNoexec(t *testing.T) {
 	w := newWorld(t)
-	w.addRealNode(realnodes.Node(t, "gke-local-ssd"))
+	w.addRealNode(nodefixtures.Node(t, "gke-local-ssd"))
 	w.onOwnNodes(quickStart+"--host-path=/var/lib/models").succeeds("TRITON_CACHE_DIR", "noexec").admitted()
 	w.onOwnNodes(quickStart + localSSD).succeeds().lacks("TRITON_CACHE_DIR")
 }
@@ -119,7 +119,7 @@ func TestCompiledCodeStaysOutOfAFolderWithNoexec(t *testing.T) {
 func TestCompatibilityLibraries(t *testing.T) {
 	const flag = "--env=VLLM_ENABLE_CUDA_COMPATIBILITY=1"
 	w := newWorld(t)
-	w.addRealNode(realnodes.Node(t, "operator-550"))
+	w.addRealNode(nodefixtures.Node(t, "operator-550"))
 	w.onOwnNodes(quickStart + flag).succeeds("has 550")
 	w.addNode("570", "nvidia.com/gpu", 1, "nvidia.com/gpu.memory=46068,nvidia.com/cuda.driver.major=570")
 	w.onOwnNodes(quickStart).succeeds(flag)
@@ -134,7 +134,7 @@ func TestBadRuntimeClass(t *testing.T) {
 
 func TestNodesThatOfferNoGPUs(t *testing.T) {
 	w := newWorld(t)
-	w.addRealNode(realnodes.Node(t, "pool-at-zero"))
+	w.addRealNode(nodefixtures.Node(t, "pool-at-zero"))
 	w.onOwnNodes(quickStart).fails("--gpu-memory if an autoscaler")
 	w.onOwnNodes(quickStart + "--gpu-memory=80Gi").succeeds("driver 580 or later and about 38.6 GiB of free disk").lacks("not start")
 }

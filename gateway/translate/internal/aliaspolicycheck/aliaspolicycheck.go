@@ -1,5 +1,5 @@
 // Package aliaspolicycheck is the step of the translator that reports the models which share an alias, but not their guards. The step
-// changes only the status. The rules, which admission shares, are in package aliaspolicies.
+// changes only the status. The rules, which admission shares, are in package aliaspolicydiff.
 package aliaspolicycheck
 
 import (
@@ -13,33 +13,33 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
-	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicies"
+	"github.com/gangway-serving/gangway/internal/gateway/aliaspolicydiff"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 // alias is a name that models can share.
 type alias struct {
-	place aliaspolicies.AliasScope
+	place aliaspolicydiff.AliasScope
 	name  string
 }
 
 // step has the models of each alias, and the TokenPolicies that name each object or one of its sections.
 type step struct {
-	models   *memo.Table[alias, []*aliaspolicies.Model]
+	models   *memo.Table[alias, []*aliaspolicydiff.Model]
 	policies *memo.Table[policies.Level, []metav1.Object]
 }
 
 // New adds the step. It returns the problem of the condition GuardsDiffer for each route that has the condition.
 func New(c *objectindex.Cluster, attachments *attachment.Attachments) *memo.Table[objectindex.Ref, *report.Problem] {
-	models := memo.Each(attachments.Routes, func(name objectindex.Ref, a *attachment.Attachment) *aliaspolicies.Model {
+	models := memo.Each(attachments.Routes, func(name objectindex.Ref, a *attachment.Attachment) *aliaspolicydiff.Model {
 		if !a.Route.IsOfModel || !a.Route.Choice.HasWeight || len(a.Bindings) == 0 {
 			return nil
 		}
-		return aliaspolicies.Read(c.Routes.Get(name).(*gatewayv1.HTTPRoute))
+		return aliaspolicydiff.Read(c.Routes.Get(name).(*gatewayv1.HTTPRoute))
 	})
 	var s step
-	s.models = memo.Group(models, aliaspolicies.CompareAge, func(_ objectindex.Ref, m *aliaspolicies.Model, put func(alias, *aliaspolicies.Model)) {
+	s.models = memo.Group(models, aliaspolicydiff.CompareAge, func(_ objectindex.Ref, m *aliaspolicydiff.Model, put func(alias, *aliaspolicydiff.Model)) {
 		for _, name := range m.Aliases {
 			put(alias{m.Scope, name}, m)
 		}
@@ -54,10 +54,10 @@ func New(c *objectindex.Cluster, attachments *attachment.Attachments) *memo.Tabl
 	return memo.Each(models, s.problemOf)
 }
 
-func (s step) problemOf(_ objectindex.Ref, m *aliaspolicies.Model) *report.Problem {
+func (s step) problemOf(_ objectindex.Ref, m *aliaspolicydiff.Model) *report.Problem {
 	var problems []report.Problem
 	for _, other := range s.peersOf(m) {
-		for _, d := range aliaspolicies.Compare(m, other, s.policiesOn(m.Gateway(), m.Route, other.Route)) {
+		for _, d := range aliaspolicydiff.Compare(m, other, s.policiesOn(m.Gateway(), m.Route, other.Route)) {
 			problems = append(problems, report.New(conditions.ReasonSharedAlias, d.Message))
 		}
 	}
@@ -68,7 +68,7 @@ func (s step) problemOf(_ objectindex.Ref, m *aliaspolicies.Model) *report.Probl
 }
 
 // peersOf returns each model once that shares any alias with a model.
-func (s step) peersOf(m *aliaspolicies.Model) (peers []*aliaspolicies.Model) {
+func (s step) peersOf(m *aliaspolicydiff.Model) (peers []*aliaspolicydiff.Model) {
 	isSeen := map[policies.Level]bool{m.Route: true}
 	for _, name := range m.Aliases {
 		for _, other := range s.models.Get(alias{m.Scope, name}) {

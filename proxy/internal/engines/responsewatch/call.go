@@ -12,7 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
 // Call is a request to a model, as the links of the data plane share it with those that send it.
@@ -30,7 +30,7 @@ type Call struct {
 	// Client tells its sender from others.
 	Client string
 	// Quarantine has the servers that have failed the request, also in earlier tries of its client.
-	Quarantine quarantine.Request
+	Quarantine requestquarantine.Request
 
 	// Failure is the one that the last Response has reported in an event, or nil.
 	Failure *inference.Failure

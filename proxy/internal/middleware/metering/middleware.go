@@ -17,14 +17,14 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/modelmetrics"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
 // New returns the link. It follows the requests that can run a model, and those whose bodies a TokenPolicy needs.
-func New(metrics *modelmetrics.Metrics, quarantined *quarantine.Records, bills *ledger.Ledger) middleware.Func {
+func New(metrics *modelmetrics.Metrics, quarantined *requestquarantine.Records, bills *ledger.Ledger) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		toModel := t.Cluster.Model || t.Cluster.Balancing.Queue.RequestsPerServer > 0
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
@@ -61,11 +61,11 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.Records, bills *
 }
 
 // newMeter is apart from the handler, whose frame stays on the stack below all later links.
-func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.Records, backend string) *meter {
+func newMeter(req *request.Request, r *http.Request, quarantined *requestquarantine.Records, backend string) *meter {
 	m := &meter{req: req}
 	// The models of an alias can know the same client through different policies.
 	client := cmp.Or(req.Client.Accounts.Verified().Client, req.Client.Address)
-	identity := quarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.RespondingModel, Backend: backend}
+	identity := requestquarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.RespondingModel, Backend: backend}
 	m.call = responsewatch.Call{Operation: *req.Operation(), Client: req.Client.Name(), Quarantine: quarantined.Track(identity, req.Body.Received)}
 	return m
 }

@@ -8,8 +8,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
@@ -25,7 +25,7 @@ type parts struct {
 	list    *list
 	shelf   reorderBuffer
 	// tracked is what the quarantine knows of each part at its start.
-	tracked quarantine.Request
+	tracked requestquarantine.Request
 
 	news   chan partEvent
 	closed chan struct{}

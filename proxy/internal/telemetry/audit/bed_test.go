@@ -24,7 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/testing/otlptest"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/genai"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
@@ -94,7 +94,7 @@ func (b *bed) start(s auditlog.Settings) (stop func()) {
 	listener := &pipeListener{conns: make(chan net.Conn), closed: make(chan struct{})}
 	server := &http.Server{Handler: http.HandlerFunc(b.serve), ReadHeaderTimeout: time.Hour}
 	go func() { _ = server.Serve(listener) }()
-	s.Endpoint = otlp.Endpoint{URL: "http://collector.test/v1/traces"}
+	s.Endpoint = otlpsettings.Endpoint{URL: "http://collector.test/v1/traces"}
 	b.maxExport = s.WithDefaults().MaxRecordSize
 	logger := funcr.New(func(_, line string) {
 		b.mu.Lock()

@@ -16,7 +16,7 @@ import (
 	"google.golang.org/protobuf/types/known/durationpb"
 
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
-	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 )
 
 // scripted responds with the error that the header "case" names.
@@ -49,7 +49,7 @@ func TestGRPCStatusesFollowTheSpecification(t *testing.T) {
 	defer server.Stop()
 	export := func(name string) outcome {
 		e := &endpoint{dial: (&net.Dialer{}).DialContext}
-		e.Endpoint, e.Headers = otlp.Endpoint{GRPC: true, URL: "http://" + listener.Addr().String()}, http.Header{"Case": {name}}
+		e.Endpoint, e.Headers = otlpsettings.Endpoint{GRPC: true, URL: "http://" + listener.Addr().String()}, http.Header{"Case": {name}}
 		defer e.disconnect()
 		result := e.export(t.Context(), nil)
 		result.cause = nil

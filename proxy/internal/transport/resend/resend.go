@@ -12,7 +12,7 @@
 //  5. to an AIService or another model, if its backend has failed and the route has a fallback: [BackendFailed] (middleware/fallback)
 //
 // Each step begins when those before it have given up. None is taken once the client has left or has got an event, or if a part
-// of the body was sent and could not be kept. Package quarantine can keep any of them from reaching a further engine.
+// of the body was sent and could not be kept. Package requestquarantine can keep any of them from reaching a further engine.
 // A request that may have had side effects at an engine skips steps 3 and 5: [Rules.MayHaveActed].
 package resend
 

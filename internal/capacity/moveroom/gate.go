@@ -1,0 +1,179 @@
+package moveroom
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
+const (
+	// viewLifetime is how long a view is used. It is also the shortest pause between two reads.
+	viewLifetime = 10 * time.Second
+	// recheckInterval is the pause between reads for replicas that have no capacity. It grows after every ten reads.
+	recheckInterval, maxRecheckInterval = time.Minute, 5 * time.Minute
+	readTimeout                         = time.Minute
+	// readPoll and movePoll say how soon a model asks again during a read, and during the move of another model.
+	readPoll, movePoll = time.Second, 5 * time.Second
+)
+
+// Gate confirms capacity for all models of a manager. It reads the cluster rarely and in the background, so a slow API server
+// does not block a reconcile. A view confirms at most one move, and the next view is read after that move's new Pods exist.
+type Gate struct {
+	// Read reads the cluster. After an error, no replica has capacity until the next read.
+	Read func(context.Context) (capacity.View, error)
+	Now  func() time.Time
+
+	mu sync.Mutex
+	// view is nil during a read, after a failed read, and some time after it has expired.
+	view                 *capacity.View
+	readAt               time.Time
+	isReading, hasFailed bool
+	// missesPods is true if the manager has planned Pods that compete for capacity since the last read began. The view can then
+	// still show that a replica has no capacity, so such a replica does not wait for the moves of all other models.
+	missesPods bool
+	// isOutdated is true if the last view showed capacity, but cannot confirm a move any longer. The next read then comes early.
+	isOutdated bool
+	// rechecks counts the reads since a replica last began to need capacity or found some.
+	rechecks int
+	claim    *confirmedMove
+}
+
+// Confirm is like the function Confirm, but postpones the result while it has no usable view. Call Planned with the status that
+// results from the snapshot, and call Release at the end of the reconcile.
+func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) {
+	all := candidates(ms, pods, nodes)
+	if len(all) == 0 {
+		return
+	}
+	isNew := slices.ContainsFunc(all, func(c candidate) bool { return c.record.State == "" })
+	view, wait := g.currentView(ctx, isNew)
+	var fitting []candidate
+	if view != nil {
+		fitting = withRoom(view, ms, pods, all)
+	}
+	if len(fitting) > 0 && !g.tryClaim(view, keyOf(ms)) {
+		wait = movePoll
+	}
+	if wait > 0 {
+		annotate(nodes, all, postponedPrefix, func(candidate) string { return wait.String() })
+		return
+	}
+	confirm(nodes, fitting)
+}
+
+// currentView returns a view, or how long to wait for one. It returns neither after a failed read.
+func (g *Gate) currentView(ctx context.Context, isNew bool) (*capacity.View, time.Duration) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	now := g.Now()
+	if g.claim != nil && g.claim.hasExpired(now) {
+		g.claim = nil
+	}
+	pause := min(recheckInterval*time.Duration(1+g.rechecks/10), maxRecheckInterval)
+	isUrgent := (isNew || g.isOutdated) && !g.hasFailed
+	if isUrgent {
+		pause = viewLifetime
+	}
+	age := now.Sub(g.readAt)
+	switch {
+	case g.claim != nil:
+		return nil, movePoll
+	case g.isReading:
+		return nil, readPoll
+	case g.view != nil && age < viewLifetime:
+		return g.view, 0
+	case age < pause && g.hasFailed:
+		return nil, 0
+	case age < pause:
+		return nil, pause - age
+	}
+	if g.rechecks++; isUrgent {
+		g.rechecks = 0
+	}
+	g.view, g.isReading, g.missesPods, g.isOutdated = nil, true, false, false
+	go g.read(context.WithoutCancel(ctx))
+	return nil, readPoll
+}
+
+func (g *Gate) read(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	view, err := g.Read(ctx)
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.readAt, g.isReading, g.hasFailed = g.Now(), false, err != nil
+	if err != nil {
+		return
+	}
+	g.view = &view
+	// An expired view would otherwise stay in memory until another replica fails.
+	time.AfterFunc(recheckInterval, func() {
+		g.mu.Lock()
+		defer g.mu.Unlock()
+		if g.view == &view {
+			g.view = nil
+		}
+	})
+}
+
+// tryClaim gives a model the sole use of a view.
+func (g *Gate) tryClaim(view *capacity.View, model types.NamespacedName) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.claim != nil || g.view != view {
+		return false
+	}
+	if g.missesPods {
+		g.isOutdated = true
+		return false
+	}
+	g.claim = &confirmedMove{model: model, since: g.Now()}
+	return true
+}
+
+// Planned tells the gate the status that a plan has computed from a model and its Pods. These must include the manager's own writes.
+func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, planned *workloadv1alpha1.ModelServingStatus) {
+	moved := newMove(&ms.Status, planned)
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.missesPods = g.missesPods || moved != nil || addsReplacement(&ms.Status, planned)
+	switch c := g.claim; {
+	case c == nil || c.model != keyOf(ms):
+	case c.hasBegun():
+		if c.isComplete(pods, planned) {
+			g.claim = nil
+		}
+	case moved != nil:
+		c.begin(ms, pods, moved)
+		g.isOutdated = true
+	}
+}
+
+// Release lets other models use the view if a model has not begun the move that the view confirmed.
+func (g *Gate) Release(ms *workloadv1alpha1.ModelServing) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.claim != nil && g.claim.model == keyOf(ms) && !g.claim.hasBegun() {
+		g.claim = nil
+	}
+}
+
+// Forget ends the move of a model that is being deleted, so that other models need not wait for its Pods.
+func (g *Gate) Forget(model types.NamespacedName) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.claim != nil && g.claim.model == model {
+		g.claim = nil
+	}
+}
+
+func keyOf(ms *workloadv1alpha1.ModelServing) types.NamespacedName {
+	return types.NamespacedName{Namespace: ms.Namespace, Name: ms.Name}
+}

@@ -1,0 +1,143 @@
+// Package moveroom tells the planner which failing replicas can be recreated on other nodes without losing their GPUs.
+//
+// The planner does not see the Pods of other workloads, and its snapshot is a released struct. So the result travels as an
+// annotation on the snapshot's copy of a Node, which is never written to the API server.
+package moveroom
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/podmeta"
+)
+
+// These prefixes of annotations are followed by the name of a Pod.
+const (
+	// The value is the node that the Pod's replica can leave.
+	annotationPrefix = "room-to-move.gangway.dev/"
+	// The value is how long to wait before asking again.
+	postponedPrefix = "move-postponed.gangway.dev/"
+)
+
+// candidate is a Pod whose replica lacks only capacity in order to move. other is a node that matches it.
+type candidate struct {
+	record *workloadv1alpha1.FailedStartsStatus
+	pod    *corev1.Pod
+	other  string
+}
+
+// Confirm notes in nodes which replicas of a model have room to move. It calls read at most once, and only if a replica lacks
+// nothing else in order to move. It suits a caller that does not act on the result. The manager uses a Gate.
+func Confirm(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node, read func() (capacity.View, error)) error {
+	all := candidates(ms, pods, nodes)
+	if len(all) == 0 {
+		return nil
+	}
+	view, err := read()
+	if err != nil {
+		return fmt.Errorf("find capacity to move Pod %q: %w", all[0].pod.Name, err)
+	}
+	confirm(nodes, withRoom(&view, ms, pods, all))
+	return nil
+}
+
+func candidates(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) (all []candidate) {
+	for i := range ms.Status.FailedStarts {
+		record := &ms.Status.FailedStarts[i]
+		if !modelinfo.NeedsCapacity(record) {
+			continue
+		}
+		for _, pod := range podsOf(pods, record.Group, record.RoleID) {
+			if other := capacity.OtherNode(nil, pod, maps.Values(nodes)); other != nil && hasFailedOn(record, pod.Spec.NodeName) {
+				all = append(all, candidate{record, pod, other.Name})
+			}
+		}
+	}
+	return all
+}
+
+func withRoom(view *capacity.View, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, all []candidate) []candidate {
+	return slices.DeleteFunc(slices.Clone(all), func(c candidate) bool { return !hasRoom(view, ms, c.record, pods, c.pod.Spec.NodeName) })
+}
+
+func confirm(nodes map[string]*corev1.Node, fitting []candidate) {
+	annotate(nodes, fitting, annotationPrefix, func(c candidate) string { return c.pod.Spec.NodeName })
+}
+
+func annotate(nodes map[string]*corev1.Node, all []candidate, prefix string, value func(candidate) string) {
+	for _, c := range all {
+		node := nodes[c.other].DeepCopy()
+		metav1.SetMetaDataAnnotation(&node.ObjectMeta, prefix+c.pod.Name, value(c))
+		nodes[c.other] = node
+	}
+}
+
+// Postponed returns how long to wait if the Gate cannot say yet whether the replica of a Pod has room. Otherwise it returns 0.
+func Postponed(pod *corev1.Pod, nodes map[string]*corev1.Node) time.Duration {
+	for _, node := range nodes {
+		if wait, err := time.ParseDuration(node.Annotations[postponedPrefix+pod.Name]); err == nil {
+			return wait
+		}
+	}
+	return 0
+}
+
+// IsConfirmed reports whether Confirm has found room for the replica of a scheduled Pod to leave that Pod's node.
+func IsConfirmed(pod *corev1.Pod, nodes map[string]*corev1.Node) bool {
+	for _, node := range nodes {
+		if node.Annotations[annotationPrefix+pod.Name] == pod.Spec.NodeName {
+			return true
+		}
+	}
+	return false
+}
+
+func hasRoom(view *capacity.View, ms *workloadv1alpha1.ModelServing, record *workloadv1alpha1.FailedStartsStatus, pods []*corev1.Pod, from string) bool {
+	fits := func(roleID string) bool {
+		move := capacity.Move{Pods: podsOf(pods, record.Group, roleID), From: from, Dismissed: waitingReplacement(ms, record, pods)}
+		return view.Cluster != nil && view.Cluster.HasRoomToMove(move, view.Pods)
+	}
+	// With this policy, the planner recreates either the role replica or its group, depending on whether the group serves.
+	mayRecreateGroup := ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup
+	return fits(record.RoleID) && (!mayRecreateGroup || fits(""))
+}
+
+// waitingReplacement returns the Pods of a replacement replica that lacks nodes. It must not count as a rival of the replica
+// that it replaces, because only one of them remains after the move.
+func waitingReplacement(ms *workloadv1alpha1.ModelServing, record *workloadv1alpha1.FailedStartsStatus, pods []*corev1.Pod) []*corev1.Pod {
+	for _, s := range ms.Status.StandIns {
+		isInPool := s.RoleID == "" || s.Group == record.Group && roleOf(s.RoleID) == roleOf(record.RoleID)
+		own := podsOf(pods, s.Group, s.RoleID)
+		lacksNodes := slices.ContainsFunc(own, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == "" })
+		if isInPool && hasFailedOn(record, s.Node) && lacksNodes {
+			return own
+		}
+	}
+	return nil
+}
+
+// roleOf strips the ordinal from the ID of a role replica.
+func roleOf(roleID string) string { return strings.TrimRight(roleID, "0123456789") }
+
+func hasFailedOn(record *workloadv1alpha1.FailedStartsStatus, node string) bool {
+	return slices.ContainsFunc(record.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Node == node })
+}
+
+// podsOf returns the Pods of a role replica or, without a roleID, of a group.
+func podsOf(pods []*corev1.Pod, group, roleID string) (own []*corev1.Pod) {
+	for _, pod := range pods {
+		if pod.Labels[podmeta.LabelGroup] == group && (roleID == "" || pod.Labels[podmeta.LabelRoleID] == roleID) {
+			own = append(own, pod)
+		}
+	}
+	return own
+}

@@ -1,0 +1,41 @@
+// Package nodefixtures has nodes as users get them from clouds and distributions, and the messages that their faults leave.
+package nodefixtures
+
+import (
+	_ "embed"
+	"maps"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+)
+
+//go:embed nodes.yaml
+var nodesFile []byte
+
+// Node returns an entry of nodes.yaml, which is also its name.
+func Node(t testing.TB, kind string) *corev1.Node {
+	t.Helper()
+	var nodes map[string]*corev1.Node
+	if err := yaml.Unmarshal(nodesFile, &nodes); err != nil || nodes[kind] == nil {
+		t.Fatalf("read the node %q: %v", kind, err)
+	}
+	node := nodes[kind]
+	capacity := maps.Clone(node.Status.Allocatable)
+	maps.Copy(capacity, node.Status.Capacity)
+	node.Name, node.Status.Capacity = kind, capacity
+	return node
+}
+
+// Slice returns a GPU of a node as NVIDIA's driver for DRA publishes it.
+func Slice(node string) *resourcev1.ResourceSlice {
+	return &resourcev1.ResourceSlice{
+		ObjectMeta: metav1.ObjectMeta{Name: node},
+		Spec: resourcev1.ResourceSliceSpec{
+			Driver: "gpu.nvidia.com", NodeName: &node, Pool: resourcev1.ResourcePool{Name: node, ResourceSliceCount: 1},
+			Devices: []resourcev1.Device{{Name: "gpu-0"}},
+		},
+	}
+}
