@@ -217,7 +217,10 @@ linters:
           deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/modelchoice, desc: import only lower folders; see docs/architecture.md}]
         proxy-folder-request:
           files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request}/**", "!$test"]
-          deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/request, desc: import only lower folders; see docs/architecture.md}]
+          # A plain prefix would also match requestquarantine.
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/request$, desc: import only lower folders; see docs/architecture.md}
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/request/, desc: import only lower folders; see docs/architecture.md}
         proxy-folder-upstream:
           files: ["${base-path}/proxy/internal/**", "!${base-path}/proxy/internal/{simulation,modelrouter,middleware,modelcatalog,modelchoice,request,upstream}/**", "!$test"]
           deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/upstream, desc: import only lower folders; see docs/architecture.md}]

@@ -25,7 +25,7 @@ func Problems(in Input) map[string]Problem {
 	for i := range in.Groups {
 		if p, _ := d.firstProblem(in.Groups[i : i+1]); p != nil {
 			problems[in.Groups[i].Name] = Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient}
-			podproblem.Note(&in, in.Groups[i].Name, *p)
+			podproblem.Note(in.problemCollector, in.Groups[i].Name, *p)
 		}
 	}
 	return problems

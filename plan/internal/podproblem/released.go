@@ -8,18 +8,17 @@ type Collector struct{ byGroup map[string]Problem }
 
 func (c *Collector) collector() *Collector { return c }
 
-type hasCollector interface{ collector() *Collector }
-
 // Collect returns the map to which Note adds the problems from now on, by the name of their ServingGroup.
-func Collect(in hasCollector) map[string]Problem {
-	in.collector().byGroup = map[string]Problem{}
-	return in.collector().byGroup
+func Collect(embedder interface{ collector() *Collector }) map[string]Problem {
+	c := embedder.collector()
+	c.byGroup = map[string]Problem{}
+	return c.byGroup
 }
 
 // Note records a ServingGroup's problem if the caller has asked for that with Collect.
-func Note(in hasCollector, group string, p Problem) {
-	if byGroup := in.collector().byGroup; byGroup != nil {
-		byGroup[group] = p
+func Note(c Collector, group string, p Problem) {
+	if c.byGroup != nil {
+		c.byGroup[group] = p
 	}
 }
 
