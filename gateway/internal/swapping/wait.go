@@ -15,9 +15,12 @@ import (
 //
 //   - A model that uses the GPUs cannot yield them. The list of obstacles below has each case.
 //   - The model's last swap failed, so it is in a backoff (backoff.go), or a proxy Pod's report is missing.
+//   - The free GPUs are on nodes where the model has failed to start (failingnodes.go).
+//   - The model is too large for any swap, and its Pending Pods would use quota that another model needs.
 //   - The victims were paused for too long without all becoming idle, or another workload's Pending Pods would take their GPUs.
 //   - Kueue has not evaluated the model's Workload, is preempting for it, awaits an admission check, or would not admit it. Or a swap
 //     would not free enough quota, or Kueue could give that quota to another Workload. The end of kueue.go has these messages.
+//   - The model has withdrawn its gated Pods from Kueue during a swap for another model (submit.go).
 //
 // Waiting, while the victims are paused (swapout.go):
 //
@@ -30,8 +33,11 @@ import (
 //   - The victims' Pods or the model's own old Pods are still stopping, or their quota has not been released yet.
 //   - The model's Pods could take the capacity of a larger or earlier model, which is scheduled first.
 //
-// Activated (queue.go): the model has Pending Pods, and the scheduler explains the problem. That is also the outcome if no swap can
-// help, because the model is too large or has no waiting request, or if the nodes cannot be read.
+// Other phases (queue.go):
+//
+//   - Activated: the model has Pending Pods, and the scheduler explains the problem. This includes a model that is too large for any swap.
+//   - Unneeded: the model's requests have ended before it was scheduled, so it stays at zero.
+//   - Yielded: the model is still scaling to zero after a swap, and joins the queue afterward.
 
 // claimOrWait decides for a model in the queue that has no claim yet.
 func (p *pass) claimOrWait(m *modelState) {

@@ -1,4 +1,5 @@
-// Package cluster finds the cluster in which Gangway's programs run.
+// Package cluster connects Gangway's programs to the cluster in which they run, detects its APIs and CRDs, and stops a former
+// leader's writes once its Lease has expired.
 package cluster
 
 import (

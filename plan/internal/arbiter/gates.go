@@ -16,11 +16,12 @@ import (
 //
 // A rollout can also wait for other reasons. Outcome.Waits in waits.go reports these cases:
 //
-//   - Before the gates: the rollout is paused (Paused), or the partition protects the unit (Partition), so no replacement is proposed.
+//   - Before the gates: the rollout is paused (Paused), or the partition protects the unit (Partition), so no replacement is proposed. The
+//     same holds for a replica that is replacing one on a disrupted node, until it has taken over.
 //   - At a budget gate: the unit's probes have only just failed, so it still counts as available (ProbeGrace).
 //   - After the gates: open requests get time to finish (Drain, or Images for an in-place update), the old Pods are still terminating
 //     (Terminating, or ForceDelete on an unresponsive node), the unit's ControllerRevision is missing (Revision), or the containers are
-//     restarting with their new images (Restart).
+//     restarting with their new images (Restart). Drain also covers a Pod whose node would go to a Pending Pod that is being deleted.
 //
 // holdGate, weightsGate, coordinationGate, pairGate and unprovenGate each have a counterpart with the same name in package target,
 // which keeps the update revision from a unit that has no Pods. If only the counterpart were closed, the rollout would delete a unit
