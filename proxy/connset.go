@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
 const (
@@ -60,7 +60,7 @@ func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 		s.remove(idle)
 		_ = idle.Close() // Its client opens another one.
 	}
-	c = &clientConn{Conn: conn, direct: tcp.Direct(conn)}
+	c = &clientConn{Conn: conn, direct: tcpconn.Direct(conn)}
 	c.setPeer(conn.RemoteAddr())
 	c.set, c.claim = s, s.pool.NewReservation(fairshare.Owner{}, c)
 	// Before its first request it could not be told why it is closed. The timeout for headers limits that time.

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
 // Call is one request or connection at a server. The sender reports what happens to the call, and the first report that says
@@ -167,15 +167,15 @@ func (c *Call) Succeeded() {
 
 // Broke is for an error of the connection, or the end of the request's context.
 func (c *Call) Broke(ctx context.Context, err error) {
-	unsent, _ := errors.AsType[*tcp.ConnectError](err)
+	unsent, _ := errors.AsType[*tcpconn.ConnectError](err)
 	switch {
 	case errors.Is(context.Cause(ctx), context.DeadlineExceeded):
 		c.Stalled()
 	case ctx.Err() != nil:
 		c.GivenUp()
-	case unsent != nil && !os.IsTimeout(unsent.Err) && !tcp.IsLost(unsent.Err):
+	case unsent != nil && !os.IsTimeout(unsent.Err) && !tcpconn.IsLost(unsent.Err):
 		c.fail(Unavailable)
-	case unsent != nil, tcp.IsLost(err):
+	case unsent != nil, tcpconn.IsLost(err):
 		c.fail(Lost)
 	default:
 		c.failOrDoubt()

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
 // Package requestquarantine has the rule for requests that crash engines. This file tells the quarantine which calls were open at a
@@ -132,11 +132,11 @@ func (p *port) askHealth() requestquarantine.Health {
 	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
 	defer cancel()
 	health, err := p.readHealth(ctx)
-	_, acceptsNoConnection := errors.AsType[*tcp.ConnectError](err)
+	_, acceptsNoConnection := errors.AsType[*tcpconn.ConnectError](err)
 	switch {
 	case err == nil:
 		return health
-	case ctx.Err() != nil, os.IsTimeout(err), tcp.IsLost(err):
+	case ctx.Err() != nil, os.IsTimeout(err), tcpconn.IsLost(err):
 		return requestquarantine.Unknown
 	case acceptsNoConnection:
 		return requestquarantine.Gone

@@ -13,10 +13,10 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
-var errRefusedConnection = &tcp.ConnectError{Err: syscall.ECONNREFUSED}
+var errRefusedConnection = &tcpconn.ConnectError{Err: syscall.ECONNREFUSED}
 
 // track returns a new try of the request with a text.
 func (m *model) track(text string) *requestquarantine.Request {

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
@@ -196,7 +196,7 @@ func forClient(err error) *Error {
 		return errNoServerForName
 	case errors.Is(err, upstream.ErrNoServer):
 		return ErrNoServer
-	case tcp.IsLost(err):
+	case tcpconn.IsLost(err):
 		return errLost
 	}
 	return ErrNoResponse

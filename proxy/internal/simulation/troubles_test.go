@@ -5,7 +5,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
 const (
@@ -46,7 +46,7 @@ func (d *deployment) causeTroubles(now time.Duration) {
 	case d.LosesNode:
 		e.freezes = append(e.freezes, freeze{From: now, Until: time.Hour})
 		e.listener.setState(unreachable)
-	case d.LosesNode + tcp.LostAfter:
+	case d.LosesNode + tcpconn.LostAfter:
 		e.cutConnections(now, syscall.ETIMEDOUT)
 	case d.LosesNode + nodeTimeout:
 		e.isLeaving = true

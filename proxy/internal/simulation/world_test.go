@@ -17,7 +17,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
 // world runs a scenario.
@@ -51,9 +51,9 @@ func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *wor
 	w.network.order = w.order
 	// On one processor, goroutines that wake each other mostly run in the same order.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	original := tcp.DialContext
-	defer func() { tcp.DialContext = original }()
-	tcp.DialContext = func(d *net.Dialer, ctx context.Context, _, address string) (net.Conn, error) {
+	original := tcpconn.DialContext
+	defer func() { tcpconn.DialContext = original }()
+	tcpconn.DialContext = func(d *net.Dialer, ctx context.Context, _, address string) (net.Conn, error) {
 		ctx, cancel := context.WithTimeout(ctx, d.Timeout)
 		defer cancel()
 		return w.network.dial(ctx, address)

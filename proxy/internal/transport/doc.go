@@ -1,6 +1,6 @@
 // Package transport groups the packages that move bytes and bound the memory that they take.
 //
-//   - tcp opens connections, and http1 keeps them for later requests.
+//   - tcpconn opens connections, and http1 keeps them for later requests.
 //   - body shares a request's body among its readers.
 //   - resend decides when the proxy may send a request again, and retryafter parses the Retry-After header.
 //   - fairshare divides memory and connections among teams, and decides which requests are rejected when they run out.

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -84,7 +84,7 @@ func testLostNode(t *testing.T, http2 bool, when string) {
 	if when == "/idle" {
 		n.lose(t)
 	}
-	if _, err := try(t, c, "GET "+when, 0); !tcp.IsLost(err) {
+	if _, err := try(t, c, "GET "+when, 0); !tcpconn.IsLost(err) {
 		t.Fatalf("the request ended with %v", err)
 	}
 	c = cluster(settings, c, n.Server, serve(t, ok))

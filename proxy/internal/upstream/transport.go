@@ -18,24 +18,24 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // lostAfter is shorter in tests.
-var lostAfter = tcp.LostAfter
+var lostAfter = tcpconn.LostAfter
 
 // isUnsent reports whether an error says that no connection could be opened.
 func isUnsent(err error) bool {
-	_, noConnection := errors.AsType[*tcp.ConnectError](err)
+	_, noConnection := errors.AsType[*tcpconn.ConnectError](err)
 	return noConnection
 }
 
 // dial opens a connection. A server without a valid certificate counts as a server that accepts no connection.
 func dial(ctx context.Context, settings *routing.Cluster, address string) (net.Conn, error) {
-	conn, err := tcp.Dialer{Timeout: settings.ConnectTimeout, LostAfter: lostAfter}.Dial(ctx, address)
+	conn, err := tcpconn.Dialer{Timeout: settings.ConnectTimeout, LostAfter: lostAfter}.Dial(ctx, address)
 	if err != nil {
-		return nil, &tcp.ConnectError{Err: err}
+		return nil, &tcpconn.ConnectError{Err: err}
 	}
 	if settings.TLS == nil {
 		return conn, nil
@@ -45,7 +45,7 @@ func dial(ctx context.Context, settings *routing.Cluster, address string) (net.C
 	secure := tls.Client(conn, settings.TLS)
 	if err := secure.HandshakeContext(ctx); err != nil {
 		_ = conn.Close() // It was not used.
-		return nil, &tcp.ConnectError{Err: err}
+		return nil, &tcpconn.ConnectError{Err: err}
 	}
 	return secure, nil
 }
@@ -142,7 +142,7 @@ func sendHTTP2(transport *http.Transport, r *http.Request, content *body.Body, i
 		_ = clone.Close()
 	}
 	_, broken := errors.AsType[*net.OpError](err)
-	if reused.Load() && !tcp.IsLost(err) && (broken || errors.Is(err, io.ErrUnexpectedEOF)) {
+	if reused.Load() && !tcpconn.IsLost(err) && (broken || errors.Is(err, io.ErrUnexpectedEOF)) {
 		err = fmt.Errorf("%w: %w", http1.ErrStale, err)
 	}
 	return nil, err

@@ -15,7 +15,7 @@ import (
 	"google.golang.org/grpc/resolver"
 	"google.golang.org/grpc/resolver/manual"
 
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -94,7 +94,7 @@ func newClient(settings *routing.Cluster, endpoints *routing.Endpoints) (*client
 	c.conn, err = grpc.NewClient("gangway:///"+name,
 		grpc.WithResolvers(c.resolver),
 		grpc.WithTransportCredentials(security),
-		grpc.WithContextDialer(tcp.Dialer{LostAfter: tcp.LostAfter}.Dial),
+		grpc.WithContextDialer(tcpconn.Dialer{LostAfter: tcpconn.LostAfter}.Dial),
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: delays, MinConnectTimeout: settings.ConnectTimeout}),
 		grpc.WithDefaultServiceConfig(`{"loadBalancingConfig": [{"round_robin": {}}]}`),
 	)

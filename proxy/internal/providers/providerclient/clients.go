@@ -17,7 +17,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -52,7 +52,7 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 	}
 	c.exit.Store(&egressConfig{guard: guard})
 	c.Dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
-		return tcp.Dialer{Timeout: connectTimeout, LostAfter: tcp.LostAfter, Control: check}.Dial(ctx, address)
+		return tcpconn.Dialer{Timeout: connectTimeout, LostAfter: tcpconn.LostAfter, Control: check}.Dial(ctx, address)
 	}
 	return c
 }

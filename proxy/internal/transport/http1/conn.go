@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
 // maxHeaderBytes limits the headers of a response, with those of informational ones.
@@ -48,7 +48,7 @@ type Conn struct {
 }
 
 func newConn(p *Pool, socket net.Conn) *Conn {
-	c := &Conn{pool: p, socket: tcp.Direct(socket)}
+	c := &Conn{pool: p, socket: tcpconn.Direct(socket)}
 	c.limit.R = c.socket
 	if secure, ok := socket.(*tls.Conn); ok {
 		socket = secure.NetConn()
@@ -77,7 +77,7 @@ func (c *Conn) quiet() bool {
 		}
 	}
 	socket, isTCP := c.raw.(*net.TCPConn)
-	return isTCP && c.reader.Buffered() == 0 && tcp.Quiet(socket)
+	return isTCP && c.reader.Buffered() == 0 && tcpconn.Quiet(socket)
 }
 
 // RoundTrip sends a request and closes its body. The connection returns to its Pool at the end of the response.
@@ -227,10 +227,10 @@ func (x *call) unanswered(err error) error {
 	switch invalid := x.invalid.Load(); {
 	case invalid != nil:
 		return *invalid
-	case tcp.IsLost(x.writeErr):
+	case tcpconn.IsLost(x.writeErr):
 		// The kernel reports an error once, to the reader or to the writer.
 		return x.writeErr
-	case x.conn.list == nil, x.ctx.Err() != nil, x.conn.aborted.Load() != nil, tcp.IsLost(err):
+	case x.conn.list == nil, x.ctx.Err() != nil, x.conn.aborted.Load() != nil, tcpconn.IsLost(err):
 		return err
 	}
 	x.conn.pool.closedInUse(x.conn)

@@ -1,6 +1,6 @@
-// Package racetest runs the planner concurrently, as the manager's workers do. It is a package of its own so that the
+// Package concurrencytest runs the planner concurrently, as the manager's workers do. It is a package of its own so that the
 // simulation can run without the race detector.
-package racetest
+package concurrencytest
 
 import (
 	"strings"

@@ -1,5 +1,5 @@
-// Package tcp opens connections that notice when their peer is lost without a reset, as with a node that loses power.
-package tcp
+// Package tcpconn opens connections that notice when their peer is lost without a reset, as with a node that loses power.
+package tcpconn
 
 import (
 	"context"
