@@ -49,7 +49,7 @@ func TestNewlyReachableInternalTypesAreReported(t *testing.T) {
 		{"function in the internal package", "type Level int", "type Level int\nfunc Use(Level, Unused) {}", ""},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			if !strings.Contains(publicSource+internalSource, tt.old) {
+			if !strings.Contains(publicSource, tt.old) && !strings.Contains(internalSource, tt.old) {
 				t.Fatalf("the sources do not contain %q", tt.old)
 			}
 			edit := strings.NewReplacer(tt.old, tt.new).Replace
