@@ -84,7 +84,7 @@ spec:
 	v.Status = *parse[aiinfrav1alpha1.VLLMServiceStatus](t, `{conditions: [{type: WeightsReady, status: "False"}], weights: [{model: Qwen/Qwen3-8B, revision: v1, commit: abc}]}`)
 	m := OfVLLMService(s)
 	wantParts(t, m, "Image:registry.example/own:2 Weights: ")
-	wantParts(t, m.Weights, "Model:Qwen/Qwen3-8B Revision:v2 Commit: Place:in each Pod")
+	wantParts(t, m.Weights, "Model:Qwen/Qwen3-8B Revision:v2 Commit: Location:in each Pod")
 }
 
 func TestNoSecretIsShown(t *testing.T) {
