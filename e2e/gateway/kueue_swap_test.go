@@ -20,8 +20,8 @@ import (
 
 const (
 	inQueue = "metadata: {labels: {" + queueLabel + ": " + localQueue + "}}"
-	// givesUpSoon is like takesTurns, but a request that cannot be served fails sooner.
-	givesUpSoon = "{idleSeconds: 86400, yieldSeconds: 1, holdSeconds: 20}"
+	// givesUpSoon is like takesTurns, but a request that cannot be served fails sooner. It still leaves time for a whole swap.
+	givesUpSoon = "{idleSeconds: 86400, yieldSeconds: 1, holdSeconds: 60}"
 )
 
 // newQueuedPool returns a pool with nodes for some models, and a ClusterQueue with quota for one.
