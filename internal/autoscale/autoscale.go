@@ -90,8 +90,8 @@ type Decision struct {
 	LoadingTime time.Duration
 }
 
-// History is what Decide needs of earlier Observations. The zero value is that of a new leader. It does not know how calm the
-// load has been, nor for how long a backlog has piled up, so it removes nothing for a Delay and takes no backlog at its word.
+// History is what Decide remembers from earlier Observations. A new leader starts with the zero value. It does not know how long the load
+// has been low or a backlog has lasted, so it removes no replicas for one Delay, and does not trust a backlog at once.
 type History struct {
 	last Observation
 	// highs has the numbers of requests, and lows their negatives. floors are the replicas that stay whatever the load.

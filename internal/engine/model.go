@@ -41,7 +41,7 @@ func (m Model) Worker(role *workloadv1alpha1.Role) *Server {
 	return read(role.WorkerTemplate, m.RoleContextOf(role, true)).Behind(m.Entry(role))
 }
 
-// RoleContextOf returns that of the entry Pods or of the workers of a role.
+// RoleContextOf returns the RoleContext for a role's entry Pods, or for its workers.
 func (m Model) RoleContextOf(role *workloadv1alpha1.Role, isWorker bool) RoleContext {
 	place := RoleContext{
 		Role: role.Name, Phase: m.Route.PhaseOf(role.Name), IsWorker: isWorker, Pods: 1 + max(0, int(role.WorkerReplicas)),

@@ -78,5 +78,5 @@ func (v View) ScaleToZero() *workloadv1alpha1.ScaleToZero {
 	return v.GatewayRef.ScaleToZero
 }
 
-// UsesSwapping reports whether a model with these settings takes turns on GPUs with other models.
+// UsesSwapping reports whether a model with these settings shares GPUs with other models through model swapping.
 func UsesSwapping(s *workloadv1alpha1.ScaleToZero) bool { return s != nil && s.YieldSeconds > 0 }

@@ -23,8 +23,8 @@ var groups = map[string]string{
 	gangwayv1alpha1.RoleScalingAdapterKind: gangwayv1alpha1.GroupName,
 }
 
-// Competitor describes the autoscaler that has the say instead of a, or returns "": any HPA, since it does not give way, or an
-// older ModelAutoscaler. KEDA scales through an HPA.
+// Competitor describes the autoscaler that takes precedence over a, or returns "". That is any HPA, because an HPA ignores other
+// autoscalers, or an older ModelAutoscaler. KEDA scales through an HPA.
 func (s Set) Competitor(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler) (string, error) {
 	hpas, err := s.hpasOf(ctx, from, s.SubjectOf(a))
 	if err != nil {

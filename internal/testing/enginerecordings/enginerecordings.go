@@ -1,5 +1,5 @@
-// Package enginerecordings has what the real engines have answered, for tests and stand-ins that run no engine.
-// The tests in e2e/engines keep it true, and write it with -update.
+// Package enginerecordings contains recorded responses of the real engines, for tests and mocks that do not run an engine.
+// The tests in e2e/engines verify the recordings, and rewrite them with -update.
 package enginerecordings
 
 import (

@@ -17,7 +17,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// ConditionType is that of the condition. Its reason is the Phase, and its message the rest of the State as JSON.
+// ConditionType names the HTTPRoute condition that stores a State. Its reason is the Phase, and its message is the rest as JSON.
 const ConditionType = "gangway.dev/Turn"
 
 // With these reasons of the condition Asleep, the manager tells the control plane about an awake model with yieldSeconds.

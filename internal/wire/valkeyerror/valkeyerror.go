@@ -1,4 +1,4 @@
-// Package valkeyerror has the reasons why a data plane cannot use the store of rate limits.
+// Package valkeyerror lists the reasons why a proxy Pod cannot use Valkey for rate limits.
 //
 // A data plane reports a reason instead of its error. The text of an error can quote a password, and has port numbers that
 // change with each attempt, whereas the status of a policy is for other teams to read and must come to rest.

@@ -15,7 +15,7 @@ const WaitGang action.WaitReason = "Gang"
 // WaitEviction: a stand-in takes over when the unit on a drained node is evicted.
 const WaitEviction action.WaitReason = "Eviction"
 
-// WaitNodeDisruption keeps a stand-in beside a unit whose node is going away.
+// WaitNodeDisruption keeps a replacement beside a unit whose node is being terminated or is lost.
 const WaitNodeDisruption action.WaitReason = "Departure"
 
 // WaitEvicting holds back the missing Pods of a role replica while an eviction of their predecessors could hit them.

@@ -10,7 +10,7 @@
 //	badnodemoves.go  says whether a replica moves, or why it stays
 //	records.go       says how long a record lasts, and which nodes new Pods avoid
 //	served.go        says whether a revision has served
-//	replacement.go   follows the stand-in of a replica that has no capacity to move
+//	replacement.go   tracks the replacement of a replica that has no capacity to move
 package badnodemoves
 
 import (

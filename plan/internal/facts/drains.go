@@ -32,7 +32,7 @@ func (m *Model) IsDismissed(name UnitName) bool {
 	})
 }
 
-// PendingReplacements maps the drained units to the stand-ins that wait to take over from them.
+// PendingReplacements maps each drained unit to the replacement that is waiting to take over from it.
 func (m *Model) PendingReplacements() map[UnitName]UnitName {
 	all := map[UnitName]UnitName{}
 	for _, s := range m.Status.StandIns {

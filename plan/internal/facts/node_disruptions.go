@@ -15,7 +15,7 @@ import (
 // unreachableTime is how long a node must be unreachable before its replicas get stand-ins. It outlasts the restart of a kubelet.
 const unreachableTime = time.Minute
 
-// NodeDisruption says that a unit loses a node, and so needs a stand-in. It is zero for a unit that keeps its nodes.
+// NodeDisruption says that a unit is losing a node, and so needs a replacement. It is zero for a unit that keeps its nodes.
 type NodeDisruption struct {
 	Node string
 	// IsLost is true once a Pod on the node takes no more requests. Until then, the unit is not given up for its stand-in.
@@ -44,8 +44,8 @@ func (m *Model) readDepartures() {
 	}
 }
 
-// NodeDisruptionOf returns the most pressing departure of some role replicas. recorded is the node for which they have a stand-in
-// already, or "".
+// NodeDisruptionOf returns the most urgent node disruption among some role replicas. recorded is the node for which they already have
+// a replacement, or "".
 func (m *Model) NodeDisruptionOf(replicas []*state.Replica, recorded string) (first NodeDisruption) {
 	for _, r := range replicas {
 		for _, p := range r.Pods {

@@ -59,8 +59,8 @@ type backend struct {
 	isModel bool
 }
 
-// newRequestFlows returns those of each route. They do not depend on the content of policies, and no route is looked at unless
-// a policy needs that.
+// newRequestFlows returns a table of each route's request flows. The flows do not depend on the content of policies, and a route's flows
+// are computed only when a policy needs them.
 func newRequestFlows(c *objectindex.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[objectindex.Ref, *[]requestFlow] {
 	count := memo.Count(c.Policies, func(o metav1.Object, put func(struct{})) {
 		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && needsRequestFlows(p) {

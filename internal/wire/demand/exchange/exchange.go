@@ -30,9 +30,9 @@ type Message struct {
 	// Node is the same as in ADS: NAMESPACE/GATEWAY/POD.
 	Node   string        `json:"node"`
 	Report demand.Report `json:"report"`
-	// ValkeyFailure says why the data plane cannot use the store of rate limits.
+	// ValkeyFailure says why the proxy Pod cannot use Valkey for rate limits.
 	ValkeyFailure valkeyerror.Reason `json:"storeFailure,omitempty"`
-	// UsageDurability says how well that store keeps usage.
+	// UsageDurability says how reliably Valkey keeps usage data.
 	UsageDurability valkeyerror.Usage `json:"usageStore,omitzero"`
 	// AuditLog is zero if the proxy Pod has no audit log.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`

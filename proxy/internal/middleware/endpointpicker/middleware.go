@@ -21,7 +21,7 @@ type Middleware struct {
 	failures prometheus.Counter
 }
 
-// New returns a Middleware. The arguments are those of NewClients, and a registry, which can be nil.
+// New returns a Middleware that passes the timeout to NewClients. The registry can be nil.
 func New(timeout time.Duration, registry prometheus.Registerer) *Middleware {
 	return &Middleware{
 		clients: NewClients(timeout),

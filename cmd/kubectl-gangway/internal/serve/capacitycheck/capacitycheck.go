@@ -66,7 +66,7 @@ func Analyze(c Change, view capacity.View) (notes []string, refusal error) {
 	if c.QuotaForReplica != "" && !c.AllowsDowntime {
 		return nil, c.refuse("for its quota: "+c.QuotaForReplica, "to stop the old Pods anyway", []string{"ask for a higher quota"})
 	}
-	if namespacecheck.UsesSwapping(c.Model) { // Other models give way to only one replica.
+	if namespacecheck.UsesSwapping(c.Model) { // Other models are swapped out for only one replica.
 		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(modelinfo.PodsPerGroup(&c.Model.Spec)))], footprint.Demand{}
 	}
 	explain := c.explainer(view)
