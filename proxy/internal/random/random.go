@@ -1,4 +1,5 @@
-// Package random has the random numbers with which a data plane chooses models and servers, so that a simulation can repeat them.
+// Package random provides the random numbers with which a proxy Pod chooses models and servers. They can be seeded, so
+// that simulations are reproducible.
 package random
 
 import (
@@ -8,11 +9,12 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Seed decides the random choices of one data plane. With 0, as outside of simulations, they differ in each run.
+// Seed determines the random choices of one proxy Pod. With the zero Seed, which is used outside of simulations, the
+// choices differ in each run.
 type Seed uint64
 
-// For returns the numbers for one purpose, which do not depend on how many numbers other purposes take. The result is safe for
-// concurrent use.
+// For returns a generator for one purpose. Its sequence does not depend on how many numbers are drawn for other
+// purposes. The generator is safe for concurrent use.
 func (s Seed) For(purpose string) *rand.Rand {
 	if s == 0 {
 		return unseeded

@@ -17,56 +17,67 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Attempt is one try of one backend. Within it, the request can go to several servers of that backend.
+// Attempt is one attempt to have a backend serve a request. Within an attempt, the request can be sent to several of
+// that backend's servers.
 //
-// Links note in it what they find out. Send, at the end of the chain, gives package upstream a copy of what that needs.
+// Middleware records its findings in the Attempt. At the end of the chain, Send copies the fields that package upstream
+// needs.
 type Attempt struct {
-	// Destination is nil if the data plane answers itself. Cluster is also nil if the backend does not exist.
+	// Destination is nil if the proxy responds by itself. Cluster is nil in that case too, and also if the backend does
+	// not exist.
 	Destination *routing.Destination
 	Cluster     *upstream.Cluster
-	// GRPC says that both the client and the backend speak gRPC. The client's word is not enough: llama.cpp reads JSON
-	// whatever its type is said to be.
+	// GRPC is true if both the client and the backend speak gRPC. The client's Content-Type alone is not enough,
+	// because llama.cpp parses the body as JSON regardless of that header.
 	GRPC bool
-	// RespondForHost makes the response to a request that the data plane answers for a whole host.
+	// RespondForHost builds the response to a request that the proxy serves itself on behalf of a whole host.
 	RespondForHost func() (*http.Response, error)
 
-	// Call is nil unless the request can run a model, and Pair unless that model has prefill and decode.
+	// Call is nil unless the request can run a model. Pair is nil unless that model uses disaggregated prefill and
+	// decode.
 	Call *responsewatch.Call
 	Pair *prefilldecode.Request
-	// Weight is what the request counts for at a server.
+	// Weight is the load that the request puts on a server.
 	load.Weight
 
-	// Affinity is what ties the request to a server, and Preferred are the addresses that an endpoint picker has named.
+	// Affinity holds what ties the request to a particular server. Preferred lists the addresses that an endpoint
+	// picker chose.
 	balancer.Affinity
 	Preferred []string
 	// SessionID is 0 unless the request continues a persistent session.
 	SessionID uint64
-	// Ticket has the slot and the server that the queue has given the request. It is nil if the backend has no queue.
+	// Ticket holds the slot and the server that the queue assigned to the request. It is nil if the backend has no
+	// queue.
 	Ticket *queue.Ticket
 
-	// Decompress says that a link reads or edits the answer, and KeepID that the engine needs the X-Request-Id as it is.
+	// Decompress is true if middleware reads or edits the response. KeepID is true if the engine needs the X-Request-Id
+	// header unchanged.
 	Decompress, KeepID bool
-	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
+	// HasOwnID is true if the client chose the request ID by which the engine aborts the request.
 	HasOwnID bool
-	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
+	// HiddenUsage describes the usage reports that the proxy requested from the backend although the client did not.
+	// They must be removed from the response.
 	HiddenUsage usage.Hidden
-	// Choices is the number of the choices in a stream with HiddenUsage.
+	// Choices is the number of completion choices in the stream. It is set together with HiddenUsage.
 	Choices int64
-	// Parts is what the bill must know of a list that runs in parts.
+	// Parts tracks the progress of a list of prompts that was split into parts, for usage metering.
 	Parts usage.Parts
-	// Chosen is called with the address of each server before that server gets the request. Optional.
+	// Chosen is an optional callback that receives each server's address before the request is sent to that server.
 	Chosen func(address string)
 
-	// ProviderHost and ProviderCalls are set if the backend is an AIService.
+	// ProviderHost and ProviderCalls are the provider's host and the number of calls to it. They are set only if the
+	// backend is an AIService.
 	ProviderHost  string
 	ProviderCalls int
-	// ProviderPayload is nil unless the provider must get an earlier version of the body than the route's mirrors.
+	// ProviderPayload is the body to send to the provider, if that must be an earlier version than the one that the
+	// route's mirrors receive. Otherwise it is nil.
 	ProviderPayload *payload.Request
-	// ProviderMayHaveActed is like Call.MayHaveActed. A request to a provider can lack a Call.
+	// ProviderMayHaveActed is true if the provider failed after it may have caused side effects. It is separate from
+	// Call.MayHaveActed, because a request to a provider may have no Call.
 	ProviderMayHaveActed bool
 
 	delivery upstream.Delivery
-	// parts is nil unless the request is sent in parts.
+	// parts is nil unless the request is a list of prompts that was split into parts.
 	parts *partsSent
 }
 
@@ -76,7 +87,8 @@ func (a *Attempt) begin(req *Request, to *routing.Destination) {
 	a.GRPC = req.Client.GRPC && a.Cluster != nil && a.Cluster.HTTP2()
 }
 
-// Send sends a request that has passed all links to the servers of its backend. A further call goes to other servers.
+// Send sends a request that has passed all middleware to its backend's servers. Calling it again for the same attempt
+// tries other servers.
 func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 	sent := upstream.Request{
 		Call: a.Call, Pair: a.Pair, Weight: a.Weight,
@@ -90,8 +102,9 @@ func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 	return a.delivery.Send(a.Cluster, sent, r)
 }
 
-// NewAttempt returns a further attempt. It takes from an earlier one what links have found out about the request, and nothing
-// of what has happened to it. If the client gets its result, the caller makes it the Attempt of the Request.
+// NewAttempt adds an attempt for the destination to. It copies what middleware has learned about the request from the
+// earlier attempt, but not that attempt's outcome. If the new attempt's result goes to the client, the caller must
+// store the attempt in req.Attempt.
 func (req *Request) NewAttempt(earlier *Attempt, to *routing.Destination) *Attempt {
 	a := &Attempt{}
 	a.beginLike(req, earlier, to)
@@ -110,7 +123,7 @@ func (a *Attempt) beginLike(req *Request, earlier *Attempt, to *routing.Destinat
 	}
 }
 
-// Backend returns the name of the cluster, or "".
+// Backend returns the name of the backend cluster, or "" if the attempt has no destination.
 func (a *Attempt) Backend() string {
 	if a.Destination == nil {
 		return ""
@@ -121,10 +134,11 @@ func (a *Attempt) Backend() string {
 // ToModel reports whether the backend is a model.
 func (a *Attempt) ToModel() bool { return a.Cluster != nil && a.Cluster.Model() }
 
-// RunsModel reports whether the request is work for an engine. gRPC and WebSockets do not show when they are.
+// RunsModel reports whether the request makes an engine run the model. This cannot be detected for gRPC and WebSocket
+// requests.
 func (a *Attempt) RunsModel() bool { return a.Call != nil && a.Call.Work != inference.NoWork }
 
-// Sent returns how many times the request was sent, and where it went last.
+// Sent returns how many times the request was sent, and the last server or provider host that it was sent to.
 func (a *Attempt) Sent() (times int, last string) {
 	if a.ProviderHost != "" {
 		return a.ProviderCalls, a.ProviderHost
@@ -135,29 +149,32 @@ func (a *Attempt) Sent() (times int, last string) {
 	return a.delivery.Sent()
 }
 
-// Server returns the address of the last server of the backend that Send has given the request to, or "".
+// Server returns the address of the last server that Send sent the request to, or "" if there is none.
 func (a *Attempt) Server() string {
 	_, last := a.delivery.Sent()
 	return last
 }
 
-// Avoids reports whether the name of a request that was sent keeps it from the server with an ID.
+// Avoids reports whether the request's model name keeps it away from the server with the given ID (the hash of its
+// address). It is false until the request has been sent.
 func (a *Attempt) Avoids(id uint64) bool { return a.delivery.Avoids(id) }
 
-// NoteUsage passes on the tokens that the server has reported for a whole answer, to the picture of its cache.
+// NoteUsage passes the token counts that the server reported for a complete response to the proxy's model of that
+// server's prefix cache.
 func (a *Attempt) NoteUsage(t usage.Tokens) {
 	if a.Call != nil {
 		a.delivery.NoteUsage(prefix.Usage{Operation: a.Call.Name, Input: t.Input, Output: t.Output, Cached: t.Cached})
 	}
 }
 
-// CachedFraction returns how much of the prompt the picture of its server's cache has had, from 0 to 1.
+// CachedFraction returns the fraction of the prompt, from 0 to 1, that the proxy expected the server to report as
+// cached.
 func (a *Attempt) CachedFraction() float64 { return a.delivery.CachedShare() }
 
-// NoteStoredResponse passes on the id under which the server stores its answer.
+// NoteStoredResponse tells the load balancer the ID under which the server stores its response.
 func (a *Attempt) NoteStoredResponse(id string) { a.delivery.NoteStoredResponse(id) }
 
-// StreamFailure returns the error event of the response, or nil.
+// StreamFailure returns the error event that the response stream contained, or nil.
 func (a *Attempt) StreamFailure() *inference.Failure {
 	if a.Call == nil {
 		return nil
@@ -165,14 +182,15 @@ func (a *Attempt) StreamFailure() *inference.Failure {
 	return a.Call.Failure
 }
 
-// NeedPlainResponse is for a link that reads or edits the response. It asks the server not to compress, and has the response
-// decompressed if the server does so anyway.
+// NeedPlainResponse must be called by middleware that reads or edits the response. It asks the server not to compress
+// the response, and has the response decompressed if the server does so anyway.
 func (a *Attempt) NeedPlainResponse(r *http.Request) {
 	r.Header.Set("Accept-Encoding", "identity")
 	a.Decompress = true
 }
 
-// UseLatestServers gives an attempt that has waited the servers that its backend has now.
+// UseLatestServers switches the attempt to the latest version of its backend cluster, because the servers may have
+// changed while the request was waiting.
 func (a *Attempt) UseLatestServers(c *Config) {
 	if latest := c.Latest(); latest != c && a.Cluster != nil {
 		a.Cluster = cmp.Or(latest.successorOf(a.Cluster), a.Cluster)

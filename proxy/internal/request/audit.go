@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// ErrNotRecorded is for a request that the audit log cannot record, with auditLogOnFailure: Reject.
+// ErrNotRecorded rejects a request that the audit log cannot record, when auditLogOnFailure is Reject.
 var ErrNotRecorded = &Error{
 	Status: http.StatusServiceUnavailable, Code: "audit_log_unavailable", Format: API, ByPolicy: true, Header: http.Header{"Retry-After": {"5"}},
 	Message: "the request cannot be served, because the gateway's audit log cannot record it; try again later, or contact the gateway's operator",
@@ -18,11 +18,13 @@ var ErrNotRecorded = &Error{
 // Audit is the audit record of a request.
 type Audit struct {
 	*audit.Record
-	// IsRequired says that the request was routed to a model that is not excluded. It stays set if a fallback is excluded.
+	// IsRequired is true if the request was routed to a model that is not excluded from the audit log. It stays true if
+	// the request then falls back to an excluded model.
 	IsRequired atomic.Bool
 }
 
-// ReleaseBody frees the body once no backend can get it any more. The audit log has its last chance to read the prompt here.
+// ReleaseBody frees the request body. Call it once the body can no longer be sent to any backend. This is the audit
+// log's last chance to read the prompt.
 func (req *Request) ReleaseBody() {
 	if a := req.Audit; a != nil && a.IsRequired.Load() {
 		a.ReleaseBody(fairshare.OwnerOf(req.Attempt.Backend()))

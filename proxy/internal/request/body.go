@@ -17,11 +17,12 @@ import (
 
 const codeUnreadable = "unreadable_body"
 
-// maxModelName is where the name of a model is cut. A client can send any text, and a stream keeps it for long.
+// maxModelName is the length in bytes at which a model name is truncated. A client can send any text as the name, and a
+// long-running stream would keep it in memory.
 const maxModelName = 256
 
 var (
-	// ErrNoBody is for a link that cannot do without a payload.
+	// ErrNoBody is returned by middleware that needs a request body, if the body is empty.
 	ErrNoBody = &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: payload.ErrSyntax.Error() + ": it is empty"}
 
 	errEncoding       = &Error{Status: http.StatusUnsupportedMediaType, Code: codeUnreadable, Message: "the request's Content-Encoding must be gzip or absent"}
@@ -29,16 +30,18 @@ var (
 	errAmbiguousModel = &Error{Status: http.StatusBadRequest, Code: "ambiguous_model", Message: payload.ErrAmbiguousModel.Error()}
 )
 
-// IsUnreadable reports whether an error is only about the format of a body. Such a body can still be forwarded.
+// IsUnreadable reports whether err only means that the request body is in a format that the proxy cannot parse. Such a
+// body can still be forwarded.
 func IsUnreadable(err error) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.Code == codeUnreadable
 }
 
-// Body has the versions of a request's body: the one that the client has sent, and those that links have made of it. Each is
-// scanned at most once. Its methods take the http.Request whose version they read or replace.
+// Body holds all versions of a request body: the one that the client sent, and the edited ones that middleware created.
+// Each version is scanned at most once. The methods take the http.Request whose body they read or replace.
 //
-// All versions are released when the chain returns, so that a prompt occupies no memory while its answer is streamed.
+// All versions are released when the middleware chain returns, so that a prompt occupies no memory while its response
+// is streamed.
 type Body struct {
 	Budget *body.Budget
 	// Upload and Received are nil if the client has sent no body.
@@ -47,17 +50,17 @@ type Body struct {
 
 	versions []version
 	scanned  *payload.Request
-	// model is the one that the client has named, before a link has changed it. It outlasts Release.
+	// model is the model name that the client sent, before any middleware changed it. It remains valid after Release.
 	model string
 }
 
 // Upload reads a body from its client.
 type Upload interface {
-	// Stop ends the reading, and returns what was wrong with the body, or nil.
+	// Stop stops reading the body, and returns the error that occurred during the upload, if any.
 	Stop() error
 }
 
-// version is a body that is held in memory. After a scan, it has a payload or an error.
+// version is one in-memory version of a request body. After it has been scanned, either payload or err is set.
 type version struct {
 	content *body.Body
 	payload *payload.Request
@@ -81,8 +84,8 @@ func (b *Body) Payload(r *http.Request) (*payload.Request, error) {
 	return p, err
 }
 
-// Peek is Payload for a link that can do without it. It neither changes the request, nor fails for a body that is too large
-// or has another format: the payload is nil then.
+// Peek is like Payload, but for middleware that can work without the payload. It does not change the request. If the
+// body is too large, compressed or in an unknown format, Peek returns a nil payload instead of an error.
 func (b *Body) Peek(r *http.Request) (*payload.Request, error) {
 	content := body.Of(r)
 	if content == nil || r.Header["Content-Encoding"] != nil {
@@ -91,11 +94,11 @@ func (b *Body) Peek(r *http.Request) (*payload.Request, error) {
 	if !content.TryLoad() {
 		return nil, content.Err()
 	}
-	p, _ := b.Payload(r) // The server reports what is wrong with it.
+	p, _ := b.Payload(r) // If the body is invalid, the server will report that.
 	return p, nil
 }
 
-// Scanned returns the newest payload, or nil if no link has needed one.
+// Scanned returns the most recent payload, or nil if no middleware has needed one.
 func (b *Body) Scanned() *payload.Request { return b.scanned }
 
 func (b *Body) scan(r *http.Request) (*payload.Request, error) {
@@ -115,7 +118,8 @@ func (b *Body) scan(r *http.Request) (*payload.Request, error) {
 	return p, nil
 }
 
-// FindModel looks for the model in a body that no link has scanned, for the access log. It loads nothing.
+// FindModel extracts the model name for the access log from a body that no middleware has scanned. It does nothing
+// unless the body is already in memory.
 func (b *Body) FindModel() {
 	if b.scanned != nil || b.Received == nil {
 		return
@@ -132,7 +136,8 @@ func (b *Body) noteModel(name string) {
 	b.model = cmp.Or(b.model, name)
 }
 
-// Decompress loads the body, and replaces it if it is compressed. So the server gets the bytes that the links have read.
+// Decompress loads the body and, if it is compressed, replaces it with the decompressed data. This ensures that the
+// server receives the same bytes that the middleware has read.
 func (b *Body) Decompress(r *http.Request) error {
 	if err := body.Of(r).Load(); err != nil {
 		return err
@@ -162,7 +167,7 @@ func (b *Body) Decompress(r *http.Request) error {
 	return nil
 }
 
-// Set gives the request another body.
+// Set replaces the request's body with data.
 func (b *Body) Set(r *http.Request, data []byte) error {
 	content, err := b.store(data)
 	if err == nil {
@@ -171,7 +176,8 @@ func (b *Body) Set(r *http.Request, data []byte) error {
 	return err
 }
 
-// SetPayload is Set for an edited payload, which needs no further scan.
+// SetPayload replaces the request's body with an edited payload. Unlike after Set, the new body does not have to be
+// scanned again.
 func (b *Body) SetPayload(r *http.Request, p *payload.Request) error {
 	content, err := b.store(p.Data)
 	if err == nil {
@@ -181,18 +187,20 @@ func (b *Body) SetPayload(r *http.Request, p *payload.Request) error {
 	return err
 }
 
-// SetEdited is SetPayload for an edit of the payload of another Request, whose memory the caller holds.
+// SetEdited applies edit to p, and makes the result the request's body. p belongs to another Request, and the caller
+// must keep its memory from being released.
 func (b *Body) SetEdited(r *http.Request, p payload.Request, edit payload.Edit) error {
 	p.Concat = b.concat
 	return b.SetPayload(r, p.With(edit))
 }
 
-// CloseOnRelease closes a body when the others are released.
+// CloseOnRelease registers content to be closed by Release, together with the other versions of the body.
 func (b *Body) CloseOnRelease(content *body.Body) {
 	b.versions = append(b.versions, version{content: content})
 }
 
-// concat puts an edited payload into the memory for bodies, where store finds it without another copy.
+// concat joins the parts of an edited payload in memory from the body budget, so that store does not have to copy the
+// result again.
 func (b *Body) concat(parts ...[]byte) []byte {
 	content, err := body.Concat(b.Budget, parts...)
 	if err != nil {
@@ -203,7 +211,7 @@ func (b *Body) concat(parts ...[]byte) []byte {
 	return data
 }
 
-// store returns a body with the data, which it copies unless a version already has them.
+// store returns a body that contains data. It copies data unless that is already the memory of an existing version.
 func (b *Body) store(data []byte) (*body.Body, error) {
 	for _, v := range b.versions {
 		own, _ := v.content.Borrow()
@@ -223,7 +231,7 @@ func (b *Body) replace(r *http.Request, v version) {
 	}
 }
 
-// Memory returns what all versions occupy.
+// Memory returns the number of bytes that all versions of the body occupy.
 func (b *Body) Memory() (size int64) {
 	all := []*body.Body{b.Received}
 	for _, v := range b.versions {
@@ -248,7 +256,8 @@ func (b *Body) Release() {
 	b.Received, b.versions, b.scanned = nil, nil, nil
 }
 
-// ReadPrompt tells an attempt how its request asks to be answered, and with hashes also what prefix-aware picking needs.
+// ReadPrompt reads the request's response options, such as streaming, into the attempt. If hashes is true, it also
+// stores the prompt that prefix-aware load balancing needs.
 func (req *Request) ReadPrompt(attempt *Attempt, r *http.Request, hashes bool) error {
 	p, err := req.PeekPrompt(r)
 	if p != nil && attempt.Call != nil {
@@ -260,7 +269,8 @@ func (req *Request) ReadPrompt(attempt *Attempt, r *http.Request, hashes bool) e
 	return err
 }
 
-// PeekPrompt is Body.Peek for the operations that have a prompt. The bodies of others need not be in memory.
+// PeekPrompt calls Body.Peek if the request's operation has a prompt. It returns nil for other operations and for gRPC,
+// whose bodies need not be loaded into memory.
 func (req *Request) PeekPrompt(r *http.Request) (*payload.Request, error) {
 	if req.Client.GRPC || req.Operation().Prompt == nil {
 		return nil, nil

@@ -18,14 +18,14 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Config is one version of the configuration of the data plane. It does not change.
+// Config is one immutable version of the proxy's configuration.
 type Config struct {
 	Table    *routing.Table
 	Clusters map[string]*upstream.Cluster
-	// Latest returns the version that is in force now.
+	// Latest returns the current version of the configuration, which may be newer than this one.
 	Latest func() *Config
 	Seed   random.Seed
-	// ResponseKey seals the ids of stored responses. It can be nil.
+	// ResponseKey seals (encrypts and authenticates) the IDs of stored responses. It can be nil.
 	ResponseKey *responseid.Key
 
 	// rules maps a *routing.Route to its *routerules.Rules. It is filled on demand, because every change of an endpoint creates a new
@@ -33,7 +33,8 @@ type Config struct {
 	rules sync.Map
 }
 
-// Filters returns what the policies of a route configure in the filter with a name, those of the Gateway first.
+// Filters returns the filters with the given name that policies have attached to a route. The Gateway's filters come
+// first.
 func (c *Config) Filters(route *routing.Route, name string) []*routing.Filter {
 	var filters []*routing.Filter
 	for _, ref := range route.Filters {
@@ -44,7 +45,7 @@ func (c *Config) Filters(route *routing.Route, name string) []*routing.Filter {
 	return filters
 }
 
-// Provider returns the settings of a cluster that is an AIService, or nil.
+// Provider returns the filter with the AIService's settings if the backend cluster is an AIService, or else nil.
 func (c *Config) Provider(cluster string) *routing.Filter {
 	if settings := c.Table.Clusters[cluster]; settings != nil {
 		if f := c.Table.Filters[settings.Filter]; f != nil && f.Name == knownfilters.Provider {
@@ -54,13 +55,14 @@ func (c *Config) Provider(cluster string) *routing.Filter {
 	return nil
 }
 
-// IsEngine reports whether the servers of a cluster are engines. An AIService is a model too, but has no servers.
+// IsEngine reports whether a backend cluster's servers are inference engines. It is false for an AIService, which
+// counts as a model but has no servers.
 func (c *Config) IsEngine(cluster string) bool {
 	settings := c.Table.Clusters[cluster]
 	return settings != nil && settings.Model && c.Provider(cluster) == nil
 }
 
-// Servers returns the servers of a cluster, whatever their health.
+// Servers returns all servers of a backend cluster, regardless of their health.
 func (c *Config) Servers(cluster string) []routing.Server {
 	if settings := c.Table.Clusters[cluster]; settings != nil {
 		if endpoints := c.Table.Endpoints[settings.Service]; endpoints != nil {
@@ -70,7 +72,7 @@ func (c *Config) Servers(cluster string) []routing.Server {
 	return nil
 }
 
-// HasReadyServer reports whether a cluster can serve a request without a server that is terminating.
+// HasReadyServer reports whether a backend cluster can serve a request without using a terminating server.
 func (c *Config) HasReadyServer(cluster string) bool {
 	if settings := c.Table.Clusters[cluster]; settings != nil && settings.Balancing.PrefillDecode != nil {
 		return settings.Balancing.PrefillDecode.CanServe()
@@ -78,7 +80,8 @@ func (c *Config) HasReadyServer(cluster string) bool {
 	return slices.ContainsFunc(c.Servers(cluster), func(s routing.Server) bool { return !s.Draining })
 }
 
-// Readiness returns how soon the model of a cluster can answer, by the latest endpoints and the health of its servers.
+// Readiness returns whether the model behind a backend cluster is serving, scaled to zero or down, based on the latest
+// endpoints and the health of its servers.
 func (c *Config) Readiness(name string) modelrouting.Readiness {
 	latest, cluster := c.Latest(), c.Clusters[name]
 	if cluster != nil && latest != c {
@@ -97,8 +100,8 @@ func (c *Config) Readiness(name string) modelrouting.Readiness {
 	return modelrouting.Down
 }
 
-// successorOf returns the present version of a cluster of an earlier Config, or nil. The name of a cluster has a port, so a model
-// gets a new cluster when a rollout changes its port.
+// successorOf returns c's version of a backend cluster from an earlier Config, or nil if there is none. Cluster names
+// include the port, so a model gets a new cluster when a rollout changes its port.
 func (c *Config) successorOf(cluster *upstream.Cluster) *upstream.Cluster {
 	if same := c.Clusters[cluster.Name()]; same != nil || !cluster.Model() {
 		return same
@@ -107,7 +110,7 @@ func (c *Config) successorOf(cluster *upstream.Cluster) *upstream.Cluster {
 	for name, candidate := range c.Clusters {
 		if xdsname.DifferOnlyInPort(name, cluster.Name()) {
 			if successor != nil {
-				return nil // Nothing says which of its ports has taken the place.
+				return nil // The model has several new ports, and it is unknown which one replaced the old port.
 			}
 			successor = candidate
 		}
@@ -115,7 +118,8 @@ func (c *Config) successorOf(cluster *upstream.Cluster) *upstream.Cluster {
 	return successor
 }
 
-// Sessions returns nil if the requests of a route to a cluster have no sessions.
+// Sessions returns the session persistence settings for a route's requests to a backend cluster, or nil if neither the
+// route nor the cluster configures sessions.
 func (c *Config) Sessions(f *routing.Forward, cluster string) *affinity.Sessions {
 	settings := c.Table.Clusters[cluster]
 	if settings == nil || f.Session.Name == "" && settings.Balancing.Session.Name == "" {
@@ -124,7 +128,8 @@ func (c *Config) Sessions(f *routing.Forward, cluster string) *affinity.Sessions
 	return affinity.New(cmp.Or(f.Session, settings.Balancing.Session), cluster)
 }
 
-// destination selects the backend of a request: that of its session, or else one by weight.
+// destination selects a request's backend: the one that holds the request's session, or else one chosen by traffic
+// weight.
 func (c *Config) destination(f *routing.Forward, r *http.Request) *routing.Destination {
 	if all := f.Destinations(); len(all) > 1 {
 		for i := range all {

@@ -14,21 +14,23 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
-// Error is an answer of the data plane itself to a request that it refuses, or that has failed.
+// Error is a response that the proxy itself generates for a rejected or failed request.
 type Error struct {
-	// Status is 0 if the client gets no response, because it has left or its connection is closed.
+	// Status is the HTTP status. It is 0 if no response is sent, because the client has disconnected or its connection
+	// is closed.
 	Status int
-	// Code and Message are for the client, and name no server.
+	// Code and Message are shown to the client, so they must not name a server.
 	Code, Message string
 	Format        Format
-	// Header is added to the response. Optional.
+	// Header holds optional headers to add to the response.
 	Header http.Header
-	// Limit is the label of gangway_proxy_refused_total, or empty.
+	// Limit is the reason label under which gangway_proxy_refused_total counts the error. It is empty if the error is
+	// not counted.
 	Limit string
-	// ByPolicy says that the backend is not at fault: the client is over a limit or a budget, or the audit log cannot record the
-	// request. No fallback may get the client around that.
+	// ByPolicy is true if the backend is not to blame: the client has exceeded a limit or budget, or the audit log
+	// cannot record the request. A fallback must not let the client bypass such an error.
 	ByPolicy bool
-	// Cause takes the place of the Message in the access log. Optional.
+	// Cause, if set, replaces Message in the access log.
 	Cause error
 }
 
@@ -36,11 +38,12 @@ type Error struct {
 type Format int
 
 const (
-	// Negotiated is the JSON of the API for the client of a model, and plain text for others.
+	// Negotiated selects the inference API's JSON error format for clients of a model, and plain text for other
+	// clients.
 	Negotiated Format = iota
-	// API is the JSON of the API, whatever the client accepts.
+	// API selects the inference API's JSON error format, regardless of what the client accepts.
 	API
-	// Verbatim says that the Message is the body.
+	// Verbatim uses Message unchanged as the response body.
 	Verbatim
 )
 
@@ -53,17 +56,17 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Cause }
 
-// Because returns the Error with a reason that only the access log shows.
+// Because wraps e together with a reason that appears in the access log but not in the response.
 func (e *Error) Because(reason error) error { return fmt.Errorf("%w: %w", e, reason) }
 
-// WithHeader returns a copy of the Error with one header.
+// WithHeader returns a copy of e whose Header contains only the given header.
 func (e *Error) WithHeader(name, value string) *Error {
 	with := *e
 	with.Header = http.Header{name: {value}}
 	return &with
 }
 
-// The values of the label reason of gangway_proxy_refused_total.
+// These are the values of the reason label of gangway_proxy_refused_total.
 const (
 	LimitHeaderSize     = "header_size"
 	LimitBodySize       = "body_size"
@@ -79,13 +82,13 @@ const (
 	LimitQuarantine     = "quarantine"
 )
 
-// Limits are all these values.
+// Limits lists all values of the reason label of gangway_proxy_refused_total.
 var Limits = []string{
 	LimitHeaderSize, LimitBodySize, LimitBodyBudget, LimitConnections, LimitRequests, LimitSlowClient, LimitProxyProtocol,
 	LimitCircuitBreaker, LimitColdStart, LimitQueueFull, LimitQueueTimeout, LimitQuarantine,
 }
 
-// The errors that more than one package returns or looks for.
+// These errors are returned or checked by more than one package.
 var (
 	ErrNoPath     = &Error{Status: http.StatusBadRequest, Code: "invalid_path", Message: "the request target is not a path"}
 	ErrBadBody    = &Error{Status: http.StatusBadRequest, Code: "invalid_body", Message: "the request body is not valid HTTP"}
@@ -110,18 +113,19 @@ var (
 	errCircuitOpen = Overloaded(LimitCircuitBreaker, "the backend has as many open requests as its policy allows; try again")
 	errQuarantined = &Error{
 		Status: http.StatusUnprocessableEntity, Code: "request_quarantined", Limit: LimitQuarantine,
-		Header: http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
+		Header: http.Header{"X-Should-Retry": {"false"}}, // OpenAI's and Anthropic's SDKs obey this header.
 		Message: fmt.Sprintf("several of the model's servers crashed while processing this request, so it may be the cause and is blocked for %.0f minutes; "+
 			"change the request, send it again after that time, or ask the model's operator to clear the quarantine", requestquarantine.Duration.Minutes()),
 	}
 )
 
-// Overloaded returns the Error for a limit that will soon have room again.
+// Overloaded returns the 503 Error for a request that has hit a temporary capacity limit. It tells the client to retry
+// in one second.
 func Overloaded(limit, message string) *Error {
 	return &Error{Status: http.StatusServiceUnavailable, Code: "overloaded", Message: message, Limit: limit, Header: http.Header{"Retry-After": {"1"}}}
 }
 
-// TooLarge returns the Error for a body with more than this many bytes.
+// TooLarge returns the Error for a request body that is larger than limit bytes.
 func TooLarge(limit int64) *Error {
 	return &Error{
 		Status: http.StatusRequestEntityTooLarge, Code: "request_too_large", Limit: LimitBodySize,
@@ -129,7 +133,8 @@ func TooLarge(limit int64) *Error {
 	}
 }
 
-// RouteTimeout returns the cause with which one of the timeouts of a route ends a request.
+// RouteTimeout returns the cancellation cause for a request that has exceeded one of its route's timeouts. field is the
+// timeout's name in the route.
 func RouteTimeout(field string, limit time.Duration) error { return &routeTimeoutError{field, limit} }
 
 type routeTimeoutError struct {
@@ -143,8 +148,8 @@ func (e *routeTimeoutError) Error() string {
 
 func (*routeTimeoutError) Unwrap() error { return context.DeadlineExceeded }
 
-// Cause returns what has led to an error. When the client leaves, the call to the server fails too, and the other way round,
-// so the first error that shows is often not the reason.
+// Cause returns the root cause of err. A client disconnect also fails the call to the server, and vice versa, so the
+// first error to surface is often not the real reason.
 func (req *Request) Cause(err error) error {
 	ended := context.Cause(req.Context)
 	var uploadErr error
@@ -179,10 +184,11 @@ var errNoServerForName = &Error{
 	Message: "the model is being updated, and none of its ready servers serves this name; try again",
 }
 
-// StatusOf returns the status for the error of an attempt.
+// StatusOf returns the HTTP status that the client would receive for an attempt's error.
 func StatusOf(err error) int { return forClient(err).Status }
 
-// forClient returns what the client is told of an error, which may name a server.
+// forClient converts err into the Error that the client sees. The original message is not passed on, because it may
+// name a server.
 func forClient(err error) *Error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e

@@ -9,16 +9,17 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// GRPCStatusHeader is the header or trailer with the result of a call.
+// GRPCStatusHeader is the name of the header or trailer that carries the result of a gRPC call.
 const GRPCStatusHeader = "Grpc-Status"
 
-// isGRPC reports whether a request has the type application/grpc or application/grpc+FORMAT. gRPC-Web is another one.
+// isGRPC reports whether a request's content type is application/grpc or application/grpc+FORMAT. It is false for
+// gRPC-Web, which has a different content type.
 func isGRPC(r *http.Request) bool {
 	rest, ok := strings.CutPrefix(r.Header.Get("Content-Type"), "application/grpc")
 	return ok && (rest == "" || rest[0] == '+')
 }
 
-// grpcCodes are the codes of gRPC for a status of HTTP, as in Envoy. All others are Unknown.
+// grpcCodes maps HTTP statuses to gRPC codes, as Envoy does. All other statuses map to Unknown.
 var grpcCodes = map[int]codes.Code{
 	http.StatusBadRequest:         codes.Internal,
 	http.StatusUnauthorized:       codes.Unauthenticated,
@@ -30,7 +31,7 @@ var grpcCodes = map[int]codes.Code{
 	http.StatusGatewayTimeout:     codes.Unavailable,
 }
 
-// setGRPCStatus sets the headers that stand for a status of HTTP.
+// setGRPCStatus sets the gRPC response headers that correspond to an HTTP status and body.
 func setGRPCStatus(h http.Header, status int, body string) {
 	code, ok := grpcCodes[status]
 	if !ok {

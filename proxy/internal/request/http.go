@@ -10,12 +10,12 @@ import (
 	"golang.org/x/net/http/httpguts"
 )
 
-// IsWebSocket reports whether the headers ask for a WebSocket, or accept one.
+// IsWebSocket reports whether the headers request or accept a WebSocket upgrade.
 func IsWebSocket(h http.Header) bool {
 	return httpguts.HeaderValuesContainsToken(h["Connection"], "Upgrade") && strings.EqualFold(h.Get("Upgrade"), "websocket")
 }
 
-// usesJSON reports whether a request has or accepts JSON.
+// usesJSON reports whether a request's Content-Type or Accept header names JSON.
 func usesJSON(r *http.Request) bool {
 	for _, name := range [...]string{"Content-Type", "Accept"} {
 		for _, value := range r.Header[name] {
@@ -28,7 +28,7 @@ func usesJSON(r *http.Request) bool {
 	return false
 }
 
-// RemoveHopByHop removes the headers that concern only one connection: RFC 9110, section 7.6.1.
+// RemoveHopByHop removes the headers that apply only to a single connection (RFC 9110, section 7.6.1).
 func RemoveHopByHop(h http.Header) {
 	for _, names := range h["Connection"] {
 		for name := range strings.SplitSeq(names, ",") {
@@ -44,8 +44,8 @@ func RemoveHopByHop(h http.Header) {
 	}
 }
 
-// PathOf returns the path of a request with the escapes of its client. URL.EscapedPath drops them all, also those of
-// slashes, if a single character lacks one.
+// PathOf returns the URL's path, preserving the client's percent-encoding. URL.EscapedPath would discard that encoding,
+// even for slashes, if the client left a single character unescaped that needs escaping.
 func PathOf(u *url.URL) string {
 	if u.RawPath != "" {
 		return escapePath(u.RawPath)
@@ -53,7 +53,7 @@ func PathOf(u *url.URL) string {
 	return u.EscapedPath()
 }
 
-// escapePath adds the escapes that a path lacks.
+// escapePath percent-encodes the characters that are not allowed in a path, and leaves existing escapes unchanged.
 func escapePath(path string) string {
 	var escaped []byte
 	done := 0

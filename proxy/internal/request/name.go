@@ -7,13 +7,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Entrance is the way by which a request has come to its routes.
+// Entrance identifies the listener and TLS server name through which a request arrived. Together they determine its
+// routes.
 type Entrance struct {
-	// Listener is the key in routing.Table.Listeners, and ServerName that of the TLS handshake.
+	// Listener is the key in routing.Table.Listeners, and ServerName is the server name (SNI) from the TLS handshake.
 	Listener, ServerName string
 }
 
-// NoteName gives an attempt the model of its request. It reads the body for that only while the servers differ in their names.
+// NoteName records the requested model name in the attempt. It reads the body for this purpose only while the backend's
+// servers differ in the names that they serve. Otherwise it uses the payload only if that has already been scanned.
 func (req *Request) NoteName(attempt *Attempt, r *http.Request) error {
 	if attempt.Cluster != nil && attempt.Cluster.Names() != nil {
 		err := req.ReadName(attempt, r)
@@ -26,7 +28,8 @@ func (req *Request) NoteName(attempt *Attempt, r *http.Request) error {
 	return nil
 }
 
-// ReadName is NoteName for a request that needs its name in any case. One whose body cannot be read goes to any server.
+// ReadName records the requested model name in the attempt. Unlike NoteName, it reads the body even if all servers
+// serve the same names. If the body cannot be parsed, the name stays empty and the request may go to any server.
 func (req *Request) ReadName(attempt *Attempt, r *http.Request) error {
 	if attempt.Name.Model != "" || attempt.GRPC {
 		return nil
@@ -42,7 +45,8 @@ func (req *Request) ReadName(attempt *Attempt, r *http.Request) error {
 	return err
 }
 
-// FollowAlias gives an attempt that has waited what its alias stands for now. The servers with the earlier name can be gone.
+// FollowAlias updates the attempt's model name to the current target of its alias. It is needed after a wait, because
+// the servers with the earlier name may be gone.
 func (req *Request) FollowAlias(attempt *Attempt, r *http.Request) {
 	if attempt.Name.Alias == "" {
 		return
@@ -63,7 +67,7 @@ func (req *Request) FollowAlias(attempt *Attempt, r *http.Request) {
 	}
 }
 
-// modelsUnder returns the models that the host of the request has in some configuration.
+// modelsUnder returns the models that the request's host offers in the configuration c.
 func (req *Request) modelsUnder(c *Config, r *http.Request) []*routing.Model {
 	listener := c.Table.Listeners[req.Entrance.Listener]
 	if listener == nil {
@@ -74,7 +78,7 @@ func (req *Request) modelsUnder(c *Config, r *http.Request) []*routing.Model {
 		return nil
 	}
 	asReceived := *r
-	asReceived.Host = req.Log.Host // The route can have rewritten it.
+	asReceived.Host = req.Log.Host // The route may have rewritten r.Host.
 	models, _ := chain.Routes.Models(&asReceived, req.Path())
 	return models
 }

@@ -7,30 +7,32 @@ import (
 	"strings"
 )
 
-// Trust says which proxies before this one are believed. The zero value believes none.
+// Trust specifies which proxies in front of this one are trusted to report the client's address. The zero value trusts
+// none.
 type Trust struct {
 	Hops   int
 	Ranges []netip.Prefix
 }
 
-// Allows reports whether an address is in the ranges, or there are none.
+// Allows reports whether an address is in one of the trusted ranges. It is true for every address if Ranges is empty.
 func (t Trust) Allows(a netip.Addr) bool {
 	return len(t.Ranges) == 0 || slices.ContainsFunc(t.Ranges, func(p netip.Prefix) bool { return p.Contains(a) })
 }
 
-// Origin is who sent a request, and to which URL.
+// Origin describes who sent a request, and to which scheme and host.
 type Origin struct {
 	// Address is the IP address of the client, and Scheme is http or https.
 	Address, Scheme string
-	// proxied says that the peer is a trusted proxy.
+	// proxied is true if the connection's peer is a trusted proxy.
 	proxied bool
-	// forwarded are the values of X-Forwarded-For, -Host and -Proto.
+	// forwarded holds the values to send as X-Forwarded-For, X-Forwarded-Host and X-Forwarded-Proto.
 	forwarded [3]string
 }
 
 var forwardedHeaders = [3]string{"X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto"}
 
-// Origin returns where a request on a connection with a peer comes from. peerText is the peer's address as a string.
+// Origin determines the origin of a request that arrived on a connection from peer. peerText is the peer's address as a
+// string.
 func (t Trust) Origin(r *http.Request, peer netip.Addr, peerText string) Origin {
 	o := Origin{Address: peerText, Scheme: "http", proxied: (t.Hops > 0 || len(t.Ranges) > 0) && t.Allows(peer)}
 	if r.TLS != nil {
@@ -55,7 +57,8 @@ func (t Trust) Origin(r *http.Request, peer netip.Addr, peerText string) Origin 
 	return o
 }
 
-// believed returns the addresses at the end of X-Forwarded-For that Trusted proxies have added. The first is the client.
+// trustedHops returns the addresses at the end of X-Forwarded-For that trusted proxies added. The first address is the
+// client's.
 func (t Trust) believed(header []string) (addresses []string) {
 	for _, hop := range slices.Backward(strings.Split(strings.Join(header, ","), ",")) {
 		a := parseHop(strings.TrimSpace(hop))
@@ -71,17 +74,18 @@ func (t Trust) believed(header []string) (addresses []string) {
 	return addresses
 }
 
-// parseHop returns an address, to which some load balancers add the port.
+// parseHop parses an address from X-Forwarded-For. It accepts a port, which some load balancers append.
 func parseHop(hop string) netip.Addr {
 	a, err := netip.ParseAddr(hop)
 	if err != nil {
-		withPort, _ := netip.ParseAddrPort(hop) // Then its address is not valid.
+		withPort, _ := netip.ParseAddrPort(hop) // On error, the address is invalid, which the caller checks.
 		a = withPort.Addr()
 	}
 	return a.Unmap().WithZone("")
 }
 
-// SetForwardedHeaders sets the headers that describe the client, and removes what it says about itself.
+// SetForwardedHeaders sets the X-Forwarded headers that describe the client, and removes the forwarding headers that
+// the client could have forged.
 func (o *Origin) SetForwardedHeaders(h http.Header) {
 	for name := range h {
 		if name == "Forwarded" || !o.proxied && (strings.HasPrefix(name, "X-Forwarded-") || name == "X-Real-Ip") {

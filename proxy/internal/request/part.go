@@ -2,16 +2,17 @@ package request
 
 import "github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 
-// partsSent is the result of Sent for an attempt that is sent in parts.
+// partsSent holds the values that Attempt.Sent returns for a list of prompts that was split into parts.
 type partsSent struct {
 	times  int
 	server string
 }
 
-// NewPart returns a Request for a part of what an attempt stands for. It passes the later links on a goroutine of its own, so it
-// shares nothing with req that they change. The caller takes from it what the earlier links must know, and calls its End.
+// NewPart returns a Request for one part of a split list of prompts. whole is the attempt for the entire list. The part
+// runs through the remaining middleware on its own goroutine, so it shares no state with req that this middleware
+// changes. The caller must copy back whatever the earlier middleware needs, and must call End on the part.
 //
-// admitted is called when the part has its slots. The part has no body yet, no timeout and no limits of tokens.
+// admitted is called when the queue has given the part its slots. The new part has no body, timeout or token limits.
 func (req *Request) NewPart(whole *Attempt, admitted func()) *Request {
 	part := &Request{
 		Context: req.Context, Listener: req.Listener, Entrance: req.Entrance, Config: req.Config, Client: req.Client,
@@ -23,21 +24,23 @@ func (req *Request) NewPart(whole *Attempt, admitted func()) *Request {
 
 		method: req.method, path: req.path, operation: req.operation, work: req.work, admitted: admitted,
 	}
-	part.Client.Inform = nil // The response to the whole can have begun.
+	part.Client.Inform = nil // The response for the whole list may already have begun.
 	part.first.beginLike(req, whole, whole.Destination)
 	part.first.UseLatestServers(req.Config)
 	part.Attempt = &part.first
 	return part
 }
 
-// NoteAdmitted says that the queue lets the request go on to its server.
+// NoteAdmitted signals that the queue has admitted the request to its server. It does nothing unless the request is a
+// part of a split list of prompts.
 func (req *Request) NoteAdmitted() {
 	if req.admitted != nil {
 		req.admitted()
 	}
 }
 
-// NoteParts adds to the times that the parts of an attempt were sent. server is the last that got one, or "".
+// NoteParts adds times to the number of times that parts of the attempt's list of prompts were sent. server is the last
+// server that received a part, or "".
 func (a *Attempt) NoteParts(times int, server string) {
 	if a.parts == nil {
 		a.parts = &partsSent{}

@@ -15,10 +15,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// IDHeader has the ID of a request.
+// IDHeader is the name of the header that carries the request ID.
 const IDHeader = "X-Request-Id"
 
-// Reply returns a response that does not come from a backend. Metrics and the access log have its status also for gRPC.
+// Reply returns a response that the proxy generates itself. Metrics and the access log record the given status even for
+// a gRPC client, which receives HTTP 200 and a gRPC status.
 func (req *Request) Reply(status int, h http.Header, text string) *http.Response {
 	req.Replied, req.Log.Status = true, status
 	req.AddID(h)
@@ -29,13 +30,14 @@ func (req *Request) Reply(status int, h http.Header, text string) *http.Response
 	return &http.Response{StatusCode: status, Header: h, ContentLength: int64(len(text)), Body: io.NopCloser(strings.NewReader(text))}
 }
 
-// ReplyJSON returns a successful response with a value that can be encoded.
+// ReplyJSON returns a 200 response whose body is value as JSON. value must be encodable.
 func (req *Request) ReplyJSON(value any) *http.Response {
 	text, _ := json.Marshal(value)
 	return req.Reply(http.StatusOK, http.Header{"Content-Type": {"application/json"}}, string(text)+"\n")
 }
 
-// Fail records an error and returns its response, or nil if nobody waits for one.
+// Fail records err as the request's failure, and returns the error response. It returns nil if the client is no longer
+// waiting for a response.
 func (req *Request) Fail(err error) *http.Response {
 	req.Err = req.Cause(err)
 	e := forClient(req.Err)
@@ -45,17 +47,19 @@ func (req *Request) Fail(err error) *http.Response {
 	return req.ReplyError(e)
 }
 
-// FailStream is Fail for a stream that has begun. It returns what its error event says.
+// FailStream records err as the failure of a stream that has already begun, and returns the content of the error event
+// for the client.
 func (req *Request) FailStream(err error) *inference.Failure {
 	req.Err = req.Cause(err)
 	e := forClient(req.Err)
 	return &inference.Failure{Status: e.Status, Code: e.Code, Message: e.Message}
 }
 
-// ReplyError returns an Error in the form that the client understands.
+// ReplyError returns the response for e, in the error format that the client understands.
 func (req *Request) ReplyError(e *Error) *http.Response {
 	if e == ErrNoRoute {
-		// The host is added only now, because every request to a host with many models lacks a route until its body is read.
+		// Add the host to the message only here, because every request to a multi-model host lacks a route until its
+		// body has been read.
 		e = &Error{Status: e.Status, Code: e.Code, Message: fmt.Sprintf("%s for the host %.256q", e.Message, req.Log.Host)}
 	}
 	h := http.Header{}
@@ -73,7 +77,8 @@ func (req *Request) ReplyError(e *Error) *http.Response {
 	return req.Reply(e.Status, h, e.Message+"\n")
 }
 
-// ExpectsAPIErrors reports whether the client is one of a model, and so reads errors as its API defines them.
+// ExpectsAPIErrors reports whether the client is calling a model, and therefore expects errors in the inference API's
+// JSON format.
 func (req *Request) ExpectsAPIErrors() bool {
 	if req.Model.SelectsRoute {
 		return true
@@ -83,7 +88,8 @@ func (req *Request) ExpectsAPIErrors() bool {
 	return req.Client.JSON && (req.Attempt.ToModel() || missesItsModel || asksForClosedPath)
 }
 
-// dialect returns the API of the client. On paths that the APIs share, such as /v1/models, only a header shows it.
+// dialect returns the API that the client uses. On paths that the APIs share, such as /v1/models, only the
+// Anthropic-Version header reveals it.
 func (req *Request) dialect() inference.Dialect {
 	operation := req.Operation()
 	if req.Client.Anthropic && !operation.Known() {
@@ -92,18 +98,19 @@ func (req *Request) dialect() inference.Dialect {
 	return operation.Dialect
 }
 
-// AddID gives a response the ID of its request, unless its server has set one.
+// AddID adds the request ID to the response headers h, unless the server has already set one.
 func (req *Request) AddID(h http.Header) {
 	if h[IDHeader] == nil {
 		h[IDHeader] = []string{req.Log.RequestID}
 	}
-	// Anthropic's clients look here.
+	// Anthropic's clients read the ID from this header.
 	if req.Client.Anthropic && h["Request-Id"] == nil {
 		h["Request-Id"] = []string{req.Log.RequestID}
 	}
 }
 
-// ResponseHeaders returns headers that replace those of the response, wherever it comes from.
+// ResponseHeaders returns a header map that middleware can add to. These headers override the response's own, whether
+// the response comes from a backend or from the proxy.
 func (req *Request) ResponseHeaders() http.Header {
 	if req.responseHeaders == nil {
 		req.responseHeaders = http.Header{}
@@ -111,20 +118,21 @@ func (req *Request) ResponseHeaders() http.Header {
 	return req.responseHeaders
 }
 
-// Respond records the response that the client gets, and adds the ResponseHeaders to it.
+// Respond records the status of the client's response in the access log, and adds the ResponseHeaders to that response.
 func (req *Request) Respond(r *http.Response) {
 	req.Log.Status = cmp.Or(req.Log.Status, r.StatusCode)
 	maps.Copy(r.Header, req.responseHeaders)
 	if req.Log.RespondingModel != "" {
 		r.Header[modelrouting.RespondingModelHeader] = []string{req.Log.RespondingModel}
 	}
-	req.responseHeaders = nil // A stream would keep them for long.
+	req.responseHeaders = nil // Free the map, which a long stream would otherwise keep in memory.
 }
 
-// ErrorIncomplete is the ErrorType of a response that has begun well and was cut.
+// ErrorIncomplete is the ErrorType of a response that began successfully but was cut off.
 const ErrorIncomplete = "incomplete"
 
-// CountedStatus returns the status for metrics and traces, in which an error event or an abort is no success.
+// CountedStatus returns the status to report in metrics and traces. If the response contained an error event or was
+// aborted, that failure's status replaces the status that was sent.
 func (req *Request) CountedStatus() int {
 	if status := req.Attempt.Call.FailureStatus(); status != 0 && !req.Replied {
 		return status
@@ -132,7 +140,7 @@ func (req *Request) CountedStatus() int {
 	return req.Log.Status
 }
 
-// ErrorType says how a request has failed, for metrics and traces. It is empty for a success.
+// ErrorType classifies the request's failure for metrics and traces. It returns "" for a successful request.
 func (req *Request) ErrorType() string {
 	switch status := req.CountedStatus(); {
 	case status >= http.StatusBadRequest:

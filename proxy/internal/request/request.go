@@ -1,9 +1,12 @@
-// Package request has what the links of the data plane know of a request, and all that they share.
+// Package request defines the state of a request that the proxy's middleware shares, and the helpers that operate on
+// it.
 //
-// A Request has the facts that hold wherever it is sent: its client, route, operation and body. An Attempt has what holds for
-// one backend, so a fallback makes a new Attempt and has nothing to undo. A link that refuses a request returns an Error.
+// A Request holds the facts that do not depend on the backend: the client, route, operation and body. An Attempt holds
+// the state for one backend, so a fallback creates a new Attempt and has nothing to undo. Middleware that rejects a
+// request returns an Error.
 //
-// These values belong to the goroutine that serves the request. Each part of a list of prompts has its own.
+// These values belong to the goroutine that serves the request. When a list of prompts is split into parts, each part
+// has its own values.
 package request
 
 import (
@@ -24,85 +27,90 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Request is one request of a client, from its arrival to the end of its response.
+// Request is the state of one client request, from its arrival until the end of its response.
 type Request struct {
-	// Context ends when the client leaves, the listener has drained, a pool evicts the request, or the timeout of the route expires.
+	// Context is canceled when the client disconnects, the listener has drained, a resource pool evicts the request, or
+	// the route's timeout expires.
 	Context  context.Context
 	Listener Listener
 	Entrance Entrance
-	// Config was in force when the request arrived.
+	// Config is the configuration that was current when the request arrived.
 	Config *Config
 	Client Client
-	// Route is nil if none matches. Model is set if the model of the request has to select the route.
+	// Route is nil if no route matches. Model is set if the route must be selected by the model that the request names.
 	Route *routing.Route
 	Model Model
 	Body  Body
-	// Unassigned is set if the headers did not show for whom the request counts in the pools.
+	// Unassigned is set if the headers did not reveal which owner the request's pooled resources count against.
+	// Middleware assigns the owner later.
 	Unassigned PooledResources
-	// Attempt is the one whose result the client gets.
+	// Attempt is the attempt whose result is returned to the client.
 	Attempt *Attempt
-	// Usage is nil unless the tokens of the request are counted.
+	// Usage is nil unless the request's tokens are metered.
 	Usage *Usage
-	// EarlyHeader is nil unless a keep-alive can send the headers before there is a response. A link that knows a header of the
-	// response by then adds it here too.
+	// EarlyHeader is nil unless a keep-alive may send the response headers before the backend has responded. Middleware
+	// that knows a response header by then must also add it here.
 	EarlyHeader *keepalive.EarlyHeader
-	// Timeout is the timer for the timeout of the route, or nil. It expires at the Deadline.
+	// Timeout is the timer that enforces the route's timeout, or nil. It fires at Deadline.
 	Timeout  *time.Timer
 	Deadline time.Time
 
-	// Log becomes the line in the access log. Span is nil while tracing is off.
+	// Log becomes the request's line in the access log. Span is nil while tracing is off.
 	Log  accesslog.Record
 	Span *spans.Request
-	// Audit is nil unless the audit log may record the request. The parts of a list share it.
+	// Audit is nil unless the audit log may record the request. The parts of a split list of prompts share it.
 	Audit *Audit
-	// Replied says that the data plane has made the response itself.
+	// Replied is true if the proxy generated the response itself, instead of forwarding a backend's response.
 	Replied bool
-	// HasFallback says that an AIService or another model gets the request if its backend refuses it.
+	// HasFallback is true if the request goes to an AIService or another model when its backend rejects it.
 	HasFallback bool
-	// HasAlternativeBackend says that another backend can take the request if its own is down: a fallback, another model of its alias, or
-	// the model from which it has come.
+	// HasAlternativeBackend is true if another backend can take the request when its own backend is down. That can be a
+	// fallback, another model behind the same alias, or the model from which the request was rerouted.
 	HasAlternativeBackend bool
-	// MissedFallback is set on a part of a list if the list can no longer move to another backend because the response has begun.
+	// MissedFallback is set on a part of a split list of prompts if the list can no longer move to another backend,
+	// because its response has begun.
 	MissedFallback bool
-	// IsProbe says that the request goes to a backend that is down, to see whether the backend works again.
+	// IsProbe is true if the request is sent to a backend that is down, to test whether the backend has recovered.
 	IsProbe bool
-	// Err says why the response is incomplete, or not that of a server.
+	// Err explains why the response is incomplete, or why it did not come from a server.
 	Err error
 
 	method, path string
 	operation    lookup
 	responseID   *responseid.ID
-	// first is the memory of the first attempt, which for most requests is the only one. The others are in later.
+	// first stores the first attempt inline, because most requests have only one. Any further attempts are in later.
 	first Attempt
 	later []*Attempt
-	// earlier is empty unless the request was rerouted.
+	// earlier lists the routes that the request has left. It is empty unless the request was rerouted.
 	earlier   []earlierRoute
 	atReroute []func()
 
 	responseHeaders http.Header
 	cleanups        []func()
-	// work is nil unless a link waits for its end. admitted is nil unless the request is a part of another.
+	// work is nil unless middleware has registered a callback with AfterWork. admitted is nil unless the request is a
+	// part of a split list of prompts.
 	work     *work
 	admitted func()
 }
 
-// Listener is where a request has arrived. Work that outlives the request belongs to it.
+// Listener is the listener on which a request arrived. It owns any background work that outlives the request.
 type Listener interface {
-	// Context ends when the listener was removed and its drain timeout has expired.
+	// Context is canceled once the listener has been removed and its drain timeout has expired.
 	Context() context.Context
-	// Go runs f in a goroutine that the drain waits for.
+	// Go runs f in a goroutine, which the listener waits for when it drains.
 	Go(f func())
 }
 
-// PooledResources is what a request has of the pools of the data plane.
+// PooledResources are the resources that a request holds in the proxy Pod's fair-share pools.
 type PooledResources interface {
-	// Assign makes them count for an owner. It returns an Error if a pool is full and that owner holds the most.
+	// Assign charges the resources to an owner. It returns an Error if a pool is full and that owner is its largest
+	// user.
 	Assign(fairshare.Owner) error
 }
 
-// Connection leads to the client.
+// Connection is the connection to the client.
 type Connection interface {
-	// KeepAlive starts the keep-alives of the request, which last until the end of its response. Only the first call counts.
+	// KeepAlive starts sending keep-alives for the request, until its response ends. Only the first call has an effect.
 	KeepAlive(keepalive.Plan)
 }
 
@@ -110,23 +118,25 @@ type Connection interface {
 type Client struct {
 	Origin
 	Connection Connection
-	// KeepAlives is nil unless the client may get any.
+	// KeepAlives is nil unless the client may be sent keep-alives.
 	KeepAlives *keepalive.Gate
 	Accounts   account.Accounts
-	// UserHeaders name users under the policies that the request has passed. Plugins and consistent hashing can read these headers,
-	// but no backend gets them.
+	// UserHeaders are the names of the headers that identify the end user under the policies that the request has
+	// passed. Plugins and consistent hashing can read these headers, but they are not forwarded to backends.
 	UserHeaders []string
-	// GRPC, JSON and Anthropic say which errors it understands.
+	// GRPC, JSON and Anthropic tell which error formats the client understands.
 	GRPC, JSON, Anthropic bool
-	// MayUpgrade says that its listener allows WebSockets.
+	// MayUpgrade is true if the client's listener allows WebSockets.
 	MayUpgrade bool
-	// Inform sends it a response with a status of 1xx. It is nil for a client that must get none.
+	// Inform sends an informational (1xx) response to the client. It is nil if the client must not receive such
+	// responses.
 	Inform func(status int, h http.Header)
 
 	credentials account.Credentials
 }
 
-// AccountsUnder returns the accounts that the client would have under the policies of a route. account.Find explains the errors.
+// AccountsUnder returns the accounts that the client would have under a route's policies. See account.Find for the
+// possible errors.
 func (req *Request) AccountsUnder(policies []*account.Policy, r *http.Request) (account.Accounts, error) {
 	if len(policies) == 0 {
 		return nil, nil
@@ -135,15 +145,16 @@ func (req *Request) AccountsUnder(policies []*account.Policy, r *http.Request) (
 	return account.Find(req.Context, policies, &req.Client.credentials)
 }
 
-// ReadCredentials notes the keys and tokens that the client has sent. Only the first call counts.
+// ReadCredentials records the API keys and tokens in the request's headers. Only the first call has an effect.
 func (c *Client) ReadCredentials(r *http.Request) { c.credentials.Read(r.Header) }
 
-// IsVerifiedToken reports whether a credential is the token by which a policy has found the client.
+// IsVerifiedToken reports whether credential is the token with which a policy authenticated the client.
 func (c *Client) IsVerifiedToken(credential string) bool {
 	return c.credentials.IsVerifiedToken(credential)
 }
 
-// Name tells the client from others: by what a policy has verified, or else by its address.
+// Name returns a string that distinguishes the client from others: the identity that a policy has verified, or else the
+// client's IP address.
 func (c *Client) Name() string {
 	if a := c.Accounts.Verified(); a.Client != "" {
 		return a.FoundBy + ":" + a.Client
@@ -151,28 +162,34 @@ func (c *Client) Name() string {
 	return c.Address
 }
 
-// Model says how a request has found its route on a host with many models.
+// Model describes how a request's route was selected on a host that serves several models.
 type Model struct {
-	// SelectsRoute is false on other hosts, where the other fields are empty.
+	// SelectsRoute is true if the host routes requests by model name, or if AsksForUsage is set. If it is false, the
+	// other fields are empty.
 	SelectsRoute bool
-	// AsksForUsage says that the client wants its own usage. Then Offered also has the models without a name, on any host.
+	// AsksForUsage is true if the client is requesting its own usage data, which is possible on any host. Offered then
+	// also includes the models whose routes match no name.
 	AsksForUsage bool
-	// IsFallback says that the request has gone to a gatewayRef.fallback, and has got that name.
+	// IsFallback is true if the request was rerouted to a gatewayRef.fallback, and renamed to that model.
 	IsFallback bool
-	// ActivatingBackend is the backend that the request has woken, and has left for a stand-in after holdSeconds.
+	// ActivatingBackend is the backend whose cold start the request triggered, before the request moved to a fallback
+	// model after holdSeconds.
 	ActivatingBackend string
-	// ScaledToZeroPeers are the backends of the other models of the alias that sleep. It is set only if the chosen model sleeps too.
+	// ScaledToZeroPeers are the backends of the alias's other models that are scaled to zero. It is set only if the
+	// chosen model is scaled to zero too.
 	ScaledToZeroPeers []string
-	// HasPeer says that another model of the alias serves, sleeps or has a fallback.
+	// HasPeer is true if another model behind the same alias is serving, is scaled to zero, or has a fallback.
 	HasPeer bool
-	// Name is the model that the client has asked for, and Offered are the models of the host.
+	// Name is the model that the client requested, and Offered lists the host's models.
 	Name    string
 	Offered []*routing.Model
-	// BackendToActivate is the cluster of the model to which the request was due by the weights, if another answers because it sleeps.
+	// BackendToActivate is the backend cluster of the model that the traffic weights chose, if that model is scaled to
+	// zero and another model serves the request instead.
 	BackendToActivate string
 }
 
-// NameOfRoute returns the name that the route of a request matches, or "" if it takes several or any.
+// NameOfRoute returns the model name that the request's route matches, or "" if the route matches several names or any
+// name.
 func (req *Request) NameOfRoute() string {
 	for _, m := range req.Model.Offered {
 		if m.Route == req.Route {
@@ -182,7 +199,7 @@ func (req *Request) NameOfRoute() string {
 	return ""
 }
 
-// Begin reads what the headers of a request say about it and its client.
+// Begin initializes the request's context, client properties and access log record from r.
 func (req *Request) Begin(r *http.Request) {
 	req.Context = r.Context()
 	req.method = r.Method
@@ -221,7 +238,7 @@ func (req *Request) SetRoute(route *routing.Route, r *http.Request) {
 	}
 }
 
-// BackendPath returns the escaped path that a backend gets.
+// BackendPath returns the escaped path that the backend receives, after the route's rewrite.
 func (req *Request) BackendPath() string {
 	if req.first.Destination == nil {
 		return req.path
@@ -229,15 +246,15 @@ func (req *Request) BackendPath() string {
 	return escapePath(req.Route.Forward.Path.Apply(req.path))
 }
 
-// lookup is the operation for a method and a backend's path.
+// lookup caches the inference operation for an HTTP method and a backend path.
 type lookup struct {
 	inference.Operation
 	method, path string
 	isCurrent    bool
 }
 
-// Operation returns what the request asks of its backend. It is looked up once, and again only if a route or a link has
-// changed the method or the path since. The caller must not change it.
+// Operation returns the inference operation that the request asks its backend to perform. The result is cached until a
+// route or middleware changes the method or path. The caller must not modify it.
 func (req *Request) Operation() *inference.Operation {
 	found := &req.operation
 	if !found.isCurrent {
@@ -249,7 +266,8 @@ func (req *Request) Operation() *inference.Operation {
 	return &found.Operation
 }
 
-// DecryptResponseID returns the content of a sealed id. It decrypts once, and again only if a plugin has changed the id since.
+// DecryptResponseID decrypts the sealed ID of a stored response. The result is cached, and is recomputed only if a
+// plugin has changed the ID.
 func (req *Request) DecryptResponseID(sealed string) *responseid.ID {
 	if req.responseID == nil || req.responseID.Sealed != sealed {
 		req.responseID = req.Config.ResponseKey.Decrypt(sealed)
@@ -257,13 +275,13 @@ func (req *Request) DecryptResponseID(sealed string) *responseid.ID {
 	return req.responseID
 }
 
-// ModelName returns the model that the client has asked for, or "" if no link has looked for it.
+// ModelName returns the model that the client requested, or "" if no middleware has read the name.
 func (req *Request) ModelName() string { return cmp.Or(req.Model.Name, req.Body.model) }
 
-// AtEnd calls f after the response.
+// AtEnd registers f to be called when the response has ended.
 func (req *Request) AtEnd(f func()) { req.cleanups = append(req.cleanups, f) }
 
-// End calls the functions of AtEnd, and completes the Log.
+// End calls the functions that were registered with AtEnd, and completes the access log record.
 func (req *Request) End() {
 	for _, f := range req.cleanups {
 		f()
@@ -271,7 +289,7 @@ func (req *Request) End() {
 	req.CompleteLog()
 }
 
-// CompleteLog adds the client and the attempts to the Log.
+// CompleteLog fills in the client, model and attempt fields of the access log record.
 func (req *Request) CompleteLog() {
 	log := &req.Log
 	who := req.Client.Accounts.Verified()

@@ -15,16 +15,18 @@ import (
 // earlierRoute is a route that a request has left for the route of another model.
 type earlierRoute struct {
 	*routing.Route
-	// accounts say who the client was under the policies of the route.
+	// accounts are the client's accounts under this route's policies.
 	accounts account.Accounts
-	// counted are the accounts whose limits and budgets have seen the request there.
+	// counted are the accounts whose limits and budgets were applied to the request on this route.
 	counted account.Accounts
-	// wasTakenBack says that the request has returned from the route, and has lost what its plugins have done.
+	// wasTakenBack is true if the request has returned from this route to an earlier one, which discards the changes
+	// that this route's plugins made.
 	wasTakenBack bool
 }
 
-// Reroute gives the request the route of another model, whose links it is to pass from the first. The caller has closed its
-// Usage. takeBack returns the request to the earlier route, if the other model has not answered either.
+// Reroute moves the request to another model's route, whose middleware the request must then pass from the beginning.
+// The caller must already have closed req.Usage. The returned takeBack function restores the earlier route, for use
+// when the other model fails too.
 func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()) {
 	route, attempt, usage, accounts := req.Route, req.Attempt, req.Usage, req.Client.Accounts
 	log, headers := req.Log, maps.Clone(req.responseHeaders)
@@ -65,10 +67,11 @@ func (req *Request) leaveRoute() {
 	req.earlier = append(req.earlier, earlier)
 }
 
-// WasRerouted reports whether the request has had another route.
+// WasRerouted reports whether the request has ever been moved to another model's route.
 func (req *Request) WasRerouted() bool { return len(req.earlier) > 0 }
 
-// EarlierRoutes yields the routes that have led the request to its present route, with the accounts that it had there.
+// EarlierRoutes yields the routes that the request passed through to reach its current route, each with the client's
+// accounts on that route.
 func (req *Request) EarlierRoutes(yield func(*routing.Route, account.Accounts) bool) {
 	for _, e := range req.earlier {
 		if !e.wasTakenBack && !yield(e.Route, e.accounts) {
@@ -77,34 +80,37 @@ func (req *Request) EarlierRoutes(yield func(*routing.Route, account.Accounts) b
 	}
 }
 
-// IsBack reports whether the request has been rerouted to the route on which it began.
+// IsBack reports whether the request was rerouted and is now on its original route again.
 func (req *Request) IsBack() bool { return req.WasRerouted() && req.earlier[0].Route == req.Route }
 
-// AtReroute calls f if the request leaves its model for another.
+// AtReroute registers f to be called if the request is rerouted to another model.
 func (req *Request) AtReroute(f func()) { req.atReroute = append(req.atReroute, f) }
 
-// HasTried reports whether the request has, or has had, a rule of the same HTTPRoute.
+// HasTried reports whether the request's current route or one of its earlier routes belongs to the same HTTPRoute as
+// route.
 func (req *Request) HasTried(route *routing.Route) bool {
 	object := xdsname.Route(route.Name)
 	return xdsname.Route(req.Route.Name) == object ||
 		slices.ContainsFunc(req.earlier, func(e earlierRoute) bool { return xdsname.Route(e.Name) == object })
 }
 
-// HasPassed reports whether a route that has led the request here has a filter too, as all routes have those of their Gateway.
+// HasPassed reports whether the request has already passed the filter f on a route that led to its current route. That
+// is common, because all routes share their Gateway's filters.
 func (req *Request) HasPassed(f *routing.Filter) bool {
 	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool {
 		return !e.wasTakenBack && slices.Contains(req.Config.Filters(e.Route, f.Name), f)
 	})
 }
 
-// WasCheckedBy reports whether the limits and the budget of an account have admitted the request before it was rerouted.
+// WasCheckedBy reports whether the account's limits and budget already admitted the request before it was rerouted.
 func (req *Request) WasCheckedBy(a account.Account) bool {
 	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool {
 		return slices.ContainsFunc(e.counted, func(b account.Account) bool { return a.Name == b.Name && a.Identity == b.Identity })
 	})
 }
 
-// WasCountedBy reports whether the request is in the counter of an account already. With the scope Model, each model has its own.
+// WasCountedBy reports whether the account's counter already includes the request from before it was rerouted. It is
+// false for the scope Model, where each model has its own counter.
 func (req *Request) WasCountedBy(a account.Account) bool {
 	return req.WasCheckedBy(a) && a.Scope != tokenpolicy.ScopeModel
 }

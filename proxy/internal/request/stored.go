@@ -15,7 +15,8 @@ func ConcernsStoredResponse(method string, o *inference.Operation) bool {
 	return creates || responseid.IsSealed(o.ResponseID) && method != http.MethodOptions
 }
 
-// StoredResponseID returns the sealed ID by which a request names a stored response, or nil.
+// StoredResponseID returns the decrypted ID of the stored response that the request refers to, in its path or in
+// previous_response_id. It returns nil if the request has no sealed ID.
 func (req *Request) StoredResponseID(r *http.Request) *responseid.ID {
 	o := req.Operation()
 	sealed := o.ResponseID
@@ -28,7 +29,7 @@ func (req *Request) StoredResponseID(r *http.Request) *responseid.ID {
 	return req.DecryptResponseID(sealed)
 }
 
-// PreviousResponseID returns the previous_response_id of a body, which can be nil.
+// PreviousResponseID returns the previous_response_id field of a JSON body, or "". p can be nil.
 func PreviousResponseID(p *payload.Request) string {
 	if p == nil || p.Form {
 		return ""

@@ -8,27 +8,28 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/modelmetrics"
 )
 
-// Usage is what is known of the tokens of a request.
+// Usage holds the state for metering a request's tokens.
 type Usage struct {
-	// Series are the metrics of its model.
+	// Series holds the metrics of the request's model.
 	Series *modelmetrics.Series
-	// Estimate stands in for what the server does not report.
+	// Estimate supplies the token counts that the server does not report.
 	Estimate usage.Estimate
-	// Exact says that the body is understood, and may be changed so that the server reports its tokens. Enforced says that a
-	// limit depends on that, so the request must fail if it cannot be done.
+	// Exact is true if the proxy understands the body and may edit it to make the server report token usage. Enforced
+	// is true if a limit depends on that report, so the request must fail if the edit is impossible.
 	Exact, Enforced bool
-	// Limits is nil if no policy limits the request.
+	// Limits is nil if no policy limits the request's tokens.
 	Limits TokenLimits
 
-	// Sent is when the request went on to its backend, and FirstToken when its stream had the first output.
+	// Sent is when the request was passed on to its backend, and FirstToken is when its stream produced the first
+	// output.
 	Sent, FirstToken time.Time
-	// Abandoned says that the request has ended while it waited, so no server has worked on it.
+	// Abandoned is true if the request ended while it was waiting, so no server worked on it.
 	Abandoned bool
 
 	closed bool
 }
 
-// Close ends the request in the metrics of its model. Only the first call counts, and the Usage can be nil.
+// Close records the end of the request in its model's metrics. Only the first call has an effect, and u can be nil.
 func (u *Usage) Close(errorType string, seconds float64) {
 	if u == nil || u.closed {
 		return
@@ -38,20 +39,23 @@ func (u *Usage) Close(errorType string, seconds float64) {
 	u.Series.Close()
 }
 
-// TokenLimits is the room of a request under the token limits of its client. A request that can have to wait for its backend
-// comes with no tokens reserved. The link that lets it go on to a server must reserve them.
+// TokenLimits is a request's reservation under its client's token limits. A request that may have to wait for its
+// backend starts with no tokens reserved. The middleware that lets it proceed to a server must reserve them.
 type TokenLimits interface {
-	// Reserve reports whether the request has its tokens now. It does not wait, and it reserves only once.
+	// Reserve tries to reserve the request's tokens, and reports whether they are reserved. It does not block, and
+	// repeated calls reserve only once.
 	Reserve() bool
-	// Await returns nil when Reserve is worth another try, or else the refusal. The caller must hold no slot meanwhile.
+	// Await blocks until Reserve is worth calling again and then returns nil, or else returns the error that rejects
+	// the request. The caller must not hold a queue slot while it waits.
 	Await(r *http.Request) error
-	// Cover makes the room large enough for what a stream has used so far.
+	// Cover grows the reservation to cover the tokens that a stream has used so far.
 	Cover(prompt, output int64)
-	// Settle replaces the room by the tokens that were used.
+	// Settle replaces the reservation with the number of tokens that were actually used.
 	Settle(tokens int64)
 }
 
-// ReserveTokens is TokenLimits.Reserve. It is true for a request without limits.
+// ReserveTokens tries to reserve the request's tokens without blocking, and reports whether they are reserved. It
+// returns true for a request without token limits.
 func (req *Request) ReserveTokens() bool {
 	return req.Usage == nil || req.Usage.Limits == nil || req.Usage.Limits.Reserve()
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// Waiting shows in metrics and traces that the data plane holds the request back, until done is called.
+// Waiting marks the request as waiting inside the proxy, in metrics and traces, until done is called.
 func (req *Request) Waiting(reason string) (done func()) {
 	endSpan := req.Span.Wait(reason)
 	u := req.Usage
@@ -25,7 +25,7 @@ func (req *Request) Waiting(reason string) (done func()) {
 	}
 }
 
-// Await returns when a ticket is admitted or refused.
+// Await loads the request body, and then blocks until the queue admits or rejects the ticket.
 func (req *Request) Await(ticket *queue.Ticket, attempt *Attempt, r *http.Request) error {
 	if err := LoadBeforeWait(attempt, r); err != nil {
 		return err
@@ -33,8 +33,8 @@ func (req *Request) Await(ticket *queue.Ticket, attempt *Attempt, r *http.Reques
 	return ticket.Wait(r.Context(), req.Body.Memory())
 }
 
-// LoadBeforeWait loads the body, because only after the body does net/http notice that a client has left. A body that is too
-// large for that waits in its connection.
+// LoadBeforeWait loads the request body into memory before a wait, because net/http notices a client disconnect only
+// after the body has been read. A body of known length that is too large to load stays unread in its connection.
 func LoadBeforeWait(attempt *Attempt, r *http.Request) error {
 	content := body.Of(r)
 	if content == nil || attempt.GRPC {
@@ -47,8 +47,8 @@ func LoadBeforeWait(attempt *Attempt, r *http.Request) error {
 	return err
 }
 
-// PauseTimeout stops the timeout of the route, because a wait has a limit of its own. At resume, the timeout goes on with the time
-// that was left: a list of prompts can wait before each of its parts.
+// PauseTimeout pauses the route's timeout during a wait, which has its own time limit. resume restarts the timer with
+// the remaining time rather than the full timeout, because a list of prompts can wait before each of its parts.
 func (req *Request) PauseTimeout() (resume func()) {
 	wasRunning := req.Timeout != nil && req.Timeout.Stop()
 	if !wasRunning {
@@ -61,10 +61,12 @@ func (req *Request) PauseTimeout() (resume func()) {
 	}
 }
 
-// RetryAfter returns the seconds in which each slot of a queue gets a new request. OpenAI's clients ignore more than a minute.
+// RetryAfter returns the Retry-After header value, in seconds, for a request that a queue rejected. Unless the model is
+// scaled to zero, this is the time that requests typically occupy a slot, capped at 60 because OpenAI's clients ignore
+// longer delays.
 func RetryAfter(refusal *queue.Refusal) string {
 	if refusal.ScaledToZero {
-		// A model waits for GPUs only while it has requests, so clients should normally retry at once.
+		// A model waits for GPUs only while it has pending requests, so clients should normally retry at once.
 		return strconv.Itoa(max(1, int(refusal.RetryAfter/time.Second)))
 	}
 	return strconv.Itoa(min(int(refusal.SlotTime/time.Second)+1, 60))

@@ -2,10 +2,11 @@ package request
 
 import "sync/atomic"
 
-// work counts a request and its goroutines, which can outlive it.
+// work counts a request and its background goroutines, which can outlive it, in order to run callbacks when all of them
+// have ended.
 type work struct {
 	running atomic.Int32
-	// after is called by the last one that ends.
+	// after holds the callbacks, which run when running drops to zero.
 	after []func()
 }
 
@@ -18,7 +19,8 @@ func (w *work) end() {
 	}
 }
 
-// Go runs work for the client that can outlive the request, such as a call to prefill. The drain of the listener waits for it.
+// Go runs f in a goroutine that can outlive the request, such as a call to a prefill server. The listener waits for the
+// goroutine when it drains.
 func (req *Request) Go(f func()) {
 	w := req.work
 	if w == nil {
@@ -32,7 +34,8 @@ func (req *Request) Go(f func()) {
 	})
 }
 
-// AfterWork calls f, on any goroutine, when the request and all work of Go have ended. It must precede all calls of Go.
+// AfterWork registers f to be called, on any goroutine, once the request and all goroutines started with Go have ended.
+// It must be called before any call to Go.
 func (req *Request) AfterWork(f func()) {
 	if req.work == nil {
 		req.work = &work{}

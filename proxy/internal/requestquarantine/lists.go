@@ -8,53 +8,62 @@ import (
 	"time"
 )
 
-// With a queue, the parts of a long list of prompts run on all servers at once, and each part has the parameters of the list. So
-// a list begins with a trial, in which its parts reach only two servers. The parts that have slots on other servers wait.
+// When a backend has a queue, a long list of prompts is split into parts that run on all servers at once. Every part
+// carries the list's parameters, so one harmful parameter could crash all servers. A list therefore begins in
+// isolation, during which its parts reach only two servers. Parts that have slots on other servers wait.
 //
-//   - The trial ends when a part is answered, or after IsolationTime in which nothing has waited in their engines. So the two servers
-//     keep a lead, and if they die later, the list fails before its parts have got as far on the other servers.
-//   - A list needs no trial if its client has lately had an answer with the same parameters. So a job pays for one trial only.
-//   - When a part fails, a new trial begins with only one server. So does the retry of a list that has failed.
-//   - A list fails at its second strike, as a single request does, and that ends its open parts.
+//   - Isolation ends when a part gets a response, or once IsolationTime has passed with nothing waiting in the two
+//     servers' engines. This gives the two servers a head start: if they crash later, the list fails before its parts
+//     reach the same point on the other servers.
+//   - A list skips isolation if its client recently got a response with the same parameters, so a batch job is isolated
+//     only once.
+//   - When a part fails, isolation starts again with only one server. The retry of a failed list also starts with one
+//     server.
+//   - Like a single request, a list fails when its crash count reaches two. That cancels its in-flight parts.
 //
-// No trial finds several harmful prompts that begin at the same time on different servers, after the start of their list.
+// Isolation cannot catch several harmful prompts that begin at the same time on different servers, later in their list.
 
-// errListFailed ends a list that has become a suspect. Its client may send the list again.
+// errListFailed ends a list of prompts that has become a suspect (a request that may have crashed servers). The client
+// may send the list again.
 var errListFailed = errors.New("two servers crashed while processing parts of this list of prompts")
 
-// list is what the parts of a list of prompts share.
+// list is the quarantine state that the parts of a split list of prompts share.
 type list struct {
-	// parameters is the hash of the client and of all in the body but the prompts.
+	// parameters is a hash of the request's identity and of everything in the body except the prompts.
 	parameters uint64
-	// strikesBefore is the number of strikes with which the list has arrived.
+	// initialCrashCount is the crash count that the list already had when it arrived.
 	strikesBefore int
-	// answered is closed when a part has been answered before any failure.
+	// responded is closed when a part gets a response before any part has failed.
 	answered chan struct{}
 
 	mu sync.Mutex
-	// failures counts the failures of parts, and is 1 from the start if the list has failed before.
+	// failures counts the failures of the list's parts. It starts at 1 if the list is the retry of a list that has
+	// failed.
 	failures  uint32
 	hasPassed bool
-	// places are the servers of the latest trial, and ends is when that trial is over.
+	// servers are the servers to which the latest isolation confines the list, and isolationEnd is when that isolation
+	// expires.
 	places []isolationServer
 	ends   time.Time
 }
 
-// isolationServer is a server in the trial of a list.
+// isolationServer is one of the few servers that may run a list's parts while the list is isolated.
 type isolationServer struct {
 	server *Server
-	// Prefill servers count apart, since a part needs a server of each role.
+	// isPrefill is true for a prefill server. Prefill servers are counted separately, because a part needs one server
+	// of each role.
 	isPrefill bool
-	// parts is the number of parts that the server has taken.
+	// parts is the number of the list's parts that were sent to the server.
 	parts int
 }
 
-// Split returns the Request that each part of a list begins with, or ErrRefused. parameters is the body without the prompts.
+// Split prepares a list of prompts for being sent in parts. It returns the initial Request for each part, or ErrRefused
+// if the list is quarantined. parameters is the body without the prompts.
 func (r *Request) Split(ctx context.Context, parameters ...[]byte) (Request, error) {
 	if r.records == nil {
 		return Request{}, nil
 	}
-	r.Identify() // This takes the body of the client, which the parts do not have.
+	r.Identify() // Hash the client's original body now, because the parts do not have it.
 	strikes, err := r.check(ctx)
 	l := &list{parameters: r.atModel(r.hash(parameters...)), strikesBefore: strikes, answered: make(chan struct{})}
 	if r.isRepeat {
@@ -67,7 +76,7 @@ func (r *Request) Split(ctx context.Context, parameters ...[]byte) (Request, err
 	return part, err
 }
 
-// isOnTrial reports whether the servers of the list are limited. The caller holds the mutex.
+// isIsolated reports whether the list's parts are confined to a few servers. The caller must hold the mutex.
 func (l *list) isOnTrial() bool {
 	return !l.hasPassed && (len(l.places) == 0 || time.Now().Before(l.ends))
 }
@@ -82,8 +91,9 @@ func (r *Request) IsIsolated() bool {
 	return r.list.isOnTrial()
 }
 
-// ListServers returns the only servers of a role that a part may reach now, or nil if any server will do. isStale says that
-// another part has failed since the last Check, which must then be repeated first.
+// ListServers returns the servers of one role to which a part of an isolated list is confined, or nil if any server
+// will do. isStale is true if another part has failed since the last Check, in which case the caller must call Check
+// again first.
 func (r *Request) ListServers(ofPrefill bool) (only []*Server, isStale bool) {
 	l := r.list
 	if l == nil {
@@ -105,7 +115,8 @@ func (r *Request) ListServers(ofPrefill bool) (only []*Server, isStale bool) {
 	return only, l.failures != r.checkedFailures
 }
 
-// Reaches is for the server that has been chosen for a part.
+// Reaches records that s was chosen for a part of a list. While the list is isolated, s becomes one of the servers to
+// which the list is confined.
 func (r *Request) Reaches(s *Server, isPrefill bool) {
 	l := r.list
 	if l == nil {
@@ -114,7 +125,7 @@ func (r *Request) Reaches(s *Server, isPrefill bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.isOnTrial() {
-		l.hasPassed = true // The list has spread, so NoteWaiting must not take up its trial again.
+		l.hasPassed = true // The list has spread to other servers, so NoteWaiting must not restart its isolation.
 		return
 	}
 	if i := l.indexOf(s); i >= 0 {
@@ -124,8 +135,9 @@ func (r *Request) Reaches(s *Server, isPrefill bool) {
 	l.places, l.ends = append(l.places, isolationServer{s, isPrefill, 1}), time.Now().Add(r.records.listTrialTime)
 }
 
-// NoteWaiting prolongs the trial of a part's list, if the server is in that trial and sequences have waited in its engine until
-// some time. A part that waits in a full engine has shown nothing yet.
+// NoteWaiting extends the isolation of a part's list if s is one of the list's isolation servers. until is the last
+// time at which sequences were waiting in that server's engine. A part that is still waiting in a full engine has not
+// yet proved harmless.
 func (r *Request) NoteWaiting(s *Server, until time.Time) {
 	l := r.list
 	l.mu.Lock()
@@ -135,7 +147,8 @@ func (r *Request) NoteWaiting(s *Server, until time.Time) {
 	}
 }
 
-// NotTaken takes Reaches back, for a server that has not run the part. A server without parts shows nothing of the list.
+// NotTaken undoes Reaches for a server that did not run the part. A server that is left without parts is removed from
+// the list's isolation, because it reveals nothing about the list.
 func (r *Request) NotTaken(s *Server) {
 	l := r.list
 	if l == nil {
@@ -153,7 +166,8 @@ func (l *list) indexOf(s *Server) int {
 	return slices.IndexFunc(l.places, func(p isolationServer) bool { return p.server == s })
 }
 
-// ListResponded returns a channel that is closed if an answer ends the trial of the request's list from now on. It can be nil.
+// ListResponded returns a channel that is closed when a response to a part ends the isolation of the request's list. It
+// returns nil if that has already happened, or if the request is not part of a list.
 func (r *Request) ListResponded() <-chan struct{} {
 	if r.list == nil {
 		return nil
@@ -166,11 +180,13 @@ func (r *Request) ListResponded() <-chan struct{} {
 	}
 }
 
-// IsPartOfFailedList reports whether the request is a part of a list that has had a failure.
+// IsPartOfFailedList reports whether the request is a part of a list of prompts that has had a failure, in this run or
+// an earlier one.
 func (r *Request) IsPartOfFailedList() bool { return r.list != nil && r.list.countFailures() > 0 }
 
-// Abandoned is for a part of a failed list that was still open when the list ended. Its server may be about to die of the same
-// cause, and no call is left there to notice that. So the server is asked once more after IsolationTime.
+// Abandoned records the failures of a part that was still in flight when its list failed. The part's server may be
+// about to crash for the same reason, and no call is left on it to notice. The server's health is therefore checked
+// once more after IsolationTime.
 func (r *Request) Abandoned(failures ...Failure) {
 	if len(failures) == 0 || !r.Identify() {
 		return
@@ -186,7 +202,8 @@ func (r *Request) Abandoned(failures ...Failure) {
 	})
 }
 
-// noteAnswer reports whether the answer to a part is the first, and shows that the parameters of the list are harmless.
+// noteResponse records that a part got a response. If this is the list's first response and no part has failed, it ends
+// the isolation and returns true, because the list's parameters have proved harmless.
 func (l *list) noteAnswer() (isHarmless bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -203,7 +220,8 @@ func (l *list) noteAnswer() (isHarmless bool) {
 	return true
 }
 
-// noteFailure begins a new trial. Of each role, it keeps one server that the present trial has reached and that has not failed.
+// noteFailure restarts the list's isolation after a part has failed. For each role, it keeps at most one server from
+// the current isolation, which must not be among the failed servers.
 func (l *list) noteFailure(failures []Failure, trialTime time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -225,7 +243,7 @@ func (l *list) countFailures() uint32 {
 	return l.failures
 }
 
-// areHarmless reports whether a part of a list with these parameters has been answered lately.
+// areHarmless reports whether a part of a list with this parameter hash got a response within the last Duration.
 func (all *Records) areHarmless(parameters uint64) bool {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -236,7 +254,7 @@ func (all *Records) noteHarmless(parameters uint64) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if len(all.harmless) >= maxRecords {
-		clear(all.harmless) // That costs each job one more trial.
+		clear(all.harmless) // This costs each batch job only one more isolation period.
 	}
 	all.harmless[parameters] = time.Now()
 }

@@ -1,23 +1,26 @@
-// Package requestquarantine keeps one request from ending all servers of a model.
+// Package requestquarantine prevents one request from crashing all servers of a model.
 //
-// A request that crashes an engine would crash the next one too, to which the data plane or a retry of its client sends it. But
-// most requests that are open on a dying server are innocent, and go the same way. So the rule is:
+// A request that crashes an engine would also crash the next engine that it reaches, when the proxy or the client
+// retries it. However, most requests that are in flight on a crashing server are harmless, and are retried in the same
+// way. The rules are therefore:
 //
-//  1. A request gets a strike if it has failed at a server, and the server's /health or its own answer confirms a death.
-//  2. With two strikes, a request is a suspect. A server has one suspect on trial at a time, and the copies of a suspect share a
-//     server. After a wait of 30 seconds, a suspect takes any server.
-//  3. With three strikes, a request is refused for five minutes. Two strikes are enough if it was alone on both servers. Copies
-//     that were open at the same time prove nothing, so one of the strikes must come from a repetition.
-//     The other models behind its name refuse it too.
-//  4. A request that succeeds loses its strikes.
+//  1. A request's crash count increases if the request fails on a server, and the server's /health endpoint or the
+//     response itself confirms a crash.
+//  2. At a crash count of two, the request is a suspect. A server runs one isolated suspect at a time, and identical
+//     copies of a suspect share a server. After waiting for 30 seconds, a suspect may use any server.
+//  3. At a crash count of three, the request is rejected for five minutes. Two crashes are enough if it was the only
+//     request on both servers. Copies that were in flight at the same time prove nothing, so one of the crashes must
+//     involve a retry. The other models behind the same model name reject the request too.
+//  4. A success resets the request's crash count.
 //
-// A trial is the short time in which a request is kept apart, because an engine that a request crashes mostly dies at once. The
-// trial of a suspect ends with its first token, or after IsolationTime. A list of prompts is one request with one count of strikes,
-// and lists.go has the trial that keeps its parts from reaching all servers together.
+// Isolation is a short period during which a request is kept apart. It can be short because a harmful request usually
+// crashes an engine at once. A suspect's isolation ends with its first token, or after IsolationTime. A list of prompts
+// is one request with one crash count, and lists.go implements the isolation that keeps its parts from reaching all
+// servers at once.
 //
 // A BackendLBPolicy can disable all of this for a backend (disabled.go).
 //
-// The client of a refused request gets the status 422. Package health confirms the deaths, and finds the servers for trials.
+// A rejected request gets status 422. Package health confirms the crashes, and finds the servers for isolation.
 package requestquarantine
 
 import (
@@ -27,48 +30,52 @@ import (
 )
 
 const (
-	// Duration is how long the failures of a request are remembered after the last one.
+	// Duration is how long a request's failures are remembered after its most recent failure.
 	Duration = 5 * time.Minute
-	// IsolationTime is the length of a trial that nothing ends sooner.
+	// IsolationTime is how long a request stays isolated, unless a response ends the isolation sooner.
 	IsolationTime = 1500 * time.Millisecond
-	// suspicious is the number of strikes that make a request a suspect.
+	// suspectThreshold is the crash count at which a request becomes a suspect, and is isolated from other suspects.
 	suspicious = 2
-	// dyingTime is how long a server can seem alive after its engine has failed a request for good.
+	// crashDetectionDelay is how long a server can still appear healthy after its engine has failed fatally.
 	dyingTime = 15 * time.Second
 )
 
-// ErrRefused says that a request is in quarantine.
+// ErrRefused is returned for a request that is quarantined.
 var ErrRefused = errors.New("several servers crashed while processing this request")
 
-// record is what is held against one request.
+// record holds the server failures and crashes in which one request was involved.
 type record struct {
 	key, commonKey uint64
-	// backends are the backends at which the request has failed. A route can split the same requests among several.
+	// backends are the backends on which the request has failed. There can be several, because a route can split
+	// identical requests among backends.
 	backends []string
-	// strikes has one failure for each death. unconfirmed has the failures whose servers have not been found dead.
+	// confirmed holds one failure for each server crash, so its length is the request's crash count. unconfirmed holds
+	// the failures whose servers are not known to have crashed.
 	strikes, unconfirmed []*failure
 	expires              time.Time
-	// counted says that the metric has its quarantine.
+	// counted is true once the quarantine of this request has been counted in the metric.
 	counted bool
-	// hasRefused keeps the quarantine, also if it turns out later that the request was not alone at a death.
+	// wasRejected is true once the request has been rejected. It keeps the request quarantined even if it turns out
+	// later that other requests were also in flight during a crash.
 	hasRefused bool
 }
 
 func (r *record) isQuarantined() bool {
-	// A popular question is open on all servers of a node that fails.
+	// Require a retry, because copies of a popular prompt can be in flight on all servers of a failing node.
 	wasRepeated := slices.ContainsFunc(r.strikes, func(f *failure) bool { return f.isRepeat })
 	wasAlwaysAlone := !slices.ContainsFunc(r.strikes, func(f *failure) bool { return f.death.wasShared })
 	return r.hasRefused || wasRepeated && (len(r.strikes) > suspicious || len(r.strikes) == suspicious && wasAlwaysAlone)
 }
 
-// addUnconfirmed keeps only the latest failure at each server, so that a client that repeats a bad request takes no further memory.
+// addUnconfirmed records a failure that is not known to be a crash. It keeps only the latest failure for each server,
+// so that a client that repeats a bad request does not use more memory.
 func (r *record) addUnconfirmed(f *failure) {
 	r.unconfirmed = slices.DeleteFunc(r.unconfirmed, func(earlier *failure) bool { return earlier.Server == f.Server })
 	r.unconfirmed = append(r.unconfirmed, f)
 }
 
-// addStrike is for a failure whose server has been found dead. The copies or parts of a request count once at each death, and the
-// two servers of a pair count as one.
+// addConfirmed adds a failure whose server is known to have crashed to the request's crash count. The copies or parts
+// of a request count once per crash, and the two servers of a prefill/decode pair count as one.
 func (r *record) addStrike(f *failure) {
 	r.unconfirmed = slices.DeleteFunc(r.unconfirmed, func(other *failure) bool { return other == f })
 	for _, earlier := range r.strikes {
@@ -80,8 +87,9 @@ func (r *record) addStrike(f *failure) {
 	r.strikes = append(r.strikes, f)
 }
 
-// unconfirmedThatMatter returns the unconfirmed failures if they could make the request a suspect. An engine that dies can answer
-// with an ordinary error and look healthy for a moment, so one answer of its server does not settle them.
+// unconfirmedThatMatter returns the unconfirmed failures if confirming them would make the request a suspect, or else
+// nil. A crashing engine can return an ordinary error and briefly look healthy, so a failure is dropped only once its
+// server has been checked and crashDetectionDelay has passed.
 func (r *record) unconfirmedThatMatter(now time.Time) []*failure {
 	r.unconfirmed = slices.DeleteFunc(r.unconfirmed, func(f *failure) bool { return f.wasAsked && now.Sub(f.at) >= dyingTime })
 	if len(r.strikes)+len(r.unconfirmed) < suspicious {

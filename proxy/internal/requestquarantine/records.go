@@ -13,15 +13,16 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 )
 
-// maxRecords limits the memory that failing requests can occupy.
+// maxRecords limits the number of tracked requests, to bound the memory that failing requests can occupy.
 const maxRecords = 4096
 
-// Records has the requests that have failed at servers of this data plane.
+// Records tracks the requests that this proxy Pod has seen fail on model servers.
 type Records struct {
 	seed          maphash.Seed
 	quarantined   prometheus.Counter
 	listTrialTime time.Duration
-	// expires is when the last record expires, or nil. Most of the time it spares requests the mutex and their hash.
+	// expires is when the last record expires, or nil if there has never been one. It lets requests skip the mutex and
+	// the hashing of their bodies while there are no records, which is the usual case.
 	expires atomic.Pointer[time.Time]
 	// disabled contains the backends without a quarantine. It is written under the mutex, and can be nil.
 	disabled atomic.Pointer[map[string]bool]
@@ -29,13 +30,16 @@ type Records struct {
 	mu       sync.Mutex
 	records  map[uint64]*record
 	sendings uint64
-	// refusers has, by its common key, the key of the record with which a request has gone into quarantine.
+	// quarantinedKeys maps the commonKey of a quarantined request to the key of the record that caused the quarantine,
+	// so that other models reject the request too.
 	refusers map[uint64]uint64
-	// harmless says when a part of a list was last answered, by the hash of the list's parameters.
+	// harmless maps the hash of a list's parameters to the time when a list of prompts with these parameters last got
+	// its first response.
 	harmless map[uint64]time.Time
 }
 
-// NewRecords registers its metric if registry is not nil. listTrialTime is IsolationTime, except in tests with a real clock.
+// NewRecords returns empty Records, and registers their metric if registry is not nil. listIsolationTime should be
+// IsolationTime, except in tests that use a real clock.
 func NewRecords(registry prometheus.Registerer, listTrialTime time.Duration) *Records {
 	return &Records{
 		seed: maphash.MakeSeed(), listTrialTime: listTrialTime, records: map[uint64]*record{}, harmless: map[uint64]time.Time{},
@@ -47,7 +51,8 @@ func NewRecords(registry prometheus.Registerer, listTrialTime time.Duration) *Re
 	}
 }
 
-// isEmpty is also true for nil Records.
+// isEmpty reports, without locking, whether every record has expired or none was ever added. It is also true for nil
+// Records.
 func (all *Records) isEmpty() bool {
 	if all == nil {
 		return true
@@ -56,8 +61,9 @@ func (all *Records) isEmpty() bool {
 	return expires == nil || time.Now().After(*expires)
 }
 
-// add asks a server at once if it has cut the request, because it can be back before the request is. A single error mostly comes
-// from a bad request, and is not worth the question, which makes SGLang generate a token.
+// add records the failures of one attempt to send the request. It checks a server's health at once if the response was
+// cut off, because the server may have restarted before the request is retried. A single error response usually comes
+// from a bad request and is not worth a health check, which makes SGLang generate a token.
 func (all *Records) add(request *Request, failures []Failure) (added []*failure) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -78,7 +84,8 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 	all.expires.Store(new(r.expires))
 	all.sendings++
 	for _, reported := range failures {
-		// The parts of a list are no copies, but one request that the data plane has sent to several servers.
+		// A list's parts count as retries. They are not independent copies, but one request that the proxy has sent to
+		// several servers.
 		f := &failure{Failure: reported, record: r, at: now, sending: all.sendings, isRepeat: request.isRepeat || request.list != nil}
 		r.addUnconfirmed(f)
 		added = append(added, f)
@@ -97,7 +104,8 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 	return added
 }
 
-// check returns whether a request has failed before, and the number of its strikes.
+// check waits for any necessary health checks, and returns whether the request has failed before, and its crash count.
+// It returns ErrRefused if the request is quarantined.
 func (all *Records) check(ctx context.Context, request *Request) (hasFailed bool, strikes int, _ error) {
 	for _, answered := range all.askAgain(request) {
 		select {
@@ -121,7 +129,8 @@ func (all *Records) check(ctx context.Context, request *Request) (hasFailed bool
 	return true, len(own.strikes), nil
 }
 
-// askAgain returns the questions that have to be answered before a request is sent again.
+// recheckServers starts the health checks that must finish before a failed request is sent again. Each returned channel
+// is closed when its check is done.
 func (all *Records) askAgain(request *Request) (answers []<-chan struct{}) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -133,7 +142,7 @@ func (all *Records) askAgain(request *Request) (answers []<-chan struct{}) {
 		answers = append(answers, all.ask(f))
 	}
 	for _, f := range r.strikes {
-		// By the time of a client's retry a dead server can be back, and die again.
+		// By the time the client retries, a crashed server may have restarted, and can then crash again.
 		if f.death.lasts() && !request.wasChecked {
 			answers = append(answers, all.ask(f))
 		}
@@ -141,8 +150,9 @@ func (all *Records) askAgain(request *Request) (answers []<-chan struct{}) {
 	return answers
 }
 
-// ask returns a channel that is closed when the server of a failure has been asked. A server gets one question at a time, however
-// many requests it fails. The caller holds the mutex.
+// checkHealth schedules a health check of the server on which f occurred, and returns a channel that is closed when the
+// check is done. A server gets only one check at a time, however many requests it fails. The caller must hold the
+// mutex.
 func (all *Records) ask(f *failure) <-chan struct{} {
 	s := f.Server
 	if s.next == nil {
@@ -175,7 +185,8 @@ func (all *Records) askAll(s *Server) {
 	s.asking = false
 }
 
-// decide gives the request a strike if its server has died. The caller holds the mutex.
+// confirmCrash adds f to its request's crash count if the server turns out to have crashed during the call. The caller
+// must hold the mutex.
 func (all *Records) decide(f *failure, health Health) {
 	if f.death != nil {
 		return
@@ -200,7 +211,8 @@ func (all *Records) decide(f *failure, health Health) {
 	}
 }
 
-// find returns nil unless a request has a record that has not expired. The caller holds the mutex.
+// find returns the record with the given key, or nil if there is none or it has expired. The caller must hold the
+// mutex.
 func (all *Records) find(key uint64) *record {
 	if r := all.records[key]; r != nil && time.Now().Before(r.expires) {
 		return r
@@ -208,14 +220,15 @@ func (all *Records) find(key uint64) *record {
 	return nil
 }
 
-// makeRoom drops the records that have expired, and then the least important one if that is not enough. The caller holds the mutex.
+// evict frees space for a new record. It drops the expired records and, if that is not enough, a record with the lowest
+// crash count. The caller must hold the mutex.
 func (all *Records) makeRoom(now time.Time) {
 	maps.DeleteFunc(all.records, func(_ uint64, r *record) bool { return !now.Before(r.expires) })
 	maps.DeleteFunc(all.refusers, func(_, key uint64) bool { return all.records[key] == nil })
 	if len(all.records) < maxRecords {
 		return
 	}
-	// A flood of bad requests must not free one that ends servers.
+	// A flood of merely invalid requests must not evict the record of a request that crashes servers.
 	var dropped *record
 	for _, r := range all.records {
 		if dropped == nil || len(r.strikes) < len(dropped.strikes) {

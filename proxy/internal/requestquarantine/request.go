@@ -8,35 +8,38 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// Identity is what a retry has in common with its request, besides the body.
+// Identity holds the properties, apart from the body, by which a retry is recognized as the same request.
 type Identity struct {
 	Client, Host, Path string
-	// Model is set if several models can get the request. That one of them survives it says nothing of the others, so
-	// each counts its own strikes. But what one model refuses, all refuse.
+	// Model is set if several models can receive the request. Each model keeps its own crash count, because one model
+	// surviving the request says nothing about the others. However, once one model rejects the request, all of them do.
 	Model string
 	// Backend does not distinguish requests. It only determines whether the quarantine is disabled.
 	Backend string
 }
 
-// Request is one request, or one part of a list of prompts. Its zero value is never refused, and neither is a request whose body
-// does not fit into memory.
+// Request is the quarantine's state for one request, or for one part of a list of prompts. The zero value is never
+// rejected, and neither is a request whose body does not fit into memory.
 type Request struct {
 	records  *Records
 	identity Identity
-	// content is nil once key is known.
+	// content is the request body. It is set to nil once key has been computed.
 	content *body.Body
-	// key is the hash of the request at its model, and commonKey is the same at all models.
+	// key is the request's hash including its model. commonKey excludes the model, so it is the same for all models.
 	key, commonKey uint64
-	// list is nil unless the request is a part. checkedFailures is the number of the list's failures that the last Check knew.
+	// list is nil unless the request is a part of a list of prompts. checkedFailures is the list's failure count at the
+	// time of the last Check.
 	list            *list
 	checkedFailures uint32
-	// wasChecked says that there has been a Check. isRepeat and isSuspect are what the last Check has found.
+	// wasChecked is true once the request has been checked. isRepeat (the request has failed before) and isSuspect (it
+	// may have crashed servers) are the results of the last check.
 	wasChecked, isRepeat, isSuspect bool
 }
 
-// IsolationState is what the choice of a server must know of a request. It is zero unless the request is a suspect or a part.
+// IsolationState is what server selection needs to know in order to isolate a request. It is zero unless the request is
+// a suspect (it may have crashed servers) or a part of a list of prompts.
 type IsolationState struct {
-	// Key is equal for the copies of a request, and for the parts of a list.
+	// Key is the same for all identical copies of a request, and for all parts of a list.
 	Key               uint64
 	IsSuspect, IsPart bool
 }
@@ -50,8 +53,9 @@ func (all *Records) Track(identity Identity, content *body.Body) Request {
 	return Request{records: all, identity: identity, content: content}
 }
 
-// Identify reports whether the request can be told from others. That takes its body, so the caller has to do it before the
-// body is released, if the request can still fail after that.
+// Identify computes the hash that identifies the request, and reports whether the hash is available. It needs the body
+// in memory, so if the request can still fail after its body is released, the caller must call Identify before the
+// release.
 func (r *Request) Identify() bool {
 	if r.content == nil {
 		return r.key != 0
@@ -65,23 +69,25 @@ func (r *Request) Identify() bool {
 	return true
 }
 
-// hash leaves out the model.
+// hash returns a hash of texts and of the request's client, host and path. The model is not included; withModel adds
+// it.
 func (r *Request) hash(texts ...[]byte) uint64 {
 	var h maphash.Hash
 	h.SetSeed(r.records.seed)
 	maphash.WriteComparable(&h, [...]string{r.identity.Client, r.identity.Host, r.identity.Path})
 	for _, text := range texts {
-		_, _ = h.Write(text) // It never fails.
+		_, _ = h.Write(text) // Writing to a maphash.Hash never fails.
 	}
 	return h.Sum64()
 }
 
-// atModel adds the model to a hash. The result is never 0.
+// withModel mixes the request's model name into hash. The result is never 0.
 func (r *Request) atModel(hash uint64) uint64 {
 	return (hash ^ maphash.String(r.records.seed, r.identity.Model)) | 1
 }
 
-// Check is called before each server gets the request. It returns an error if no server may.
+// Check must be called each time before the request is sent to a server. It returns an error if the request must not be
+// sent to any server.
 func (r *Request) Check(ctx context.Context) error {
 	if r.list != nil {
 		r.checkedFailures = r.list.countFailures()
@@ -93,7 +99,8 @@ func (r *Request) Check(ctx context.Context) error {
 	return err
 }
 
-// IsRefused reports whether the request is in quarantine, also if its last failure has only just put it there.
+// IsRefused reports whether the request is quarantined. It waits for health checks, so it also detects a quarantine
+// that the request's latest failure has just caused.
 func (r *Request) IsRefused(ctx context.Context) bool {
 	_, err := r.check(ctx)
 	return errors.Is(err, ErrRefused)
@@ -116,7 +123,7 @@ func (r *Request) check(ctx context.Context) (strikes int, err error) {
 	return strikes, err
 }
 
-// IsolationState returns what the last Check has found.
+// IsolationState returns the request's isolation state as of the last Check.
 func (r *Request) IsolationState() IsolationState {
 	if !r.isSuspect && r.list == nil {
 		return IsolationState{}
@@ -129,7 +136,7 @@ func (r *Request) AwaitsSuccess() bool {
 	return r.list != nil || !r.records.isEmpty() && r.Identify() && r.records.has(r.key)
 }
 
-// Failed notes that a server, or the two servers of a pair, have failed the request.
+// Failed records that the request failed on a server, or on both servers of a prefill/decode pair.
 func (r *Request) Failed(failures ...Failure) {
 	if len(failures) == 0 {
 		return
@@ -137,13 +144,14 @@ func (r *Request) Failed(failures ...Failure) {
 	if r.Identify() {
 		r.records.add(r, failures)
 	}
-	// The record comes first, so that a part which sees the new trial also finds the failure in its Check.
+	// Update the list after the record, so that a part that sees the new isolation also finds the failure in its Check.
 	if r.list != nil {
 		r.list.noteFailure(failures, r.records.listTrialTime)
 	}
 }
 
-// Succeeded clears a request, since a server has survived it. The answer to a part says nothing of the other prompts in its list.
+// Succeeded forgets the request's failures, because a server has survived it. For a part of a list, it can only mark
+// the list's parameters as harmless, because the response says nothing about the other prompts.
 func (r *Request) Succeeded() {
 	if r.list == nil {
 		if !r.records.isEmpty() && r.Identify() {

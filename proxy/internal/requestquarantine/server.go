@@ -5,86 +5,96 @@ import (
 	"time"
 )
 
-// Health is what a server says when it is asked.
+// Health is the result of a server's health check.
 type Health int
 
 const (
-	// Unknown: it has not answered. It can be busy, or its node lost, which no request brings about.
+	// Unknown means that the server did not respond. It may be busy, or its node may be lost, which a request cannot
+	// cause.
 	Unknown Health = iota
-	// Alive: it answers, and not with an error of its own.
+	// Alive means that the server responded, and not with a server error.
 	Alive
-	// Dead: something accepts connections for it, and fails all requests.
+	// Dead means that something still accepts connections at the server's address, but fails all requests.
 	Dead
-	// Gone: it refuses connections. Whatever accepts the next one has started anew.
+	// Gone means that the server refuses connections. Any process that accepts the next connection has been started
+	// since.
 	Gone
 )
 
-// Calls describes the calls to a server at one moment. They are numbered from 1, in the order in which they began.
+// Calls is a snapshot of the calls to one server. Calls are numbered from 1, in the order in which they began.
 type Calls struct {
-	// Last is the number of the latest call, and LastWorked the number of the latest call for which the engine has had output.
+	// Last is the number of the latest call, and LastWorked is the number of the latest call for which the engine
+	// produced output.
 	Last, LastWorked uint64
 }
 
-// Failure says how a request has failed at one server.
+// Failure describes how a request failed on one server.
 type Failure struct {
 	Server *Server
-	// Call is the number of the failed call, and Calls describes the server when that call ended.
+	// Call is the sequence number of the failed call, and Calls is the server's snapshot from when that call ended.
 	Call  uint64
 	Calls Calls
-	// ReportedCrash is set if the engine has reported its death in the answer. WasCut is set if the connection has broken, or the answer
-	// has ended midway. WasShared is set if another request was open at the server.
+	// ReportedCrash is true if the engine reported its own crash in the response. WasCut is true if the connection
+	// broke or the response ended early. WasShared is true if another request was in flight on the server.
 	ReportedCrash, WasCut, WasShared bool
-	// Ask returns the Health of the server, and Calls.Last after its answer. It takes a limited time.
+	// Ask checks the server's health. It also returns the value of Calls.Last from just after the check. It returns
+	// within a bounded time.
 	Ask func() (Health, uint64)
 }
 
-// failure is a Failure in the record of its request.
+// failure is a Failure together with the bookkeeping that the request's record needs.
 type failure struct {
 	Failure
 	record *record
 	at     time.Time
-	// sending is equal for the two servers of a pair.
+	// attemptID identifies the attempt that failed. It is the same for both servers of a prefill/decode pair.
 	sending uint64
-	// isRepeat says that the request was sent after an earlier failure.
+	// isRepeat is true if the request was sent after an earlier failure, or is a part of a list of prompts.
 	isRepeat bool
-	// wasAsked says that the server has been asked for its health since.
+	// wasHealthChecked is true if the server's health has been checked since the failure.
 	wasAsked bool
-	// death is nil unless the server has been found to have died with this call open.
+	// crash is nil unless the server is known to have crashed while this call was in flight.
 	death *serverCrash
 }
 
-// serverCrash is one death of a server.
+// serverCrash describes one crash of a server, and which calls it affected.
 type serverCrash struct {
-	// The calls up to lastOpen were open. Those after it and up to lastInVain have come to a server that was dead already.
+	// lastOpen is the number of the last call that began before the crash. Later calls, up to lastWhileDown, reached a
+	// server that had already crashed.
 	lastOpen, lastInVain uint64
-	// key is the key of the first request that has failed. wasShared says that another request was open too.
+	// key identifies the first request that failed in the crash. wasShared is true if another request was in flight
+	// too.
 	key       uint64
 	wasShared bool
 }
 
-// lasts reports whether the server is not known to be gone or back.
+// isOngoing reports whether the crashed engine may still be receiving calls, because no health check has found the
+// server Gone or Alive again.
 func (d *serverCrash) lasts() bool { return d.lastInVain == math.MaxUint64 }
 
 func (d *serverCrash) add(f *failure) {
 	d.wasShared = d.wasShared || f.WasShared || f.record.key != d.key
 }
 
-// Server is what the quarantine knows of one server. Its zero value is ready for use, and the mutex of the Records guards it.
+// Server is the quarantine's state for one server. The zero value is ready for use. It is guarded by the mutex of
+// Records.
 type Server struct {
-	// death is its latest death, or nil.
+	// lastCrash is the server's most recent crash, or nil.
 	death *serverCrash
-	// asking says that a question about its health is open. next is the question that follows, or nil.
+	// isChecking is true while a health check of the server is running. next is the check to run after that, or nil.
 	asking bool
 	next   *healthQuery
 }
 
-// healthQuery asks for the health of a server, for all the failures since the last question.
+// healthQuery is one health check of a server. Its result applies to all failures that were queued since the previous
+// check began.
 type healthQuery struct {
 	failures []*failure
 	answered chan struct{}
 }
 
-// deathOf returns the death at which a failed call was open, or nil. health is from after the failure.
+// crashOf returns the crash during which the failed call was in flight, or nil if there was none. It records a new
+// crash if necessary. health is the result of a check after the failure.
 func (s *Server) deathOf(f *failure, health Health) *serverCrash {
 	last := s.death
 	if last != nil && f.Call <= last.lastOpen {
@@ -99,7 +109,8 @@ func (s *Server) deathOf(f *failure, health Health) *serverCrash {
 	return s.death
 }
 
-// note ends the latest death of the server if a later call cannot meet the same dead engine.
+// noteHealth marks the server's latest crash as over if the health check shows that later calls cannot reach the same
+// crashed engine.
 func (s *Server) note(health Health, lastCall uint64) {
 	if s.death != nil && s.death.lasts() && (health == Alive || health == Gone) {
 		s.death.lastInVain = lastCall

@@ -1,8 +1,8 @@
-// Package telemetry has no code. Its folders answer the question: what does an operator see of a request?
+// Package telemetry groups the packages that let an operator observe requests.
 //
-//   - accesslog has the format of the access log.
+//   - accesslog defines the format of the access log.
 //   - audit buffers and exports the records of the audit log.
 //   - genai converts prompts and responses for those records.
-//   - modelmetrics has the metrics by model and route.
-//   - spans has the traces.
+//   - modelmetrics exports metrics by model and route.
+//   - spans creates the traces.
 package telemetry

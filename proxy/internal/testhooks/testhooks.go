@@ -1,6 +1,7 @@
-// Package testhooks has the settings of a data plane that only the simulation uses, to compare two runs of the same scenario.
+// Package testhooks holds the proxy settings that only the simulation uses, to compare two runs of the same scenario.
 //
-// proxy.Options embeds an Option, which has no exported field or method. So it adds nothing to what a release promises to keep.
+// proxy.Options embeds an Option, which has no exported fields or methods, so the hooks do not become part of the
+// released API.
 package testhooks
 
 import (
@@ -11,26 +12,26 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/random"
 )
 
-// Settings are zero for the ordinary data plane.
+// Settings are the hooks that the simulation can set. All of them are zero in production.
 type Settings struct {
-	// LacksRules removes the rules for trouble that apply by default: the quarantine, and newest first in a queue. Such a twin
-	// shows what the rules cost ordinary traffic.
+	// LacksRules disables two protections that are on by default: the request quarantine, and serving the newest queued
+	// request first. Comparing with such a run shows what these protections cost ordinary traffic.
 	LacksRules bool
 	Seed       random.Seed
-	// BeforePick lets the simulation order the requests that wake together. slotsAt is the ID of the server on which a queue has
-	// given the request its slots, or 0.
+	// BeforePick is called before a server is picked, so that the simulation can order requests that become runnable at
+	// the same time. slotsAt is the ID of the server on which a queue has given the request its slots, or 0.
 	BeforePick func(r *http.Request, slotsAt uint64)
 	// DialAuditLog connects the audit log to an endpoint on the simulated network.
 	DialAuditLog func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
-// Option holds the Settings.
+// Option holds the Settings, and keeps them out of the public API of the struct that embeds it.
 type Option struct{ settings Settings }
 
 func (o *Option) option() *Option { return o }
 
-// Options is a struct that embeds an Option.
+// Options is implemented by a pointer to any struct that embeds an Option.
 type Options interface{ option() *Option }
 
-// Of returns the Settings in the options.
+// Of returns a pointer to the Settings that are embedded in o.
 func Of(o Options) *Settings { return &o.option().settings }

@@ -1,14 +1,16 @@
 package anthropic
 
-// fence removes the Markdown that a model puts around JSON for which it was only asked, and the remarks after that. No line
-// of JSON begins with a backtick.
+// fence strips the Markdown code fence, and any remarks after it, from a response. A model may add them when JSON
+// output is only requested in the prompt and not enforced. Fence lines are easy to recognize, because no line of JSON
+// begins with a backtick.
 type fence struct {
-	// marks counts the lines that do, and inMark says that the current one does.
+	// marks counts the lines that begin with a backtick. inMark is true while such a line is being read.
 	marks          int
 	inMark, inLine bool
 }
 
-// strip returns what stays of the next part of a text.
+// strip takes the next piece of the response text, and returns it without the fence lines and without anything after
+// the closing fence.
 func (f *fence) strip(text string) string {
 	var kept []byte
 	for _, c := range []byte(text) {

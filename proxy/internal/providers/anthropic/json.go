@@ -18,8 +18,9 @@ type FieldError struct {
 
 func (e *FieldError) Error() string { return e.Field + " " + e.Rule }
 
-// value is a part of a request. Its methods record the first error of the request, and then return nothing of use.
-// A prompt can have many megabytes, so it is copied as text and never decoded to a tree.
+// value is a JSON value within a request body. Its methods record the request's first validation error, and their
+// results are meaningless after that. A prompt can be many megabytes long, so it is copied as text and never decoded
+// into a tree.
 type value struct {
 	gjson.Result
 	path string
@@ -32,7 +33,7 @@ func (v value) fail(rule string) {
 	}
 }
 
-// require fails unless ok, with what the value must be.
+// require records an error unless ok is true. wanted describes a valid value, for the error message.
 func (v value) require(ok bool, wanted string) {
 	switch {
 	case ok:
@@ -50,7 +51,7 @@ func (v value) unsupported() {
 // set reports whether the value is neither absent nor null.
 func (v value) set() bool { return v.Type != gjson.Null }
 
-// text returns a string as JSON.
+// text requires the value to be a string, and returns it as raw JSON, including the quotes.
 func (v value) text() string {
 	v.require(v.Type == gjson.String, "a string")
 	return v.Raw
@@ -66,7 +67,7 @@ func (v value) integer() int32 {
 	return int32(v.Num)
 }
 
-// upTo returns a number from 0 to a limit, or 1 if the value is not set.
+// upTo requires the value to be a number from 0 to limit, and returns it. It returns 1 if the value is not set.
 func (v value) upTo(limit float64) float64 {
 	if !v.set() {
 		return 1
@@ -82,7 +83,7 @@ func (v value) oneOf(names ...string) string {
 	return v.Str
 }
 
-// each calls f for the items of an optional array.
+// each calls f for each item of an array, and stops at the first error. The array may be absent or null.
 func (v value) each(f func(value)) {
 	v.require(!v.set() || v.IsArray(), "an array")
 	if !v.IsArray() {
@@ -96,27 +97,29 @@ func (v value) each(f func(value)) {
 
 func (v value) member(name string) value { return value{v.Get(name), v.path + "." + name, v.err} }
 
-// members calls f for those of an object.
+// fields requires the value to be an object, and calls f for each of its fields. It stops at the first error.
 func (v value) members(f func(name string, member value)) {
 	v.require(v.IsObject(), "an object")
 	if *v.err != nil {
 		return
 	}
 	v.ForEach(func(key, item gjson.Result) bool {
-		// All values inside repeat the path, so it has only the start of a long name.
+		// Every nested value repeats the path, so long field names are truncated in it.
 		f(key.Str, value{item, v.path + "." + key.Str[:min(len(key.Str), 64)], v.err})
 		return *v.err == nil
 	})
 }
 
-// innerHints describe a message, one of its parts, a tool or a stream.
+// innerHints are the fields of a message, content part, tool or stream options that the translation may ignore.
 var innerHints = []string{
 	"name", "detail", "filename", "uuid", "prompt_cache_breakpoint", "defer_loading", "include_obfuscation", "continuous_usage_stats",
-	// Clients return an earlier answer as they got it. Anthropic accepts only reasoning that it has signed.
+	// Clients send earlier responses back as they received them, including these fields. Anthropic accepts only
+	// reasoning that it has signed.
 	"annotations", "parsed", "parsed_arguments", "index", "reasoning_content", "reasoning_details", "extra_content", "provider_specific_fields",
 }
 
-// object returns the members with these names, and fails if another one asks for something.
+// object returns the object's fields that have the given names. It records an error for any other field, unless that
+// field can be ignored without changing what the request asks for.
 func (v value) object(names ...string) map[string]value {
 	members := make(map[string]value, len(names))
 	for _, name := range names {
@@ -132,7 +135,7 @@ func (v value) object(names ...string) map[string]value {
 	return members
 }
 
-// list is the text of items or members, with commas between them.
+// list is a comma-separated sequence of JSON array items or object fields, without the enclosing brackets.
 type list []byte
 
 func (l *list) addf(format string, args ...any) {
@@ -142,7 +145,7 @@ func (l *list) addf(format string, args ...any) {
 	*l = fmt.Appendf(*l, format, args...)
 }
 
-// encode is for values that always have an encoding.
+// encode returns v as JSON. It ignores errors, so v must be a value that can always be encoded.
 func encode(v any) []byte {
 	text, _ := json.Marshal(v)
 	return text

@@ -10,9 +10,10 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// addMessages joins the neighbours that have one role, because the results of parallel tool calls must be in one message.
-// System messages go to the start, which is their only place, and an instruction follows them. cache is the value of
-// cache_control. Both can be empty.
+// addMessages translates the chat messages, and adds the "system" and "messages" fields to out. It merges consecutive
+// messages with the same role, because the results of parallel tool calls must be in one message. System messages move
+// to the "system" field, the only place where Anthropic accepts them, and instruction is appended to them. cache is the
+// value of cache_control. Both instruction and cache can be empty.
 func addMessages(out *list, messages value, instruction, cache string) {
 	var system, turns, blocks list
 	current := ""
@@ -41,7 +42,7 @@ func addMessages(out *list, messages value, instruction, cache string) {
 		system.addf(`{"type":"text","text":%s}`, encode(instruction))
 	}
 	if len(system) > 0 {
-		if cache != "" { // Other conversations begin with the same tools and instructions.
+		if cache != "" { // Cache the system prompt separately, because other conversations begin with the same tools and instructions.
 			system = fmt.Appendf(system[:len(system)-1], `,"cache_control":%s}`, cache)
 		}
 		out.addf(`"system":[%s]`, system)
@@ -67,10 +68,11 @@ func message(m value) (role string, blocks list) {
 	return "system", content(m.object("role", "content")["content"], "text")
 }
 
-// content returns the blocks for a string, or for parts of these types.
+// content translates a message's content into Anthropic content blocks. The content is either a string or an array of
+// parts, which must be of the given types.
 func content(v value, types ...string) (blocks list) {
 	addText := func(v value) {
-		// Anthropic refuses a block that is blank.
+		// Anthropic rejects blank text blocks.
 		if text := v.text(); strings.TrimSpace(v.Str) != "" {
 			blocks.addf(`{"type":"text","text":%s}`, text)
 		}
@@ -113,7 +115,8 @@ func addToolUse(blocks *list, call value) {
 
 var notInIDs = regexp.MustCompile(`[^a-zA-Z0-9_-]`)
 
-// callID returns an ID that Anthropic accepts. After a fallback, a conversation has those of another model.
+// callID returns a tool call ID in a form that Anthropic accepts. After a fallback, a conversation contains IDs that
+// another model generated.
 func callID(v value) string {
 	v.require(v.Str != "" && len(v.Str) <= 4096, "a string of 1 to 4096 bytes")
 	return notInIDs.ReplaceAllStringFunc(fmt.Sprintf("%.4096s", v.Str), func(s string) string { return fmt.Sprintf("_%x", s) })

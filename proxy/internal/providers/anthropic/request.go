@@ -1,4 +1,5 @@
-// Package anthropic translates chat completions of OpenAI's API to Anthropic's Messages API, and the answers back.
+// Package anthropic translates OpenAI chat completion requests to Anthropic's Messages API, and translates the
+// responses back.
 package anthropic
 
 import (
@@ -13,20 +14,22 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/providers/parameters"
 )
 
-// Version is the value of the header Anthropic-Version.
+// Version is the value of the Anthropic-Version request header.
 const Version = "2023-06-01"
 
-// Wanted is what a request says about the translation of its answer.
+// Wanted holds the options from a client's request that determine how the response is translated.
 type Wanted struct {
-	// Usage ends a stream. With EarlyUsage, its first event has the usage of the prompt too, as with vLLM.
+	// Usage is true if a stream must end with a usage chunk. If EarlyUsage is true, the first chunk also reports the
+	// prompt's usage, as vLLM does.
 	Usage, EarlyUsage bool
-	// JSON is asked for with an instruction, which Anthropic does not enforce.
+	// JSON is true if JSON output was requested through an instruction in the prompt, which Anthropic does not enforce.
 	JSON bool
-	// Ping is the comment that the client gets for each ping of a stream.
+	// Ping is the SSE comment that the client receives for each ping event in Anthropic's stream.
 	Ping string
 }
 
-// Request returns the body for /v1/messages, or a *FieldError.
+// Request translates a chat completion request into a body for /v1/messages. It returns a *FieldError if a field cannot
+// be translated.
 func Request(data []byte, to *aiservice.Config) (translated []byte, wanted Wanted, err error) {
 	root := value{Result: parameters.Parse(data), err: &err}
 	if !root.IsObject() || !json.Valid([]byte(root.Raw)) {
@@ -52,7 +55,8 @@ func Request(data []byte, to *aiservice.Config) (translated []byte, wanted Wante
 		out.addf(`"metadata":{"user_id":%s}`, userID(user))
 	}
 	cache := ""
-	// With a salt, a client asks vLLM to share its cache with nobody.
+	// A client that sets cache_salt is asking vLLM not to share its cache, so prompt caching stays off for this
+	// request.
 	if to.PromptCache != "" && !in["cache_salt"].set() {
 		cache = cacheControl(to.PromptCache)
 		out.addf(`"cache_control":%s`, cache)
@@ -76,7 +80,8 @@ func either(preferred, other value) value {
 	return other
 }
 
-// userID returns a hash in the place of what Anthropic refuses: an email address, or a long text.
+// userID returns the user's ID as a JSON string. It substitutes a hash for values that Anthropic rejects: email
+// addresses and long strings.
 func userID(user value) string {
 	const maxLength = 256
 	if text := user.text(); len(user.Str) <= maxLength && !strings.Contains(user.Str, "@") {
@@ -86,14 +91,15 @@ func userID(user value) string {
 }
 
 func addSampling(out *list, in map[string]value) {
-	// 1 is the default and the maximum of both, and models refuse a request that has both.
+	// In Anthropic's API, 1 is the default and the maximum of both parameters, and models reject a request that sets
+	// both.
 	switch temperature, topP := in["temperature"].upTo(2), in["top_p"].upTo(1); {
 	case temperature < 1:
 		out.addf(`"temperature":%v`, temperature)
 	case topP < 1:
 		out.addf(`"top_p":%v`, topP)
 	}
-	// For vLLM, 0 and -1 turn it off.
+	// In vLLM, the values 0 and -1 disable top_k.
 	if k := in["top_k"]; k.set() && k.Raw != "0" && k.Raw != "-1" {
 		out.addf(`"top_k":%d`, k.integer())
 	}
@@ -108,8 +114,9 @@ func addSampling(out *list, in map[string]value) {
 	}
 }
 
-// responseFormat returns a schema that Anthropic enforces, or else an instruction: it has no schema for an object with any
-// keys, and not all of its models can be forced to call a tool.
+// responseFormat translates response_format into a schema that Anthropic enforces or, if that is impossible, into an
+// instruction for the system prompt. The instruction is needed because Anthropic's schemas cannot describe an object
+// with arbitrary keys, and not all of its models can be forced to call a tool.
 func responseFormat(format value) (schema []byte, instruction string) {
 	const onlyJSON = "Respond with nothing but %s, without Markdown around it. %s"
 	if !format.set() {
@@ -180,7 +187,8 @@ func addTools(out *list, in map[string]value) {
 	out.addf(`"tools":[%s],"tool_choice":{%s}`, tools, choice)
 }
 
-// function returns that of a tool, of a choice or of a call, which can have further members.
+// function returns the "function" field of a tool, tool choice or tool call. further names the fields that v may have
+// besides "type" and "function".
 func function(v value, further ...string) value {
 	if kind := v.member("type"); kind.set() {
 		kind.oneOf("function")
@@ -196,7 +204,7 @@ func tool(v value) (out list) {
 	}
 	schema := f["parameters"]
 	schema.require(!schema.set() || schema.IsObject(), "a JSON schema")
-	// Only Anthropic requires a schema, and a type in it.
+	// Anthropic requires a schema with a type, whereas both are optional in OpenAI's API.
 	switch {
 	case !schema.set(), parameters.Equal(schema.Result, "{}"):
 		schema.Result = gjson.Parse(`{"type":"object"}`)

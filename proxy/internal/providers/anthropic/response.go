@@ -12,15 +12,17 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// ErrInvalid says that an answer is not one of the Messages API.
+// ErrInvalid is returned for a response that is not in the format of the Messages API.
 var ErrInvalid = errors.New("the provider's response is not in the anthropic format")
 
 type object = map[string]any
 
-// usage is Anthropic's, whose input does not include what a cache had or got.
+// usage holds token counts as Anthropic reports them: input excludes the tokens that were read from or written to the
+// cache.
 type usage struct{ input, cacheWrite, cacheRead, output int64 }
 
-// update takes the numbers that an answer or an event has. They are totals.
+// update copies the non-zero token counts from a response or stream event. The counts are running totals, not
+// increments.
 func (u *usage) update(v gjson.Result) {
 	u.input = cmp.Or(v.Get("input_tokens").Int(), u.input)
 	u.cacheWrite = cmp.Or(v.Get("cache_creation_input_tokens").Int(), u.cacheWrite)
@@ -46,7 +48,7 @@ func finishReason(stopReason string) string {
 		return "length"
 	case "tool_use":
 		return "tool_calls"
-	case "refusal", "schema_enforcement_failed": // Clients must not use either answer.
+	case "refusal", "schema_enforcement_failed": // In both cases, the client must not use the response.
 		return "content_filter"
 	}
 	return "stop"
@@ -60,10 +62,10 @@ func toolCall(block gjson.Result, arguments string) object {
 	return object{"id": block.Get("id").Str, "type": "function", "function": object{"name": block.Get("name").Str, "arguments": arguments}}
 }
 
-// maxToolCalls limits the memory for an answer.
+// maxToolCalls limits the number of tool calls in a response, to bound the memory that its translation uses.
 const maxToolCalls = 1024
 
-// Response returns a message as a chat completion.
+// Response translates a non-streaming Messages API response into a chat completion.
 func Response(data []byte, wanted Wanted, now time.Time) ([]byte, error) {
 	in := gjson.ParseBytes(data)
 	if !json.Valid(data) || in.Get("type").Str != "message" {
@@ -105,7 +107,8 @@ func Response(data []byte, wanted Wanted, now time.Time) ([]byte, error) {
 	return encode(out), nil
 }
 
-// Error returns the status and the body that OpenAI has for an error. data can be anything, such as the page of a proxy.
+// Error translates an Anthropic error response into the status and body that OpenAI would return. data can be anything,
+// such as an HTTP proxy's error page.
 func Error(status int, data []byte) (int, []byte) {
 	const overloaded = 529
 	in := gjson.GetBytes(data, "error")

@@ -11,24 +11,28 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/providers/parameters"
 )
 
-// maxSchemaDepth limits the work: each level is read again.
+// maxSchemaDepth limits the nesting of a JSON schema. This bounds the CPU time, because nested text is parsed again at
+// each level.
 const maxSchemaDepth = 32
 
 var (
 	stringFormats = []string{"date-time", "time", "date", "duration", "email", "hostname", "uri", "ipv4", "ipv6", "uuid"}
-	// advancedPattern finds lookarounds, backreferences and word boundaries.
+	// advancedPattern matches the regular expression features that Anthropic does not enforce: lookarounds,
+	// backreferences and word boundaries.
 	advancedPattern = regexp.MustCompile(`\(\?<?[=!]|\\[1-9bBk]`)
 )
 
-// strictSchema returns a JSON schema in the subset that Anthropic enforces. As in its SDKs, objects are closed, and the
-// constraints that it would refuse become a part of the description. about is what the request says about the whole schema.
+// strictSchema converts a JSON schema to the subset that Anthropic enforces. As in Anthropic's SDKs, objects disallow
+// additional properties, and constraints that the API would reject move into the description. about is the request's
+// description of the whole schema.
 func strictSchema(schema value, about string, depth int) []byte {
 	schema.require(schema.IsObject(), "a JSON schema")
 	if depth > maxSchemaDepth {
 		schema.fail(fmt.Sprintf("is nested more than %d schemas deep; use $defs", maxSchemaDepth))
 	}
 	var out, others list
-	// Anthropic refuses alternatives beside a type. Those of an object only refine it, and others replace the type.
+	// Anthropic rejects anyOf and oneOf next to a type. If the schema lists properties, the alternatives only refine
+	// the object, so they move into the description. Otherwise they replace the type.
 	hasProperties := schema.Get("properties").Exists()
 	alternatives := !hasProperties && (schema.Get("anyOf").Exists() || schema.Get("oneOf").Exists())
 	schema.members(func(name string, v value) {
@@ -67,7 +71,8 @@ func strictSchema(schema value, about string, depth int) []byte {
 	return fmt.Appendf(nil, "{%s}", out)
 }
 
-// withoutAlternatives moves what Anthropic refuses at the top of a tool's schema to the description. Many MCP servers use it.
+// withoutAlternatives moves oneOf, allOf and anyOf from the top level of a tool's schema, where Anthropic rejects them,
+// into the description. Many MCP servers produce such schemas.
 func withoutAlternatives(schema value) value {
 	var moved list
 	edits := parameters.Edits{}
@@ -84,7 +89,8 @@ func withoutAlternatives(schema value) value {
 	return schema
 }
 
-// enforced reports whether Anthropic accepts a keyword that has no schemas in its value.
+// enforced reports whether Anthropic accepts a schema keyword with the value v. It covers only keywords whose values
+// contain no nested schemas.
 func enforced(keyword string, v value) bool {
 	switch keyword {
 	case "type", "required", "enum", "const", "$ref":

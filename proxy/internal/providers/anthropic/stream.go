@@ -16,8 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// Stream returns the events of a message as chunks of a chat completion, each as soon as it arrives. If the source ends
-// before the message, the error is io.ErrUnexpectedEOF.
+// Stream translates a Messages API event stream into chat completion chunks, and passes on each event as soon as it
+// arrives. If source ends before the message is complete, the reader returns io.ErrUnexpectedEOF.
 func Stream(source io.Reader, wanted Wanted, now time.Time) io.Reader {
 	return &stream{source: source, wanted: wanted, now: now, calls: map[int64]*call{}}
 }
@@ -31,20 +31,21 @@ type stream struct {
 	out    bytes.Buffer
 	err    error
 
-	// chunk is nil before the message starts.
+	// chunk is the envelope that is reused for every chunk. It is nil until the message_start event arrives.
 	chunk      object
 	usage      usage
 	stopReason string
 	fence      fence
-	// calls have the index of their block.
+	// calls holds the tool calls by the index of their content block.
 	calls map[int64]*call
 	ended bool
 }
 
 type call struct {
-	// index counts only tool calls.
+	// index is the call's position among the tool calls, not among all content blocks.
 	index int
-	// input is sent at the end: clients expect {} from a call without arguments.
+	// input is sent when the content block ends, and is cleared once real arguments have been sent. Clients expect {}
+	// from a call without arguments.
 	input string
 }
 
@@ -75,14 +76,14 @@ func (s *stream) translate(event sse.Event) error {
 	in := gjson.ParseBytes(data)
 	switch kind := in.Get("type").Str; {
 	case kind == "ping":
-		s.out.WriteString(s.wanted.Ping) // It keeps load balancers from closing the connection.
+		s.out.WriteString(s.wanted.Ping) // Pings keep load balancers from closing the connection.
 	case kind == "error", event.Name() == "error":
 		_, failure := Error(http.StatusInternalServerError, data)
 		s.send(failure)
 		s.ended = true
 	case kind == "message_start":
 		s.chunk = envelope("chat.completion.chunk", in.Get("message"), s.now)
-		// Each chunk repeats it.
+		// Limit the envelope's size, because every chunk repeats it.
 		if len(encode(s.chunk)) > 1<<10 {
 			return ErrInvalid
 		}
@@ -105,7 +106,8 @@ func (s *stream) translate(event sse.Event) error {
 	return nil
 }
 
-// translateBlock ignores unknown events, which Anthropic adds without a new version.
+// translateBlock translates the events of a content block. It ignores unknown events, because Anthropic adds event
+// types without changing the API version.
 func (s *stream) translateBlock(kind string, in gjson.Result) {
 	index := in.Get("index").Int()
 	switch c := s.calls[index]; kind {

@@ -15,20 +15,21 @@ func cacheControl(ttl string) string {
 	return fmt.Sprintf(`{"type":"ephemeral","ttl":%s}`, encode(ttl))
 }
 
-// WithCache returns a request of the Messages API whose prompt is cached for a time, unless it has its own marks for that.
+// WithCache enables prompt caching with the given TTL in a Messages API request. It returns the request unchanged if
+// ttl is empty or the request already uses cache_control.
 func WithCache(data []byte, ttl string) []byte {
-	// Inside of a text, these quotes would be escaped.
+	// A plain search is enough, because these quotes would be escaped inside a JSON string.
 	if ttl == "" || bytes.Contains(data, []byte(`"cache_control"`)) {
 		return data
 	}
 	return parameters.Edits{"cache_control": cacheControl(ttl)}.Apply(data)
 }
 
-// WithoutOtherModels returns a request of the Messages API without what would run another model than that of the AIService
-// on its account: fallbacks, and tools such as the advisor.
+// WithoutOtherModels removes the parts of a Messages API request that would run a model other than the AIService's at
+// the AIService's expense: fallbacks, and tools that name a model, such as the advisor.
 func WithoutOtherModels(data []byte) []byte {
 	edits := parameters.Edits{}
-	for name, value := range parameters.Parse(data).ForEach { // A name can be there twice.
+	for name, value := range parameters.Parse(data).ForEach { // Iterate over all fields, because a name can occur twice.
 		switch name.Str {
 		case "fallbacks":
 			edits[name.Str] = ""
@@ -39,8 +40,9 @@ func WithoutOtherModels(data []byte) []byte {
 	return edits.Apply(data)
 }
 
-// RefusedThinking returns the Edits that remove earlier thinking from a request of the Messages API, if an error's message
-// is about its signature. After a fallback, a conversation has the thinking of a model that Anthropic does not know.
+// RefusedThinking returns the Edits that remove earlier thinking blocks from a Messages API request, if the provider's
+// error message is about their signature. This happens after a fallback, when a conversation contains thinking from a
+// model that Anthropic does not know.
 func RefusedThinking(data []byte, message string) parameters.Edits {
 	if !strings.Contains(message, "signature") || !strings.Contains(message, "thinking") {
 		return nil
@@ -62,7 +64,7 @@ func isThinking(block gjson.Result) bool {
 	return kind == "thinking" || kind == "redacted_thinking"
 }
 
-// without returns the Edits that remove items from the array of a member.
+// without returns the Edits that remove the unwanted items from the array in the named field.
 func without(name string, array gjson.Result, unwanted func(gjson.Result) bool) parameters.Edits {
 	return parameters.EditItems(name, array, func(item gjson.Result) string {
 		if unwanted(item) {

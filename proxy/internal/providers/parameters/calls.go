@@ -8,13 +8,13 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// maxCallID is the length of the longest ID of a tool call that OpenAI accepts.
+// maxCallID is the maximum length of a tool call ID that OpenAI accepts.
 const maxCallID = 40
 
 var refusesCalls = regexp.MustCompile(`tool_calls\S*: (empty array|string too long)`)
 
-// repairCalls returns the Edits for what OpenAI refuses in the earlier answers of an engine: empty lists of tool calls, and
-// long IDs.
+// repairCalls returns the Edits that fix two things that OpenAI rejects in a conversation's earlier responses from an
+// engine: empty tool call lists and long tool call IDs.
 func repairCalls(request gjson.Result) Edits {
 	return EditItems("messages", request.Get("messages"), func(message gjson.Result) string {
 		calls := message.Get("tool_calls")

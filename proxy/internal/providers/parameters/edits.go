@@ -1,8 +1,9 @@
-// Package parameters adapts the members of a request that was written for one model to the provider of another.
+// Package parameters adapts the fields of a request that was written for one model to the provider of another model.
 //
-// A member is renamed if the provider has an equivalent, and left out if it is only a hint. All others stay, also if the
-// provider will refuse them: an answer that ignores what was asked for is worse than an error. The package knows APIs and no
-// models. What a single model refuses, it reads from the refusal.
+// A field is renamed if the provider has an equivalent, and dropped if it is only a hint. All other fields stay, even
+// if the provider will reject them, because a response that ignores what the client asked for is worse than an error.
+// The package knows about APIs but not about individual models. It learns what a particular model rejects from the
+// provider's error message.
 package parameters
 
 import (
@@ -15,15 +16,18 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Edits has the values of members as JSON, by their paths. A path has dots between its names. An empty value removes a member.
+// Edits maps the paths of JSON fields to their new values, as raw JSON. A path consists of field names separated by
+// dots. An empty value removes the field.
 type Edits map[string]string
 
-// Parse returns the object of a body. Editors on Windows write a byte order mark, and model servers accept it.
+// Parse parses a JSON request body. It skips a byte order mark, because editors on Windows write one and model servers
+// accept it.
 func Parse(data []byte) gjson.Result {
 	return gjson.ParseBytes(bytes.TrimPrefix(data, []byte("\uFEFF")))
 }
 
-// Apply returns an edited copy of an object, or data itself if there are no Edits. Other members keep their text and order.
+// Apply returns an edited copy of the JSON object in data, or data itself if there are no edits. Unedited fields keep
+// their text and order.
 func (e Edits) Apply(data []byte) []byte {
 	if len(e) == 0 {
 		return data
@@ -31,7 +35,8 @@ func (e Edits) Apply(data []byte) []byte {
 	return e.Object(Parse(data))
 }
 
-// Object is Apply for a parsed object. It reads it once, however often that has a name.
+// Object is like Apply, but takes a parsed object. It makes a single pass over the object, no matter how often a field
+// name is repeated.
 func (e Edits) Object(object gjson.Result) []byte {
 	values, nested := map[string]string{}, map[string]Edits{}
 	for path := range e {
@@ -60,14 +65,15 @@ func (e Edits) Object(object gjson.Result) []byte {
 	}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if value := nested[name].inside(values[name]); value != "" {
-			key, _ := json.Marshal(name) // It is a string.
+			key, _ := json.Marshal(name) // Encoding a string cannot fail.
 			add(string(key), value)
 		}
 	}
 	return append(out, '}')
 }
 
-// inside edits the members of a value. One that is no object gives way only if there is something to set.
+// applyToValue applies the edits to the fields of a raw JSON value. A value that is not an object is replaced with an
+// object only if the edits set a field.
 func (e Edits) inside(value string) string {
 	if len(e) == 0 {
 		return value
@@ -81,8 +87,8 @@ func (e Edits) inside(value string) string {
 	return value
 }
 
-// EditItems returns the Edits that give a member the items of its array as edit returns them, or none if all stay the same.
-// "" removes an item.
+// EditItems passes each item of array to edit, and returns the Edits that set the named field to the resulting array.
+// An empty result removes the item. The Edits are empty if no item changes.
 func EditItems(name string, array gjson.Result, edit func(gjson.Result) string) Edits {
 	if !array.IsArray() {
 		return Edits{}
@@ -101,7 +107,7 @@ func EditItems(name string, array gjson.Result, edit func(gjson.Result) string) 
 	return Edits{name: string(bytes.TrimSuffix(items, []byte(","))) + "]"}
 }
 
-// Overlap reports whether the Edits change a member that others change too, or an object with such a member.
+// Overlap reports whether e changes a field that others also changes, or an object that contains such a field.
 func (e Edits) Overlap(others Edits) bool {
 	for path := range e {
 		for other := range others {

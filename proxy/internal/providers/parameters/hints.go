@@ -6,13 +6,14 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Hints tune an answer or describe a request. Without them, the answer still has the form and the content that were asked for.
+// Hints are fields that tune a response or describe a request. Without them, the response still has the form and
+// content that the client asked for.
 var (
-	// providerHints are those of OpenAI's and Anthropic's APIs, and of providers that extend them.
+	// providerHints are the hints in OpenAI's and Anthropic's APIs, and in other providers' extensions of those APIs.
 	providerHints = setOf(`
 		temperature top_p frequency_penalty presence_penalty seed reasoning_effort reasoning verbosity prediction
 		service_tier store metadata user safety_identifier prompt_cache_key prompt_cache_options prompt_cache_retention cache_control`)
-	// engineHints are those of vLLM, SGLang and llama.cpp. OpenAI refuses them.
+	// engineHints are the hints that vLLM, SGLang and llama.cpp accept. OpenAI rejects them.
 	engineHints = setOf(`
 		top_k min_p typical_p repetition_penalty repeat_penalty repeat_last_n repetition_detection length_penalty use_beam_search
 		min_tokens ignore_eos stop_token_ids skip_special_tokens spaces_between_special_tokens add_special_tokens
@@ -23,7 +24,8 @@ var (
 		return_tokens_as_token_ids return_token_offsets return_mm_kwargs routed_experts_prompt_start`)
 )
 
-// Other members have a value that asks for nothing. Many clients always send it.
+// These fields are not hints, but they have no effect when set to the default values listed here. Many clients always
+// send the defaults.
 var (
 	providerDefaults = map[string]string{"n": "1", "logprobs": "false", "top_logprobs": "0", "logit_bias": "{}", "modalities": `["text"]`}
 	engineDefaults   = map[string]string{
@@ -41,7 +43,8 @@ func setOf(names string) map[string]bool {
 	return set
 }
 
-// Optional reports whether a request asks for the same without a member.
+// Optional reports whether a field can be dropped without changing what the request asks for, because it is null, a
+// hint, or set to its default.
 func Optional(name string, value gjson.Result) bool {
 	return value.Type == gjson.Null || providerHints[name] || Equal(value, providerDefaults[name]) || onlyForEngines(name, value)
 }
@@ -50,7 +53,7 @@ func onlyForEngines(name string, value gjson.Result) bool {
 	return engineHints[name] || Equal(value, engineDefaults[name])
 }
 
-// Equal reports whether a value is the one that JSON without white space describes.
+// Equal reports whether v equals the JSON text compact, which must have no white space between its tokens.
 func Equal(v gjson.Result, compact string) bool {
 	if other := gjson.Parse(compact); v.Type != gjson.JSON || other.Type != gjson.JSON {
 		return other.Exists() && v.Type == other.Type && v.Num == other.Num && v.Str == other.Str

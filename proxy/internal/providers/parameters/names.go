@@ -9,11 +9,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
-// Chat completions have two names for the limit of an answer. OpenAI's reasoning models refuse the older one, and Ollama
-// documents only that.
+// Chat completions have two names for the output token limit. OpenAI's reasoning models reject the older name, and
+// Ollama documents only the older name.
 const olderLimit, newerLimit = "max_tokens", "max_completion_tokens"
 
-// equivalents has the paths that other operations have for members of chat completions.
+// equivalents maps chat completion fields to the paths of the equivalent fields in other operations. The outer key is
+// the operation.
 var equivalents = map[string]map[string]string{
 	inference.Messages:    {"reasoning_effort": "output_config.effort", newerLimit: olderLimit},
 	inference.CountTokens: {"reasoning_effort": "output_config.effort"},
@@ -24,7 +25,7 @@ var equivalents = map[string]map[string]string{
 
 func pathIn(operation, name string) string { return cmp.Or(equivalents[operation][name], name) }
 
-// Dropped returns the Edits for what an AIService drops from the request of a client.
+// Dropped returns the Edits that remove the fields in an AIService's spec.parameters.drop from a client's request.
 func Dropped(c *aiservice.Config, operation string) Edits {
 	edits := Edits{}
 	for _, name := range c.Drop {
@@ -33,7 +34,7 @@ func Dropped(c *aiservice.Config, operation string) Edits {
 	return edits
 }
 
-// Set returns the Edits for what an AIService sets in the request to its provider.
+// Set returns the Edits that apply an AIService's spec.parameters.set to the request for its provider.
 func Set(c *aiservice.Config, operation string) Edits {
 	edits := Edits{}
 	for name, value := range c.Set {
@@ -42,7 +43,7 @@ func Set(c *aiservice.Config, operation string) Edits {
 		}
 	}
 	if limit := cmp.Or(edits[newerLimit], edits[olderLimit]); limit != "" && operation == inference.Chat {
-		// The client's limit must not stay under the other name.
+		// The client's own token limit must not survive under the field's other name.
 		edits[olderLimit], edits[newerLimit] = string(c.Set[olderLimit]), string(c.Set[newerLimit])
 		switch c.Format {
 		case aiservice.OpenAI:
@@ -54,7 +55,8 @@ func Set(c *aiservice.Config, operation string) Edits {
 	return edits
 }
 
-// Adapt returns a request with the members that a format has. For Anthropic, it is then ready to be translated.
+// Adapt renames or drops a request's fields to suit the provider's API format. A chat request for Anthropic is then
+// ready to be translated.
 func Adapt(data []byte, format, operation string) []byte {
 	chat := operation == inference.Chat
 	strict := format == aiservice.OpenAI || format == aiservice.Anthropic && chat
@@ -83,7 +85,8 @@ func Adapt(data []byte, format, operation string) []byte {
 	return edits.Object(request)
 }
 
-// engineSchema returns the JSON schema of a member with which vLLM is asked for nothing else, or "".
+// engineSchema returns the JSON schema from a vLLM structured output field (guided_json or structured_outputs), if the
+// field requests nothing besides that schema. Otherwise it returns "".
 func engineSchema(name string, value gjson.Result) string {
 	if name == "structured_outputs" && value.Get("@keys").Raw == `["json"]` {
 		value = value.Get("json")

@@ -12,15 +12,16 @@ import (
 )
 
 var (
-	// unsupported tells a member that the model does not have from one with an invalid value, which the client must correct.
+	// unsupported matches error messages about a field that the model does not support, as opposed to an invalid value,
+	// which the client must correct.
 	unsupported = regexp.MustCompile(`(?i)unsupported|not support|deprecated|unrecognized|unknown (parameter|field|name)|not permitted|only allowed|empty array`)
-	// longestAnswer finds the maximum of a model in the words of OpenAI and of Anthropic.
+	// maxOutputTokens extracts a model's output token limit from OpenAI's and Anthropic's error messages.
 	longestAnswer = regexp.MustCompile(`at most (\d+) completion tokens|(\d+), which is the maximum allowed number of output tokens`)
 	notInNames    = regexp.MustCompile(`\W+`)
 )
 
-// Refused returns the Edits that remove, rename or lower what the message of a provider names in a request, as far as that
-// changes nothing of what the request asks for.
+// Refused returns the Edits that remove, rename or lower the request fields that a provider's error message complains
+// about. It makes only edits that do not change what the request asks for.
 func Refused(data []byte, operation, message string) Edits {
 	request, edits := Parse(data), Edits{}
 	if match := longestAnswer.FindStringSubmatch(message); match != nil {
@@ -35,10 +36,11 @@ func Refused(data []byte, operation, message string) Edits {
 	if refusesCalls.MatchString(message) {
 		return repairCalls(request)
 	}
-	// The other sentences give advice, and name what the model does support.
+	// Ignore the message's other sentences, which give advice and name what the model does support.
 	refusals := slices.DeleteFunc(strings.Split(message, ". "), func(s string) bool { return !unsupported.MatchString(s) })
 	refused, named := words(strings.Join(refusals, " ")), words(message)
-	// Without the member, a request for no reasoning would pay for that of the default.
+	// Switch to the nearest supported effort. If the field were dropped, a request for no reasoning would pay for the
+	// default amount.
 	if path := pathIn(operation, "reasoning_effort"); refused[request.Get(path).Str] {
 		if effort := nearestEffort(request.Get(path).Str, named); effort != "" {
 			return Edits{path: `"` + effort + `"`}
@@ -51,7 +53,7 @@ func Refused(data []byte, operation, message string) Edits {
 		}
 	}
 	for name, path := range equivalents[operation] {
-		// Anthropic's message has only the last name of the path.
+		// Anthropic's error message contains only the last element of the path.
 		if last := path[strings.LastIndexByte(path, '.')+1:]; providerHints[name] && refused[last] && request.Get(path).Exists() {
 			edits[path] = ""
 		}
@@ -65,19 +67,21 @@ func Refused(data []byte, operation, message string) Edits {
 	return edits
 }
 
-// clearsThinking finds a way to shorten the context that Anthropic accepts only with thinking.
+// clearsThinking is a gjson query for a context management strategy that Anthropic accepts only when thinking is
+// enabled.
 const clearsThinking = `context_management.edits.#(type%"clear_thinking*")`
 
 func words(text string) map[string]bool { return setOf(notInNames.ReplaceAllString(text, " ")) }
 
-// onlyForTools reports whether a member asks for nothing in a request without tools.
+// onlyForTools reports whether a field has no effect in a request without tools.
 func onlyForTools(name string, value gjson.Result) bool {
 	return name == "tools" || name == "parallel_tool_calls" || name == "tool_choice" && (value.Str == "auto" || value.Str == "none")
 }
 
 var efforts = []string{"none", "minimal", "low", "medium", "high", "xhigh", "max"}
 
-// nearestEffort returns another one of those that are offered, the lower of two that are equally near, or "".
+// nearestEffort returns the offered reasoning effort that is closest to effort but different from it, or "" if there is
+// none. The lower effort wins a tie.
 func nearestEffort(effort string, offered map[string]bool) string {
 	at := slices.Index(efforts, effort)
 	for distance := 1; at >= 0 && distance < len(efforts); distance++ {

@@ -21,10 +21,10 @@ import (
 // maxWait is the longest time between two attempts.
 const maxWait = 30 * time.Second
 
-// ErrTimeout says that a provider was silent for too long.
+// ErrTimeout is returned when a provider sends nothing for longer than the AIService's spec.timeout.
 var ErrTimeout = errors.New("spec.timeout of the AIService has expired")
 
-// Do sends the request until it succeeds or has no retry left, and returns the response for the client.
+// Do sends the request, with retries and corrections if needed, and returns the response for the client.
 func (c *Call) Do(ctx context.Context) (*http.Response, error) {
 	for {
 		response, err := c.repeat(ctx)
@@ -39,7 +39,7 @@ func (c *Call) Do(ctx context.Context) (*http.Response, error) {
 	}
 }
 
-// repeat sends the body as it is now, until the provider does not fail or no retry is left.
+// sendWithRetries sends the current body, and repeats it after retryable failures until no retries are left.
 func (c *Call) repeat(ctx context.Context) (*http.Response, error) {
 	content, err := body.FromBytes(c.data, c.Budget)
 	if err != nil {
@@ -74,7 +74,7 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	if len(c.data) > 0 {
 		r.Body, r.GetBody = &sentOnce{content: content.Clone()}, func() (io.ReadCloser, error) { return &sentOnce{content: content.Clone()}, nil }
 	}
-	span := c.Span.StartSend(ctx, c.call, client.Host()) // A provider does not learn the IDs of a trace.
+	span := c.Span.StartSend(ctx, c.call, client.Host()) // The span is not propagated, so the provider does not learn the trace's IDs.
 	answer, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
 	response, err := client.connections(time.Now()).RoundTrip(r)
 	watched.timer.Stop()
@@ -94,7 +94,8 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	return response, nil
 }
 
-// sentOnce frees a body when it has been read. With HTTP/2, net/http would close it only after the whole answer.
+// sentOnce frees a request body as soon as it has been read. With HTTP/2, net/http would close the body only after the
+// whole response.
 type sentOnce struct {
 	content *body.Body
 	ended   bool
@@ -114,14 +115,14 @@ func (s *sentOnce) Read(p []byte) (int, error) {
 
 func (s *sentOnce) Close() error { return s.content.Close() }
 
-// retryAfter returns whether another attempt follows the result of one, and when.
+// retryAfter decides from an attempt's response or error whether to retry, and how long to wait first.
 func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time.Duration, again bool) {
 	failures := c.Attempts - c.corrections
 	if failures > c.client.Retries || !resend.ByProvider(r, err) {
 		return 0, false
 	}
 	wait = c.client.Backoff << (failures - 1)
-	// Requests that failed together must not return together.
+	// Add jitter, so that requests that failed together do not retry together.
 	wait = min(wait+rand.N(wait/4+1), maxWait)
 	if err != nil {
 		return wait, true
@@ -130,7 +131,8 @@ func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time
 	return wait, wait <= maxWait
 }
 
-// watchedBody limits the time of each read. The time that a slow client takes between them does not count.
+// watchedBody applies a timeout to each read of a response body. The time that a slow client takes between reads does
+// not count.
 type watchedBody struct {
 	body    io.ReadCloser
 	ctx     context.Context

@@ -12,10 +12,13 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/providers/parameters"
 )
 
-// maxCorrections limits how often a request is sent again with less. A provider names one member in each refusal.
+// maxCorrections limits how often a request is edited and resent after the provider rejects one of its fields. A
+// provider names only one field in each error.
 const maxCorrections = 8
 
-// setJSON makes the body. What the AIService drops need not have a translation, and what it sets is in the provider's API.
+// setJSON builds the JSON body for the provider. The AIService's dropped fields are removed before the translation, so
+// they need not be translatable. The fields that it sets are added afterwards, because they are written in the
+// provider's API.
 func (c *Call) setJSON(p *payload.Request) (err error) {
 	config, operation := &c.client.Config, c.call.Name
 	data := p.Data
@@ -38,8 +41,8 @@ func (c *Call) setJSON(p *payload.Request) (err error) {
 	return nil
 }
 
-// correct changes the body if the provider has refused only what the request can do without, and reports whether it has.
-// The response that it returns takes the place of r.
+// correct edits the request body if the provider rejected only fields that the request can do without, and reports
+// whether it did. The caller must use the returned response instead of r.
 func (c *Call) correct(r *http.Response) (_ *http.Response, corrected bool) {
 	invalid := r.StatusCode == http.StatusBadRequest || r.StatusCode == http.StatusUnprocessableEntity
 	if !invalid || !c.correctable || c.corrections == maxCorrections {
@@ -51,7 +54,7 @@ func (c *Call) correct(r *http.Response) (_ *http.Response, corrected bool) {
 	if c.client.Format == aiservice.Anthropic {
 		maps.Copy(edits, anthropic.RefusedThinking(c.data, message))
 	}
-	// Only the author of the AIService can correct what that sets.
+	// Leave the fields that the AIService sets alone, because only its author can correct them.
 	if len(edits) == 0 || edits.Overlap(c.set) {
 		return r, false
 	}

@@ -23,11 +23,12 @@ import (
 
 const (
 	connectTimeout = 10 * time.Second
-	// connectionAge is how long a connection gets new requests. A busy one would never follow a change in DNS.
+	// connectionAge is how long a connection is used for new requests. Without this limit, a busy connection would
+	// never pick up a DNS change.
 	connectionAge = time.Minute
 )
 
-// Clients has a Client for each AIService.
+// Clients holds a Client for each AIService.
 type Clients struct {
 	// Dial opens the connections to providers and to the HTTP proxy.
 	Dial egress.Dial
@@ -36,11 +37,12 @@ type Clients struct {
 	attempts *prometheus.CounterVec
 
 	mu sync.Mutex
-	// clients have the Policy of their Filter.
+	// clients holds each Client by the Policy field of its AIService's filter.
 	clients map[string]*Client
 }
 
-// NewClients returns Clients that keep requests and answers within a budget. The registry is optional.
+// NewClients returns an empty set of Clients. guard restricts the addresses to which they may connect. registry can be
+// nil.
 func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 	factory := promauto.With(registry)
 	c := &Clients{
@@ -57,10 +59,11 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 	return c
 }
 
-// HTTPProxy returns the company's proxy and authorities from the last configuration.
+// HTTPProxy returns the corporate HTTP proxy and its certificate authorities from the latest configuration.
 func (c *Clients) HTTPProxy() egress.Proxy { return c.exit.Load().proxy }
 
-// Configure makes the Clients those of a Table. Open requests continue.
+// Configure creates, replaces and removes Clients to match the AIServices in a routing table. In-flight requests are
+// not interrupted.
 func (c *Clients) Configure(t *routing.Table) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -104,12 +107,12 @@ type Client struct {
 
 	mu        sync.Mutex
 	transport *egress.Transport
-	// exit is the one for which the transport was made.
+	// egress is the egress configuration for which transport was built.
 	exit    *egressConfig
 	renewAt time.Time
 }
 
-// newClient returns nil for a configuration that it cannot read.
+// newClient returns a Client for the AIService in f, or nil if the filter's configuration cannot be parsed.
 func (c *Clients) newClient(f *routing.Filter) *Client {
 	client := &Client{clients: c, filter: f}
 	err := json.Unmarshal(f.Config, &client.Config)
@@ -124,10 +127,11 @@ func (c *Clients) newClient(f *routing.Filter) *Client {
 	return client
 }
 
-// Host returns that of the endpoint.
+// Host returns the host of the provider's endpoint URL.
 func (c *Client) Host() string { return c.base.Host }
 
-// connections returns the transport for new requests.
+// connections returns the transport for new requests. It replaces the transport after connectionAge, and when the
+// egress configuration changes.
 func (c *Client) connections(now time.Time) *egress.Transport {
 	c.mu.Lock()
 	defer c.mu.Unlock()

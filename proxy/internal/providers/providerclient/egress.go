@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// egressConfig has what holds for the connections to all providers. It does not change.
+// egressConfig holds the settings that apply to the connections to all providers. It is immutable.
 type egressConfig struct {
 	guard egress.Guard
 	proxy egress.Proxy
@@ -17,8 +17,9 @@ type egressConfig struct {
 // egressFilters are the filters from which an egressConfig is built. Each can be nil.
 type egressFilters struct{ clusterRanges, proxy, login *routing.Filter }
 
-// after returns the exit for a Table. It returns e itself if nothing has changed, so that the connections stay, and also if it
-// cannot read a filter, because the last settings are better than none.
+// updatedFor returns the egress configuration for a routing table. It returns e itself if nothing has changed, so that
+// existing connections are kept. It also returns e if a filter cannot be parsed, because the previous settings are
+// better than none.
 func (e *egressConfig) after(t *routing.Table) *egressConfig {
 	next := &egressConfig{guard: egress.Guard{Private: e.guard.Private}, from: exitFiltersOf(t)}
 	if next.from == e.from {

@@ -20,7 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Operations returns the names of those that it Serves.
+// Operations returns the names of the inference operations that the provider accepts as POST requests.
 func (c *Client) Operations() (names []string) {
 	for _, o := range inference.Operations() {
 		if c.Serves(http.MethodPost, &o) {
@@ -30,55 +30,62 @@ func (c *Client) Operations() (names []string) {
 	return names
 }
 
-// Call is a request as the provider gets it.
+// Call is a client's request, adapted for a provider and ready to be sent with Do.
 type Call struct {
-	// Attempts is how often it was sent.
+	// Attempts is the number of times that the request has been sent.
 	Attempts int
-	// Budget is that of the request, for the copies of its body and of its answer. The caller must set it.
+	// Budget is the request's memory budget, which covers the copies of its body and its response. The caller must set
+	// it.
 	Budget *body.Budget
-	// Span gets a child for each attempt. Optional.
+	// Span gets a child span for each attempt. It is optional.
 	Span *spans.Request
-	// Decompress says that the caller reads or edits the answer, and so needs it plain even if it arrives compressed.
+	// Decompress is true if the caller reads or edits the response, which must then be decompressed if it arrives
+	// compressed.
 	Decompress bool
 
 	client *Client
 	call   *responsewatch.Call
 	method string
 	path   string
-	// query is added to that of the endpoint.
+	// query is appended to the query of the provider's endpoint URL.
 	query  url.Values
 	header http.Header
 	data   []byte
-	// translated says that a chat goes to Anthropic.
+	// translated is true if the request is a chat completion that is translated to Anthropic's Messages API.
 	translated bool
 	wanted     anthropic.Wanted
-	// set has what the AIService has set in data.
+	// set holds the edits from the AIService's spec.parameters.set that were applied to data.
 	set parameters.Edits
-	// correctable says that data is JSON. corrections counts the attempts that were refused for a part of it.
+	// correctable is true if data is JSON, and can therefore be edited after a rejection. corrections counts the
+	// attempts that were rejected because of a field and then corrected.
 	correctable bool
 	corrections int
 }
 
 const (
-	// via marks a request each time it leaves for a provider, which can be another Gateway or by mistake this one.
+	// via is added to the Via header each time a request is sent to a provider, in order to detect loops. The provider
+	// can be another Gateway or, by mistake, this one.
 	via     = "1.1 gangway"
 	maxHops = 3
 )
 
-// ErrLoop says that a request has passed too many AIServices.
+// ErrLoop is returned for a request that has passed through too many AIServices.
 var ErrLoop = errors.New("the request passed through three AIServices; one of their endpoints probably loops back to its Gateway")
 
-// NewCall adapts a request to the provider. changes are those of its route. The error is ErrLoop or an *anthropic.FieldError.
+// NewCall adapts a client's request to the provider. changes are the route's request header changes. The error is
+// ErrLoop or an *anthropic.FieldError.
 func (c *Client) NewCall(of *responsewatch.Call, r *http.Request, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
 	call, err := c.newCall(of, http.MethodPost, r.Header, changes)
 	if err != nil {
 		return nil, err
 	}
 	if !of.Stores {
-		// With this, net/http repeats a request if a kept-alive connection was closed. The header is not sent.
+		// This key makes net/http retry the request if a kept-alive connection turns out to be closed. A nil header is
+		// not sent.
 		call.header["X-Idempotency-Key"] = nil
 	}
-	// The transport can still read the data when the memory of the request is reused.
+	// Allocate edited bodies on the heap, because the transport may still be reading them after the request's pooled
+	// memory has been reused.
 	p = new(*p)
 	p.Concat = slices.Concat[[]byte]
 	if c.Format == aiservice.Anthropic {
@@ -107,7 +114,8 @@ func (c *Client) newCall(of *responsewatch.Call, method string, h http.Header, c
 	return call, nil
 }
 
-// useAnthropic prepares for the Messages API. A client of that API selects its version and its betas itself.
+// useAnthropic prepares the call for Anthropic's Messages API. A client that uses this API itself chooses its own API
+// version and beta features.
 func (c *Call) useAnthropic(r *http.Request) {
 	c.header.Set("Anthropic-Version", anthropic.Version)
 	c.translated = c.call.Dialect != inference.Anthropic
@@ -115,19 +123,20 @@ func (c *Call) useAnthropic(r *http.Request) {
 		c.path = inference.Messages
 		return
 	}
-	// These have the changes of the route already.
+	// The route's header changes have already been applied to r.Header.
 	maps.Copy(c.header, only(r.Header, "Anthropic-Version", "Anthropic-Beta"))
 	if r.URL.Query().Get("beta") == "true" {
 		c.query = url.Values{"beta": {"true"}}
 	}
 }
 
-// header starts from nothing, because any header of a client can be a credential.
+// header builds the headers of the request to the provider. It copies only an allowlist of the client's headers,
+// because any other header could be a credential.
 func (c *Client) header(client http.Header, changes routing.HeaderChanges) http.Header {
 	h := only(client, "Accept", "X-Request-Id")
 	h.Set("User-Agent", "gangway")
 	changes.Apply(h)
-	// A rule can set these for its other backends.
+	// A route rule may set these credentials for its other backends, and the provider must not receive them.
 	for _, name := range []string{"Authorization", "X-Api-Key", "Api-Key", "Cookie"} {
 		delete(h, name)
 	}

@@ -17,13 +17,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// maxError is the size at which the body of an error is cut.
+// maxError is the size in bytes at which the body of an error response is truncated.
 const maxError = 64 << 10
 
-// ErrCredential replaces status 401, which a client would take for a problem of its own key.
+// ErrCredential replaces a 401 response from the provider, which the client would mistake for a problem with its own
+// API key.
 var ErrCredential = errors.New("the provider rejected the AIService's credential")
 
-// translate returns a response as the client gets it. Other headers describe the provider's account or domain.
+// translate converts the provider's response into the response for the client. It keeps only an allowlist of headers,
+// because the others describe the provider's account or domain.
 func (c *Call) translate(r *http.Response) (*http.Response, error) {
 	out := &http.Response{StatusCode: r.StatusCode, ContentLength: r.ContentLength, Body: r.Body, Header: only(r.Header,
 		"Content-Type", "Content-Encoding", "Cache-Control", "Retry-After", "Retry-After-Ms", "X-Should-Retry", "X-Request-Id", "Request-Id")}
@@ -70,10 +72,11 @@ func (c *Call) completion(r *http.Response) ([]byte, error) {
 	return anthropic.Response(data, c.wanted, time.Now())
 }
 
-// failure returns the body of an error, without the credential, which some providers quote.
+// failure reads the body of an error response and converts it to the client's API format. It redacts the AIService's
+// credential, which some providers quote.
 func (c *Call) failure(r *http.Response) ([]byte, error) {
 	data, err := io.ReadAll(io.LimitReader(r.Body, maxError))
-	// A shorter one is a placeholder, and could be a part of any word.
+	// A shorter key is a placeholder, and could match a part of any word.
 	const minLength = 8
 	value := c.client.filter.Secret
 	if key := value[bytes.LastIndexByte(value, ' ')+1:]; len(key) >= minLength {
@@ -83,7 +86,8 @@ func (c *Call) failure(r *http.Response) ([]byte, error) {
 	case c.translated:
 		r.StatusCode, data = anthropic.Error(r.StatusCode, data)
 	case c.call.Dialect == inference.Anthropic && gjson.GetBytes(data, "type").Str != "error":
-		// It comes from a proxy on the way, or from an engine that has OpenAI's errors on all of its paths.
+		// The error comes from an intermediate proxy, or from an engine that returns OpenAI-style errors on all of its
+		// paths.
 		message := cmp.Or(gjson.GetBytes(data, "error.message").Str, fmt.Sprint("the provider responded with status ", r.StatusCode))
 		data = inference.Anthropic.Error(inference.Failure{Status: r.StatusCode, Code: "provider_error", Message: message}, "")
 	default:

@@ -11,18 +11,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// responseParameters are those of the operations on a stored response. Any other one can be a credential of the client.
+// responseParameters are the query parameters that operations on a stored response accept. Other parameters are
+// dropped, because they could be the client's credentials.
 var responseParameters = []string{"stream", "starting_after", "include", "include[]", "include_obfuscation", "after", "before", "limit", "order"}
 
-// NewCallForResponse returns the call for a request whose path names a stored response. The caller has checked that it
-// belongs to the client: all clients share the provider's account. Its body can be nil. The error is ErrLoop.
+// NewCallForResponse returns the Call for a request whose path names a stored response. The caller must have checked
+// that the response belongs to the client, because all clients share the provider's account. p can be nil. The only
+// possible error is ErrLoop.
 func (c *Client) NewCallForResponse(of *responsewatch.Call, r *http.Request, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
 	call, err := c.newCall(of, r.Method, r.Header, changes)
 	if err != nil {
 		return nil, err
 	}
 	if p != nil && p.Bool(payload.Stream) {
-		call.data = []byte(`{"stream":true}`) // OpenAI's SDK for Go has this in the body of a GET.
+		call.data = []byte(`{"stream":true}`) // OpenAI's Go SDK sends this option in the body of a GET request.
 	}
 	call.query = r.URL.Query()
 	for name := range call.query {

@@ -1,5 +1,6 @@
-// Package responseid seals the ids of stored responses. A sealed id tells each data plane which server has the response, hides
-// that server from the client, and is valid only for the API client that got the id.
+// Package responseid seals (encrypts and authenticates) the IDs of responses that servers store for the Responses API.
+// A sealed ID tells every proxy Pod which server has the response, hides that server from the client, and is valid only
+// for the API client that received it.
 package responseid
 
 import (
@@ -18,13 +19,13 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// A sealed id is the prefix and, in base 62, a number with these bytes:
+// A sealed ID is sealedPrefix followed by a base-62 number that consists of these bytes:
 //
-//	1 | tag (8) | encrypted: backend (4), server (4), format (1), the server's own id
+//	1 | tag (8) | encrypted: backend (4), server (4), format (1), the server's own ID
 //
-// The tag authenticates the content and the API client, and is also the initial counter of the cipher (SIV, RFC 5297). So
-// a response always has the same id, and no room goes to a nonce: the ids of vLLM, SGLang and OpenAI stay within the 64
-// characters that OpenAI allows.
+// The tag authenticates the content and the API client, and is also the cipher's initial counter (SIV, RFC 5297). A
+// response therefore always has the same ID, and no space is needed for a nonce. This keeps sealed IDs from vLLM,
+// SGLang and OpenAI within the 64 characters that OpenAI allows.
 const (
 	usualPrefix  = "resp_"
 	sealedPrefix = usualPrefix + "gw"
@@ -32,52 +33,57 @@ const (
 	tagSize      = 8
 	headerSize   = 9
 
-	// formatText is followed by the id, a space and the name of the model. formatHex is for an id of usualPrefix and hex
-	// digits, which take half the room.
+	// formatText and formatHex are the values of the format byte. formatText is followed by the ID, a space and the
+	// model name. formatHex is used for an ID that consists of usualPrefix and hex digits, which are packed into half
+	// the space.
 	formatText, formatHex = 0, 1
 
-	// maxID is the length of the longest id that is sealed, and maxSealed leaves room for the name of a model.
+	// maxID is the maximum length of an ID that can be sealed. maxSealed is the maximum length of a sealed ID without
+	// its prefix, and leaves space for a model name.
 	maxID, maxSealed = 1 << 10, 8 << 10
 )
 
-// Location says where a response is stored. Its hashes are short, because they only select among what a host has.
+// Location identifies where a response is stored. Its hashes are short, because they only have to distinguish the
+// backends and servers of one host.
 type Location struct {
 	Backend, Server uint32
-	// Model is set only if the route matches a pattern of names.
+	// Model is the model name. It is set only if the route matches names by a pattern.
 	Model string
 }
 
-// ID is a sealed id and its content. Until Key.IsFor has checked the ID, the content is as untrusted as a header of the request.
+// ID is a sealed response ID with its decrypted content. Until Key.IsFor has verified the ID, the content is as
+// untrusted as a request header.
 type ID struct {
 	Sealed string
-	// Original is the server's own id.
+	// Original is the ID that the server gave the response.
 	Original string
 	Location
 }
 
-// BackendHash identifies a backend under the name of a model, which is empty on a route that does not name one.
+// BackendHash returns the hash that identifies a backend and model name in a Location. model is empty on a route that
+// does not name a model.
 func BackendHash(model, backend string) uint32 { return ShortHash(model + " " + backend) }
 
-// ShortHash identifies a server by its address.
+// ShortHash returns the 32-bit hash that a Location uses, for example to identify a server by its address.
 func ShortHash(text string) uint32 { return uint32(affinity.Hash(text)) }
 
-// Key seals the ids of one Gateway.
+// Key seals and opens the response IDs of one Gateway.
 type Key struct {
 	block cipher.Block
 	mac   []byte
 }
 
-// NewKey returns a Key that opens the ids of every Key with the same seed.
+// NewKey derives a Key from seed. Keys with the same seed can open each other's IDs.
 func NewKey(seed []byte) *Key {
 	derive := func(purpose string) []byte {
 		sum := sha256.Sum256(append([]byte("gangway.dev/response/"+purpose+"/"), seed...))
 		return sum[:]
 	}
-	block, _ := aes.NewCipher(derive("cipher")) // It does not fail with a key of this size.
+	block, _ := aes.NewCipher(derive("cipher")) // NewCipher cannot fail with a 32-byte key.
 	return &Key{block, derive("mac")}
 }
 
-// KeyOf returns the key of a configuration, or nil under a control plane that sends none.
+// KeyOf returns the Key from a routing table, or nil if the control plane has not sent one.
 func KeyOf(t *routing.Table) *Key {
 	for _, f := range t.Filters {
 		if f.Name == knownfilters.StoredResponses {
@@ -87,20 +93,22 @@ func KeyOf(t *routing.Table) *Key {
 	return nil
 }
 
-// IsSealed reports whether an id claims to be sealed.
+// IsSealed reports whether id has the prefix of a sealed ID. It does not verify the ID.
 func IsSealed(id string) bool { return strings.HasPrefix(id, sealedPrefix) }
 
-// CanSeal reports whether an id can be put into a path and into JSON as it is. With vLLM, a client can choose the id.
+// CanSeal reports whether id is short enough, and can be put into a URL path and into JSON without escaping. The check
+// is needed because vLLM lets the client choose the ID.
 func CanSeal(id string) bool {
 	return id != "" && len(id) <= maxID && !strings.ContainsFunc(id, func(c rune) bool { return !IsWordCharacter(c) && c != '=' && c != '+' })
 }
 
-// IsWordCharacter reports whether a character would continue an id within a text.
+// IsWordCharacter reports whether c is an ASCII letter, a digit, '_' or '-'. Such a character would continue an ID that
+// appears within a text.
 func IsWordCharacter(c rune) bool {
 	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || c == '_' || c == '-'
 }
 
-// Seal returns what a client gets for the id of a server.
+// Seal returns the sealed ID that the client receives in place of the server's own ID.
 func (k *Key) Seal(id string, at Location, client string) string {
 	content := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, at.Backend), at.Server)
 	if packed, _ := hex.DecodeString(strings.TrimPrefix(id, usualPrefix)); at.Model == "" && unpack(packed) == id {
@@ -117,13 +125,14 @@ func (k *Key) Seal(id string, at Location, client string) string {
 	return sealedPrefix + new(big.Int).SetBytes(slices.Concat([]byte{1}, tag, content)).Text(base)
 }
 
-// IsFor reports whether an id was sealed for this client.
+// IsFor reports whether id is authentic and was sealed for the given API client.
 func (k *Key) IsFor(id *ID, client string) bool {
-	// Sealing again checks the tag, and refuses every other spelling of the number.
+	// Sealing the content again verifies the tag, and also rejects any other spelling of the same number.
 	return CanSeal(id.Original) && hmac.Equal([]byte(k.Seal(id.Original, id.Location, client)), []byte(id.Sealed))
 }
 
-// Decrypt does not check the id: the check needs the API client, which is known only after the id has selected a route.
+// Decrypt decodes a sealed ID without verifying it. Verification needs the API client, which is known only after the ID
+// has selected a route.
 func (k *Key) Decrypt(sealed string) *ID {
 	id := &ID{Sealed: sealed}
 	digits, found := strings.CutPrefix(sealed, sealedPrefix)

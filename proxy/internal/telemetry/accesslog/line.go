@@ -7,8 +7,9 @@ import (
 	"time"
 )
 
-// AppendLine appends the Record as a line of JSON. The result is that of encoding/json, whose reflection would take 6% of the
-// CPU time of a small request. A test compares the two, and fails if a field is missing here.
+// AppendLine appends the Record to a buffer as one line of JSON. The output is identical to that of encoding/json,
+// whose reflection would take 6% of a small request's CPU time. A test compares the two, and fails if a field is
+// missing here.
 func (r *Record) AppendLine(to []byte) []byte {
 	l := line(append(to, `{"time":"`...))
 	l = append(r.Time.AppendFormat(l, time.RFC3339Nano), '"')
@@ -56,7 +57,7 @@ func (r *Record) AppendLine(to []byte) []byte {
 	return append(l, "}\n"...)
 }
 
-// line is an open JSON object that has its first member. Its methods append to it.
+// line is an unfinished JSON object that already contains at least one field. Its methods append to it.
 type line []byte
 
 func (l line) optionalText(name string, value string) line {
@@ -106,11 +107,11 @@ func (l line) seconds(value float64) line {
 	return strconv.AppendFloat(l, value, 'f', -1, 64)
 }
 
-// encoded leaves an unusual value to encoding/json.
+// encoded appends a value by using encoding/json. It is the slow path for unusual strings and numbers.
 func (l line) encoded(value any) line {
 	buffer := bytes.NewBuffer(l)
 	encoder := json.NewEncoder(buffer)
 	encoder.SetEscapeHTML(false)
-	_ = encoder.Encode(value) // It is a string or a finite number.
+	_ = encoder.Encode(value) // Encoding a string or a finite number cannot fail.
 	return bytes.TrimSuffix(buffer.Bytes(), []byte("\n"))
 }

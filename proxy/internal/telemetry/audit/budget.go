@@ -2,17 +2,17 @@ package audit
 
 import "github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 
-// budget shares an amount of memory among models and their namespaces.
+// budget divides the memory for audit records among models and their namespaces.
 //
-// As with request bodies, whoever holds the most is refused first, and a team gains little by spreading its load over several
-// models. A fairshare.Pool achieves that by evicting requests, but the record of a served request cannot be evicted. So an owner must
-// always leave memory free, in proportion to what it holds. With a ratio of 7, one model can take 7/8 of the memory. A second
-// model can take 7/8 of the rest, and so on.
+// As with request bodies, the largest user is rejected first, and a team gains little by spreading its load over
+// several models. A fairshare.Pool achieves that by evicting requests, but the record of a served request cannot be
+// evicted. Instead, an owner must always leave memory free, in proportion to what it holds. With a ratio of 7, one
+// model can take 7/8 of the memory. A second model can take 7/8 of the remainder, and so on.
 type budget struct {
 	limit, used int
 	byModel     map[fairshare.Owner]int
 	byNamespace map[string]int
-	// records is the number of claims.
+	// records is the number of records that hold a reservation in this budget.
 	records int
 }
 
@@ -20,10 +20,12 @@ type budget struct {
 type ratio int
 
 const (
-	// forOptionalContent leaves space for many records without content.
+	// forOptionalContent is the ratio for recording content that may be omitted. It is low, to leave space for many
+	// records without content.
 	forOptionalContent ratio = 1
 	forNewRecords      ratio = 7
-	// forResponses lets the responses of open requests grow after new requests are no longer admitted.
+	// forResponses is the ratio for growing an existing record. It is the highest, so that the responses of in-flight
+	// requests can still grow after new requests are no longer admitted.
 	forResponses ratio = 31
 )
 

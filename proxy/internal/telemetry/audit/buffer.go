@@ -9,21 +9,24 @@ import (
 )
 
 const (
-	// entryOverhead covers an entry's place in the queue and the allocator's rounding.
+	// entryOverhead is the number of bytes added to each record's size, to cover its queue entry and the allocator's
+	// rounding.
 	entryOverhead = 192
-	// holdingMemory smooths State.Holding, because each change of it is a write to the Pod's Lease.
+	// holdingMemory is how long State.Holding stays true after the last record was released. This keeps the value from
+	// flapping, because each change is a write to the Pod's Lease.
 	holdingMemory = 30 * time.Second
 )
 
-// entry is an encoded record that waits for its export.
+// entry is an encoded record that is waiting to be exported.
 type entry struct {
 	data []byte
 	*budgetReservation
 }
 
-// buffer bounds the memory of open and unsent records together. Its mutex guards the budgets and their claims.
+// buffer queues audit records for export, and bounds the combined memory of unfinished and unsent records. Its mutex
+// guards the budgets and their reservations.
 type buffer struct {
-	// changed wakes the exporter.
+	// changed signals the exporter that a record was queued, the endpoint was switched, or the buffer was closed.
 	changed chan struct{}
 	// emptied is closed when the buffer is closed and no record holds any space.
 	emptied     chan struct{}
@@ -31,10 +34,10 @@ type buffer struct {
 
 	mu    sync.Mutex
 	queue []entry
-	// unserved is for requests that ended without reaching a backend. Anyone can cause such records, so they have a separate
-	// budget, and never take the space of served requests.
+	// served and unserved are the budgets for requests that did and did not reach a backend. Anyone can cause unserved
+	// records, so they have a separate budget, and never take space from served requests.
 	served, unserved budget
-	// lastHeld is when a served record was last released.
+	// lastHeld is when the record of a served request was last released.
 	lastHeld time.Time
 	isClosed bool
 }
@@ -51,7 +54,7 @@ func (b *buffer) wouldFit(from *budget, owner fairshare.Owner, size int, r ratio
 	return from.fits(owner, size, r)
 }
 
-// open reserves space for a new record, or returns nil.
+// open reserves size bytes for a new record. It returns nil if they do not fit into the budget.
 func (b *buffer) open(from *budget, owner fairshare.Owner, size int, r ratio) *budgetReservation {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -64,7 +67,8 @@ func (b *buffer) open(from *budget, owner fairshare.Owner, size int, r ratio) *b
 	return c
 }
 
-// grow reports whether a claim has, or has been given, at least a size. Only the claim's record may call it.
+// grow enlarges a reservation to at least size bytes, and reports whether it succeeded. Only the record that owns the
+// reservation may call it.
 func (b *buffer) grow(c *budgetReservation, size int) bool {
 	if size <= c.size {
 		return true
@@ -78,7 +82,7 @@ func (b *buffer) grow(c *budgetReservation, size int) bool {
 	return true
 }
 
-// commit queues a record, and gives back the part of its claim that it does not need.
+// commit queues an encoded record for export, and frees the unused part of its reservation.
 func (b *buffer) commit(c *budgetReservation, data []byte) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -87,7 +91,8 @@ func (b *buffer) commit(c *budgetReservation, data []byte) {
 	b.notify()
 }
 
-// take removes the oldest records that fit into a size from the queue. They keep their space until they are released.
+// take dequeues the oldest records, up to a total of limit bytes, but at least one if the queue is not empty. The
+// records keep their reservations until they are released.
 func (b *buffer) take(limit int) []entry {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -102,7 +107,7 @@ func (b *buffer) take(limit int) []entry {
 	return taken
 }
 
-// release frees the space of a record that was exported or given up.
+// release frees the reservation of a record that was exported or dropped.
 func (b *buffer) release(c *budgetReservation) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -120,7 +125,8 @@ func (b *buffer) hasQueued() bool {
 	return len(b.queue) > 0
 }
 
-// isHolding reports whether there are records of served requests. Until the buffer is closed, recent ones count too.
+// isHolding reports whether the buffer holds records of served requests. Until the buffer is closed, records that were
+// released within holdingMemory count too.
 func (b *buffer) isHolding() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -155,7 +161,7 @@ func (b *buffer) checkEmptied() {
 	}
 }
 
-// awaitEmpty is called after close.
+// awaitEmpty waits until all records have been released or the timeout expires. It must be called after close.
 func (b *buffer) awaitEmpty(timeout time.Duration) {
 	select {
 	case <-b.emptied:
@@ -163,7 +169,7 @@ func (b *buffer) awaitEmpty(timeout time.Duration) {
 	}
 }
 
-// abandon forgets the remaining records, and returns their numbers.
+// abandon drops all remaining records, and returns how many there were in each budget.
 func (b *buffer) abandon() (served, unserved int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -10,7 +10,7 @@ import (
 
 const (
 	parametersKey attribute.Key = "gangway.request.parameters"
-	// omittedKey names the kinds of content that are deliberately not recorded.
+	// omittedKey is the attribute that lists the kinds of content that are deliberately not recorded.
 	omittedKey attribute.Key = "gangway.audit.omitted"
 )
 

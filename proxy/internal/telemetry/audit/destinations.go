@@ -11,23 +11,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
-// destinations says where records go. The Log's mutex guards it.
+// destinations tracks the endpoint to which audit records are sent. It is guarded by the Log's mutex.
 //
-// New settings become a candidate first, and replace the current endpoint only after they have accepted a probe. A mistake in them
-// therefore changes nothing. The waiting records belong to the Log and not to an endpoint, so they follow the switch.
+// New settings become a candidate first, and replace the current endpoint only after they have accepted a probe. A
+// mistake in the settings therefore changes nothing. Queued records belong to the Log and not to an endpoint, so they
+// go to the new endpoint after a switch.
 type destinations struct {
 	// current is nil until the first configuration arrives. currentID is its auditlog.Destination.ID.
 	current   *endpoint
 	currentID string
-	// failure is the result of the latest export to current.
+	// failure is the failure of the latest export to the current endpoint, or "" if that export succeeded.
 	failure auditlog.Failure
-	// hasAccepted says that an export has succeeded since the process started.
+	// hasAccepted is true once any export has succeeded since the process started.
 	hasAccepted bool
-	// candidate is nil while the current settings are the wanted ones.
+	// candidate holds new settings that are still being probed. It is nil while the current settings are the desired
+	// ones.
 	candidate *candidate
 
 	httpProxy egress.Proxy
-	// followsFlags says that the control plane sends no Destination, because it is older or the parameters are invalid.
+	// followsFlags is true if the destination comes from the command-line flags. That happens when the control plane
+	// sends no Destination, because it is an older version or the parameters are invalid.
 	followsFlags bool
 }
 
@@ -38,7 +41,8 @@ type candidate struct {
 	cancel  context.CancelFunc
 }
 
-// Configure is called for each configuration, with the company's HTTP proxy and CAs. wanted can be nil, and so can the Log.
+// Configure applies the audit log destination of a new configuration, together with the corporate HTTP proxy and CAs.
+// The first call starts the exporter. Both wanted and l can be nil.
 func (l *Log) Configure(wanted *auditlog.Destination, httpProxy egress.Proxy) {
 	if l == nil {
 		return
@@ -57,10 +61,10 @@ func (l *Log) Configure(wanted *auditlog.Destination, httpProxy egress.Proxy) {
 	l.followFlags()
 }
 
-// start begins with the settings that are most likely to work. While a change is not confirmed, the control plane keeps the
-// previous endpoint in the flags.
+// start starts the exporter with the settings that are most likely to work. These are normally the last confirmed
+// settings, or else the flags, in which the control plane keeps the previous endpoint until a change is confirmed.
 func (l *Log) start(wanted *auditlog.Destination) {
-	saved, _ := os.ReadFile(l.settings.ConfirmedFile) // It does not exist before the first confirmation.
+	saved, _ := os.ReadFile(l.settings.ConfirmedFile) // The file does not exist before the first confirmation.
 	first := auditlog.DecodeDestination(saved)
 	switch {
 	case first != nil:
@@ -77,8 +81,8 @@ func (l *Log) start(wanted *auditlog.Destination) {
 	})
 }
 
-// followFlags makes the mounted Secret a candidate if its content has changed. It runs before each export, so a credential can be
-// rotated without the control plane.
+// followFlags rereads the mounted Secret while the destination comes from the flags, and makes changed settings a
+// candidate. It runs before each export, so a credential can be rotated without the control plane.
 func (l *Log) followFlags() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -89,7 +93,7 @@ func (l *Log) followFlags() {
 		d.UseProxy = l.current.UseProxy
 		l.want(d)
 	default:
-		l.dropCandidate() // The Pod has already left the endpoint in its flags.
+		l.dropCandidate() // The Pod has already switched away from the endpoint in its flags.
 	}
 }
 
@@ -114,7 +118,7 @@ func (l *Log) readFlags() *auditlog.Destination {
 	return d
 }
 
-// want starts a trial of a Destination, unless it is in use or on trial already.
+// requestSwitch makes d the candidate and starts probing it, unless d is already in use or being probed.
 func (l *Log) want(d *auditlog.Destination) {
 	e := l.newEndpoint(d)
 	switch {
@@ -139,7 +143,8 @@ func (l *Log) dropCandidate() {
 	}
 }
 
-// try probes a candidate until it works or is dropped. It runs beside the exporter, so that neither endpoint can delay the other.
+// probeCandidate probes a candidate endpoint until it works or is dropped. It runs concurrently with the exporter, so
+// that neither endpoint can delay the other.
 func (l *Log) try(ctx context.Context, c *candidate) {
 	for delays := l.newBackoff(); ; {
 		result := c.export(ctx, l.envelope.wrap(newProbe()))
@@ -176,7 +181,8 @@ func (l *Log) concludeTrial(ctx context.Context, c *candidate, result outcome) (
 	return true
 }
 
-// publish records the result of an export, unless its endpoint has been replaced in the meantime.
+// publish records and logs the result of an export for the Log's State, unless the endpoint has been replaced in the
+// meantime.
 func (l *Log) publish(e *endpoint, result outcome) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -21,7 +21,8 @@ import (
 
 const (
 	exportTimeout = 30 * time.Second
-	// proxyRefusalDelay slows down attempts with a wrong proxy password, which could lock the company's account.
+	// proxyRefusalDelay is the wait after the HTTP proxy rejects an export. Rapid attempts with a wrong proxy password
+	// could lock the company's account.
 	proxyRefusalDelay = time.Minute
 	userAgent         = "gangway"
 )
@@ -30,19 +31,20 @@ const (
 type outcome struct {
 	// failure is empty if the endpoint accepted the request.
 	failure auditlog.Failure
-	// cause is for the Pod's log. It never includes the endpoint's message, which could quote a prompt.
+	// cause is the error to write to the Pod's log. It never includes the endpoint's message, which could quote a
+	// prompt.
 	cause      error
 	retryAfter time.Duration
-	// isThrottled says that the endpoint itself has asked for a pause, so the Pod must slow down whatever the cause is.
+	// isThrottled is true if the endpoint itself asked for a pause, so the Pod must slow down regardless of the cause.
 	isThrottled bool
 	// rejected is the number of spans that a partial success reported. The failure is then Refused.
 	rejected int
 }
 
-// transport is OTLP over HTTP or gRPC. The clients of the OpenTelemetry SDK do not fit here: their errors do not say whether an
-// export can be retried or how many spans were rejected.
+// transport sends OTLP exports over HTTP or gRPC. The OpenTelemetry SDK's clients are unsuitable, because their errors
+// do not say whether an export can be retried or how many spans were rejected.
 type transport interface {
-	// export sends an ExportTraceServiceRequest, which is encoded in pieces.
+	// export sends an encoded ExportTraceServiceRequest, which is given as pieces to be concatenated.
 	export(ctx context.Context, request [][]byte, headers http.Header) outcome
 	close()
 }
@@ -50,7 +52,8 @@ type transport interface {
 // endpoint sends exports to one Destination. Its settings do not change.
 type endpoint struct {
 	auditlog.Destination
-	// httpProxy holds only the CAs, unless the Destination uses the proxy.
+	// httpProxy holds the corporate HTTP proxy's settings if the Destination uses that proxy, and otherwise only the
+	// CAs.
 	httpProxy egress.Proxy
 	dial      DialFunc
 

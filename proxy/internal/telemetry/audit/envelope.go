@@ -15,14 +15,14 @@ import (
 )
 
 const (
-	// batchEnvelope is the space in an export request that is left for the envelope.
+	// batchEnvelope is the number of bytes in an export request that are reserved for the fields around the records.
 	batchEnvelope = 2 << 10
 
-	// These are the numbers of ExportTraceServiceRequest.resource_spans and ResourceSpans.scope_spans.
+	// These are the protobuf field numbers of ExportTraceServiceRequest.resource_spans and ResourceSpans.scope_spans.
 	resourceSpansField, scopeSpansField = 1, 2
 )
 
-// envelope has the encoded fields that surround the records in every export request.
+// envelope holds the encoded resource and scope fields that surround the records in every export request.
 type envelope struct{ resource, scope []byte }
 
 func newEnvelope(attributes map[string]string) envelope {
@@ -31,7 +31,7 @@ func newEnvelope(attributes map[string]string) envelope {
 		resource.Attributes = append(resource.Attributes, stringAttribute(key, spans.Text(attributes[key])))
 	}
 	var e envelope
-	// Only invalid UTF-8 could fail, and spans.Text has replaced it.
+	// Marshal could fail only on invalid UTF-8, which spans.Text has replaced.
 	e.resource, _ = proto.Marshal(&tracepb.ResourceSpans{Resource: resource})
 	e.scope, _ = proto.Marshal(&tracepb.ScopeSpans{Scope: &commonpb.InstrumentationScope{Name: "gangway.audit"}, SchemaUrl: semconv.SchemaURL})
 	return e

@@ -9,13 +9,16 @@ import (
 )
 
 const (
-	// maxSenders lets a Pod use a distant endpoint, where one batch per round trip would be too slow.
+	// maxSenders is the maximum number of concurrent exports. With a distant endpoint, one batch per round trip would
+	// be too slow.
 	maxSenders = 4
-	// batchDelay collects records, so that a busy Pod does not send a request for each one.
+	// batchDelay is how long the exporter waits for more records, so that a busy Pod does not send a request for each
+	// record.
 	batchDelay = 100 * time.Millisecond
-	// maxBackoff is shorter than flushTimeout, so that a shutdown includes at least one more attempt.
+	// minBackoff and maxBackoff bound the delay between attempts to reach a failing endpoint. maxBackoff is shorter
+	// than flushTimeout, so that a shutdown includes at least one more attempt.
 	minBackoff, maxBackoff = 250 * time.Millisecond, 5 * time.Second
-	// maxRetryAfter keeps a wrong Retry-After from stopping the log for days.
+	// maxRetryAfter caps an endpoint's Retry-After, so that a wrong value cannot stop the audit log for days.
 	maxRetryAfter = 5 * time.Minute
 	// probeValidity is how long after a successful probe a failure is attributed to the records and not to the endpoint.
 	probeValidity = 5 * time.Second
@@ -28,14 +31,15 @@ const (
 // Probes also reveal a wrong endpoint at startup, and a recovery without traffic.
 type exporter struct {
 	*Log
-	// endpoint is the one that the other fields describe.
+	// endpoint is the endpoint to which the state in the other fields applies.
 	endpoint *endpoint
 	delays   backoff
 	retries  retries
-	// needsProbe says that a batch has failed, and that the probe is still to come.
+	// needsProbe is true if a batch has failed and the follow-up probe has not been sent yet.
 	needsProbe bool
 	lastProbe  time.Time
-	// isThrottled says that the endpoint's last failure was a request for a pause. Probes would only use up its rate limit.
+	// isThrottled is true if the endpoint's last failure asked for a pause. Probes would then only use up its rate
+	// limit.
 	isThrottled bool
 	// retriesFirst alternates, so that new records and retries cannot starve each other.
 	retriesFirst bool
@@ -84,7 +88,8 @@ func (x *exporter) waitForRecords() {
 	}
 }
 
-// pause ends early if the Log switches to another endpoint. A stopping Pod cannot afford to wait for a long Retry-After.
+// pause waits for d, but returns early if the Log switches to another endpoint. During shutdown it waits for at most
+// maxBackoff, because a stopping Pod cannot afford a long Retry-After.
 func (x *exporter) pause(d time.Duration) {
 	start, timer := time.Now(), time.NewTimer(d)
 	defer timer.Stop()
@@ -114,7 +119,7 @@ func (x *exporter) probe() {
 	x.publish(x.endpoint, result)
 }
 
-// backOff reports a failure of the endpoint, and waits.
+// backOff reports an endpoint failure, drops the connection, and waits before the next attempt.
 func (x *exporter) backOff(result outcome) {
 	x.isThrottled = result.isThrottled
 	x.publish(x.endpoint, result)
@@ -165,7 +170,8 @@ func (x *exporter) send(batches []*batch) {
 	if wasAccepted {
 		x.delays.reset()
 	}
-	// With Drop, each refusal costs records, so the endpoint is always tested before it gets more.
+	// With auditLogOnFailure: Drop, each rejected batch loses records, so always probe the endpoint before sending it
+	// more.
 	x.needsProbe = failed.failure != "" && (x.mayDrop() || !wasAccepted && !isRecent(x.lastProbe, probeValidity))
 	switch {
 	case throttled.failure != "":
@@ -185,11 +191,12 @@ func (x *exporter) send(batches []*batch) {
 // attempt is the result of sending a batch.
 type attempt struct {
 	outcome
-	// isStripped says that the endpoint has accepted the batch's only record without its content.
+	// isStripped is true if the endpoint accepted the batch's only record after its prompt and response were removed.
 	isStripped bool
 }
 
-// attempt gives up a record's content only if the endpoint accepts the rest immediately after it has refused the whole record.
+// attempt exports a batch. If mayStrip is true and the export fails without throttling, it immediately resends the
+// record without its prompt and response. That content is given up only if the endpoint accepts the stripped record.
 func (x *exporter) attempt(b *batch, mayStrip bool) attempt {
 	records := make([][]byte, len(b.entries))
 	for i, e := range b.entries {
@@ -206,7 +213,8 @@ func (x *exporter) attempt(b *batch, mayStrip bool) attempt {
 	return attempt{outcome: result}
 }
 
-// settle counts and frees a batch, or keeps it for a retry.
+// settle handles the result of a batch's export. It either counts the records in the metrics and frees their memory, or
+// queues the batch for a retry.
 func (x *exporter) settle(b *batch, result attempt) {
 	size := len(b.entries)
 	switch {
@@ -241,7 +249,7 @@ func (x *exporter) reportRefusedRecords(latest outcome) {
 	x.hasRefusedRecords = hasRefused
 }
 
-// backoff returns the delays between the attempts to reach a failing endpoint.
+// backoff computes exponentially growing delays, with jitter, between attempts to reach a failing endpoint.
 type backoff struct {
 	jitter *rand.Rand
 	last   time.Duration

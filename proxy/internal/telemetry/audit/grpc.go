@@ -40,7 +40,7 @@ func newGRPCTransport(u *url.URL, network *egress.Unguarded) (transport, error) 
 		t.connectErr.Store(&err)
 		return conn, err
 	}
-	// The passthrough resolver leaves the name to the dialer, which may hand it to the HTTP proxy.
+	// The passthrough resolver passes the unresolved host name to the dialer, which may hand it to the HTTP proxy.
 	var err error
 	t.conn, err = grpc.NewClient("passthrough:///"+u.Host, grpc.WithTransportCredentials(security), grpc.WithUserAgent(userAgent),
 		grpc.WithContextDialer(dial), grpc.WithConnectParams(grpc.ConnectParams{Backoff: reconnect, MinConnectTimeout: exportTimeout}))
@@ -65,14 +65,15 @@ func (h *observedHandshake) ClientHandshake(ctx context.Context, authority strin
 }
 
 func (t *grpcTransport) close() {
-	_ = t.conn.Close() // It fails only if it is closed already.
+	_ = t.conn.Close() // Close fails only if the connection is already closed.
 }
 
 func (t *grpcTransport) export(ctx context.Context, request [][]byte, headers http.Header) outcome {
 	for name := range headers {
 		ctx = metadata.AppendToOutgoingContext(ctx, name, headers.Get(name))
 	}
-	// Unknown fields are marshaled as they are, so the records need not be parsed again.
+	// Store the encoded request as unknown fields, which are marshaled verbatim, so that the records need not be parsed
+	// again.
 	var message collectorpb.ExportTraceServiceRequest
 	message.ProtoReflect().SetUnknown(bytes.Join(request, nil))
 	var server peer.Peer
@@ -85,10 +86,11 @@ func (t *grpcTransport) export(ctx context.Context, request [][]byte, headers ht
 	case connectErr != nil && *connectErr != nil:
 		return readNetworkError(*connectErr)
 	}
-	return readNetworkError(err) // The request was not sent, so the message is gRPC's own.
+	return readNetworkError(err) // The request was not sent, so the error message comes from gRPC and not from the endpoint, and is safe to log.
 }
 
-// readStatus follows the table of retryable codes in the OTLP specification.
+// readStatus converts a gRPC error status into an outcome. It follows the table of retryable codes in the OTLP
+// specification.
 func readStatus(s *status.Status) outcome {
 	result := outcome{failure: auditlog.Refused, cause: fmt.Errorf("the export failed with the gRPC status %s", s.Code())}
 	hasRetryInfo := false

@@ -22,7 +22,8 @@ import (
 
 const maxResponseSize = 64 << 10
 
-// httpTransport does not follow redirects, which could send prompts and credentials to another host.
+// httpTransport sends OTLP exports over HTTP. It does not follow redirects, which could send prompts and credentials to
+// another host.
 type httpTransport struct {
 	url     string
 	network *egress.Unguarded
@@ -71,7 +72,7 @@ func readResponse(response *http.Response, body []byte) outcome {
 		// A login page or a web application's fallback route would otherwise swallow every record.
 		return outcome{failure: auditlog.Refused, cause: fmt.Errorf("%w and a web page, so it is not an OTLP endpoint", cause)}
 	}
-	// Some endpoints respond with a body of their own, which reports no partial success.
+	// Ignore decoding errors. Some endpoints respond with a non-standard body, which counts as a full success.
 	var result collectorpb.ExportTraceServiceResponse
 	if strings.Contains(contentType, "json") {
 		_ = protojson.UnmarshalOptions{DiscardUnknown: true}.Unmarshal(body, &result)

@@ -1,8 +1,9 @@
-// Package audit sends one OpenTelemetry span for each inference request, with its prompt and response, to an OTLP endpoint.
+// Package audit sends one OpenTelemetry span for each inference request, with its prompt and response, to an OTLP
+// endpoint.
 //
-// A [Record] reserves space in the buffer before its request is sent to a backend, so a served request never loses its prompt for
-// lack of space. With Reject, that space is freed only when an endpoint has confirmed the record. With Drop, it is also freed when
-// the endpoint refuses the record, as OTLP specifies.
+// A [Record] reserves space in the buffer before its request is sent to a backend, so a served request never loses its
+// prompt for lack of space. With auditLogOnFailure: Reject, that space is freed only when an endpoint has confirmed the
+// record. With Drop, it is also freed when the endpoint rejects the record, as OTLP specifies.
 package audit
 
 import (
@@ -21,19 +22,22 @@ import (
 )
 
 const (
-	// flushTimeout ends within the ten seconds that a Pod's grace period leaves after the drain.
+	// flushTimeout is how long Close waits for the remaining records to be exported. It fits into the ten seconds of a
+	// Pod's grace period that remain after the drain.
 	flushTimeout = 8 * time.Second
-	// startTimeout is how long after startup requests wait for the first export. Rejecting them at once would make every rolling
-	// update fail some requests, and waiting for the export before becoming Ready would block updates during an outage.
+	// startTimeout is how long after startup requests may wait for the first export to succeed. Rejecting them at once
+	// would make every rolling update fail some requests, and waiting for the export before becoming Ready would block
+	// updates during an outage.
 	startTimeout = 10 * time.Second
-	// lossMemory and rejectionMemory are how long the State reports a lost record and a rejected request.
+	// lossMemory is how long State keeps reporting that a record was lost, and rejectionMemory is how long it keeps
+	// reporting that a request was rejected.
 	lossMemory, rejectionMemory = 5 * time.Minute, 10 * time.Second
 )
 
 // ErrUnavailable means that a request must be rejected or interrupted, because it cannot be recorded.
 var ErrUnavailable = errors.New("the audit log cannot record requests")
 
-// Log is the audit log of a proxy Pod.
+// Log is a proxy Pod's audit log. It buffers the records of requests, and exports them in the background.
 type Log struct {
 	settings auditlog.Settings
 	log      logr.Logger
@@ -42,22 +46,23 @@ type Log struct {
 	buffer   *buffer
 	metrics  *metrics
 	envelope envelope
-	// process and rules are for the State.
+	// process is a random ID of this process, and rules is the settings' RulesID. Both are reported in State.
 	process, rules string
 	// senders is the number of concurrent exports.
 	senders int
 
-	// ctx ends the exporter and the trial of a new destination, and workers waits for both.
+	// ctx is canceled to stop the exporter and the probing of a candidate destination. workers waits for both
+	// goroutines.
 	ctx     context.Context
 	stop    context.CancelFunc
 	workers sync.WaitGroup
-	// starting ends when requests no longer wait for the first export.
+	// starting is canceled when requests no longer have to wait for the first export.
 	starting    context.Context
 	endStarting context.CancelFunc
 
 	mu sync.Mutex
 	destinations
-	// hasRefusedRecords says that the endpoint works, but refuses some of the waiting records.
+	// hasRefusedRecords is true if the endpoint works, but rejects some of the queued records.
 	hasRefusedRecords                    bool
 	lastLoss, lastStripped, lastRejected time.Time
 }
@@ -81,7 +86,7 @@ func New(s auditlog.Settings, log logr.Logger, registry prometheus.Registerer, d
 	return l
 }
 
-// Settings returns the settings with their defaults. The caller must not change them.
+// Settings returns the Log's settings, with defaults applied. The caller must not modify them.
 func (l *Log) Settings() *auditlog.Settings { return &l.settings }
 
 // State returns what the Gateway's status reports about this Pod. The Log can be nil.
@@ -113,16 +118,18 @@ func isRecent(t time.Time, period time.Duration) bool { return !t.IsZero() && ti
 
 func (l *Log) mayDrop() bool { return l.settings.OnFailure == auditlog.Drop }
 
-// rejectsAll reports whether Reject applies although the buffer may have space: the endpoint has never worked, or it is failing in
-// a way that needs someone to act. The caller holds the mutex.
+// rejectsAll reports whether new requests must be rejected even if the buffer has space. With auditLogOnFailure:
+// Reject, that is the case if the endpoint has never worked, or has a failure that needs an operator. The caller must
+// hold the mutex.
 func (l *Log) rejectsAll() bool { return !l.mayDrop() && (!l.hasAccepted || isPermanent(l.failure)) }
 
 func isPermanent(f auditlog.Failure) bool { return isRefusal(f) || f == auditlog.InvalidSecret }
 
-// isRefusal reports whether the endpoint has responded in a way that OTLP does not retry.
+// isRefusal reports whether f is a response from the endpoint that OTLP defines as not retryable.
 func isRefusal(f auditlog.Failure) bool { return f == auditlog.Refused || f == auditlog.Unauthorized }
 
-// acceptsRequests waits for the first export if the Pod has just started.
+// acceptsRequests reports whether the endpoint's state allows new requests, which is always true with
+// auditLogOnFailure: Drop. If the Pod has just started, it waits for the first export.
 func (l *Log) acceptsRequests(ctx context.Context) bool {
 	if l.mayDrop() {
 		return true
@@ -136,7 +143,8 @@ func (l *Log) acceptsRequests(ctx context.Context) bool {
 	return !l.rejectsAll()
 }
 
-// reject counts a request that cannot be recorded. The State remembers only a lack of space, because it shows other causes directly.
+// reject counts a request that cannot be recorded, and returns ErrUnavailable. It records the time only if the cause is
+// a full buffer, because State detects the other causes directly.
 func (l *Log) reject(isForSpace bool) error {
 	if isForSpace {
 		l.count(l.metrics.rejected, 1, &l.lastRejected)
@@ -146,7 +154,7 @@ func (l *Log) reject(isForSpace bool) error {
 	return ErrUnavailable
 }
 
-// count adds to a metric, and notes the time for the State.
+// count adds n to a metric and stores the current time in last, so that State can report the event.
 func (l *Log) count(metric prometheus.Counter, n int, last *time.Time) {
 	if n > 0 {
 		metric.Add(float64(n))
@@ -156,8 +164,9 @@ func (l *Log) count(metric prometheus.Counter, n int, last *time.Time) {
 	}
 }
 
-// Close exports the remaining records, and counts those that it could not send. It waits for flushTimeout. With Reject, it waits
-// for extraTime longer if records of served requests remain. The Log can be nil.
+// Close exports the remaining records, and counts the records that it could not send. It waits for up to flushTimeout.
+// With auditLogOnFailure: Reject, it waits for up to extraTime longer if records of served requests remain. l can be
+// nil.
 func (l *Log) Close(extraTime time.Duration) {
 	if l == nil {
 		return

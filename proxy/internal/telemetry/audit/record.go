@@ -14,24 +14,27 @@ import (
 )
 
 const (
-	// metadataSize is reserved for everything in a record except its content. A typical record needs a tenth of it.
+	// metadataSize is the space reserved for everything in a record except its prompt and response. A typical record
+	// needs a tenth of it.
 	metadataSize = 10 << 10
 	// contentOverhead covers the keys of the content attributes, and the markers that describe the content.
 	contentOverhead = 512 + genai.MaxOmittedSize
-	// responseReserve holds about 6,000 tokens. Reserving the maximum record size would limit a Pod to about 100 streams.
+	// responseReserve is the space initially reserved for a response, enough for about 6,000 tokens. Reserving the
+	// maximum record size would limit a Pod to about 100 streams.
 	responseReserve = 32 << 10
-	// unreservedOutput is for what a client gets while its record has no space in the buffer: keep-alives, or an error.
+	// unreservedOutput is how many response bytes a record may keep while it has no reservation in the buffer. Such
+	// output consists of keep-alives or an error.
 	unreservedOutput = 4 << 10
 )
 
-// Prompt is a request body that has not been converted yet. A queued request already holds its body, so the conversion waits until
-// the request leaves the queue.
+// Prompt is a request body that has not yet been converted to audit record content. A queued request already keeps its
+// body in memory, so the conversion waits until the request leaves the queue.
 type Prompt struct {
 	// Model is the model that the body names.
 	Model string
 	// Size is the length of the body.
 	Size int
-	// Read converts the body. It is nil if there is nothing to record.
+	// Read converts the body to content of at most limit bytes. It is nil if there is nothing to record.
 	Read func(limit int) genai.Content
 }
 
@@ -47,14 +50,16 @@ type Record struct {
 	output  *genai.Output
 	status  int
 	mirrors []string
-	// claim is nil until the record has space in the buffer. fixed is the part of that space that the response cannot use.
+	// reservation is nil until the record has space in the buffer. fixed is the part of that space that holds the
+	// prompt and metadata, and that the response cannot use.
 	claim *budgetReservation
 	fixed int
-	// isBodyReleased says that it is too late to read the prompt, and isStarved that the buffer had no space for the response.
+	// isBodyReleased is true once it is too late to read the prompt. isStarved is true if the buffer ran out of space
+	// for the response.
 	isBodyReleased, isStarved, isEnded bool
 }
 
-// contentLimit is the most that a record can hold of a prompt and a response together.
+// contentLimit returns the maximum combined size of the prompt and the response in one record.
 func (l *Log) contentLimit() int { return int(l.settings.MaxRecordSize) - batchEnvelope - metadataSize }
 
 func (l *Log) leastReservation() int { return metadataSize + min(responseReserve, l.contentLimit()) }
@@ -66,8 +71,8 @@ func (l *Log) Begin(operation *inference.Operation, prompt Prompt) *Record {
 	return r
 }
 
-// Check returns ErrUnavailable if Admit would certainly do so now. It lets a caller reject the request before it waits in a queue or
-// causes a cold start.
+// Check returns ErrUnavailable if Admit would certainly return it now. It lets a caller reject the request before it
+// waits in a queue or causes a cold start.
 func (r *Record) Check(ctx context.Context, owner fairshare.Owner) error {
 	l := r.log
 	if l.mayDrop() {
@@ -82,8 +87,9 @@ func (r *Record) Check(ctx context.Context, owner fairshare.Owner) error {
 	return l.reject(acceptsRequests)
 }
 
-// Admit reserves space for the record, and must be called before each backend gets the request. If the request cannot be recorded,
-// it returns ErrUnavailable with Reject. With Drop, it gives up the record instead.
+// Admit reserves space for the record. It must be called each time before the request is sent to a backend. If the
+// request cannot be recorded, Admit returns ErrUnavailable with auditLogOnFailure: Reject, and drops the record with
+// Drop.
 func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 	l := r.log
 	acceptsRequests := l.acceptsRequests(ctx)
@@ -93,7 +99,7 @@ func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 	case r.isServed(), r.isEnded && l.mayDrop():
 		return nil
 	case r.isBodyReleased, r.isEnded:
-		return ErrUnavailable // The request has already failed, and one prompt of its list has only now left the queue.
+		return ErrUnavailable // The request has already failed, and this part of its list of prompts has only now left the queue.
 	case acceptsRequests:
 		r.capture(&l.buffer.served, owner, l.leastReservation(), forNewRecords)
 	}
@@ -110,7 +116,8 @@ func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 
 func (r *Record) isServed() bool { return r.claim != nil && r.claim.budget == &r.log.buffer.served }
 
-// capture converts the prompt and sets the claim, if a budget has space for the prompt and for some extra bytes.
+// capture converts the prompt, and reserves space for it plus extra bytes in the given budget. r.reservation stays nil
+// if that does not fit.
 func (r *Record) capture(from *budget, owner fairshare.Owner, extra int, ratio ratio) {
 	var content genai.Content
 	if r.prompt.Read != nil {
@@ -129,7 +136,8 @@ func (r *Record) ReleaseBody(owner fairshare.Owner) {
 	defer r.mu.Unlock()
 	if b := r.log.buffer; r.prompt.Read != nil && !r.isEnded {
 		r.content = genai.Unread()
-		// The estimate saves converting the prompts of a flood only to throw them away.
+		// Check an estimate first, so that a flood of requests does not cause prompts to be converted only to be
+		// discarded.
 		if b.wouldFit(&b.unserved, owner, min(r.prompt.Size, r.log.contentLimit()), forOptionalContent) {
 			r.capture(&b.unserved, owner, metadataSize, forOptionalContent)
 		}
@@ -137,7 +145,7 @@ func (r *Record) ReleaseBody(owner fairshare.Owner) {
 	r.prompt.Read, r.isBodyReleased = nil, true
 }
 
-// AddMirror notes a backend that gets a copy of the request.
+// AddMirror records that a copy of the request is mirrored to backend.
 func (r *Record) AddMirror(backend string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -146,7 +154,8 @@ func (r *Record) AddMirror(backend string) {
 	}
 }
 
-// reserve makes sure that the claim includes this much space for the response.
+// reserve grows the record's reservation to cover a response of the given size, and reports whether there was enough
+// space.
 func (r *Record) reserve(response int) bool {
 	if r.claim == nil {
 		return response <= unreservedOutput
@@ -156,7 +165,7 @@ func (r *Record) reserve(response int) bool {
 	return hasSpace
 }
 
-// WriteHeader is called with the status and the headers that the client is sent.
+// WriteHeader records the status and headers of the response to the client.
 func (r *Record) WriteHeader(status int, h http.Header) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -166,8 +175,9 @@ func (r *Record) WriteHeader(status int, h http.Header) {
 	}
 }
 
-// Write is called with each part of the body before the client is sent it. With Reject, it returns ErrUnavailable if the buffer has
-// no space for that part, and the caller must end the response.
+// Write records the next piece of the response body, and must be called before that piece is sent to the client. With
+// auditLogOnFailure: Reject, it returns ErrUnavailable if the buffer has no space for the piece, and the caller must
+// end the response.
 func (r *Record) Write(p []byte) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -177,7 +187,7 @@ func (r *Record) Write(p []byte) error {
 	wasStarved := r.isStarved
 	r.output.Write(p)
 	if r.isStarved && !wasStarved && r.isServed() && !r.log.mayDrop() {
-		return r.log.reject(true) // This happens only once, so that the client can still be told why its response ends.
+		return r.log.reject(true) // The error is returned only once, so that the client can still be told why its response ends.
 	}
 	return nil
 }
@@ -189,7 +199,7 @@ func (r *Record) Discard() {
 	r.isEnded, r.prompt.Read = true, nil
 }
 
-// End queues the record for export. Only the first call counts.
+// End completes the record and queues it for export. Only the first call has an effect.
 func (r *Record) End(facts *Facts) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -217,7 +227,7 @@ func (r *Record) End(facts *Facts) {
 	}
 	addContent(span, &r.content)
 	data, err := encodeSpan(span, facts.Credentials)
-	r.content, r.output = genai.Content{}, nil // A WebSocket keeps its Record for long.
+	r.content, r.output = genai.Content{}, nil // Free the content now, because a WebSocket keeps its Record for a long time.
 	if err != nil {
 		l.buffer.release(r.claim)
 		l.count(l.metrics.dropped, 1, &l.lastLoss)

@@ -6,29 +6,32 @@ import (
 )
 
 const (
-	// A record loses its content after maxRefusals in a row, which take about half a minute. An endpoint that fails at random is
-	// very unlikely to cause that many without failing a probe, which resets the count.
+	// maxRefusals is how many times in a row a record must be rejected before it may be sent without its content. With
+	// refusalDelay between attempts, that takes about half a minute. An endpoint that fails at random is very unlikely
+	// to reject a record that often without also failing a probe, which resets the count.
 	maxRefusals, refusalDelay = 10, 3 * time.Second
-	// stuckDelay applies to a record that the endpoint still refuses after that.
+	// stuckDelay is the time between attempts for a record that the endpoint still rejects after maxRefusals.
 	stuckDelay = 30 * time.Second
-	// maxThrottled is how often a batch can be throttled before it is split, if the endpoint accepts others meanwhile. A collector
-	// also responds with status 503 if a record breaks its destination, but splitting at once would add to an overload.
+	// maxThrottled is how often a batch can be throttled before it is split, provided that the endpoint accepts other
+	// batches meanwhile. A collector also responds with status 503 if a record breaks its destination, but splitting at
+	// once would add to an overload.
 	maxThrottled = 3
 )
 
-// batch is the records of one export.
+// batch holds the records that are sent in one export request, and their retry state.
 type batch struct {
 	entries []entry
 	due     time.Time
-	// failures counts its failed exports. refusals counts those of a single record, unless the endpoint was throttling. Here, a
-	// timeout or a closed connection is a refusal too, because a record can also make an endpoint hang or crash.
+	// failures counts the batch's failed exports. refusals counts the failures of a single-record batch, excluding
+	// throttling. A timeout or a closed connection counts as a refusal too, because a record can also make an endpoint
+	// hang or crash.
 	failures, refusals int
-	// acceptedBefore is the value of retries.accepted at its first failure.
+	// acceptedBefore is the value that retries.accepted had when this batch first failed.
 	acceptedBefore int
 }
 
-// retries holds the batches whose export has failed. A batch that fails because of its records is split in halves until those
-// records are alone, so that they do not hold back any others.
+// retries holds the batches whose export has failed. A batch that fails because of its records is halved repeatedly
+// until each bad record is alone, so that bad records do not block the others.
 type retries struct {
 	batches []*batch
 	// accepted counts the batches that the endpoint has accepted.
@@ -44,7 +47,7 @@ func (r *retries) add(b *batch, result outcome) {
 	switch half := len(b.entries) / 2; {
 	case !isAtFault:
 	case half > 0:
-		// Each half gets its own array, which would otherwise keep the other half's records in memory.
+		// Clone each half, because a shared array would keep the other half's records in memory.
 		r.batches = append(r.batches, &batch{entries: slices.Clone(b.entries[:half])}, &batch{entries: slices.Clone(b.entries[half:])})
 		return
 	case result.isThrottled:
@@ -61,20 +64,23 @@ func (r *retries) add(b *batch, result outcome) {
 func (r *retries) noteAccepted(b *batch) {
 	r.accepted++
 	if b.refusals > 0 {
-		r.resetFailures() // The endpoint has refused a record that it can store, so its other refusals prove nothing either.
+		r.resetFailures() // The endpoint rejected this record earlier although it can store it, so its other rejections prove nothing either.
 	}
 }
 
-// mayStrip reports whether a record that was taken for an export may lose its content if it is refused again.
+// mayStrip reports whether the record in b, which is about to be exported, may be resent without its content if it is
+// rejected again.
 //
-// That needs evidence that the endpoint accepts other records. If it refuses all of them, for example because its size limit is
-// too low, they wait until someone repairs it. A successful probe is enough if no other record is waiting, or if the Pod is stopping.
+// That requires evidence that the endpoint accepts other records. If it rejects all records, for example because its
+// size limit is too low, they wait until an operator fixes it. A successful probe is enough evidence if no other record
+// is waiting, or if the Pod is stopping.
 func (r *retries) mayStrip(b *batch, isOnlyExport, isStopping bool) bool {
 	isOnlyOne := isOnlyExport && len(r.batches) == 0
 	return b.refusals >= maxRefusals && (r.accepted > b.acceptedBefore || isOnlyOne || isStopping)
 }
 
-// resetFailures is called when the endpoint was at fault, or has been replaced.
+// resetFailures clears the failure counts and delays of all batches. It is called when the endpoint, and not the
+// records, caused the failures, or when the endpoint has been replaced.
 func (r *retries) resetFailures() {
 	for _, b := range r.batches {
 		*b = batch{entries: b.entries}
@@ -105,7 +111,7 @@ func (r *retries) hasDue() bool {
 	return exists && !next.After(time.Now())
 }
 
-// hasRefused reports whether the endpoint has refused a record more than once.
+// hasRefused reports whether any queued record has been rejected by the endpoint more than once.
 func (r *retries) hasRefused() bool {
 	return slices.ContainsFunc(r.batches, func(b *batch) bool { return b.refusals > 1 })
 }

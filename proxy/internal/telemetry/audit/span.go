@@ -21,9 +21,11 @@ import (
 )
 
 const (
-	// minCredential leaves shorter keys alone, because they could be ordinary words. Redacting a key also never makes a record longer.
+	// minCredential is the minimum length of a credential that is redacted. Shorter keys could be ordinary words. The
+	// minimum also ensures that redaction never makes a record longer.
 	minCredential = 16
-	// maxBackends is more than the fallbacks and mirrors of a route can add up to. It only bounds the size of a record.
+	// maxBackends limits the backends listed in a record. It only bounds the record's size, and is higher than a
+	// route's fallbacks and mirrors can add up to.
 	maxBackends = 32
 
 	probeName = "gangway.audit.probe"
@@ -42,16 +44,16 @@ type Facts struct {
 	TraceID string
 	// Credentials are the client's verified API keys and tokens. They are removed wherever they appear in the record.
 	Credentials []string
-	// Backends are all those that the request was sent to, in order, except for mirrors.
+	// Backends lists all backends that the request was sent to, in order, except for mirrors.
 	Backends []string
-	// IsEstimated says that Gangway has estimated at least one token count.
+	// IsEstimated is true if Gangway estimated at least one token count.
 	IsEstimated bool
 }
 
 // newRootSpan returns a span that ends now. It starts its own trace, so that a caller's traceparent has no effect on it.
 func newRootSpan(name string, start time.Time) *tracepb.Span {
 	ids := make([]byte, 16+8)
-	_, _ = rand.Read(ids) // It never fails.
+	_, _ = rand.Read(ids) // rand.Read never fails.
 	return &tracepb.Span{
 		TraceId: ids[:16], SpanId: ids[16:], Name: withoutNUL(name), Kind: tracepb.Span_SPAN_KIND_SERVER,
 		StartTimeUnixNano: uint64(start.UnixNano()), EndTimeUnixNano: uint64(time.Now().UnixNano()),
@@ -84,8 +86,8 @@ func newSpan(operation *inference.Operation, f *Facts) *tracepb.Span {
 	return span
 }
 
-// span returns the span without its content. It completes the Facts from the response, because the proxy does not meter the
-// responses of ordinary Services.
+// span builds the record's span, without the prompt and response. It fills in missing Facts from the response, because
+// the proxy does not meter the responses of ordinary Services.
 func (r *Record) span(given *Facts) *tracepb.Span {
 	f, response := *given, &r.output.Summary
 	f.RequestedModel, f.RespondingModel = cmp.Or(f.RequestedModel, r.prompt.Model), cmp.Or(f.RespondingModel, response.Model)
@@ -118,7 +120,8 @@ func addFlag(span *tracepb.Span, key attribute.Key) {
 	span.Attributes = append(span.Attributes, convertAttribute(key.Bool(true)))
 }
 
-// withoutNUL replaces a character that PostgreSQL cannot store. Phoenix would confirm such a record, and then lose it.
+// withoutNUL replaces NUL characters, which PostgreSQL cannot store. Phoenix, a tracing backend, would confirm such a
+// record and then lose it.
 func withoutNUL(text string) string { return strings.ReplaceAll(text, "\x00", genai.NULMarker) }
 
 func stringAttribute(key, value string) *commonpb.KeyValue {
@@ -140,7 +143,8 @@ func convertAttribute(a attribute.KeyValue) *commonpb.KeyValue {
 	return &commonpb.KeyValue{Key: string(a.Key), Value: &value}
 }
 
-// encodeSpan returns a ScopeSpans message with one span. Protocol Buffers can be concatenated, so a batch only joins these bytes.
+// encodeSpan redacts credentials from the span, and encodes it as a ScopeSpans message. Encoded protobuf messages can
+// be concatenated, so building a batch only joins these bytes.
 func encodeSpan(span *tracepb.Span, credentials []string) ([]byte, error) {
 	for _, credential := range credentials {
 		// A credential with JSON syntax in it could match the structure of an attribute, and break it.
@@ -161,10 +165,10 @@ func redact(span *tracepb.Span, credential string) {
 	}
 }
 
-// newProbe returns a synthetic record that tests an endpoint. An empty export would not do: some endpoints refuse it although they
-// work, and others accept it without trying their storage.
+// newProbe returns a synthetic record that tests an endpoint. An empty export would not do: some endpoints reject it
+// although they work, and others accept it without trying their storage.
 func newProbe() []byte {
-	data, _ := encodeSpan(newRootSpan(probeName, time.Now()), nil) // Only invalid UTF-8 could fail.
+	data, _ := encodeSpan(newRootSpan(probeName, time.Now()), nil) // Encoding could fail only on invalid UTF-8.
 	return data
 }
 

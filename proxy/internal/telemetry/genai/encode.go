@@ -6,18 +6,19 @@ import (
 	"strings"
 )
 
-// encoder writes valid JSON in valid UTF-8, whatever its input is. One invalid byte would make a collector refuse a whole batch.
+// encoder produces valid JSON in valid UTF-8 from any input, and tracks what it has truncated or omitted. One invalid
+// byte would make a collector reject a whole batch.
 type encoder struct {
-	// limit is the most that the result can keep. It bounds the work for larger input.
+	// limit is the maximum size of the result in bytes. It also bounds the work that is spent on larger input.
 	limit     int
 	truncated bool
 	omitted   omissions
 }
 
-// workLimit is the length of the longest escaped text that could fit into the limit after it is normalized.
+// workLimit returns the length of the longest escaped text that could still fit into the limit after it is normalized.
 func (e *encoder) workLimit() int { return e.limit * unicodeEscapeSize }
 
-// minItemSize is less than the smallest encoded message or part.
+// minItemSize is a lower bound for the size of an encoded message or part.
 const minItemSize = 24
 
 func (e *encoder) object(v value) object {
@@ -27,14 +28,16 @@ func (e *encoder) object(v value) object {
 	return e.appendMembers(make(object, 0, 4), v)
 }
 
-// appendMembers lets the caller provide the memory, which matters for the events of a stream.
+// appendFields appends the fields of the JSON object v to o. The caller provides the slice, which saves an allocation
+// for each event of a stream.
 func (e *encoder) appendMembers(o object, v value) object {
 	o, isComplete := v.members(o)
 	e.truncated = e.truncated || !isComplete
 	return o
 }
 
-// flatten replaces the first of the named members that is an object with the members inside it.
+// flatten finds the first of the named fields whose value is an object, and replaces that field in o with the fields
+// inside it.
 func (e *encoder) flatten(o *object, names ...string) {
 	for _, name := range names {
 		if o.get(name).isObject() {
@@ -45,7 +48,8 @@ func (e *encoder) flatten(o *object, names ...string) {
 	}
 }
 
-// lastItems returns the items of an array, except for early ones that could not fit into the limit.
+// lastItems returns the items of an array. If there are more than could fit into the limit, it drops the earliest
+// items.
 func (e *encoder) lastItems(v value) (items []value) {
 	most := e.limit/minItemSize + 1
 	for item := range v.items {
@@ -57,7 +61,7 @@ func (e *encoder) lastItems(v value) (items []value) {
 	return items
 }
 
-// clean normalizes text that already has JSON escapes, and cuts it to the limit.
+// clean normalizes text that already has JSON escapes, and truncates it to the limit.
 func (e *encoder) clean(escaped string) string {
 	return e.cut(normalize(e.cut(escaped, e.workLimit())), e.limit)
 }
@@ -67,7 +71,7 @@ func (e *encoder) cut(escaped string, limit int) string {
 	return cutMiddle(escaped, limit)
 }
 
-// escape is like clean, but takes arbitrary bytes.
+// escape adds JSON escapes to arbitrary bytes, after truncating them to the limit.
 func (e *encoder) escape(plain string) string {
 	return normalize(strings.ReplaceAll(e.cutPlain(plain, e.limit), `\`, `\\`))
 }
@@ -86,11 +90,11 @@ func (e *encoder) quote(escaped string) string { return `"` + e.clean(escaped) +
 // quotePlain returns a JSON string for arbitrary bytes.
 func (e *encoder) quotePlain(plain string) string { return `"` + e.escape(plain) + `"` }
 
-// copyOf returns a value as valid JSON. Malformed JSON becomes a string.
+// copyOf returns v as valid JSON. Malformed JSON is converted to a string.
 func (e *encoder) copyOf(v value) string { return e.copyWith(v, e.clean) }
 
-// copyWithoutMedia is for values whose meaning is unknown. It replaces long base64 strings with their size, and removes
-// the credentials from URLs.
+// copyWithoutMedia returns a value of unknown meaning as valid JSON. It replaces long base64 strings with their size,
+// and removes the credentials from URLs.
 func (e *encoder) copyWithoutMedia(v value) string {
 	return e.copyWith(v, func(text string) string {
 		if _, data := splitDataURL(text); isBase64(data) {
@@ -104,8 +108,9 @@ func (e *encoder) copyWithoutMedia(v value) string {
 	})
 }
 
-// Parsers limit the depth of JSON and the length of its numbers. Phoenix shows no message of a conversation in which one value
-// exceeds 200 levels or 4,300 digits. Such values are recorded as strings.
+// JSON parsers limit the nesting depth and the length of numbers. Phoenix, a tracing backend, shows none of a
+// conversation's messages if one value exceeds 200 levels or 4,300 digits. Values beyond the limits below are therefore
+// recorded as strings.
 const (
 	maxDepth       = 64
 	maxLiteralSize = 256
@@ -121,7 +126,8 @@ func (e *encoder) copyWith(v value, convert func(string) string) string {
 	}
 	var out strings.Builder
 	out.Grow(min(len(v), e.limit))
-	// The outline is the copy without the text of its strings. Those are valid already, and validating them would be slow.
+	// The outline is a copy of the result with all strings emptied. Only the outline is validated, because the strings
+	// are already valid and checking them would be slow.
 	var outline []byte
 	depth := 0
 	for rest, size := string(v), 0; rest != ""; rest = rest[size:] {
@@ -182,7 +188,7 @@ func mapStrings(text string, convert func(string) string) string {
 	}
 }
 
-// objectOf joins names with encoded values. It omits members whose value is "".
+// objectOf builds a JSON object from alternating names and encoded values. It omits fields whose value is "".
 func objectOf(namesAndValues ...string) string {
 	pieces := make([]string, 0, 32)
 	for i := 0; i < len(namesAndValues); i += 2 {
@@ -199,7 +205,7 @@ func objectOf(namesAndValues ...string) string {
 
 func arrayOf(encoded []string) string { return "[" + strings.Join(encoded, ",") + "]" }
 
-// optional returns a string member as valid JSON, or "" if it is empty or not a string.
+// optional returns the string v as valid JSON, or "" if v is empty or not a string.
 func (e *encoder) optional(v value) string {
 	if v.text() == "" {
 		return ""

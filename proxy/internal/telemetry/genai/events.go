@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// MaxErrorMessage is how much of an error's message a record keeps.
+// MaxErrorMessage is the maximum number of bytes of an error message that an audit record keeps.
 const MaxErrorMessage = 2 << 10
 
 func (o *Output) splitEvents(p []byte) {
@@ -28,7 +28,8 @@ func (o *Output) splitEvents(p []byte) {
 	}
 }
 
-// readRepeats reads the events at the start of p that match the template, and returns the rest.
+// readByTemplate consumes the events at the start of p that match the stream's template, without parsing them, and
+// returns the remaining bytes.
 func (o *Output) readRepeats(p []byte) []byte {
 	t := &o.stream.template
 	for text, size := t.match(p); size > 0; text, size = t.match(p) {
@@ -44,10 +45,10 @@ func (o *Output) readAndLearn(event sse.Event) {
 	if s.added == 1 {
 		o.learn(event, s.lastBlock, s.lastText)
 	}
-	s.lastText = "" // It is a view of the caller's buffer.
+	s.lastText = "" // Clear lastText, because it points into the caller's buffer.
 }
 
-// finishEvents reads a last event that lacks its blank line, as lenient clients do.
+// finishEvents reads a final event that is not terminated by a blank line, as lenient clients do.
 func (o *Output) finishEvents() {
 	if rest := o.stream.splitter.Rest(); len(rest) > 0 {
 		o.readEvent(rest)
@@ -79,7 +80,7 @@ func (o *Output) readEvent(raw sse.Event) {
 	}
 }
 
-// readFailure reports whether the event describes a failure.
+// readFailure reports whether an event describes a failure and, if so, stores the failure in o.Failure.
 func (o *Output) readFailure(name string, data []byte) bool {
 	_, failure := o.operation.ReadEvent(name, data)
 	if failure == nil {
@@ -94,7 +95,7 @@ func (o *Output) readFailure(name string, data []byte) bool {
 	return true
 }
 
-// readChunk reads an event of Chat Completions or Completions.
+// readChunk reads a stream event of the Chat Completions or Completions API.
 func (o *Output) readChunk(e *encoder, chunk object) {
 	o.summarize(e, chunk)
 	for item := range chunk.take("choices").items {
@@ -135,7 +136,7 @@ func (o *Output) readDelta(e *encoder, choice int64, delta object) {
 	}
 }
 
-// readMessagesEvent reads an event of Anthropic's API.
+// readMessagesEvent reads a stream event of Anthropic's Messages API.
 func (o *Output) readMessagesEvent(e *encoder, kind string, event object) {
 	index := event.get("index").number()
 	var space [8]objectField
@@ -174,7 +175,8 @@ var responseDeltas = map[string]blockKind{
 	"refusal.delta": refusalBlock, "function_call_arguments.delta": toolCallBlock, "custom_tool_call_input.delta": toolCallBlock,
 }
 
-// isRepeatedByItem is true for the events of the Responses API whose content is also in the event that ends their item.
+// isRepeatedByItem reports whether the content of a Responses API event is repeated in the output_item.done event that
+// ends its item.
 func isRepeatedByItem(kind string) bool {
 	subject, _, _ := strings.Cut(kind, ".")
 	switch subject {
@@ -221,7 +223,8 @@ func (o *Output) readResponsesEvent(e *encoder, kind string, event object) {
 	}
 }
 
-// readFinishedItem adds what the deltas of an item did not contain. The item is converted now, because it can hold a large image.
+// readFinishedItem adds the content of a finished Responses API item that its delta events did not contain. The item is
+// converted immediately, because it can hold a large image.
 func (o *Output) readFinishedItem(e *encoder, index int64, item value) {
 	s := &o.stream
 	parts := mergeOutput(e.messages(item)).parts
@@ -239,7 +242,8 @@ func (o *Output) readFinishedItem(e *encoder, index int64, item value) {
 	s.awaitsItem = false
 }
 
-// keepFinalResponse prefers the last event to the deltas, as the SDKs do. The two can differ, for example in the IDs of tool calls.
+// keepFinalResponse records the complete response from the last event of a Responses API stream, if it fits. As in the
+// SDKs, it takes precedence over the deltas. The two can differ, for example in the IDs of tool calls.
 func (o *Output) keepFinalResponse(e *encoder, response object) {
 	output := response.take("output")
 	response.drop(repeatsRequest)

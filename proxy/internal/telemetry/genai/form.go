@@ -10,7 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// form converts a transcription or an image edit. Its prompt and files become a message, and its other fields become parameters.
+// form converts a multipart form, such as a transcription or image edit request. Its prompt and files become a message,
+// and its other fields become parameters.
 func (e *encoder) form(data []byte) Content {
 	m := message{role: user}
 	var settings object
@@ -46,7 +47,7 @@ func formFields(data []byte) iter.Seq[formField] {
 			field := formField{content: content}
 			for line := range strings.SplitSeq(string(header), "\r\n") {
 				if name, text, _ := strings.Cut(line, ":"); strings.EqualFold(name, "Content-Disposition") {
-					_, parameters, _ := mime.ParseMediaType(text) // payload.Scan has parsed it.
+					_, parameters, _ := mime.ParseMediaType(text) // This cannot fail, because payload.Scan has already parsed the header.
 					field.name, field.fileName = parameters["name"], parameters["filename"]
 				}
 			}

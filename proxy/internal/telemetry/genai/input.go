@@ -11,10 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// Content is a prompt and its response, encoded. It shares no memory with the bodies that it was read from.
+// Content holds a prompt and its response, encoded as span attribute values. It shares no memory with the bodies that
+// it was read from.
 type Content struct {
 	messages, system, tools, parameters, output list
-	// Truncated says that something was left out for lack of space.
+	// Truncated is true if content was left out for lack of space.
 	Truncated bool
 	omitted   omissions
 }
@@ -28,7 +29,7 @@ func (c *Content) SystemInstructions() string { return c.system.String() }
 // Tools returns the value of gen_ai.tool.definitions.
 func (c *Content) Tools() string { return c.tools.String() }
 
-// Parameters returns a JSON object with the other members of the request.
+// Parameters returns a JSON object with the request's remaining fields, which are not part of the prompt or the tools.
 func (c *Content) Parameters() string { return strings.Join(c.parameters.items, "") }
 
 // Output returns the value of gen_ai.output.messages.
@@ -44,7 +45,8 @@ func (c *Content) inputSize() int {
 	return c.messages.size() + c.system.size() + c.tools.size() + c.parameters.size()
 }
 
-// Fit shortens the Content to a size. The response can take three quarters, and the newest messages come next.
+// Fit truncates the Content to at most limit bytes. The response may use three quarters of the limit, or more if the
+// prompt is short. The newest messages have the next priority.
 func (c *Content) Fit(limit int) {
 	if c.Size() <= limit {
 		return
@@ -69,14 +71,15 @@ func (c *Content) FitOutput(limit int) {
 	c.output = c.output.newest(limit-c.inputSize(), wrapMessage)
 }
 
-// promptMembers can hold a prompt, in the order in which they are recorded. Truncation keeps the last ones. Messages from a member
-// that is marked get its name, so that a reader can tell a reranker's query from its documents.
+// promptFields are the request fields that can hold a prompt, in the order in which they are recorded. Truncation keeps
+// the last fields. If isNamed is true, the messages are labeled with the field's name, so that a reader can tell a
+// reranker's query from its documents.
 var promptMembers = []struct {
 	name    string
 	isNamed bool
 }{{"documents", true}, {"texts", true}, {"query", true}, {"inputs", false}, {"text", false}, {"prompt", false}, {"input", false}, {"messages", false}}
 
-// ReadInput converts a request, and fits it into a size.
+// ReadInput converts a request body to a Content of at most limit bytes.
 func ReadInput(p *payload.Request, limit int) Content {
 	e := &encoder{limit: limit}
 	if p.Form {
@@ -91,7 +94,7 @@ func ReadInput(p *payload.Request, limit int) Content {
 	var prompt newestFirst
 	for _, m := range slices.Backward(promptMembers) {
 		if m.name == "text" && request.get(m.name).isObject() {
-			continue // SGLang has its prompt here, but the Responses API has the format of the output.
+			continue // In SGLang, "text" is the prompt, but in the Responses API it is an object that sets the output format.
 		}
 		name := ""
 		if m.isNamed {
@@ -142,7 +145,7 @@ func ReadUnparsed(data []byte, limit int) Content {
 	return e.content(Content{messages: messageList([]message{{role: user, parts: []part{p}}})})
 }
 
-// Unread is the Content of a prompt that could not be loaded, or for which the buffer had no space.
+// Unread returns the Content for a prompt that could not be loaded, or for which the buffer had no space.
 func Unread() Content { return Content{Truncated: true} }
 
 func (e *encoder) content(c Content) Content {
@@ -151,6 +154,6 @@ func (e *encoder) content(c Content) Content {
 	return c
 }
 
-// view avoids copying a body of many megabytes. The bytes must not change while the result is in use, and everything that is
-// kept must be a copy. newList makes that copy.
+// view returns data as a value without copying it, because a body can be many megabytes long. The bytes must not change
+// while the result is in use, and anything that is kept must be copied. newList makes that copy.
 func view(data []byte) value { return value(unsafe.String(unsafe.SliceData(data), len(data))) } //nolint:gosec // See above.

@@ -2,23 +2,25 @@ package genai
 
 import "strings"
 
-// list is the value of one attribute.
+// list is the value of one span attribute: a JSON array whose items can be dropped individually to fit a size limit.
 type list struct {
 	// array is a JSON array, or "" if there are no items. It is built once, so reading an attribute does not copy it.
 	array string
-	// items are views of the array, oldest first.
+	// items are substrings of array, one for each item, oldest first.
 	items []string
 }
 
 func (l list) size() int { return len(l.array) }
 
-// space is what the list counts for when a limit is divided: its brackets, and a comma for each item. A tighter count would move
-// the point at which a prompt is cut, so the same request would get another record after an upgrade.
+// space returns the size that the list is charged when a limit is divided among lists: its items, its brackets, and a
+// comma for every item. A tighter count would move the point at which a prompt is cut, so the same request would get a
+// different record after an upgrade.
 func (l list) space() int { return max(l.size()+len(","), len("[]")) }
 
 func (l list) String() string { return l.array }
 
-// newList copies items into an array of exactly the right size. appendPieces appends the strings that together are an item's JSON.
+// newList copies items into a JSON array that is allocated at exactly the right size. appendPieces must append the
+// strings that make up an item's JSON.
 func newList[T any](items []T, appendPieces func(T, []string) []string) list {
 	if len(items) == 0 {
 		return list{}

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// modalities maps the types of content parts that hold media to the conventions' modality.
+// modalities maps the types of content parts that hold media to the modality names in OpenTelemetry's GenAI
+// conventions.
 var modalities = map[string]string{
 	"image": "image", "image_url": "image", "input_image": "image", "image_generation_call": "image",
 	"audio": "audio", "audio_url": "audio", "input_audio": "audio",
@@ -17,8 +18,8 @@ var modalities = map[string]string{
 	"file": "document", "input_file": "document", "document": "document",
 }
 
-// media converts an image, a sound, a video or a file, and leaves members such as a file name in o. It returns no part if the
-// object holds no media in a known place.
+// media converts an image, audio clip, video or file to a part, and leaves other fields, such as the file name, in o.
+// It returns the zero part if the object has no media in a known field.
 func (e *encoder) media(modality string, o *object) part {
 	source := o.takeFirst("image_url", "audio_url", "video_url", "file_url", "input_audio", "file", "file_data", "source", "result")
 	if source.isObject() {
@@ -45,8 +46,8 @@ func (e *encoder) media(modality string, o *object) part {
 	return e.mediaPart(modality, cmp.Or(mimeType, declaredType), decodedSize(data))
 }
 
-// mediaPart is a blob with a size and without its bytes. A custom type would be more precise, but Phoenix hides such parts, and a
-// reader would not see that a message had an attachment.
+// mediaPart returns a "blob" part that records the media's size but not its bytes. A custom part type would be more
+// precise, but the Phoenix viewer hides such parts, and a reader would not see that a message had an attachment.
 func (e *encoder) mediaPart(modality, mimeType string, size int) part {
 	e.omitted |= omittedMedia
 	return part{head: objectOf("type", `"blob"`, "modality", e.quote(modality), "mime_type", e.optional(value(`"`+mimeType+`"`)),
@@ -75,19 +76,20 @@ func splitDataURL(text string) (mimeType, data string) {
 	return cmp.Or(mimeType, "text/plain"), text[len(header)+1:]
 }
 
-// isBase64 is false for short strings, which can be IDs or words.
+// isBase64 reports whether text looks like base64 data. It is false for short strings, which can be IDs or words.
 func isBase64(text string) bool {
 	const minSize = 256
 	return len(text) >= minSize && !strings.ContainsFunc(text, func(c rune) bool { return !payload.IsBase64Character(c) && c != '\\' })
 }
 
-// decodedSize allows for encoders that escape slashes or add line breaks.
+// decodedSize returns the number of bytes that base64 data decodes to. It allows for encoders that escape slashes or
+// add line breaks.
 func decodedSize(data string) int {
 	digits := len(data) - strings.Count(data, `\`) - strings.Count(data, `\n`) - strings.Count(data, `\r`) - strings.Count(data, "=")
 	return digits * 3 / 4
 }
 
-// withoutCredentials removes the user and the query, where signed URLs have their token.
+// withoutCredentials removes the user info, query and fragment from a URL. Signed URLs carry their token in the query.
 func (e *encoder) withoutCredentials(link string) string {
 	u, err := url.Parse(link)
 	if err != nil || u.Opaque != "" {

@@ -1,16 +1,16 @@
 package genai
 
-// memory accounts for the buffers of an Output.
+// memory tracks and limits the memory that an Output's buffers use.
 type memory struct {
 	limit   int
 	reserve func(total int) bool
-	// length is what the buffers hold, and allocated includes their spare capacity.
+	// length is the number of bytes in the buffers. allocated also includes their spare capacity and other overhead.
 	length, allocated int
 	// truncated stays set once something was left out, so that the recorded text has no gaps in the middle.
 	truncated bool
 }
 
-// allocate reports whether the Output may use more memory.
+// allocate reserves size more bytes for the Output, and reports whether it succeeded.
 func (m *memory) allocate(size int) bool {
 	if !m.reserve(m.allocated + size) {
 		return false

@@ -7,23 +7,23 @@ import (
 	"strings"
 )
 
-// message is a message of the conventions. Its fields are encoded.
+// message is a message as OpenTelemetry's GenAI conventions define it. Its fields are already encoded as JSON.
 type message struct {
 	role, name string
 	parts      []part
-	// finishReason is set only for output.
+	// finishReason is set only for the messages of a response.
 	finishReason string
 }
 
 const user, assistant, tool = `"user"`, `"assistant"`, `"tool"`
 
-// part is an encoded part of a message, in three pieces. The text is usually a view of the body, so a long prompt is copied only
-// once, when its list is built. The zero value means that there is no part.
+// part is one JSON-encoded part of a message, stored in three pieces. text usually points into the body, so a long
+// prompt is copied only once, when its list is built. The zero value means that there is no part.
 type part struct{ head, text, tail string }
 
 func (p part) String() string { return p.head + p.text + p.tail }
 
-// appendPieces appends the strings that together are the message's JSON.
+// appendPieces appends the strings that make up the message's JSON to pieces.
 func (m message) appendPieces(pieces []string) []string {
 	pieces = append(pieces, `{"role":`, m.role)
 	if m.name != "" {
@@ -42,7 +42,7 @@ func (m message) appendPieces(pieces []string) []string {
 	return append(pieces, "]}")
 }
 
-// minSize is less than the length of the message's JSON.
+// minSize returns a lower bound for the length of the message's JSON.
 func (m message) minSize() int {
 	size := len(m.role) + len(m.name) + len(`{"role":,"parts":[]}`)
 	for _, p := range m.parts {
@@ -51,7 +51,7 @@ func (m message) minSize() int {
 	return size
 }
 
-// messages converts a prompt, a chat message, or an item of the Responses API.
+// messages converts a plain prompt, a chat message, or a Responses API item to one or more messages.
 func (e *encoder) messages(item value) []message {
 	o := e.object(item)
 	kind := o.get("type").text()
@@ -66,7 +66,8 @@ func (e *encoder) messages(item value) []message {
 	return []message{{role: user, parts: e.partsOf(item, o)}}
 }
 
-// chatMessage gives each tool result its own message, as OpenAI's API does. Viewers show nothing else in a message with a result.
+// chatMessage converts a chat message. Each tool result becomes a separate message, as in OpenAI's API, because viewers
+// show nothing else of a message that contains a result.
 func (e *encoder) chatMessage(o object) (all []message) {
 	m := message{role: e.quote(o.take("role").text()), name: e.optional(o.takeString("name"))}
 	for _, name := range [...]string{"reasoning", "reasoning_content"} {
@@ -102,8 +103,8 @@ func (e *encoder) chatMessage(o object) (all []message) {
 	return all
 }
 
-// rest returns a part with the members that no converter has taken, if there are any. A chat template can print any member of a
-// message, and a client can read any member of a response.
+// rest returns an "other" part with the fields that no converter has taken, or the zero part if there are none. They
+// are recorded because a chat template can print any field of a message, and a client can read any field of a response.
 func (e *encoder) rest(o object) part {
 	o.drop(isBookkeeping)
 	if len(o) == 0 {
@@ -124,7 +125,7 @@ func (e *encoder) parts(content value) (parts []part) {
 	return parts
 }
 
-// partsOf converts one item of a message's content. It consumes o, which has the item's members.
+// partsOf converts one item of a message's content. o holds the item's fields, and is modified.
 func (e *encoder) partsOf(item value, o object) []part {
 	var known part
 	switch kind := o.get("type").text(); kind {
@@ -155,7 +156,8 @@ func (e *encoder) partsOf(item value, o object) []part {
 	return appendPart(appendPart(nil, known), e.rest(o))
 }
 
-// reasoning converts an item of the Responses API. Its encrypted content is of no use to a reader.
+// reasoning converts a reasoning item of the Responses API. It omits the encrypted content, which is of no use to a
+// reader.
 func (e *encoder) reasoning(o object) (parts []part) {
 	for _, item := range slices.Concat(e.lastItems(o.take("summary")), e.lastItems(o.take("content"))) {
 		inner := e.object(item)
@@ -181,8 +183,8 @@ func (e *encoder) toolCallPart(id, name, arguments value) part {
 	return part{toolCallHead, encoded, "}"}
 }
 
-// arguments parses a string that contains a JSON object, because the conventions prefer structured arguments. Invalid ones, such
-// as those in an interrupted stream, stay a string.
+// arguments encodes a tool call's arguments. A string that contains a JSON object is parsed, because OpenTelemetry's
+// conventions prefer structured arguments. Invalid JSON, for example from an interrupted stream, stays a string.
 func (e *encoder) arguments(v value) string {
 	if !v.isString() || len(v) > e.workLimit() {
 		return e.copyOf(v)
@@ -199,7 +201,8 @@ func (e *encoder) arguments(v value) string {
 
 const toolCallHead = `{"type":"tool_call",`
 
-// toolResult converts an object that holds the result of a call, given the names of its two known members.
+// toolResult converts an object that holds a tool call's result. idName and contentName are the names of the fields
+// with the call's ID and the result.
 func (e *encoder) toolResult(o object, idName, contentName string) message {
 	result := e.toolResultPart(o.takeString(idName), o.take(contentName))
 	return message{role: tool, parts: appendPart([]part{result}, e.rest(o))}
@@ -213,7 +216,7 @@ func (e *encoder) toolResultPart(id, content value) part {
 	return part{head, cmp.Or(partList(e.parts(content)).String(), "[]"), "}"}
 }
 
-// idMember returns the optional "id" of a tool call or its result, followed by a comma.
+// idField returns the "id" field of a tool call or its result, followed by a comma. It returns "" if there is no ID.
 func (e *encoder) idMember(id value) string {
 	if id.text() == "" {
 		return ""
@@ -221,7 +224,8 @@ func (e *encoder) idMember(id value) string {
 	return `"id":"` + e.clean(id.text()) + `",`
 }
 
-// textOrOther returns no part for an empty value.
+// textOrOther converts a string to a text part of the given kind, and any other value to an "other" part. It returns
+// the zero part for an empty value.
 func (e *encoder) textOrOther(kind string, v value) part {
 	switch {
 	case v.isEmpty():
@@ -257,7 +261,7 @@ func (e *encoder) rawPart(body []byte) part {
 
 const otherHead = `{"type":"other","value":`
 
-// otherPart holds content for which the conventions have no part.
+// otherPart wraps encoded content for which OpenTelemetry's conventions define no part type.
 func otherPart(encoded string) part { return part{otherHead, encoded, "}"} }
 
 func appendPart(parts []part, p part) []part {
@@ -267,7 +271,8 @@ func appendPart(parts []part, p part) []part {
 	return append(parts, p)
 }
 
-// join encodes members whose names come from a client.
+// join encodes o as a JSON object, calling encode for each value. It escapes the field names, because they come from a
+// client.
 func (e *encoder) join(o object, encode func(objectField) string) string {
 	pairs := make([]string, 0, 2*len(o))
 	for _, m := range o {

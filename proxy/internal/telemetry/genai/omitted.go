@@ -6,7 +6,7 @@ import "strings"
 type omissions uint16
 
 const (
-	// omittedBinaryData is a long base64 string in a member whose meaning is unknown.
+	// omittedBinaryData is a long base64 string in a field whose meaning is unknown.
 	omittedBinaryData omissions = 1 << iota
 	omittedCompressedResponse
 	omittedCredentials
@@ -47,7 +47,8 @@ func (set omissions) String() string {
 	return arrayOf(names)
 }
 
-// omit removes members that are not recorded, and notes their kind if they held anything.
+// omit removes the named fields, which are not recorded, from o. If any of them had a value, it adds kind to the
+// omissions.
 func (e *encoder) omit(kind omissions, o *object, names ...string) {
 	for _, name := range names {
 		if !o.take(name).isEmpty() {
@@ -56,10 +57,11 @@ func (e *encoder) omit(kind omissions, o *object, names ...string) {
 	}
 }
 
-// maxBookkeepingSize prevents a client from hiding a prompt in a member that is normally an identifier.
+// maxBookkeepingSize is the largest value that is dropped as mere bookkeeping. It prevents a client from hiding a
+// prompt in a field that is normally an identifier.
 const maxBookkeepingSize = minStringSize
 
-// isBookkeeping is true for members that only identify, order or cache the object that contains them.
+// isBookkeeping reports whether a field only identifies, orders or controls the caching of the object that contains it.
 func isBookkeeping(m objectField) bool {
 	switch m.name {
 	case "type", "id", "status", "index", "cache_control":
@@ -68,10 +70,10 @@ func isBookkeeping(m objectField) bool {
 	return false
 }
 
-// isResponseMetadata is true for the members of a response, a choice or an event that contain no output.
+// isResponseMetadata reports whether a field of a response, choice or event is metadata that contains no model output.
 func isResponseMetadata(m objectField) bool {
 	switch m.name {
-	case "id", "object", "model", "usage", "finish_reason", "stop_reason", "incomplete_details": // The record has its own places for these.
+	case "id", "object", "model", "usage", "finish_reason", "stop_reason", "incomplete_details": // The record stores these in separate attributes or fields.
 		return true
 	case "role", "system_fingerprint", "service_tier", "obfuscation", "item_id", "provider", "native_finish_reason":
 		return len(m.value) <= maxBookkeepingSize
@@ -81,7 +83,7 @@ func isResponseMetadata(m objectField) bool {
 	return m.value.isNumber() || m.value == "true" || m.value == "false" || isBookkeeping(m)
 }
 
-// repeatsRequest is true for the members that the Responses API copies from the request to the response.
+// repeatsRequest reports whether the Responses API copies a field from the request into the response.
 func repeatsRequest(m objectField) bool {
 	switch m.name {
 	case "instructions", "tools", "tool_choice", "text", "reasoning", "truncation", "user", "previous_response_id", "conversation",
@@ -91,7 +93,8 @@ func repeatsRequest(m objectField) bool {
 	return false
 }
 
-// omitErrorDetails checks an error body or event. The record contains only the start of its message, and the codes.
+// omitErrorDetails adds omittedErrorDetails to the omissions if an error body or event contains more than the record
+// keeps, which is the start of the message and the codes.
 func (e *encoder) omitErrorDetails(body value, message string) {
 	o := e.object(body)
 	if inner := o.take("error"); inner.isObject() {
@@ -102,7 +105,7 @@ func (e *encoder) omitErrorDetails(body value, message string) {
 		isCode := m.name == "code" || m.name == "param" || m.name == "error_type" || m.name == "request_id"
 		return isResponseMetadata(m) || isCode && len(m.value) <= maxBookkeepingSize
 	})
-	// The message is the whole body if that has an unknown format.
+	// If the body has an unknown format, message is the whole body.
 	if len(message) > MaxErrorMessage || len(o) > 0 && len(message) < len(body) {
 		e.omitted |= omittedErrorDetails
 	}

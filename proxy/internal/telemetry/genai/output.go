@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// Summary is what a response says about itself. Its strings are decoded, and can be invalid UTF-8.
+// Summary holds the metadata that a response reports about itself. Its strings are decoded, and can be invalid UTF-8.
 type Summary struct {
 	ID, Model                 string
 	InputTokens, OutputTokens int64
@@ -28,7 +28,7 @@ type Output struct {
 	mimeType  string
 	format    format
 	received  int
-	// encoder notes what was left out, both while a stream passes and in Finish.
+	// encoder tracks what was truncated or omitted, both while a stream is being sent and in Finish.
 	encoder encoder
 
 	// document is the whole body, or the final state of a stream from the Responses API.
@@ -52,7 +52,7 @@ func NewOutput(operation inference.Operation, limit int, reserve func(total int)
 	return &Output{operation: &operation, memory: memory{limit: limit, reserve: reserve}, encoder: encoder{limit: limit}}
 }
 
-// Begin is called with the status and the headers that the client receives.
+// Begin must be called with the status and headers that the client receives. It decides how the body is recorded.
 func (o *Output) Begin(status int, h http.Header) {
 	mimeType, _, _ := strings.Cut(h.Get("Content-Type"), ";")
 	o.status, o.mimeType = status, strings.ToLower(strings.TrimSpace(mimeType))
@@ -76,7 +76,7 @@ func (o *Output) Begin(status int, h http.Header) {
 	}
 }
 
-// Write is called with each part of the body before the client is sent it.
+// Write records the next piece of the response body. It must be called before that piece is sent to the client.
 func (o *Output) Write(p []byte) {
 	if o.received == 0 && o.format == asEvents && !sse.CanBegin(bytes.TrimLeft(p, "\ufeff \t\r\n")) {
 		o.format = asDocument // Custom servers also label plain text as events.
@@ -91,7 +91,8 @@ func (o *Output) Write(p []byte) {
 	}
 }
 
-// Finish adds the response to the Content, which may then need a Fit. isComplete says that the client received the whole body.
+// Finish adds the response to c, which may then need to be shortened with Fit. isComplete is true if the client
+// received the whole body.
 func (o *Output) Finish(c *Content, isComplete bool) {
 	e := &o.encoder
 	o.finishEvents()
@@ -119,7 +120,7 @@ func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 	text := view(bytes.TrimSpace(o.document))
 	_, afterFirstValue := nextValue(string(text))
 	if o.format == asDocument && (o.truncated || !isComplete) {
-		text += `…"` // An open object is tolerated, but a string without its closing quote would be skipped.
+		text += `…"` // Close the last string. The scanner tolerates an unclosed object, but would skip a string without its closing quote.
 	}
 	response := e.object(text)
 	o.summarize(e, response)
@@ -162,14 +163,16 @@ func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 	return messages
 }
 
-// restOfResponse is like rest for a response, a choice or an event. It finds additions such as a list of citations.
+// restOfResponse returns an "other" part with the unrecognized fields of a response, choice or event, such as a list of
+// citations. It leaves out metadata and log probabilities.
 func (e *encoder) restOfResponse(o object) part {
 	o.drop(isResponseMetadata)
 	e.omit(omittedLogprobs, &o, "logprobs", "prompt_logprobs")
 	return e.rest(o)
 }
 
-// mergeOutput returns one message, because the conventions have exactly one for each choice.
+// mergeOutput combines the parts of messages into one assistant message, because OpenTelemetry's conventions have
+// exactly one message for each choice.
 func mergeOutput(messages []message) message {
 	merged := message{role: assistant}
 	for _, m := range messages {
@@ -178,7 +181,8 @@ func mergeOutput(messages []message) message {
 	return merged
 }
 
-// summarize reads a response, a chunk, or the message in Anthropic's first event.
+// summarize copies the ID, model and token counts into the Summary from a response, a chunk, or the message in
+// Anthropic's first event.
 func (o *Output) summarize(e *encoder, response object) {
 	if o.ID == "" {
 		o.ID = shortCopy(response.get("id").decoded())
@@ -203,7 +207,8 @@ func (e *encoder) endOfResponse(response object) value {
 	return cmp.Or(e.object(response.get("incomplete_details")).first("reason"), response.get("status"))
 }
 
-// finishReasons maps the APIs' reasons to the conventions. A response without a reason was interrupted.
+// finishReasons maps the APIs' finish reasons to the names in OpenTelemetry's conventions. A response without a reason
+// was interrupted.
 var finishReasons = map[string]string{
 	"end_turn": "stop", "stop_sequence": "stop", "max_tokens": "length", "max_output_tokens": "length",
 	"model_context_window_exceeded": "length", "tool_calls": "tool_call", "tool_use": "tool_call", "function_call": "tool_call",
@@ -214,14 +219,14 @@ func (e *encoder) finishReason(given value, parts []part) string {
 	if given != `"completed"` {
 		return e.quote(cmp.Or(finishReasons[given.text()], given.text()))
 	}
-	// The Responses API has one status for both cases.
+	// The Responses API reports "completed" for both a tool call and a normal stop.
 	if slices.ContainsFunc(parts, func(p part) bool { return strings.HasPrefix(p.head, toolCallHead) }) {
 		return `"tool_call"`
 	}
 	return `"stop"`
 }
 
-// endOf is the finish reason for a response whose API is not known.
+// endOf returns the finish reason for a response whose API is not known.
 func endOf(isComplete bool) string {
 	if isComplete {
 		return `"stop"`

@@ -5,8 +5,8 @@ import "strings"
 // The functions in this file find the bounds of JSON values without validating them, because a truncated response is still worth
 // recording. They skip strings with a vectorized search, which makes it cheap to read a prompt once for each level of nesting.
 
-// nextValue returns the first value or member name in a text, and the text after it. It returns "" at the end of the enclosing
-// array or object. An array or object that is not closed extends to the end of the text.
+// nextValue returns the first JSON value or field name in text, and the text after it. It returns "" at the end of the
+// enclosing array or object. An array or object that is not closed extends to the end of the text.
 func nextValue(text string) (_ value, rest string) {
 	for i := range len(text) {
 		var size int

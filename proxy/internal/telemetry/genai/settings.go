@@ -7,16 +7,18 @@ import (
 	"strings"
 )
 
-// Redacted replaces a credential.
+// Redacted is the text that replaces a credential in an audit record.
 const Redacted = "[redacted]"
 
 var (
 	credentialSuffixes = []string{"authorization", "token", "secret", "secrets", "password", "credential", "credentials", "connection_string", "headers", "salt"}
-	// secretKeys tells a name such as api_key from one such as prompt_cache_key.
+	// secretKeys are the words that mark a name ending in "key" as a credential. They distinguish api_key from
+	// prompt_cache_key, for example.
 	secretKeys = []string{"api", "access", "secret", "extra"}
 )
 
-// isCredential runs for every member of every tool, where a regular expression would cost more than the rest of the conversion.
+// isCredential reports whether a field's name suggests that it holds a credential. It runs for every field of every
+// tool, so it avoids a regular expression, which would cost more than the rest of the conversion.
 func isCredential(name string) bool {
 	name = strings.ToLower(name)
 	prefix, isKey := strings.CutSuffix(name, "key")
@@ -45,7 +47,7 @@ func (e *encoder) tool(definition value) string {
 	e.flatten(&o, kind) // Chat Completions nests the definition.
 	name := cmp.Or(o.takeString("name").text(), o.get("server_label").text(), kind)
 	for i, m := range o {
-		if m.name == "type" || m.name == "name" { // A second member with one of these names would replace the known one in a viewer.
+		if m.name == "type" || m.name == "name" { // Rename duplicates, because a second "type" or "name" field would replace the real one in a viewer.
 			o[i].name = "other_" + m.name
 		}
 	}
@@ -57,7 +59,7 @@ func (e *encoder) tool(definition value) string {
 	return e.join(append(known, o...), e.setting)
 }
 
-// parameters encodes the members of a request that are not messages or tools.
+// parameters encodes the request fields that are not messages or tools.
 func (e *encoder) parameters(request object) list {
 	if len(request) == 0 {
 		return list{}
@@ -87,8 +89,8 @@ func (e *encoder) nestedSetting(m objectField, depth int) string {
 	return e.setting(m)
 }
 
-// setting encodes a member's value without credentials. It does not look deeper, where the names belong to the client: a prompt
-// could otherwise be hidden in a template variable named "key".
+// setting encodes a field's value, and redacts it if the field is a credential. It does not check nested names, which
+// the client chooses: a prompt could otherwise be hidden in a template variable named "key".
 func (e *encoder) setting(m objectField) string {
 	switch {
 	case m.value.isEmpty(), m.value.isNumber(), m.value == "true", m.value == "false":

@@ -13,20 +13,22 @@ import (
 type stream struct {
 	splitter sse.Splitter
 	blocks   map[blockKey]*block
-	// order lists the blocks as they began.
+	// order lists the blocks in the order in which they began.
 	order []*block
-	// ends holds the finish reason of each choice.
+	// finishReasons holds the finish reason of each choice, by the choice's index.
 	ends map[int64]value
 
-	// hasDeltas holds the indexes of the items whose content has arrived in blocks.
+	// hasDeltas holds the indexes of the items whose content has arrived incrementally, in delta events.
 	hasDeltas map[int64]bool
-	// awaitsItem says that events were skipped because the end of their item repeats them.
+	// awaitsItem is true if events were skipped because their item's final event repeats them, and that event has not
+	// arrived yet.
 	awaitsItem bool
 	// extraSize is the memory that addExtra has used.
 	extraSize int
 
 	template template
-	// added counts the texts that the current event has added. The last of them was lastText, in lastBlock.
+	// added counts the pieces of text that the current event has added. The last piece was lastText, and it was added
+	// to lastBlock.
 	added     int
 	lastText  string
 	lastBlock *block
@@ -57,10 +59,10 @@ type block struct {
 	id, name, text []byte
 }
 
-// blockOverhead covers a block and its entries in the maps.
+// blockOverhead is the number of bytes charged for a block and its map entries, in addition to its text.
 const blockOverhead = 256
 
-// block returns the block with a key, or nil if there is no space for another.
+// block returns the block for key, and creates it if necessary. It returns nil if there is no space for a new block.
 func (o *Output) block(key blockKey) *block {
 	s := &o.stream
 	if n := len(s.order); n > 0 && s.order[n-1].blockKey == key {
@@ -80,7 +82,8 @@ func (o *Output) block(key blockKey) *block {
 	return b
 }
 
-// addEntry accounts for a block or a finish reason. Their number has a limit, because a server could invent any number of indexes.
+// addEntry reserves memory for a new block or finish reason, and reports whether it succeeded. Their number is limited,
+// because a server could invent any number of indexes.
 func (o *Output) addEntry() bool {
 	hasSpace := (len(o.stream.order)+len(o.stream.ends))*minItemSize < o.limit && o.allocate(blockOverhead)
 	o.truncated = o.truncated || !hasSpace
@@ -143,7 +146,8 @@ func (o *Output) addExtra(choice, index int64, p part) {
 	}
 }
 
-// addToolCall keeps the first ID and name, because some servers repeat them in every chunk.
+// addToolCall adds a piece of a streamed tool call. It keeps the first ID and ignores a repeated name, because some
+// servers repeat both in every chunk.
 func (o *Output) addToolCall(key blockKey, id, name, arguments value) {
 	key.kind = toolCallBlock
 	if o.truncated {
@@ -217,7 +221,8 @@ func (b *block) part(e *encoder) part {
 	}
 }
 
-// emptyArguments is for a tool without parameters, for which Anthropic's API streams no text.
+// emptyArguments returns {} if text is empty, and "" otherwise. Anthropic's API streams no arguments for a tool without
+// parameters.
 func emptyArguments(text []byte) value {
 	if len(text) == 0 {
 		return "{}"

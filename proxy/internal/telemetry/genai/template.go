@@ -5,11 +5,12 @@ import (
 	"unsafe"
 )
 
-// maxTemplate excludes events that are too large to be typical, such as those with log probabilities.
+// maxTemplate is the size of the largest event that can become a template. It excludes events that are too large to be
+// typical, such as those with log probabilities.
 const maxTemplate = 1 << 10
 
-// template is the last parsed event, if that added one string to one block. Most events differ from the previous one only in
-// that string, so they need no parsing.
+// template is the most recent parsed event that added exactly one string to one block. Most events differ from the
+// previous event only in that string, so they can be matched against the template instead of being parsed.
 type template struct {
 	block *block
 	// event[:start] and event[end:] surround the string.
@@ -17,7 +18,8 @@ type template struct {
 	start, end int
 }
 
-// learn keeps an event as the template, given the only text that it added.
+// setTemplate stores event as the stream's template. text is the only text that the event added, and b is the block
+// that received it.
 func (o *Output) learn(event []byte, b *block, text string) {
 	t := &o.stream.template
 	start, isInEvent := offsetIn(event, text)
@@ -35,13 +37,15 @@ func (o *Output) learn(event []byte, b *block, text string) {
 	t.block, t.event, t.start, t.end = b, append(t.event[:0], event...), start, end
 }
 
-// offsetIn finds text by its address, because the same characters can occur elsewhere in the event.
+// offsetIn returns the offset of text within event, if text points into the event's memory. It compares addresses,
+// because the same characters can occur elsewhere in the event.
 func offsetIn(event []byte, text string) (offset int, isInside bool) {
 	offset = int(uintptr(unsafe.Pointer(unsafe.StringData(text))) - uintptr(unsafe.Pointer(unsafe.SliceData(event)))) //nolint:gosec // Nothing is dereferenced.
 	return offset, offset > 0 && offset+len(text) < len(event)
 }
 
-// match returns the string of the event that starts p, and the size of that event. The size is 0 if the event has another form.
+// match checks whether p begins with an event that differs from the template only in its string. It returns that string
+// and the event's size, or a size of 0 if the event does not match.
 func (t *template) match(p []byte) (text []byte, size int) {
 	if t.block == nil || !bytes.HasPrefix(p, t.event[:t.start]) {
 		return nil, 0

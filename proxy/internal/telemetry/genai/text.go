@@ -8,7 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// NULMarker replaces NUL. PostgreSQL cannot store that character, and Phoenix notices this only after it has confirmed a record.
+// NULMarker replaces the NUL character in audit records. PostgreSQL cannot store NUL, and the Phoenix tracing backend
+// notices this only after it has confirmed a record.
 const NULMarker = "␀"
 
 const unicodeEscapeSize = len(`\u0000`)
@@ -71,10 +72,11 @@ func normalizeRaw(body string) string {
 	}
 }
 
-// isRequiredEscape is indexed by the character that follows a backslash.
+// isRequiredEscape tells whether an escape sequence must be kept in a JSON string. It is indexed by the character that
+// follows the backslash.
 var isRequiredEscape = [256]bool{'"': true, '\\': true, 'b': true, 'f': true, 'n': true, 'r': true, 't': true}
 
-// replacements holds the spelling of each ASCII character that cannot appear in a recorded string.
+// replacements holds the text to write for each ASCII character that cannot appear literally in a recorded string.
 var replacements = func() [utf8.RuneSelf]string {
 	table := [utf8.RuneSelf]string{0: NULMarker, '"': `\"`, '\\': `\\`, '\b': `\b`, '\f': `\f`, '\n': `\n`, '\r': `\r`, '\t': `\t`}
 	for c := range ' ' {
@@ -139,7 +141,8 @@ func unicodeEscape(text string) (_ rune, ok bool) {
 	return code, code >= 0
 }
 
-// hexDigits holds -1 for other characters, which makes any number that contains them negative.
+// hexDigits maps each hex digit to its value. Other characters map to -1, which makes any number that contains them
+// negative.
 var hexDigits = func() (table [256]rune) {
 	for c := range table {
 		table[c] = -1
@@ -150,7 +153,8 @@ var hexDigits = func() (table [256]rune) {
 	return table
 }()
 
-// characterAt returns the bounds of the character or escape that contains a position of escaped text.
+// characterAt returns the bounds of the character or escape sequence that covers the given byte position in escaped
+// text.
 func characterAt(text string, position int) (start, end int) {
 	// Only a scan from the beginning can tell whether a backslash starts an escape.
 	for start = skipPlain(text, 0); start <= position && start < len(text); start = skipPlain(text, end) {

@@ -9,16 +9,18 @@ import (
 
 const (
 	cutMarker = "[…truncated…]"
-	// minStringSize keeps names, roles and IDs whole when an item is shortened.
+	// minStringSize is the size below which strings are never cut when an item is shortened, so that names, roles and
+	// IDs stay whole.
 	minStringSize = 96
 	// minShortenedSize is the least space for which shortening an item is worthwhile.
 	minShortenedSize = 512
 )
 
-// wrapFunc builds an item of a list's schema around a JSON string. It is used for items that are too large even with short strings.
+// wrapFunc wraps a JSON string in an item that is valid in its list. It is used to record an item as truncated text if
+// the item is still too large after its strings have been shortened.
 type wrapFunc func(item, quoted string) string
 
-// newest returns the last items that fit into a size. The oldest of them may be shortened.
+// newest returns a list of the last items that fit into limit bytes. The oldest of these items may be shortened.
 func (l list) newest(limit int, wrap wrapFunc) list {
 	left := limit - len("[]")
 	for i, item := range slices.Backward(l.items) {
@@ -36,7 +38,7 @@ func (l list) newest(limit int, wrap wrapFunc) list {
 	return l
 }
 
-// shorten cuts the middle out of an item's longest strings until it fits into a size.
+// shorten cuts the middle out of an item's longest strings until the item fits into limit bytes.
 func shorten(item string, limit int, wrap wrapFunc) string {
 	var sizes []int
 	mapStrings(item, func(text string) string {
@@ -60,7 +62,8 @@ func shorten(item string, limit int, wrap wrapFunc) string {
 	return mapStrings(item, func(text string) string { return cutMiddle(text, maxString) })
 }
 
-// cutMiddle shortens escaped text to a size. It keeps both ends, because a long prompt has its question at one of them.
+// cutMiddle shortens escaped text to limit bytes by removing its middle. It keeps both ends, because a long prompt has
+// its question at the start or the end.
 func cutMiddle(text string, limit int) string {
 	if len(text) <= limit {
 		return text

@@ -7,7 +7,7 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// value is the text of a JSON value. It is empty for a member that is absent.
+// value is the raw text of a JSON value. It is empty for a field that is absent.
 type value string
 
 func (v value) isString() bool { return strings.HasPrefix(string(v), `"`) }
@@ -36,7 +36,7 @@ func (v value) decoded() string {
 
 func (v value) number() int64 { return gjson.Parse(string(v)).Int() }
 
-// items iterates over an array. Any other value that is not empty is its own only item.
+// items iterates over the items of an array. Any other non-empty value is treated as an array of one item.
 func (v value) items(yield func(value) bool) {
 	switch {
 	case v.isArray():
@@ -50,7 +50,8 @@ func (v value) items(yield func(value) bool) {
 	}
 }
 
-// object holds the members of a JSON object that have not been taken yet.
+// object holds the fields of a JSON object. Converters take out the fields that they recognize, and the remaining
+// fields are recorded as unknown content.
 type object []objectField
 
 type objectField struct {
@@ -58,10 +59,10 @@ type objectField struct {
 	value value
 }
 
-// maxMembers bounds the memory for an object with millions of members. No API has nearly as many.
+// maxFields bounds the memory for an object with millions of fields. No API has nearly as many.
 const maxMembers = 1024
 
-// members appends the members of an object to o, and reports whether all of them were kept.
+// fields appends the fields of the object v to o. isComplete is false if fields were dropped because of maxFields.
 func (v value) members(o object) (_ object, isComplete bool) {
 	if !v.isObject() {
 		return o, true
@@ -84,7 +85,8 @@ func (v value) members(o object) (_ object, isComplete bool) {
 	}
 }
 
-// get returns the last member with a name. Engines also use the last one, so a duplicate cannot hide a prompt.
+// get returns the value of the last field with the given name. Engines also use the last duplicate, so a duplicate
+// cannot hide a prompt.
 func (o object) get(name string) value {
 	for _, m := range slices.Backward(o) {
 		if m.name == name {
@@ -94,7 +96,7 @@ func (o object) get(name string) value {
 	return ""
 }
 
-// first returns the first of the members that is not empty.
+// first returns the value of the first named field that is not empty.
 func (o object) first(names ...string) value {
 	for _, name := range names {
 		if v := o.get(name); !v.isEmpty() {
@@ -104,7 +106,8 @@ func (o object) first(names ...string) value {
 	return ""
 }
 
-// take returns a member and removes it. Earlier duplicates stay, so they are recorded with the unrecognized members.
+// take removes the named field and returns its value. Earlier duplicates stay, so they are recorded with the
+// unrecognized fields.
 func (o *object) take(name string) value {
 	for i, m := range slices.Backward(*o) {
 		if m.name == name {
@@ -116,7 +119,8 @@ func (o *object) take(name string) value {
 	return ""
 }
 
-// takeString is like take, but leaves a member that is not a string for the unrecognized members.
+// takeString removes the named field and returns its value if that is a string. Any other value stays in o, to be
+// recorded with the unrecognized fields.
 func (o *object) takeString(name string) value {
 	if !o.get(name).isString() {
 		return ""
@@ -124,7 +128,7 @@ func (o *object) takeString(name string) value {
 	return o.take(name)
 }
 
-// takeFirst takes the first of the members that is not empty.
+// takeFirst removes the first named field that is not empty, and returns its value.
 func (o *object) takeFirst(names ...string) value {
 	for _, name := range names {
 		if !o.get(name).isEmpty() {
@@ -134,7 +138,7 @@ func (o *object) takeFirst(names ...string) value {
 	return ""
 }
 
-// drop removes the members that are empty or that match a condition.
+// drop removes the fields that are empty or for which isUnwanted returns true.
 func (o *object) drop(isUnwanted func(objectField) bool) {
 	kept := 0
 	for _, m := range *o {

@@ -1,5 +1,5 @@
-// Package modelmetrics has the metrics by model and route. They follow OpenTelemetry's conventions for generative AI. No label
-// comes from a request, so clients cannot create series.
+// Package modelmetrics defines the proxy's Prometheus metrics by model and route. They follow OpenTelemetry's
+// conventions for generative AI. No label value comes from a request, so clients cannot create series.
 package modelmetrics
 
 import (
@@ -15,10 +15,10 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
-// idleTime is how long a model keeps its series without a request.
+// idleTime is how long a model must go without requests before its series may be deleted.
 const idleTime = time.Hour
 
-// Metrics are those of all models.
+// Metrics holds the metric vectors for all models and routes.
 type Metrics struct {
 	Tokens, FirstToken, PerToken, Duration, QueueWait *prometheus.HistogramVec
 	Requests, Waiting                                 *prometheus.GaugeVec
@@ -30,11 +30,12 @@ type Metrics struct {
 
 type labels struct{ model, route string }
 
-// Series are the metrics of one model on one route.
+// Series holds the metrics of one model on one route.
 type Series struct {
 	FirstToken prometheus.Observer
 	Waiting    prometheus.Gauge
-	// Roles makes its series at the first call, since most models have no prefill and decode.
+	// Roles returns the series for prefill/decode disaggregation. It creates them on the first call, because most
+	// models are not disaggregated.
 	Roles func() *prefilldecode.Series
 
 	labels
@@ -42,9 +43,10 @@ type Series struct {
 	input, output, cached prometheus.Observer
 	perToken, successes   prometheus.Observer
 	requests              prometheus.Gauge
-	// queueWaits has an Observer for each priority.
+	// queueWaits maps each priority to the Observer for its queue wait times.
 	queueWaits sync.Map
-	// The mutex of the Metrics guards open and lastEnd.
+	// open counts the in-flight requests, and lastEnd is when a request last ended. Both are guarded by the mutex of
+	// Metrics.
 	open    int
 	lastEnd time.Time
 }
@@ -77,7 +79,8 @@ func New(registry prometheus.Registerer) *Metrics {
 	}
 }
 
-// Open counts a request as open until its Series is closed.
+// Open returns the Series for a backend cluster and route, and counts a request as in flight until Series.Close is
+// called.
 func (m *Metrics) Open(cluster, route string) *Series {
 	l := labels{xdsname.Model(cluster), xdsname.Route(route)}
 	m.mu.Lock()
@@ -109,7 +112,8 @@ func (m *Metrics) newSeries(l labels) *Series {
 	}
 }
 
-// dropIdle keeps models that come and go from using more and more memory.
+// dropIdle deletes the series that have had no request for idleTime, so that memory does not keep growing as models are
+// created and deleted.
 func (m *Metrics) dropIdle() {
 	for l, s := range m.series {
 		if s.open > 0 || time.Since(s.lastEnd) < idleTime {
@@ -124,7 +128,7 @@ func (m *Metrics) dropIdle() {
 	}
 }
 
-// Close ends the request that Open has counted.
+// Close records the end of a request that Metrics.Open counted as in flight.
 func (s *Series) Close() {
 	s.all.mu.Lock()
 	defer s.all.mu.Unlock()
@@ -142,7 +146,7 @@ func (s *Series) ObserveDuration(errorType string, seconds float64) {
 	durations.Observe(seconds)
 }
 
-// ObserveQueueWait records the time of a request in the queue.
+// ObserveQueueWait records how long a request with the given priority waited in the queue.
 func (s *Series) ObserveQueueWait(priority int, waited time.Duration) {
 	waits, found := s.queueWaits.Load(priority)
 	if !found {
@@ -151,7 +155,8 @@ func (s *Series) ObserveQueueWait(priority int, waited time.Duration) {
 	waits.(prometheus.Observer).Observe(waited.Seconds())
 }
 
-// ObserveTokens records the tokens of an answer, as far as they are known. firstToken is zero without a stream.
+// ObserveTokens records a response's known token counts and, for a completed stream, its time per output token.
+// firstToken is zero if the response was not streamed.
 func (s *Series) ObserveTokens(r usage.Result, firstToken time.Time) {
 	if r.HasInput {
 		s.input.Observe(float64(r.Input))

@@ -10,17 +10,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
-// conventional has the operations for which the conventions have another name.
+// conventional maps operation names to their names in OpenTelemetry's GenAI conventions, where the two differ.
 var conventional = map[string]string{
 	"chat/completions": "chat", "responses": "chat", "messages": "chat", "api/chat": "chat",
 	"completions": "text_completion", "completion": "text_completion", "generate": "text_completion", "api/generate": "text_completion",
 	"embedding": "embeddings", "embed": "embeddings", "api/embed": "embeddings",
 }
 
-// providers name the API that a client uses, whoever serves it.
+// providers maps the API that a client uses to the span's gen_ai.provider.name, regardless of which backend serves the
+// request.
 var providers = map[inference.Dialect]string{inference.OpenAI: "openai", inference.Anthropic: "anthropic", inference.Ollama: "ollama"}
 
-// AsksModel names the operation and the model in the span.
+// AsksModel sets the span's name and attributes from the requested operation and model.
 func (s *Request) AsksModel(o *inference.Operation, model string) {
 	name, attributes := DescribeModel(o, model)
 	s.span().SetName(name)

@@ -18,16 +18,16 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// Send is the span of a request at one server, from the choice of that server to the end of its response. Traces and the access
-// log call that an attempt.
+// Send is the span for sending a request to one server, from the choice of that server to the end of its response.
+// Traces and the access log call this an attempt.
 type Send struct {
 	ctx  context.Context
 	span trace.Span
 	call *responsewatch.Call
 }
 
-// StartSend begins the span of a request to HOST or HOST:PORT. The context and the call, which can be nil, later show how
-// it has ended.
+// StartSend starts a child span for sending the request to address, which is HOST or HOST:PORT. ctx and call are used
+// later to classify how the attempt ended. call can be nil.
 func (s *Request) StartSend(ctx context.Context, call *responsewatch.Call, address string) *Send {
 	if s == nil {
 		return nil
@@ -42,19 +42,19 @@ func (s *Request) StartSend(ctx context.Context, call *responsewatch.Call, addre
 	return &Send{ctx, span, call}
 }
 
-// SetRole names the role of the server, if its model has prefill and decode.
+// SetRole records the server's role in a model with prefill/decode disaggregation. An empty role is ignored.
 func (s *Send) SetRole(role string) {
 	if s != nil && role != "" {
 		s.span.SetAttributes(attribute.String("gangway.role", role))
 	}
 }
 
-// Propagate returns a request with which a server continues the trace.
+// Propagate returns a copy of r with the trace context headers that let the server continue the trace.
 func (s *Send) Propagate(r *http.Request) *http.Request {
 	if s == nil {
 		return r
 	}
-	// An earlier call can still be sending the headers.
+	// Copy the headers, because an earlier call may still be sending them.
 	traced := *r
 	traced.Header = r.Header.Clone()
 	delete(traced.Header, "Tracestate")
@@ -62,7 +62,8 @@ func (s *Send) Propagate(r *http.Request) *http.Request {
 	return &traced
 }
 
-// Follow ends the span at an error, or when the response is closed.
+// Follow ends the span at once if err is not nil, and otherwise when the response body is closed or the connection is
+// upgraded.
 func (s *Send) Follow(r *http.Response, err error) {
 	if s == nil || !s.span.IsRecording() {
 		return
@@ -93,7 +94,7 @@ func (s *Send) errorType(status int, err error) string {
 	switch ended := context.Cause(s.ctx); {
 	case status >= http.StatusBadRequest:
 		return strconv.Itoa(status)
-	case err == nil, errors.Is(ended, context.Canceled): // Clients leave as soon as they have the last event.
+	case err == nil, errors.Is(ended, context.Canceled): // Cancellation is not an error, because clients disconnect as soon as they have the last event.
 		return ""
 	case silent, errors.Is(ended, context.DeadlineExceeded):
 		return "timeout"

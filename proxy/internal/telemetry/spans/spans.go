@@ -1,5 +1,6 @@
-// Package spans describes requests in OpenTelemetry's traces: one span for a request, with a child for each wait and each
-// attempt. A span has no body, no query and no credential, and no text of an error, which could quote them.
+// Package spans creates the OpenTelemetry spans of requests: one span for each request, with a child span for each wait
+// and each attempt. Spans contain no bodies, query strings or credentials, and no error messages, which could quote
+// them.
 //
 // While tracing is off, the Tracer and all spans are nil, and their methods do nothing.
 package spans
@@ -20,13 +21,15 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// maxText limits the texts of clients, and with them the memory of spans that wait for a collector.
+// maxText is the maximum length in bytes of a client-supplied attribute value. It bounds the memory of spans that are
+// waiting for a collector.
 const maxText = 256
 
 // Tracer starts the spans of requests.
 type Tracer struct{ tracer trace.Tracer }
 
-// NewTracer returns nil unless the program has made the SDK its global provider of tracers.
+// NewTracer returns a Tracer, or nil if tracing is off because the program has not installed the OpenTelemetry SDK as
+// its global tracer provider.
 func NewTracer() *Tracer {
 	provider, on := otel.GetTracerProvider().(*sdk.TracerProvider)
 	if !on {
@@ -35,16 +38,16 @@ func NewTracer() *Tracer {
 	return &Tracer{provider.Tracer("github.com/gangway-serving/gangway/proxy", trace.WithSchemaURL(semconv.SchemaURL))}
 }
 
-// Request is the span of a request. The span is made at its first use, because only after the check of the API key is it known
-// whether the client may decide about sampling.
+// Request is the span of a request. The span is created on first use, because whether the client may influence sampling
+// is known only after its API key has been validated.
 type Request struct {
 	tracer trace.Tracer
-	// parent has the trace of the client, if any.
+	// parent carries the client's trace context, if it sent one.
 	parent context.Context
 	span   func() trace.Span
 }
 
-// Start continues the trace of the client, or begins one.
+// Start returns the span for r. It continues the client's trace, or begins a new trace if the client sent none.
 func (t *Tracer) Start(r *http.Request) *Request {
 	if t == nil {
 		return nil
@@ -58,30 +61,33 @@ func (t *Tracer) Start(r *http.Request) *Request {
 	return s
 }
 
-// parentOf returns the trace of a client. Its state is a copy, because a span would keep the whole header in memory.
+// parentOf extracts the client's trace context from the request headers. It copies the trace state, because a span
+// would otherwise keep the whole header in memory.
 func parentOf(r *http.Request) context.Context {
 	ctx := propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))
 	parent := trace.SpanContextFromContext(ctx)
 	if parent.TraceState().Len() == 0 {
 		return ctx
 	}
-	state, _ := trace.ParseTraceState(parent.TraceState().String()) // It has been parsed before.
+	state, _ := trace.ParseTraceState(parent.TraceState().String()) // This cannot fail, because the state has been parsed before.
 	return trace.ContextWithRemoteSpanContext(ctx, parent.WithTraceState(state))
 }
 
-// IgnoreClient puts a span that has not been used yet into a new trace, which only the ratio samples. The ratio is computed
-// from the ID of a trace, so the client must not choose that either.
+// IgnoreClient discards the client's trace context, so that the span starts a new trace and only the sampling ratio
+// applies. It must be called before the span is first used. Ratio sampling is computed from the trace ID, so the client
+// must not choose that ID either.
 func (s *Request) IgnoreClient() {
 	if s != nil {
 		s.parent = context.Background()
 	}
 }
 
-// methodName keeps clients from inventing names of spans.
+// methodName returns the span name for an HTTP method. Uncommon methods become "HTTP", so that clients cannot invent
+// span names.
 func methodName(method string) string {
 	switch method {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
-		return strings.Clone(method) // It is a part of the line with the path and the query.
+		return strings.Clone(method) // Copy the method, because it shares memory with the request line, which includes the path and query.
 	}
 	return "HTTP"
 }
@@ -89,7 +95,7 @@ func methodName(method string) string {
 // Sampled reports whether the span will be exported.
 func (s *Request) Sampled() bool { return s != nil && s.span().IsRecording() }
 
-// TraceID is empty unless the span will be exported.
+// TraceID returns the ID of the request's trace, or "" if the span will not be exported.
 func (s *Request) TraceID() string {
 	if !s.Sampled() {
 		return ""
@@ -97,7 +103,7 @@ func (s *Request) TraceID() string {
 	return s.span().SpanContext().TraceID().String()
 }
 
-// Wait records that the data plane holds the request back, until done is called.
+// Wait starts a child span for the time that the request waits inside the proxy. Calling done ends that span.
 func (s *Request) Wait(reason string) (done func()) {
 	if !s.Sampled() {
 		return func() {}
@@ -107,16 +113,17 @@ func (s *Request) Wait(reason string) (done func()) {
 	return func() { span.End() }
 }
 
-// Result is what is known of a request at its end. Empty values are left out.
+// Result holds the facts about a finished request that become span attributes. Empty values are left out.
 type Result struct {
 	Method, Scheme, Host, Path, Client, UserAgent string
 	RequestID, Route, Backend, APIClient          string
 
 	Status                                  int
 	InputTokens, OutputTokens, CachedTokens int64
-	// FirstToken is in seconds.
+	// FirstToken is the time to first token, in seconds.
 	FirstToken float64
-	// ErrorType is one of a few words. Failed says that the client is not to blame for it.
+	// ErrorType is one of a small, fixed set of error classes. Failed is true if the request failed and the client is
+	// not to blame.
 	ErrorType string
 	Failed    bool
 }
@@ -147,7 +154,7 @@ func (r *Result) Attributes() []attribute.KeyValue {
 	return all
 }
 
-// End ends the span.
+// End adds the result's attributes to the span, and ends it.
 func (s *Request) End(r Result) {
 	s.span().SetAttributes(r.Attributes()...)
 	if r.Failed {
@@ -156,10 +163,10 @@ func (s *Request) End(r Result) {
 	s.span().End()
 }
 
-// Text makes a text of a client fit for OTLP, where one invalid byte would cost the spans of all others in its batch. It
-// returns a copy, so that a span does not keep a long text in memory.
+// Text truncates a client-supplied string and makes it valid UTF-8, because in OTLP one invalid byte would lose all
+// spans in the batch. It returns a copy, so that a span does not keep a long string in memory.
 func Text(s string) string {
 	s = strings.ToValidUTF8(s[:min(len(s), maxText)], "\uFFFD")
-	// A replacement is longer than the byte that it replaces.
+	// Truncate again, because a replacement character is longer than the byte that it replaces.
 	return strings.Clone(strings.ToValidUTF8(s[:min(len(s), maxText)], ""))
 }

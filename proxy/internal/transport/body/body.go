@@ -1,4 +1,5 @@
-// Package body shares the body of a request among all who read it. It is in memory at most once, and only on demand.
+// Package body lets several readers share the body of one request. The body is held in memory at most once, and only on
+// demand.
 package body
 
 import (
@@ -10,9 +11,9 @@ import (
 )
 
 var (
-	// ErrTooLarge says that a body is larger than Budget.Each.
+	// ErrTooLarge is returned for a body that is larger than Budget.Each, or than the whole budget.
 	ErrTooLarge = errors.New("the request body is too large to be buffered")
-	// ErrNoMemory says that other bodies have used up Budget.Total.
+	// ErrNoMemory is returned if other bodies have used up Budget.Total.
 	ErrNoMemory = errors.New("the memory for request bodies is used up")
 
 	errNotKept = errors.New("part of the request body was sent without being buffered")
@@ -21,43 +22,46 @@ var (
 // Small is the size of the largest body that fits into the buffers of any connection, so that sending it never blocks.
 const Small = 32 << 10
 
-// Body reads the body of a request from its start. Its memory is freed when it and all its clones are closed.
+// Body is a reader of a request body. Clone returns further readers of the same body, and the memory is freed when all
+// of them are closed.
 type Body struct {
 	*content
 	offset int64
 	closed bool
 }
 
-// content is what clones have in common.
+// content is the state that a Body shares with its clones.
 type content struct {
 	budget *Budget
-	// length is negative if it is not known.
+	// length is the body's total size in bytes, or negative if it is not known.
 	length int64
 
-	// reading is held while source is read, which can take long.
+	// reading is locked during each read from source, which can block for a long time.
 	reading sync.Mutex
 	source  io.Reader
 
 	mu      sync.Mutex
 	readers int
 	keep    bool
-	// data has all bytes that were received, or none. Its capacity is taken from the budget.
+	// data holds either all bytes received so far, or none if the body is only streamed. Its capacity is charged to the
+	// budget.
 	data     []byte
 	received int64
-	// buffer is the memory of data if that can be reused. loading says that the source is writing to it.
+	// buffer is the pooled memory behind data, or nil if that memory must not be reused. loading is true while a read
+	// from the source is writing to data.
 	buffer  *[]byte
 	loading bool
-	// err is the last result of the source.
+	// err is the error from the latest read of the source, including io.EOF.
 	err    error
 	onKept func()
 }
 
-// New returns the Body of a source with a length, which is negative if it is not known.
+// New returns a Body that reads from source. length is the body's size, or negative if it is not known.
 func New(source io.Reader, length int64, budget *Budget) *Body {
 	return &Body{content: &content{source: source, length: length, budget: budget, readers: 1}}
 }
 
-// FromBytes returns a Body that takes over data, which must not be borrowed.
+// FromBytes returns a Body that takes ownership of data, and charges it to the budget. data must not come from Borrow.
 func FromBytes(data []byte, budget *Budget) (*Body, error) {
 	size := int64(len(data))
 	if err := budget.take(size, required); err != nil {
@@ -68,7 +72,7 @@ func FromBytes(data []byte, budget *Budget) (*Body, error) {
 	return b, nil
 }
 
-// Concat returns a Body with a copy of the parts.
+// Concat returns a Body that contains a copy of the concatenated parts, and charges it to the budget.
 func Concat(budget *Budget, parts ...[]byte) (*Body, error) {
 	var size int64
 	for _, p := range parts {
@@ -86,15 +90,16 @@ func Concat(budget *Budget, parts ...[]byte) (*Body, error) {
 	return b, nil
 }
 
-// Overdraft is a Budget without a limit, for what must not fail because the real one is used up.
+// Overdraft is an unlimited Budget for allocations that must not fail when the real budget is used up.
 var Overdraft = Budget{Each: math.MaxInt64, Total: math.MaxInt64}
 
-// ConcatAnyway is Concat with the Overdraft as a reserve. It is for the copy that one call sends, so a request takes about as much
-// of the Overdraft as the budget has granted for its body.
+// ConcatAnyway is like Concat, but falls back to the Overdraft if the budget is used up. It is meant for the copy of a
+// body that one upstream call sends, so a request takes about as much from the Overdraft as the budget has granted for
+// its body.
 func ConcatAnyway(budget *Budget, parts ...[]byte) *Body {
 	b, err := Concat(budget, parts...)
 	if err != nil {
-		b, _ = Concat(&Overdraft, parts...) // It has no limit.
+		b, _ = Concat(&Overdraft, parts...) // This cannot fail, because the Overdraft has no limit.
 	}
 	return b
 }
@@ -102,7 +107,8 @@ func ConcatAnyway(budget *Budget, parts ...[]byte) *Body {
 // Same reports whether other, which can be nil, is b or a clone of it.
 func (b *Body) Same(other *Body) bool { return other != nil && b.content == other.content }
 
-// Of returns the Body of a request, or nil if it has none. A body of another type is never kept.
+// Of returns the request's Body, or nil if the request has no body. If r.Body is of another type, Of wraps it in a Body
+// that can only be streamed and is never kept in memory.
 func Of(r *http.Request) *Body {
 	if b, ok := r.Body.(*Body); ok || r.Body == nil || r.Body == http.NoBody {
 		return b
@@ -113,7 +119,7 @@ func Of(r *http.Request) *Body {
 	return New(r.Body, r.ContentLength, &Budget{})
 }
 
-// Clone returns another reader, which begins at the start.
+// Clone returns another reader of the same body, positioned at the start.
 func (b *Body) Clone() *Body {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -121,7 +127,8 @@ func (b *Body) Clone() *Body {
 	return &Body{content: b.content}
 }
 
-// Keep keeps the body while it is read, as long as the Budget allows, and reports whether it is expected to fit.
+// Keep asks for the body to be kept in memory while it is read, as long as the Budget allows. It reports whether the
+// whole body is expected to fit.
 func (b *Body) Keep() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -129,7 +136,8 @@ func (b *Body) Keep() bool {
 	return b.keep
 }
 
-// WhenKept is Keep, and calls f when the complete body is in memory, if ever.
+// WhenKept calls Keep, and arranges for f to be called once the complete body is in memory. That can be immediately, or
+// never.
 func (b *Body) WhenKept(f func()) {
 	if _, ok := b.Borrow(); ok {
 		f()
@@ -140,10 +148,12 @@ func (b *Body) WhenKept(f func()) {
 	}
 }
 
-// Load reads the complete body into memory. After ErrTooLarge and ErrNoMemory, one with a length can still be streamed.
+// Load reads the complete body into memory. After ErrTooLarge or ErrNoMemory, a body of known length can still be
+// streamed.
 func (b *Body) Load() error { return b.load(required) }
 
-// TryLoad is Load for those who can do without the body. If it does not fit, it can always be streamed.
+// TryLoad loads the body into memory for a caller that can work without it, and reports whether it succeeded. A body
+// that does not fit can always still be streamed.
 func (b *Body) TryLoad() bool { return b.load(optional) == nil }
 
 func (b *Body) load(need need) error {
@@ -161,7 +171,8 @@ func (b *Body) load(need need) error {
 	}
 }
 
-// space returns where Load reads to, or nil at the end.
+// nextReadBuffer returns the buffer for load's next read from the source. It returns nil at the end of the body, and on
+// an error.
 func (c *content) space(need need) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -171,7 +182,7 @@ func (c *content) space(need need) ([]byte, error) {
 	case c.err != nil:
 		return nil, c.failure()
 	case need == required && c.length < 0 && len(c.data) == cap(c.data):
-		// Only another read shows whether more memory is needed.
+		// Read one byte first, because only another read shows whether more memory is needed.
 		return make([]byte, 1), nil
 	}
 	if err := c.grow(1, need); err != nil {
@@ -181,7 +192,8 @@ func (c *content) space(need need) ([]byte, error) {
 	return c.data[len(c.data):cap(c.data)], nil
 }
 
-// Bytes returns the body if all of it is in memory. The caller must not change it.
+// Bytes returns the body, and whether all of it is in memory. The data stays valid after Close, and the caller must not
+// modify it.
 func (b *Body) Bytes() (data []byte, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -189,7 +201,8 @@ func (b *Body) Bytes() (data []byte, ok bool) {
 	return b.data, b.complete()
 }
 
-// Borrow is Bytes for a caller that is done before it closes b. Another request then gets the memory.
+// Borrow is like Bytes, but the data is valid only until b is closed. The memory can then be reused for another
+// request.
 func (b *Body) Borrow() (data []byte, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -199,14 +212,14 @@ func (b *Body) Borrow() (data []byte, ok bool) {
 // Budget returns the Budget of the body, from which its copies should take their memory too.
 func (b *Body) Budget() *Budget { return b.budget }
 
-// Memory returns what the body and its clones take from the Budget.
+// Memory returns the number of bytes that the body and its clones are charged in the Budget.
 func (b *Body) Memory() int64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return int64(cap(b.data))
 }
 
-// Repeatable reports whether a clone would get the complete body. That is also so for a nil Body.
+// Repeatable reports whether a new clone would be able to read the complete body. It is true for a nil Body.
 func (b *Body) Repeatable() bool {
 	if b == nil {
 		return true
@@ -214,7 +227,7 @@ func (b *Body) Repeatable() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.keep && b.err == nil {
-		// A clone that waits for the source takes the next bytes away.
+		// If a clone is blocked on the source, it will consume the next bytes, and they will not be kept.
 		if !b.reading.TryLock() {
 			return false
 		}
@@ -223,7 +236,7 @@ func (b *Body) Repeatable() bool {
 	return b.whole() && b.failure() == nil
 }
 
-// Err returns why the source could not be read, or nil. The Body can be nil.
+// Err returns the error that occurred while reading the source, or nil. io.EOF is not an error, and b can be nil.
 func (b *Body) Err() error {
 	if b == nil {
 		return nil
@@ -245,7 +258,7 @@ func (b *Body) Read(p []byte) (int, error) {
 	}
 	n, err := b.source.Read(p)
 	b.offset += int64(n)
-	_ = b.add(p[:n], err, optional) // Then the rest is streamed.
+	_ = b.add(p[:n], err, optional) // If the data cannot be kept, the remainder of the body is only streamed.
 	return n, err
 }
 
@@ -261,7 +274,7 @@ func (b *Body) Next(n int64) (data []byte, ok bool) {
 	return data, true
 }
 
-// readKept returns nothing if the source is next.
+// readKept reads from the data in memory. It returns 0 and no error if the next bytes must come from the source.
 func (b *Body) readKept(p []byte) (int, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -278,7 +291,7 @@ func (b *Body) readKept(p []byte) (int, error) {
 	return n, nil
 }
 
-// Close ends this reader. It does not close the source.
+// Close closes this reader, and frees the memory if it was the last one. It does not close the source.
 func (b *Body) Close() error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -292,7 +305,8 @@ func (b *Body) Close() error {
 	return nil
 }
 
-// add records a result of the source. It returns an error if the Budget does not allow keeping it.
+// add records the data and the error of one read from the source. It returns an error if the data should be kept but
+// the Budget does not allow that.
 func (c *content) add(p []byte, result error, need need) (err error) {
 	c.mu.Lock()
 	c.loading = false
@@ -308,7 +322,7 @@ func (c *content) add(p []byte, result error, need need) (err error) {
 	}
 	c.received, c.err = c.received+int64(len(p)), result
 	if c.received == c.length {
-		// http.Server can close the source after its last byte.
+		// Do not read the source again, because http.Server can close it after its last byte.
 		c.err = io.EOF
 	}
 	notify, complete := c.onKept, c.complete()
@@ -319,7 +333,8 @@ func (c *content) add(p []byte, result error, need need) (err error) {
 	return err
 }
 
-// grow makes room for n more bytes. Memory follows what has arrived, so that announcing a large body occupies none.
+// grow ensures that data has capacity for n more bytes. The memory grows with the data that has arrived, so a client
+// cannot occupy memory just by announcing a large body.
 func (c *content) grow(n int, need need) error {
 	needed, have := int64(len(c.data)+n), int64(cap(c.data))
 	if needed <= have {
@@ -330,7 +345,8 @@ func (c *content) grow(n int, need need) error {
 	}
 	size := min(max(2*have, 4<<10), c.budget.Each, c.budget.Total)
 	if c.length >= 0 {
-		// With steps that end at the length, only about a third of the body is moved.
+		// Grow in factors of four that end exactly at the body's length, so that only about a third of the body is
+		// copied.
 		size = c.length
 		for size/4 >= max(needed, Small) {
 			size /= 4

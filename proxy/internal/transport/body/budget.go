@@ -6,24 +6,26 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// Budget limits the memory of bodies. A data plane has one, and derives one for each request with For.
+// Budget limits the memory for request bodies. A proxy Pod has one root Budget, and derives a Budget for each request
+// with For.
 type Budget struct {
-	// Each is the size of the largest body that is kept, and Total that of all together.
+	// Each is the maximum size of one body in memory, and Total is the maximum size of all bodies together.
 	Each, Total int64
 
-	// setUp creates the pool of a Budget that is not derived from another one.
+	// setUp lazily creates the pool of a root Budget. A derived Budget shares its parent's pool.
 	setUp sync.Once
 	pool  *fairshare.Pool
 	claim fairshare.Reservation
 }
 
-// For returns a Budget for the same memory whose bodies count for an owner. The holder is told if it must give them up.
+// For returns a Budget that shares b's memory, and charges its bodies to owner. holder is notified if these bodies are
+// evicted.
 func (b *Budget) For(owner fairshare.Owner, holder fairshare.Holder) *Budget {
 	p := b.Pool()
 	return &Budget{Each: b.Each, Total: b.Total, pool: p, claim: p.NewReservation(owner, holder)}
 }
 
-// Pool returns the memory of all bodies.
+// Pool returns the fair-share pool that accounts for the memory of all bodies.
 func (b *Budget) Pool() *fairshare.Pool {
 	b.setUp.Do(func() {
 		if b.pool == nil {
@@ -43,7 +45,8 @@ func (b *Budget) Reservation() *fairshare.Reservation {
 // Used returns the number of bytes that all bodies occupy.
 func (b *Budget) Used() int64 { return b.Pool().Used() }
 
-// Resize accounts for a buffer outside of this package whose size changes.
+// Resize updates the budget when a buffer that is managed outside of this package changes its size. It returns
+// ErrTooLarge or ErrNoMemory if the buffer may not grow.
 func (b *Budget) Resize(from, to int64) error {
 	switch {
 	case to <= from:
@@ -55,7 +58,7 @@ func (b *Budget) Resize(from, to int64) error {
 	return b.take(to-from, required)
 }
 
-// headroom returns the memory that a request of this size must leave free if its owner holds the most.
+// headroom returns the memory that a request of this size must leave free if its owner is the pool's largest user.
 //
 // Small requests may use half of the headroom. Bodies whose model is not known yet all have the same owner, so a few
 // large and slow uploads would otherwise stop every other request to their host.
@@ -65,18 +68,18 @@ func (b *Budget) headroom(size int64) int64 {
 	case size <= small:
 		return headroom / 2
 	case size > b.Total-headroom:
-		return 0 // It would never fit otherwise.
+		return 0 // A body this large would never fit otherwise.
 	}
 	return headroom
 }
 
-// need says what happens to a request whose body gets no memory.
+// need says whether a request can proceed if there is no memory for its body.
 type need int
 
 const (
-	// optional means that the body is streamed instead. No other request is evicted for it.
+	// optional means that the body is streamed if there is no memory for it. No other request is evicted for it.
 	optional need = iota
-	// required means that the request fails.
+	// required means that the request fails if there is no memory for its body.
 	required
 )
 

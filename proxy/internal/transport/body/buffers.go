@@ -6,17 +6,19 @@ import (
 	"weak"
 )
 
-// Buffers of at least Small bytes are reused: new memory costs more than all else that is done with a long prompt. Those
-// past maxKept are reused only until the next garbage collection, because the Budget does not count them.
+// maxKept is the size of the largest buffer that is pooled with a strong reference. Buffers of at least Small bytes are
+// reused, because allocating memory costs more than all other work on a long prompt. Buffers above maxKept are reused
+// only until the next garbage collection, because the Budget does not count idle buffers.
 const maxKept = 1 << 20
 
-// Their sizes have steps of at least 1<<minStepBits bytes, and classesPerDoubling of them where that is coarser.
+// Buffer sizes are rounded up to size classes. The classes are at least 1<<minStepBits bytes apart. For larger sizes,
+// there are classesPerDoubling classes for each doubling of the size.
 const minStepBits, classesPerDoubling = 14, 8
 
-// buffers has a pool for each class.
+// buffers holds a pool of idle buffers for each size class.
 var buffers [64 * classesPerDoubling]sync.Pool
 
-// class returns the pool for a size, and the size of its buffers.
+// class returns the pool for the size class that fits size, and the size of that pool's buffers.
 func class(size int64) (pool *sync.Pool, rounded int64) {
 	shift := max(bits.Len64(uint64(size-1)/(2*classesPerDoubling)), minStepBits)
 	steps := (size-1)>>shift + 1
@@ -38,7 +40,7 @@ func takeBuffer(size int64) *[]byte {
 	}
 }
 
-// reallocate moves the data to memory with a capacity of size.
+// reallocate copies the data to a buffer with a capacity of size bytes, and recycles the old buffer.
 func (c *content) reallocate(size int64) {
 	var buffer *[]byte
 	var data []byte
@@ -53,7 +55,7 @@ func (c *content) reallocate(size int64) {
 	c.data, c.buffer = data, buffer
 }
 
-// recycle gives the memory of the data to other requests, unless someone can still reach it.
+// recycle returns the data's buffer to its pool, unless a caller of Bytes or a read in progress may still be using it.
 func (c *content) recycle() {
 	if c.buffer != nil && !c.loading {
 		if pool, size := class(int64(len(*c.buffer))); size <= maxKept {

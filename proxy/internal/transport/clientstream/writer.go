@@ -1,8 +1,10 @@
-// Package clientstream writes the stream of a model to its client, so that the data plane can add an event of its own at any time.
+// Package clientstream writes a model's streamed response to the client in such a way that the proxy can insert its own
+// event at any time.
 //
-// A Writer stands where the response leaves the data plane, after all links. Only there is it known what the client has got: where
-// its last event has ended, and which ID and number that event had. So no other place writes an error event. A link that ends a
-// stream returns an error from the body instead, which no later link can mistake for the end of a whole answer.
+// A Writer sits where the response leaves the proxy, after all middleware. Only there is it known what the client has
+// received: where the last event ended, and which ID and sequence number that event had. No other code therefore writes
+// error events. Middleware that ends a stream returns an error from the body instead, which later middleware cannot
+// mistake for the end of a complete response.
 package clientstream
 
 import (
@@ -17,55 +19,58 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// The types of streams. Ollama's API has lines of JSON.
+// These are the content types of streamed responses. Ollama's API streams JSON lines instead of server-sent events.
 const (
 	Events    = "text/event-stream"
 	JSONLines = "application/x-ndjson"
 )
 
-// ErrCut says that the body of a stream has ended without an error, but the stream is not whole.
+// ErrCut is returned if a stream's body ended without an error, but before the stream was complete.
 var ErrCut = errors.New("the stream ended before its last event")
 
-// HasType reports whether a response is a successful stream of a type, and is not compressed.
+// HasType reports whether a response is successful, is uncompressed, and has the given content type.
 func HasType(r *http.Response, contentType string) bool {
 	given := r.Header.Get("Content-Type")
 	hasType := len(given) >= len(contentType) && strings.EqualFold(given[:len(contentType)], contentType)
 	return hasType && r.StatusCode/100 == 2 && !sse.Compressed(r.Header)
 }
 
-// Writer passes on the bytes of a body as they are. For an API that is known, it holds a line back until the line is complete,
-// so that a stream which breaks leaves no half event with the client.
+// Writer passes the bytes of a response body on to the client unchanged. For a known API, it buffers each line until it
+// is complete, so that a broken stream does not leave the client with half an event.
 type Writer struct {
 	progress inference.Progress
 	send     func(p []byte, flush bool) error
 
-	// follows is false for a body that is no stream. Servers that people write themselves also label plain text as events.
+	// isStream is false for a body that is not a stream. The content type alone does not decide this, because custom
+	// servers sometimes label plain text as events.
 	follows bool
-	// ofLines says that the stream has lines of JSON, and begun that it has had more than white space.
+	// isJSONLines is true if the stream consists of JSON lines. begun is true once the stream has contained more than
+	// white space.
 	ofLines, begun bool
-	// inEvent says that the client has a part of an event, and inLine that it has a part of a line.
+	// inEvent is true if the client has received an incomplete event, and inLine if it has received an incomplete line.
 	inEvent, inLine bool
 	held            []byte
 }
 
-// NewWriter returns a Writer that gives its bytes to send.
+// NewWriter returns a Writer that sends its output to the client by calling send.
 func NewWriter(progress inference.Progress, send func(p []byte, flush bool) error) *Writer {
 	return &Writer{progress: progress, send: send}
 }
 
-// Begin is called with the status and the headers that the client gets. A body with a length has no room for further events.
+// Begin must be called with the status and headers that the client receives. A body with a Content-Length is not
+// treated as a stream, because no events can be added to it.
 func (w *Writer) Begin(r *http.Response) {
 	w.ofLines = HasType(r, JSONLines)
 	w.follows = r.ContentLength < 0 && (w.ofLines || HasType(r, Events))
 	w.progress.EndsWithConnection = r.Close && len(r.TransferEncoding) == 0
 }
 
-// Follows reports whether the body is a stream that can get an error event. The Writer can be nil.
+// Follows reports whether the body is a stream to which an error event can be added. w can be nil.
 func (w *Writer) Follows() bool { return w != nil && w.follows }
 
-// IsBetweenEvents reports whether the client expects a further event, and has no part of an event or a line.
+// IsBetweenEvents reports whether the client expects another event, and has not received an incomplete event or line.
 func (w *Writer) IsBetweenEvents() bool {
-	// The stream of an unknown API can go on after an event that would end a known one.
+	// A stream of an unknown API can continue after an event that would end the stream of a known API.
 	hasEnded := w.progress.Operation.Known() && w.progress.HasEnded()
 	return w.follows && !hasEnded && !w.inEvent && !w.inLine
 }
@@ -73,12 +78,13 @@ func (w *Writer) IsBetweenEvents() bool {
 // NextNumber returns the sequence_number of the next event of the Responses API.
 func (w *Writer) NextNumber() int64 { return w.progress.NextNumber() }
 
-// joinBuffers put the held bytes before the next ones. A stream has no such buffer while it waits.
+// joinBuffers pools the buffers in which a pending incomplete line is joined with the next write, so that an idle
+// stream does not keep such a buffer.
 var joinBuffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 const maxPooled = 128 << 10
 
-// Write passes on the next part of the body.
+// Write sends the next piece of the body to the client. It may buffer an incomplete last line.
 func (w *Writer) Write(p []byte, flush bool) error {
 	if w.follows && !w.begun {
 		start := bytes.TrimLeft(p, "\ufeff \t\r\n")
@@ -112,14 +118,15 @@ func putBack(buffer *bytes.Buffer) {
 	}
 }
 
-// mayHold reports whether more bytes can wait for the end of their line. The client of an unknown API may not read in lines, and a
-// stream whose lines end with a carriage return alone would wait for ever.
+// mayBuffer reports whether p may be buffered until its line is complete. That is not done for an unknown API, whose
+// client may not read in lines, or after a carriage return, because a stream whose lines end with only that character
+// would wait forever.
 func (w *Writer) mayHold(p []byte) bool {
 	return w.follows && w.progress.Operation.Known() && len(w.held)+len(p) <= sse.MaxEvent && p[len(p)-1] != '\r'
 }
 
-// endOfWholeLines returns the length of a text without its incomplete line. The name of an event waits for the data too, because
-// OpenAI's SDKs fail at an event that has only a name.
+// endOfWholeLines returns the length of text without its incomplete last line. A trailing "event:" line is excluded
+// too, so that it waits for its data, because OpenAI's SDKs fail on an event that has only a name.
 func endOfWholeLines(text []byte) int {
 	end := bytes.LastIndexByte(text, '\n') + 1
 	if end == 0 {
@@ -131,7 +138,7 @@ func endOfWholeLines(text []byte) int {
 	return end
 }
 
-// note records the bytes that the client gets next.
+// note updates the stream's state with the bytes that are about to be sent to the client.
 func (w *Writer) note(text []byte) {
 	if !w.follows || len(text) == 0 {
 		return
@@ -149,7 +156,8 @@ func (w *Writer) note(text []byte) {
 	}
 }
 
-// Finish follows the last part of a body that has ended without an error. The last line can lack its end.
+// Finish must be called when the body has ended without an error. It sends any buffered last line, which may lack its
+// newline, and returns ErrCut if the stream is incomplete.
 func (w *Writer) Finish() error {
 	if len(w.held) > 0 {
 		lastLine := w.held[bytes.LastIndexByte(w.held, '\n')+1:]
@@ -167,8 +175,9 @@ func (w *Writer) Finish() error {
 	return nil
 }
 
-// Fail ends a stream that the Writer Follows with an error event, and returns the size of that event. A client that has got the
-// last event of its API needs none. model is the name in the request.
+// Fail ends the stream with an error event, and returns the number of bytes that it sent. Call it only if Follows is
+// true. The event is omitted if the client has already received its API's final event. model is the model name from the
+// request.
 func (w *Writer) Fail(failure inference.Failure, model string) (size int, err error) {
 	var text []byte
 	if w.inLine {

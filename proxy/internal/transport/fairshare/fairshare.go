@@ -6,45 +6,47 @@ import (
 	"sync/atomic"
 )
 
-// Pool counts an amount that requests share, and applies the rule in two steps:
+// Pool tracks a limited resource that requests share, and enforces fair sharing in two steps:
 //
-//  1. When only the headroom is left, the largest Owner gets no more. The others still do.
-//  2. When nothing is left, the largest Owner loses its newest claims to the others.
+//  1. When only the headroom is left, the largest Owner gets no more, but other Owners still do.
+//  2. When nothing is left, the largest Owner's newest reservations are evicted in favor of other Owners.
 //
-// With a limit of 16 and a headroom of 2, team B alone gets 14. Team A then gets 2 at no cost to B. Each further one evicts
-// one of B's, until both have 8.
+// For example, with a limit of 16 and a headroom of 2, team B alone gets 14 units. Team A then gets 2 at no cost to B.
+// Each further unit for A evicts one of B's, until both have 8.
 type Pool struct {
 	limit    int64
 	headroom func(claimSize int64) int64
 
-	// mu also guards the claims. used changes only while it is held.
+	// mu also guards the pool's reservations. used is changed only while mu is held.
 	mu       sync.Mutex
 	used     atomic.Int64
 	accounts map[Owner]*account
 }
 
-// account has the claims of an Owner. It exists while they hold anything.
+// account holds the reservations of one Owner. It exists only while their total is above zero.
 type account struct {
 	held   int64
 	newest *Reservation
 }
 
-// New returns an empty Pool. headroom says how much must stay free after a Reservation of the largest Owner has grown to a size.
+// New returns an empty Pool. headroom returns how much must stay free after a Reservation of the largest Owner has
+// grown to the given size.
 func New(limit int64, headroom func(claimSize int64) int64) *Pool {
 	return &Pool{limit: limit, headroom: headroom, accounts: map[Owner]*account{}}
 }
 
-// NoHeadroom is for a Pool in which an eviction costs no more than a refusal.
+// NoHeadroom is the headroom function for a Pool that needs none, because an eviction costs no more than a rejection.
 func NoHeadroom(int64) int64 { return 0 }
 
 // Used returns the sum of all reservations.
 func (p *Pool) Used() int64 { return p.used.Load() }
 
-// HasCapacity reports whether any Owner would get a new Reservation of this size.
+// HasCapacity reports whether a new Reservation of this size would fit for every Owner, even the largest, without
+// evictions.
 func (p *Pool) HasCapacity(size int64) bool { return p.Used()+size <= p.limit-p.headroom(size) }
 
-// decide reports whether a Reservation may grow by n, and which others must be evicted for that. It changes nothing, so that
-// nobody is evicted for a Reservation that is refused after all.
+// decide reports whether c may grow by n, and which other reservations must be evicted for that. It changes nothing, so
+// that no evictions happen for a Reservation that ends up being rejected.
 func (p *Pool) decide(c *Reservation, n int64) (victims []*Reservation, ok bool) {
 	if c.evicted {
 		return nil, false
@@ -81,8 +83,8 @@ func (p *Pool) decide(c *Reservation, n int64) (victims []*Reservation, ok bool)
 	return victims, true
 }
 
-// evictable returns claims that hold an amount together, or else all that can be evicted. Idle ones come first, and then
-// the newest, into which the least work has gone.
+// evictable returns reservations whose sizes add up to at least amount, or else all that can be evicted. Idle
+// reservations come first. Within each state, the newest come first, because the least work has gone into them.
 func (a *account) evictable(amount int64) (claims []*Reservation) {
 	for _, s := range [...]State{Idle, Busy} {
 		for c := a.newest; c != nil && amount > 0; c = c.older {
@@ -95,7 +97,7 @@ func (a *account) evictable(amount int64) (claims []*Reservation) {
 	return claims
 }
 
-// resize sets the size of a Reservation, which is in the account of its Owner while that is not 0.
+// resize sets the size of a Reservation. A Reservation is linked into its Owner's account while its size is not 0.
 func (p *Pool) resize(c *Reservation, size int64) {
 	if size == c.size {
 		return

@@ -1,9 +1,10 @@
 package fairshare
 
-// Holder is the request or the connection that has a Reservation.
+// Holder is the request or connection that a Reservation belongs to.
 type Holder interface {
-	// Evict says that its Reservation in a Pool was given to another Owner. The Holder must end soon, because the Pool no longer
-	// counts it. Evict runs on the goroutine of the other request and must not block. The Holder may just have ended.
+	// Evict tells the Holder that its Reservation in a Pool was given to another Owner. The Holder must end soon,
+	// because the Pool no longer counts it. Evict runs on the other request's goroutine and must not block. It can be
+	// called just after the Holder has ended.
 	Evict(from *Pool)
 }
 
@@ -11,15 +12,16 @@ type Holder interface {
 type State uint8
 
 const (
-	// Busy is the State of a new Reservation.
+	// Busy is the State of a new Reservation. Busy reservations are evicted after the Idle ones.
 	Busy State = iota
-	// Idle claims are evicted first.
+	// Idle reservations are evicted first.
 	Idle
-	// Protected claims count for their Owner, but are not evicted.
+	// Protected reservations count toward their Owner's total, but are never evicted.
 	Protected
 )
 
-// Reservation is what one Holder has of a Pool. It is safe for concurrent use, and must not be copied after its first use.
+// Reservation is the amount of a Pool that one Holder occupies. It is safe for concurrent use, and must not be copied
+// after its first use.
 type Reservation struct {
 	pool   *Pool
 	holder Holder
@@ -29,7 +31,7 @@ type Reservation struct {
 	state   State
 	evicted bool
 
-	// The claims of an account link to each other, so that a request needs no allocation for a list.
+	// An account's reservations form an intrusive linked list, so that adding a request to it needs no allocation.
 	account      *account
 	older, newer *Reservation
 }
@@ -39,7 +41,8 @@ func (p *Pool) NewReservation(owner Owner, holder Holder) Reservation {
 	return Reservation{pool: p, owner: owner, holder: holder}
 }
 
-// Grow adds n, and reports whether the Pool allows that. It can evict the claims of a larger Owner.
+// Grow adds n to the Reservation if the Pool allows that, and reports whether it did. It may evict the reservations of
+// a larger Owner.
 func (c *Reservation) Grow(n int64) bool {
 	p := c.pool
 	p.mu.Lock()
@@ -59,7 +62,7 @@ func (c *Reservation) Grow(n int64) bool {
 	return ok
 }
 
-// TryGrow is Grow for a caller that can do without. It evicts nobody.
+// TryGrow is like Grow, but never evicts other reservations. It is meant for callers that can do without the resource.
 func (c *Reservation) TryGrow(n int64) bool {
 	p := c.pool
 	p.mu.Lock()
@@ -82,15 +85,15 @@ func (c *Reservation) CanGrow(n int64) bool {
 	return ok
 }
 
-// Shrink gives n back, or all that the Reservation has if that is less.
+// Shrink returns n to the Pool, or the whole Reservation if that is smaller.
 func (c *Reservation) Shrink(n int64) {
 	c.pool.mu.Lock()
 	defer c.pool.mu.Unlock()
 	c.pool.resize(c, max(0, c.size-n))
 }
 
-// MoveTo makes the Reservation count for another Owner. It returns false if that Owner would not have got it. The caller must
-// then refuse its request.
+// MoveTo charges the Reservation to another Owner. It returns false if the Pool would not have granted the Reservation
+// to that Owner, and the caller must then reject its request.
 func (c *Reservation) MoveTo(owner Owner) bool {
 	p := c.pool
 	p.mu.Lock()
