@@ -17,47 +17,47 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Cluster is a group of servers with the same content.
+// Cluster is the configuration of a backend cluster: a group of interchangeable upstream servers.
 type Cluster struct {
 	Name string
-	// Service is the name of its Endpoints.
+	// Service is the key of the cluster's Endpoints in Table.Endpoints.
 	Service string
-	// HTTP2 says that the servers understand HTTP/2, else HTTP/1.1.
+	// HTTP2 is true if the servers use HTTP/2, and false if they use HTTP/1.1.
 	HTTP2          bool
 	ConnectTimeout time.Duration
-	// IdleTimeout closes connections without requests. 0: the default.
+	// IdleTimeout is how long a connection may stay open without requests. Zero selects the default.
 	IdleTimeout time.Duration
-	// TLS is nil if the servers do not use it.
+	// TLS configures the connections to the servers. It is nil if they use plain text.
 	TLS *tls.Config
-	// Model says that the servers are those of a model.
+	// Model is true if the servers run a model.
 	Model bool
-	// Balancing has the settings of its BackendLBPolicy.
+	// Balancing holds the settings from the backend's BackendLBPolicy.
 	Balancing balancing.Settings
-	// Filter is the ID of the Filter for its requests, or empty.
+	// Filter is the ID of the Filter that applies to the cluster's requests, or empty.
 	Filter string
-	// ScaleToZero is set if requests wake its model.
+	// ScaleToZero is set if the cluster's model can scale to zero, so that requests must activate it.
 	ScaleToZero demand.Settings
 }
 
-// Endpoints are the servers of a Cluster.
+// Endpoints lists the servers of a Cluster.
 type Endpoints struct {
 	Servers []Server
 }
 
-// Server is the address of one server.
+// Server is one endpoint of a Cluster.
 type Server struct {
 	Address string
-	// Draining servers get requests only if no other server is left.
+	// Draining is true if the server should get requests only when no other server is left.
 	Draining bool
 }
 
-// defaultConnectTimeout is that of Envoy.
+// defaultConnectTimeout matches Envoy's default.
 const defaultConnectTimeout = 5 * time.Second
 
 const httpOptions = "envoy.extensions.upstreams.http.v3.HttpProtocolOptions"
 
-// compileCluster returns a Cluster. If a Secret has not arrived, it returns last, which is that of the last Table. Without
-// one, all connections to the servers fail.
+// compileCluster compiles an xDS cluster. If a TLS Secret that it needs has not arrived yet, it returns last, the
+// Cluster from the previous Table. If last is nil, it returns a Cluster whose connections to the servers fail.
 func (t *Table) compileCluster(source *clusterv3.Cluster, last *Cluster) (*Cluster, error) {
 	if source.GetType() != clusterv3.Cluster_EDS {
 		return nil, fmt.Errorf("type is %s; this proxy supports only EDS", source.GetType())

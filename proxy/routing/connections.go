@@ -9,20 +9,21 @@ import (
 	"google.golang.org/protobuf/types/known/anypb"
 )
 
-// Connections are forwarded to clusters.
+// Connections describes how TCP connections or UDP sessions are forwarded to backend clusters.
 type Connections struct {
-	// Attempts is the maximum number of servers that are tried for a connection.
+	// Attempts is the maximum number of servers to try for one connection.
 	Attempts int
-	// IdleTimeout ends UDP sessions without datagrams.
+	// IdleTimeout is how long a UDP session lasts without any datagram.
 	IdleTimeout time.Duration
 
 	clusters Forward
 }
 
-// Cluster selects the cluster of a connection at random, in proportion to the weights. It may not exist.
+// Cluster picks the backend cluster for a connection at random, in proportion to the weights, and returns its name.
+// That cluster may not exist.
 func (c *Connections) Cluster() string { return c.clusters.Destination().Cluster }
 
-// Includes reports whether a cluster can be selected.
+// Includes reports whether the named backend cluster is one of the destinations.
 func (c *Connections) Includes(cluster string) bool {
 	return slices.ContainsFunc(c.clusters.destinations, func(d Destination) bool { return d.Cluster == cluster })
 }

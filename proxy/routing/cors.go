@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/types/known/anypb"
 )
 
-// CORS says which web pages of other origins have access to a Route.
+// CORS is a Route's cross-origin policy. It determines which web pages from other origins may access the Route.
 type CORS struct {
 	origins []condition
 	policy  *corsv3.CorsPolicy
@@ -17,7 +17,7 @@ type CORS struct {
 
 const corsFilter = "envoy.filters.http.cors"
 
-// compileCORS returns nil if the configuration of the filters has no policy.
+// compileCORS compiles the CORS policy in a route's per-filter configuration. It returns nil if there is no policy.
 func compileCORS(filters map[string]*anypb.Any) (*CORS, error) {
 	var c *CORS
 	for name, config := range filters {
@@ -42,13 +42,14 @@ func compileCORS(filters map[string]*anypb.Any) (*CORS, error) {
 	return c, nil
 }
 
-// IsPreflight reports whether a browser asks for the permission to send another request. The response has no body.
+// IsPreflight reports whether r is a CORS preflight, in which a browser asks for permission to send another request.
+// The response to a preflight has no body.
 func IsPreflight(r *http.Request) bool {
 	return r.Method == http.MethodOptions && r.Header.Get("Origin") != "" && r.Header.Get("Access-Control-Request-Method") != ""
 }
 
-// Apply sets the headers of the response to a request. Without them, a browser does not show the response to a web page of
-// another origin.
+// Apply adds the CORS response headers to h if the request's origin is allowed. Without them, a browser does not show
+// the response to a web page from another origin.
 func (c *CORS) Apply(r *http.Request, h http.Header) {
 	origin := r.Header.Get("Origin")
 	if !c.allows(origin) {
@@ -81,7 +82,8 @@ func (c *CORS) allows(origin string) bool {
 	return false
 }
 
-// allowed returns what was requested if all values are allowed: with credentials, * would not have this meaning.
+// allowed returns the value for an Access-Control-Allow header. If list is "*", it echoes the requested values, because
+// browsers do not treat "*" as a wildcard in requests with credentials.
 func allowed(list, requested string) string {
 	if list == "*" {
 		return requested

@@ -13,7 +13,7 @@ import (
 	fractionv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/matching/input_matchers/runtime_fraction/v3"
 )
 
-// defaultSessionTimeout is that of Envoy.
+// defaultSessionTimeout matches Envoy's default idle timeout for UDP sessions.
 const defaultSessionTimeout = time.Minute
 
 func (l *Listener) compileUDP(source *listenerv3.Listener) (err error) {
@@ -38,8 +38,8 @@ func (l *Listener) compileUDP(source *listenerv3.Listener) (err error) {
 	return nil
 }
 
-// match adds the clusters of a matcher that compares a hash of the client's port with shares in ascending order. A random
-// number for each session has the same distribution.
+// match adds weighted clusters from an xDS matcher that compares a hash of the client's port with ascending cumulative
+// fractions. Picking a cluster at random for each session gives the same distribution.
 func (c *Connections) match(m *matcherv3.Matcher) error {
 	const all = 1_000_000
 	sum := uint64(0)

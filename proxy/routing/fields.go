@@ -12,8 +12,9 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 )
 
-// fields are the fields of each message that this package implements, and those that do not change what a client or a
-// server receives, such as the names of statistics and the sizes of buffers.
+// fields lists the accepted fields of each xDS message type, separated by spaces. A field is accepted if this package
+// implements it, or if it does not change what a client or a server receives, such as statistics names and buffer
+// sizes.
 var fields = map[protoreflect.FullName]string{
 	"envoy.config.listener.v3.Listener":          "name address filter_chains listener_filters stat_prefix per_connection_buffer_limit_bytes traffic_direction enable_reuse_port metadata tcp_keepalive udp_listener_config",
 	"envoy.config.listener.v3.UdpListenerConfig": "downstream_socket_config",
@@ -112,7 +113,8 @@ var fields = map[protoreflect.FullName]string{
 	"envoy.config.core.v3.TransportSocket":                                      "name typed_config",
 }
 
-// opaque messages are not checked further: their fields do not change what a client or a server receives.
+// opaque is the set of message types whose fields are not checked, because they do not change what a client or a server
+// receives.
 var opaque = map[protoreflect.FullName]bool{
 	"envoy.config.core.v3.ConfigSource":                         true,
 	"envoy.config.core.v3.HttpProtocolOptions":                  true,
@@ -144,13 +146,13 @@ var known = func() map[protoreflect.FullName]map[protoreflect.Name]bool {
 	return all
 }()
 
-// message has the validation that is generated from the definition of its type.
+// message is a protobuf message with generated validation.
 type message interface {
 	proto.Message
 	ValidateAll() error
 }
 
-// check returns an error if a message is not valid or has a field that is not known.
+// check returns an error if a message is invalid or sets an unsupported field.
 func check(m message) error {
 	if err := m.ValidateAll(); err != nil {
 		return err
@@ -161,7 +163,7 @@ func check(m message) error {
 	return nil
 }
 
-// checkWithout is check for a message without one of its fields, whose elements are checked one by one.
+// checkWithout is like check, but skips the omitted field, whose elements the caller checks individually.
 func checkWithout[M message](m M, omitted protoreflect.Name) error {
 	rest := m.ProtoReflect().New()
 	m.ProtoReflect().Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
@@ -173,7 +175,7 @@ func checkWithout[M message](m M, omitted protoreflect.Name) error {
 	return check(rest.Interface().(M))
 }
 
-// unsupported returns the path of a field that is not known, or nothing.
+// unsupported returns the path of an unsupported field that is set in m, or "" if there is none.
 func unsupported(m protoreflect.Message) (path string) {
 	name := m.Descriptor().FullName()
 	if opaque[name] || name.Parent() == "google.protobuf" {
@@ -201,12 +203,14 @@ func unsupported(m protoreflect.Message) (path string) {
 	return path
 }
 
-// mark returns what the control plane says in the metadata of a resource, which Envoy and older data planes ignore.
+// gangwayMetadata returns the named value from a resource's "gangway.dev" metadata. The control plane puts Gangway's
+// own settings there, where Envoy and older proxies ignore them.
 func mark(m *corev3.Metadata, name string) *structpb.Value {
 	return m.GetFilterMetadata()["gangway.dev"].GetFields()[name]
 }
 
-// readSettings decodes a mark in JSON, if there is one.
+// readSettings decodes the JSON in the named Gangway metadata value into settings. It does nothing if the value is
+// missing.
 func readSettings(m *corev3.Metadata, name string, settings any) error {
 	if encoded := mark(m, name).GetStringValue(); encoded != "" {
 		if err := json.Unmarshal([]byte(encoded), settings); err != nil {
@@ -216,7 +220,8 @@ func readSettings(m *corev3.Metadata, name string, settings any) error {
 	return nil
 }
 
-// unpack decodes the configuration of an extension into m, which has the only supported type.
+// unpack decodes an extension's configuration into m and checks it. It returns an error if the configuration has a
+// different type than m.
 func unpack(name string, config *anypb.Any, m message) error {
 	if !config.MessageIs(m) {
 		return fmt.Errorf("%s has type %q; this proxy supports only %s", name, config.GetTypeUrl(), m.ProtoReflect().Descriptor().FullName())

@@ -7,23 +7,25 @@ import (
 	tlsv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/transport_sockets/tls/v3"
 )
 
-// Filter is what a policy configures in one filter. Tables have the same pointer until it changes.
+// Filter is the configuration that one policy supplies to one filter. Successive Tables share the same pointer until
+// the configuration changes.
 type Filter struct {
-	// Name is that of the filter, and Policy has the form KIND/NAMESPACE/NAME.
+	// Name is the filter's name. Policy identifies the policy, in the form KIND/NAMESPACE/NAME.
 	Name, Policy string
-	// Config is JSON. Secret must not appear in a log or a response.
+	// Config is the filter's configuration as JSON. Secret holds its secret data, which must not appear in a log or a
+	// response.
 	Config, Secret []byte
 }
 
-// FilterRef refers to a Filter.
+// FilterRef is a Route's reference to a Filter.
 type FilterRef struct {
-	// ID is its key in Table.Filters.
+	// ID is the Filter's key in Table.Filters.
 	ID string
-	// Optional says that the Route is served without the Filter if that is missing.
+	// Optional is true if the Route should still be served when the Filter is missing.
 	Optional bool
 }
 
-// splitSecrets separates the Secrets for TLS from those that are Filters.
+// splitSecrets separates the xDS Secrets that hold TLS certificates from the generic Secrets that carry Filters.
 func splitSecrets(all []*tlsv3.Secret) (certificates, filters []*tlsv3.Secret) {
 	for _, s := range all {
 		if s.GetGenericSecret() != nil {

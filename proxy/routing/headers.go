@@ -9,17 +9,17 @@ import (
 	"golang.org/x/net/http/httpguts"
 )
 
-// HeaderChanges are applied in their order.
+// HeaderChanges is a list of changes to HTTP headers, which are applied in order.
 type HeaderChanges []headerChange
 
 type headerChange struct {
 	name, value string
-	// remove says that the header is removed, else action applies.
+	// remove is true if the header is removed. Otherwise action determines how value is added.
 	remove bool
 	action corev3.HeaderValueOption_HeaderAppendAction
 }
 
-// headerSource is a message with changes of headers.
+// headerSource is an xDS message that specifies changes to request and response headers.
 type headerSource interface {
 	GetRequestHeadersToAdd() []*corev3.HeaderValueOption
 	GetRequestHeadersToRemove() []string
@@ -36,7 +36,8 @@ func compileHeaders(s headerSource) (request, response HeaderChanges, err error)
 	return request, response, err
 }
 
-// compileHeaderChanges returns the changes of the fields whose names begin with field. Headers are removed first.
+// compileHeaderChanges compiles the lists of headers to add and to remove, with the removals first. field is the prefix
+// of the xDS field names, for error messages.
 func compileHeaderChanges(field string, add []*corev3.HeaderValueOption, remove []string) (HeaderChanges, error) {
 	var c HeaderChanges
 	for i, name := range remove {
@@ -50,7 +51,7 @@ func compileHeaderChanges(field string, add []*corev3.HeaderValueOption, remove 
 		if err := checkHeaderName(name); err != nil {
 			return c, fmt.Errorf("%s_add[%d]: %w", field, i, err)
 		}
-		// In Envoy, %NAME% is a variable and %% a percent sign.
+		// In Envoy, %NAME% is a variable and %% is a literal percent sign.
 		literal := strings.ReplaceAll(value, "%%", "")
 		if strings.Contains(literal, "%") || !httpguts.ValidHeaderFieldValue(value) {
 			return c, fmt.Errorf("%s_add[%d]: value %q of header %s has a variable or a control character; use text, with %%%% for a percent sign", field, i, value, name)
@@ -67,7 +68,7 @@ func checkHeaderName(name string) error {
 	return nil
 }
 
-// Apply changes h.
+// Apply makes the changes to h, in order.
 func (c HeaderChanges) Apply(h http.Header) {
 	for _, change := range c {
 		_, exists := h[change.name]

@@ -18,31 +18,33 @@ import (
 	"google.golang.org/protobuf/types/known/anypb"
 )
 
-// Listener accepts connections at an address.
+// Listener is the configuration for accepting connections at one address.
 type Listener struct {
 	Name, Address string
-	// UDP is set if the Listener forwards datagrams. It has no Chains then.
+	// UDP is set if the Listener forwards datagrams. Such a Listener has no Chains.
 	UDP *Connections
-	// TLS says that all connections use TLS.
+	// TLS is true if all connections to the Listener use TLS.
 	TLS bool
-	// Forwards says that at least one Chain forwards connections.
+	// Forwards is true if at least one Chain forwards raw connections instead of handling HTTP.
 	Forwards bool
 
-	// exact are the chains by server name, and suffixes those with a wildcard, such as .example.com.
+	// exact holds the chains by exact server name. suffixes holds the chains for wildcard names, keyed by a suffix such
+	// as .example.com.
 	exact, suffixes map[string]*Chain
 	others          *Chain
 }
 
-// Chain handles the connections with some server names.
+// Chain is a filter chain of a Listener. It handles the connections for a set of TLS server names, or all remaining
+// connections.
 type Chain struct {
-	// Routes handle HTTP requests. nil: Connections are forwarded.
+	// Routes routes the HTTP requests. If it is nil, the Chain forwards raw connections as Connections specifies.
 	Routes      *Routes
 	Connections *Connections
-	// TLS has the certificates. nil: TLS is not terminated.
+	// TLS holds the certificates for terminating TLS. It is nil if the proxy does not terminate TLS.
 	TLS *tls.Config
-	// WebSocket allows this protocol.
+	// WebSocket is true if requests may upgrade to the WebSocket protocol.
 	WebSocket bool
-	// TrustedHops is the number of proxies before this one whose X-Forwarded-For is true.
+	// TrustedHops is the number of proxies in front of this proxy whose X-Forwarded-For entries are trusted.
 	TrustedHops int
 }
 
@@ -65,7 +67,8 @@ func (l *Listener) key() string {
 	return l.Address
 }
 
-// compileListener returns a Listener, or the names of the resources that it needs and that are missing.
+// compileListener compiles an xDS listener. missing names the resources that the listener needs and that have not
+// arrived yet.
 func (t *Table) compileListener(source *listenerv3.Listener) (l *Listener, missing []string, err error) {
 	if err := check(source); err != nil {
 		return nil, nil, err
@@ -188,7 +191,7 @@ func (t *Table) compileManager(config *anypb.Any, missing *[]string) (*Chain, er
 	return c, nil
 }
 
-// versions of TLS that a Listener can require at least.
+// minTLSVersions maps the supported xDS values for a Listener's minimum TLS version to the constants of crypto/tls.
 var versions = map[tlsv3.TlsParameters_TlsProtocol]uint16{
 	tlsv3.TlsParameters_TLS_AUTO: tls.VersionTLS12,
 	tlsv3.TlsParameters_TLSv1_2:  tls.VersionTLS12,
@@ -219,7 +222,7 @@ func (t *Table) compileTLS(socket *corev3.TransportSocket, missing *[]string) (*
 	return c, t.validateClients(c, &d, missing)
 }
 
-// validateClients adds the validation of client certificates.
+// validateClients configures c to validate client certificates as d specifies.
 func (t *Table) validateClients(c *tls.Config, d *tlsv3.DownstreamTlsContext, missing *[]string) error {
 	common, required := d.GetCommonTlsContext(), d.GetRequireClientCertificate().GetValue()
 	authorities, combined := common.GetValidationContextSdsSecretConfig(), common.GetCombinedValidationContext()

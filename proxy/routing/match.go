@@ -14,10 +14,10 @@ import (
 	matcherv3 "github.com/envoyproxy/go-control-plane/envoy/type/matcher/v3"
 )
 
-// condition is true for some values.
+// condition reports whether a path, header or query value matches.
 type condition func(value string) bool
 
-// matcher has the conditions of a Route. All must be true.
+// matcher holds a Route's conditions. A request matches if it meets all of them.
 type matcher struct {
 	path    condition
 	headers []namedCondition
@@ -53,7 +53,7 @@ func compileMatch(m *routev3.RouteMatch) (matcher, error) {
 	for i, h := range m.GetHeaders() {
 		name := h.GetName()
 		if strings.EqualFold(name, "host") {
-			// net/http removes this header, and Envoy has no other one.
+			// net/http removes the Host header from the header map, and Envoy knows it only as :authority.
 			name = ":authority"
 		}
 		if !strings.HasPrefix(name, ":") {
@@ -88,9 +88,10 @@ func compileString(m *matcherv3.StringMatcher) (condition, error) {
 	}
 }
 
-// compileRegex returns a condition for the complete value.
+// compileRegex returns a condition that is true if the regular expression matches the entire value.
 func compileRegex(m *matcherv3.RegexMatcher) (condition, error) {
-	// Parse it alone first, so that no parenthesis can end the group, and no open \Q can quote its end.
+	// Parse the expression on its own first, so that a stray parenthesis cannot close the enclosing group, and an
+	// unterminated \Q cannot quote the group's end.
 	parsed, err := syntax.Parse(m.GetRegex(), syntax.Perl)
 	if err != nil {
 		return nil, err
@@ -102,12 +103,12 @@ func compileRegex(m *matcherv3.RegexMatcher) (condition, error) {
 	return re.MatchString, nil
 }
 
-// request is a request with what several Routes compare.
+// request is an HTTP request, together with derived values that are computed once and compared with several Routes.
 type request struct {
 	*http.Request
-	// path is the canonical path.
+	// path is the request's path as returned by CanonicalPath.
 	path string
-	// query is nil until a Route needs it. Parameters that cannot be decoded are missing.
+	// query is the parsed query string, and is nil until a Route needs it. It omits parameters that cannot be decoded.
 	query url.Values
 }
 
@@ -134,7 +135,8 @@ func (m *matcher) matches(r *request) bool {
 	return true
 }
 
-// header returns a header of a request. Several values are joined as if they were in one line.
+// header returns the value of a request's header or pseudo-header. Multiple values are joined with commas, as if they
+// were sent in one line.
 func header(r *http.Request, name string) (value string, ok bool) {
 	if name[0] == ':' {
 		return pseudoHeader(r, name)

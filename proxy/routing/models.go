@@ -10,18 +10,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
-// ModelHeader has the model of a request, as in the Inference Extension.
+// ModelHeader is the header that holds a request's model name, as in the Gateway API Inference Extension.
 const ModelHeader = modelrouting.Header
 
-// Model is a Route that matches the ModelHeader.
+// Model describes a Route that matches on the ModelHeader.
 type Model struct {
-	// Name is empty if the Route has a regular expression.
+	// Name is the model name that the Route matches. It is empty if the Route uses a regular expression.
 	Name  string
 	Route *Route
 
-	// position is that of the Route in its host.
+	// position is the Route's index among the routes of its host.
 	position int
-	// others has the other conditions of the Route, and headers only those of them that concern the client's headers.
+	// others holds all of the Route's conditions except for the model. headers holds only the conditions on the
+	// client's headers.
 	others, headers matcher
 }
 
@@ -30,7 +31,7 @@ func (m *Model) Matches(r *http.Request, path string) bool {
 	return m.others.matches(&request{Request: r, path: path})
 }
 
-// addModel notes the last Route of the host if it depends on the model.
+// addModel records the host's most recently added Route as a Model if it matches on the ModelHeader.
 func (h *host) addModel(source *routev3.Route) {
 	conditions := source.GetMatch().GetHeaders()
 	i := slices.IndexFunc(conditions, func(c *routev3.HeaderMatcher) bool { return strings.EqualFold(c.GetName(), ModelHeader) })
@@ -48,8 +49,8 @@ func without(conditions []namedCondition, name string) []namedCondition {
 	return slices.DeleteFunc(slices.Clone(conditions), func(c namedCondition) bool { return c.name == name })
 }
 
-// Models returns the models that the client of a request can call on its host, with whatever path and method. decides
-// says that the Route of this request depends on its model.
+// Models returns the models that a request's client can call on the request's host, with any path and method. decides
+// is true if the choice of this request's Route depends on its model.
 func (t *Routes) Models(r *http.Request, path string) (models []*Model, decides bool) {
 	h := t.host(r.Host)
 	if h == nil || len(h.models) == 0 {

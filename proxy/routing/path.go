@@ -9,8 +9,9 @@ import (
 	matcherv3 "github.com/envoyproxy/go-control-plane/envoy/type/matcher/v3"
 )
 
-// CanonicalPath returns the escaped path of a request so that equal paths have one form, as in RFC 3986, section 6.2.2:
-// a server must not find another path in it than the Routes did. ok is false if it is not a path.
+// CanonicalPath normalizes a request's escaped path as in RFC 3986, section 6.2.2, so that equivalent paths have one
+// form. This keeps a server from interpreting the path differently than the Routes did. ok is false if the path does
+// not begin with a slash.
 func CanonicalPath(escaped string) (path string, ok bool) {
 	if !strings.HasPrefix(escaped, "/") {
 		return "", false
@@ -40,7 +41,8 @@ func CanonicalPath(escaped string) (path string, ok bool) {
 	return "/" + strings.Join(kept, "/"), true
 }
 
-// unescapeUnreserved decodes the characters that need no escape, and writes the other escapes in upper case.
+// unescapeUnreserved decodes the percent-encoded characters that need no escaping, and converts the remaining escapes
+// to upper case.
 func unescapeUnreserved(s string) string {
 	var b strings.Builder
 	b.Grow(len(s))
@@ -71,13 +73,14 @@ func unreserved(c byte) bool {
 	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || strings.IndexByte("-._~", c) >= 0
 }
 
-// PathChange changes the path of a request. The zero value keeps it.
+// PathChange rewrites the path of a request. The zero value leaves the path unchanged.
 type PathChange struct {
-	// full replaces the complete path, and prefix its first bytes.
+	// full replaces the whole path, prefix replaces its beginning, and regex replaces each match. At most one of them
+	// is set.
 	full   string
 	prefix *prefixChange
 	regex  *regexp.Regexp
-	// replacement is that of the regex, in Go's syntax.
+	// replacement is the text that replaces each match of regex, in Go's syntax.
 	replacement string
 }
 
@@ -109,11 +112,11 @@ func compilePathChange(m *routev3.RouteMatch, prefix, full string, regex *matche
 	}
 }
 
-// substitution converts the syntax of RE2 (\1) to that of Go (${1}).
+// substitution converts a replacement string from RE2's syntax (\1) to Go's (${1}).
 var substitution = strings.NewReplacer(`\\`, `\`, `$`, `$$`, `\0`, `${0}`, `\1`, `${1}`, `\2`, `${2}`, `\3`, `${3}`, `\4`, `${4}`,
 	`\5`, `${5}`, `\6`, `${6}`, `\7`, `${7}`, `\8`, `${8}`, `\9`, `${9}`)
 
-// Apply returns the new path.
+// Apply returns the rewritten path, which always begins with a slash.
 func (c *PathChange) Apply(path string) string {
 	switch {
 	case c.regex != nil:

@@ -12,17 +12,19 @@ import (
 	"google.golang.org/protobuf/types/known/anypb"
 )
 
-// Picker is an endpoint picker of the Inference Extension, which selects the servers of a Destination.
+// Picker is an endpoint picker of the Gateway API Inference Extension. It selects the server for each request to a
+// Destination.
 type Picker struct {
-	// Cluster has the servers of the picker.
+	// Cluster is the name of the backend cluster that runs the endpoint picker.
 	Cluster string
-	// FailOpen says that requests are forwarded if the picker does not answer.
+	// FailOpen is true if requests are still forwarded when the picker does not respond.
 	FailOpen bool
 }
 
 const pickerFilter = "envoy.filters.http.ext_proc"
 
-// checkPickerFilter returns an error if the filter does more than to ask the Pickers of Destinations.
+// checkPickerFilter returns an error if an ext_proc filter is configured to do more than call the Pickers of
+// Destinations.
 func checkPickerFilter(f *managerv3.HttpFilter) error {
 	var p extprocv3.ExternalProcessor
 	if err := unpack("typed_config", f.GetTypedConfig(), &p); err != nil {
@@ -40,7 +42,8 @@ func checkPickerFilter(f *managerv3.HttpFilter) error {
 	return nil
 }
 
-// compilePicker returns nil if the configuration of the filters has none.
+// compilePicker compiles the endpoint picker in a weighted cluster's per-filter configuration. It returns nil if there
+// is no picker.
 func compilePicker(filters map[string]*anypb.Any) (*Picker, error) {
 	var p *Picker
 	for name, config := range filters {
@@ -57,7 +60,8 @@ func compilePicker(filters map[string]*anypb.Any) (*Picker, error) {
 	return p, nil
 }
 
-// checkPolicy returns an error if the servers of a cluster are not selected by a Picker, and otherwise by their requests.
+// checkPolicy returns an error if a cluster's load balancing policy is set to anything but the supported policy: use
+// the server that a Picker selects, and fall back to least requests.
 func checkPolicy(p *clusterv3.LoadBalancingPolicy) error {
 	if p == nil {
 		return nil

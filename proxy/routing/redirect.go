@@ -9,7 +9,8 @@ import (
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
 )
 
-// Redirect is a response with another URL. Empty fields keep what the request has.
+// Redirect is a response that redirects the client to another URL. URL parts that it leaves empty are taken from the
+// request.
 type Redirect struct {
 	Status       int
 	scheme, host string
@@ -38,7 +39,7 @@ func compileRedirect(m *routev3.RouteMatch, a *routev3.RedirectAction) (*Redirec
 	return r, err
 }
 
-// Location returns the new URL of a request with this scheme and canonical path.
+// Location returns the URL to redirect to, given the request, its scheme and its canonical path.
 func (r *Redirect) Location(req *http.Request, scheme, path string) string {
 	newScheme, host := scheme, req.Host
 	if r.scheme != "" {

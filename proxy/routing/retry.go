@@ -9,11 +9,12 @@ import (
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
 )
 
-// Retry repeats requests without a response, and those with some statuses.
+// Retry is a route's retry policy. It retries requests that get no response, or a response with one of the configured
+// statuses.
 type Retry struct {
-	// Attempts is how often a request is repeated.
+	// Attempts is the maximum number of retries, not counting the first attempt.
 	Attempts int
-	// Timeout limits the time until the headers of the response to each attempt. 0: no limit.
+	// Timeout limits how long each attempt waits for the response headers. Zero means no limit.
 	Timeout time.Duration
 
 	statuses         []uint32
@@ -22,7 +23,7 @@ type Retry struct {
 
 const (
 	retryOn = "reset,retriable-status-codes"
-	// defaultBackoff is that of Envoy.
+	// defaultBackoff matches Envoy's default.
 	defaultBackoff = 25 * time.Millisecond
 )
 
@@ -49,11 +50,12 @@ func compileRetry(p *routev3.RetryPolicy) (*Retry, error) {
 	return r, nil
 }
 
-// Repeats reports whether a request is repeated after a response with this status.
+// Repeats reports whether a response with this status should be retried.
 func (r *Retry) Repeats(status int) bool { return slices.Contains(r.statuses, uint32(status)) }
 
-// Backoff returns the time to wait after an attempt, of which the first one has the number 0. It becomes longer, and it is
-// random so that not all clients of a server that failed return at once. Envoy can wait less than the configured time.
+// Backoff returns how long to wait after the given attempt, counting from 0. The wait grows with each attempt, and
+// includes random jitter so that the clients of a failed server do not all retry at once. The jitter only adds to the
+// wait, whereas Envoy can wait less than the configured time.
 func (r *Retry) Backoff(attempt int) time.Duration {
 	d := min(r.backoff<<min(attempt, 10), r.longest)
 	return d + rand.N(d/2+1)

@@ -16,44 +16,45 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// Route handles the requests that match it. One of Redirect, Response and Forward is set.
+// Route handles the requests that match it. Exactly one of Redirect, Response and Forward is set.
 type Route struct {
 	Name     string
 	Redirect *Redirect
 	Response *Response
 	Forward  *Forward
-	// ResponseHeaders change the headers of a Redirect or Response.
+	// ResponseHeaders are the header changes for a Redirect or a Response.
 	ResponseHeaders HeaderChanges
-	// CORS is nil if other origins have no access.
+	// CORS is the Route's cross-origin policy. It is nil if other origins have no access.
 	CORS *CORS
-	// Filters are those of its policies.
+	// Filters refers to the filters that the Route's policies configure.
 	Filters []FilterRef
-	// Closed names a policy that cannot be enforced, or is empty.
+	// Closed names a policy of the Route that cannot be enforced, so that the Route must reject requests. It is empty
+	// otherwise.
 	Closed string
 
 	matcher
 }
 
-// Response is a fixed response.
+// Response is a fixed response that the proxy returns without contacting a backend.
 type Response struct {
 	Status int
 	Body   string
 }
 
-// Forward sends requests to a cluster.
+// Forward is a Route's action that sends requests to one of its backend clusters.
 type Forward struct {
-	// Path and Host change the request. An empty Host keeps that of the request.
+	// Path and Host rewrite the request. If Host is empty, the request keeps its own host.
 	Path PathChange
 	Host string
-	// Timeout limits the time until the end of the response. 0: no limit.
+	// Timeout limits the time until the response is complete. Zero means no limit.
 	Timeout time.Duration
-	// TimeoutField is the one of the timeouts of the HTTPRoute that sets it: request or backendRequest.
+	// TimeoutField names the field in the HTTPRoute's timeouts that Timeout comes from: request or backendRequest.
 	TimeoutField string
-	// Session is that of the rule. Without a name, those of the clusters apply.
+	// Session is the route rule's session persistence. If it has no name, each cluster's own session settings apply.
 	Session balancing.Session
-	// Retry is nil if requests are sent once.
+	// Retry is the retry policy, or nil if the route does not configure retries.
 	Retry *Retry
-	// UnknownClusterStatus is the response if the cluster does not exist.
+	// UnknownClusterStatus is the HTTP status to return if the backend cluster does not exist.
 	UnknownClusterStatus int
 	Mirrors              []Mirror
 
@@ -61,18 +62,19 @@ type Forward struct {
 	weight       uint64
 }
 
-// Destination is a cluster that gets a share of the requests.
+// Destination is a backend cluster that receives a weighted part of a Route's requests.
 type Destination struct {
 	Cluster string
-	// RequestHeaders and ResponseHeaders are the changes of the Route and of the Destination.
+	// RequestHeaders and ResponseHeaders combine the header changes of the Route and the Destination.
 	RequestHeaders, ResponseHeaders HeaderChanges
-	// Picker selects the servers. nil: the one with the fewest open requests.
+	// Picker is the endpoint picker that selects the server. If it is nil, the proxy's own load balancer does, by
+	// default choosing the server with the fewest open requests.
 	Picker *Picker
 
 	weight uint64
 }
 
-// Mirror sends copies of requests to a cluster.
+// Mirror sends copies of a fraction of a Route's requests to another backend cluster.
 type Mirror struct {
 	Cluster string
 
@@ -80,7 +82,7 @@ type Mirror struct {
 	numerator, denominator uint32
 }
 
-// defaultTimeout is that of Envoy.
+// defaultTimeout matches Envoy's default route timeout.
 const defaultTimeout = 15 * time.Second
 
 func compileRoute(r *routev3.Route, o options) (*Route, error) {
@@ -125,7 +127,7 @@ func compileRoute(r *routev3.Route, o options) (*Route, error) {
 	return c, nil
 }
 
-// changeHeaders adds the changes of the Route to those of the destinations.
+// changeHeaders merges the Route's header changes into the header changes of each destination.
 func (f *Forward) changeHeaders(request, response HeaderChanges, o options) {
 	for i := range f.destinations {
 		d := &f.destinations[i]
@@ -193,10 +195,10 @@ func compileForward(m *routev3.RouteMatch, a *routev3.RouteAction) (*Forward, er
 	return f, nil
 }
 
-// Destinations returns all clusters. The list must not be changed.
+// Destinations returns all destinations of the Forward. The caller must not modify the slice.
 func (f *Forward) Destinations() []Destination { return f.destinations }
 
-// Destination selects a cluster at random, in proportion to the weights.
+// Destination picks a destination at random, in proportion to the weights.
 func (f *Forward) Destination() *Destination {
 	if len(f.destinations) == 1 {
 		return &f.destinations[0]
@@ -211,7 +213,8 @@ func (f *Forward) Destination() *Destination {
 	panic("routing: the weights of the clusters changed")
 }
 
-// Reserves returns the destinations without a share of the requests. They can get those that another one has failed.
+// Reserves returns the destinations with a traffic weight of zero. They can serve as fallbacks for requests that
+// another destination has failed.
 func (f *Forward) Reserves() []*Destination {
 	var reserves []*Destination
 	for i := range f.destinations {
@@ -228,12 +231,13 @@ var denominators = map[typev3.FractionalPercent_DenominatorType]uint32{
 	typev3.FractionalPercent_MILLION:      1_000_000,
 }
 
-// Applies decides at random whether to copy a request.
+// Applies decides at random, according to the Mirror's fraction, whether to mirror a request.
 func (m *Mirror) Applies() bool {
 	return m.numerator >= m.denominator || rand.Uint32N(m.denominator) < m.numerator
 }
 
-// Host returns the host of the copy.
+// Host returns the host for a mirrored request. It appends "-shadow" to the original host name, unless that is
+// disabled.
 func (m *Mirror) Host(original string) string {
 	name := Hostname(original)
 	return name + m.hostSuffix + strings.TrimPrefix(original, name)

@@ -11,28 +11,29 @@ import (
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
 )
 
-// Routes select the Route of a request.
+// Routes is a compiled RouteConfiguration. It selects the Route for a request.
 type Routes struct {
 	source *routev3.RouteConfiguration
-	// virtualHosts are those that are resources of their own.
+	// virtualHosts are the virtual hosts that arrive as separate xDS resources (VHDS).
 	virtualHosts []*routev3.VirtualHost
 
-	// exact are the hosts by their complete domain, and suffixes those with a wildcard: .example.com, or nothing for *.
+	// exact holds the hosts by their exact domain. suffixes holds the hosts with a wildcard domain, keyed by a suffix
+	// such as .example.com, or by "" for *.
 	exact, suffixes map[string]*host
-	// anyPort are the hosts of domains such as example.com:*.
+	// anyPort holds the hosts whose domain matches any port, such as example.com:*.
 	anyPort map[string]*host
 	options
 }
 
-// options of a RouteConfiguration.
+// options are the settings of a RouteConfiguration that apply to all of its hosts.
 type options struct {
-	// ignorePort compares domains with the host of a request without its port.
+	// ignorePort is true if the port is removed from a request's host before it is compared with the domains.
 	ignorePort bool
-	// mostSpecificWins applies the header changes of a Destination after those of its Route.
+	// mostSpecificWins is true if a Destination's header changes are applied after its Route's changes.
 	mostSpecificWins bool
 }
 
-// compileAllRoutes returns the Routes by the name of their RouteConfiguration. What did not change is taken from last.
+// compileAllRoutes compiles all RouteConfigurations and returns them by name. It reuses the unchanged parts of last.
 func compileAllRoutes(r *Resources, last map[string]*Routes) (map[string]*Routes, error) {
 	virtualHosts := map[string][]*routev3.VirtualHost{}
 	for _, v := range r.VirtualHosts {
@@ -64,7 +65,7 @@ func compileAllRoutes(r *Resources, last map[string]*Routes) (map[string]*Routes
 func (t *Routes) compile(last *Routes) error {
 	added := slices.Concat(t.source.GetVirtualHosts(), t.virtualHosts)
 	if last != nil && last.source == t.source {
-		// Usually one of thousands of hosts has changed.
+		// Update incrementally, because usually only one of thousands of hosts has changed.
 		var removed []*routev3.VirtualHost
 		removed, added = difference(last.virtualHosts, t.virtualHosts)
 		t.exact, t.suffixes, t.anyPort, t.options = maps.Clone(last.exact), maps.Clone(last.suffixes), maps.Clone(last.anyPort), last.options
@@ -92,7 +93,7 @@ func (t *Routes) compile(last *Routes) error {
 	return nil
 }
 
-// difference returns two lists without what they have in common at the beginning and at the end.
+// difference returns a and b without their common prefix and common suffix.
 func difference[T comparable](a, b []T) (onlyA, onlyB []T) {
 	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
 		a, b = a[1:], b[1:]
@@ -126,7 +127,7 @@ func (t *Routes) add(v *routev3.VirtualHost, last *Routes) error {
 	return nil
 }
 
-// find returns where the host of a domain is.
+// find returns the map and the key under which a domain's host is stored.
 func (t *Routes) find(domain string) (hosts map[string]*host, key string) {
 	key = strings.ToLower(domain)
 	if suffix, ok := strings.CutPrefix(key, "*"); ok && (suffix == "" || suffix[0] == '.') {
@@ -138,7 +139,7 @@ func (t *Routes) find(domain string) (hosts map[string]*host, key string) {
 	return t.exact, key
 }
 
-// Match returns the Route of a request, or nil. path is the canonical path.
+// Match returns the Route that matches a request, or nil. path is the request's canonical path.
 func (t *Routes) Match(r *http.Request, path string) *Route {
 	if h := t.host(r.Host); h != nil {
 		return h.match(&request{Request: r, path: path})
@@ -146,7 +147,7 @@ func (t *Routes) Match(r *http.Request, path string) *Route {
 	return nil
 }
 
-// host returns the routes of the most specific domain.
+// host returns the virtual host with the most specific domain that matches name, or nil.
 func (t *Routes) host(name string) *host {
 	name = strings.ToLower(name)
 	withoutPort := Hostname(name)
@@ -165,7 +166,8 @@ func (t *Routes) host(name string) *host {
 	return t.suffixes[""]
 }
 
-// wildcard returns the value of the longest suffix of a host name, such as .example.com, or nil.
+// wildcard returns the value for the longest suffix of a host name, such as .example.com, that is in suffixes. It
+// returns nil if there is none.
 func wildcard[T any](suffixes map[string]*T, name string) *T {
 	for i := 1; i < len(name); i++ {
 		if name[i] == '.' {
@@ -177,7 +179,7 @@ func wildcard[T any](suffixes map[string]*T, name string) *T {
 	return nil
 }
 
-// Hostname returns a host without its port.
+// Hostname returns host without its port.
 func Hostname(host string) string {
 	if i := strings.LastIndexByte(host, ':'); i >= 0 && !strings.HasSuffix(host, "]") {
 		return host[:i]
@@ -185,22 +187,22 @@ func Hostname(host string) string {
 	return host
 }
 
-// host has the routes of a VirtualHost. The first one that matches applies. The indexes avoid a comparison with each
-// of them.
+// host holds the compiled routes of a VirtualHost. The first route that matches a request applies. Indexes by path
+// avoid comparing the request with every route.
 type host struct {
 	source *routev3.VirtualHost
-	// routes are those of the source, in the same order.
+	// routes are the compiled routes of source, in the same order.
 	routes []*Route
-	// exact are the positions of the routes with a complete path, and prefixes of those with complete elements of a
-	// path, without a slash at the end.
+	// exact maps a path to the positions of the routes that match it exactly. prefixes does the same for routes that
+	// match a prefix of whole path segments. Its keys have no trailing slash.
 	exact, prefixes map[string][]int
-	// others are the positions of all other routes.
+	// others are the positions of the routes that are not indexed by path.
 	others []int
-	// models are the routes that depend on the model of a request.
+	// models are the routes that match on a request's model name.
 	models []*Model
 }
 
-// compileHost takes the routes that did not change from last, which can be nil.
+// compileHost compiles a VirtualHost. It reuses the unchanged routes of last, which can be nil.
 func compileHost(v *routev3.VirtualHost, o options, last *host) (*host, error) {
 	known := map[*routev3.Route]*Route{}
 	if last != nil {
@@ -245,7 +247,7 @@ func (h *host) match(r *request) *Route {
 	return nil
 }
 
-// position returns that of the first route that matches, or the number of routes.
+// position returns the index of the first route that matches r, or the number of routes if none matches.
 func (h *host) position(r *request) int {
 	first := h.first(h.exact[r.path], len(h.routes), r)
 	if len(h.prefixes) > 0 {
@@ -256,7 +258,8 @@ func (h *host) position(r *request) int {
 	return h.first(h.others, first, r)
 }
 
-// first returns the first of the positions whose route matches, or limit if there is none before it.
+// first returns the first of the given positions whose route matches r. It returns limit if no route before limit
+// matches.
 func (h *host) first(positions []int, limit int, r *request) int {
 	for _, i := range positions {
 		if i >= limit {

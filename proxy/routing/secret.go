@@ -8,7 +8,7 @@ import (
 	tlsv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/transport_sockets/tls/v3"
 )
 
-// secret has one of the fields.
+// secret is a compiled TLS Secret. It holds either a certificate with its key, or a pool of certificate authorities.
 type secret struct {
 	certificate *tls.Certificate
 	authorities *x509.CertPool
@@ -34,7 +34,8 @@ func compileSecret(source *tlsv3.Secret) (*secret, error) {
 	return &secret{certificate: &pair}, nil
 }
 
-// secret returns a Secret. If it has not arrived, it returns nil and adds it to missing.
+// secret returns the Secret that config refers to. If that Secret has not arrived yet, it adds the name to missing and
+// returns nil.
 func (t *Table) secret(config *tlsv3.SdsSecretConfig, missing *[]string) *secret {
 	s := t.secrets[config.GetName()].value
 	if s == nil {

@@ -1,7 +1,7 @@
-// Package routing compiles xDS resources to a Table, which selects the destination of a request. It does no I/O.
+// Package routing compiles xDS resources into a Table, which selects the destination of a request. It does no I/O.
 //
-// A Table has the meaning that Envoy gives to the resources. Resources with a field that this package does not
-// implement are refused, because their requests would be handled differently from what their author expects.
+// A Table interprets the resources as Envoy does. A resource with a field that this package does not implement is
+// rejected, because its requests would be handled differently than its author expects.
 package routing
 
 import (
@@ -18,29 +18,31 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Resources are the configuration of a data plane. The resources must not be changed after Compile.
+// Resources are the xDS resources that configure a proxy Pod. They must not be modified after they have been passed to
+// Compile.
 type Resources struct {
 	Listeners []*listenerv3.Listener
 	Routes    []*routev3.RouteConfiguration
-	// VirtualHosts have the name ROUTECONFIGURATION/DOMAIN. A RouteConfiguration with the field vhds uses them.
+	// VirtualHosts are named ROUTECONFIGURATION/DOMAIN. They are used by the RouteConfiguration of that name if it sets
+	// the vhds field.
 	VirtualHosts []*routev3.VirtualHost
 	Clusters     []*clusterv3.Cluster
 	Endpoints    []*endpointv3.ClusterLoadAssignment
 	Secrets      []*tlsv3.Secret
 }
 
-// Table is a compiled configuration. It does not change.
+// Table is a compiled proxy configuration. It is immutable.
 type Table struct {
-	// Listeners by address. That of UDP listeners begins with udp/.
+	// Listeners holds the listeners by address. The key of a UDP listener has the prefix udp/.
 	Listeners map[string]*Listener
-	// Clusters by name.
+	// Clusters holds the backend clusters by name.
 	Clusters map[string]*Cluster
-	// Endpoints by the Service of their Clusters.
+	// Endpoints holds each backend cluster's servers, keyed by Cluster.Service.
 	Endpoints map[string]*Endpoints
-	// Filters by their ID.
+	// Filters holds the filter configurations, keyed by FilterRef.ID.
 	Filters map[string]*Filter
-	// Missing has the names of RouteConfigurations and Secrets that a Listener uses and that have not arrived. Such a
-	// Listener keeps its last configuration, or is not opened yet.
+	// Missing names the RouteConfigurations and Secrets that a Listener needs and that have not arrived yet. Such a
+	// Listener keeps its previous configuration, or is not opened yet.
 	Missing []string
 
 	routes    map[string]*Routes
@@ -50,8 +52,8 @@ type Table struct {
 	filters   compiled[*tlsv3.Secret, Filter]
 }
 
-// Compile returns the Table of the Resources. last is the previous Table or nil: what was compiled from the same
-// resources is taken from it. The error describes all resources that cannot be used.
+// Compile compiles the Resources into a Table. last is the previous Table, or nil. Whatever it compiled from unchanged
+// resources is reused. The error describes all resources that cannot be used.
 func Compile(r *Resources, last *Table) (*Table, error) {
 	if last == nil {
 		last = &Table{}
@@ -62,12 +64,13 @@ func Compile(r *Resources, last *Table) (*Table, error) {
 	t.secrets, errs[0] = compileAll("Secret", certificates, (*tlsv3.Secret).GetName, last.secrets, compileSecret)
 	lastClusters := last.clusters
 	if !maps.Equal(t.secrets, last.secrets) {
-		// They can have the certificates.
+		// Recompile all clusters, because they may contain the changed certificates.
 		lastClusters = nil
 	}
 	t.clusters, errs[1] = compileAll("Cluster", r.Clusters, (*clusterv3.Cluster).GetName, lastClusters, func(source *clusterv3.Cluster) (*Cluster, error) {
 		c, err := t.compileCluster(source, last.clusters[source.GetName()].value)
-		// With other settings for TLS, connections and the health of servers would be lost, at each change of a prefill or decode server.
+		// Reuse the TLS configuration if it is unchanged. A new pointer would discard the connections and the servers'
+		// health whenever a prefill or decode server changes.
 		if old := lastClusters[source.GetName()]; err == nil && old.value != nil && c != old.value && proto.Equal(old.source.GetTransportSocket(), source.GetTransportSocket()) {
 			c.TLS = old.value.TLS
 		}
@@ -115,7 +118,7 @@ func (t *Table) compileListeners(listeners []*listenerv3.Listener, last *Table) 
 	return errors.Join(errs...)
 }
 
-// compiled has the results of resources by name.
+// compiled maps resource names to their sources and compiled values, so that the next Table can reuse them.
 type compiled[S comparable, T any] map[string]result[S, T]
 
 type result[S comparable, T any] struct {

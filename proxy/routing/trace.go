@@ -2,9 +2,9 @@ package routing
 
 import "net/http"
 
-// Trace compares a request with each Route of its host, in the order of their precedence, and returns the name of the
-// VirtualHost. It calls visit with the first condition that is false: ":path", ":method", ":authority", the name of a
-// header, or ? and the name of a query parameter. It is empty for a Route that matches.
+// Trace compares a request with each Route of its host, in order of precedence, and returns the name of the
+// VirtualHost. It calls visit for each Route with the first condition that fails: ":path", ":method", ":authority", a
+// header name, or "?" followed by a query parameter's name. failed is empty for a Route that matches.
 func (t *Routes) Trace(r *http.Request, path string, visit func(route *Route, failed string)) (virtualHost string) {
 	h := t.host(r.Host)
 	if h == nil {

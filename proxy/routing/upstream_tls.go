@@ -11,10 +11,12 @@ import (
 	tlsv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/transport_sockets/tls/v3"
 )
 
-// systemAuthorities is the file that stands for the certificate authorities of the system. No other file is read.
+// systemAuthorities is the trusted_ca file name that selects the system's certificate authorities. No other file name
+// is accepted.
 const systemAuthorities = "/etc/ssl/certs/ca-certificates.crt"
 
-// compileUpstreamTLS returns the configuration for connections to servers. If Secrets are missing, no server is trusted.
+// compileUpstreamTLS returns the TLS configuration for connections to a cluster's servers. If the Secret with the
+// certificate authorities has not arrived, no server is trusted.
 func (t *Table) compileUpstreamTLS(socket *corev3.TransportSocket, missing *[]string) (*tls.Config, error) {
 	var u tlsv3.UpstreamTlsContext
 	if err := unpack("transport_socket", socket.GetTypedConfig(), &u); err != nil {
@@ -23,7 +25,7 @@ func (t *Table) compileUpstreamTLS(socket *corev3.TransportSocket, missing *[]st
 	common := u.GetCommonTlsContext()
 	c := &tls.Config{
 		ServerName: u.GetSni(), NextProtos: common.GetAlpnProtocols(), MinVersion: tls.VersionTLS12,
-		// VerifyConnection does it: the names can differ from the server name.
+		// VerifyConnection checks the certificate instead, because the accepted names can differ from the server name.
 		InsecureSkipVerify: true, //nolint:gosec // See above.
 	}
 	for _, s := range common.GetTlsCertificateSdsSecretConfigs() {
@@ -34,7 +36,7 @@ func (t *Table) compileUpstreamTLS(socket *corev3.TransportSocket, missing *[]st
 		}
 	}
 	if common.GetValidationContextType() == nil {
-		return c, nil // As in Envoy, all certificates are accepted.
+		return c, nil // As in Envoy, any certificate is accepted if there is no validation context.
 	}
 	v := verifier{authorities: x509.NewCertPool()}
 	validation := common.GetValidationContext()
@@ -67,10 +69,10 @@ func (t *Table) compileUpstreamTLS(socket *corev3.TransportSocket, missing *[]st
 	return c, nil
 }
 
-// verifier checks the certificates of servers.
+// verifier checks a server's certificate against the trusted authorities and the expected names.
 type verifier struct {
 	authorities *x509.CertPool
-	// names: the certificate must have one of them.
+	// names are the accepted subject alternative names. The certificate must contain at least one of them.
 	names []*tlsv3.SubjectAltNameMatcher
 }
 
@@ -93,7 +95,8 @@ func (v *verifier) verify(s tls.ConnectionState) error {
 	return fmt.Errorf("the certificate has none of the names %q", wanted)
 }
 
-// has reports whether a certificate has a name. A wildcard in the certificate matches hosts, as in Envoy.
+// hasSAN reports whether a certificate has the given subject alternative name. As in Envoy, a wildcard DNS name in the
+// certificate matches the hosts that it covers.
 func has(c *x509.Certificate, t tlsv3.SubjectAltNameMatcher_SanType, value string) bool {
 	if t == tlsv3.SubjectAltNameMatcher_DNS {
 		return slices.Contains(c.DNSNames, value) || c.VerifyHostname(value) == nil

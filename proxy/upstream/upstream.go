@@ -1,7 +1,7 @@
-// Package upstream sends requests to the servers of clusters.
+// Package upstream sends requests to the servers of backend clusters.
 //
-// Deprecated: use package proxy. This package forwards the released names to the data plane's internal package, whose types
-// also carry a request's queue, trace and prefill, and so must be free to change.
+// Deprecated: use package proxy. This package keeps the released API working by forwarding to the proxy's internal
+// package. The internal types also carry a request's queue, trace and prefill state, and so must be free to change.
 package upstream
 
 import (
@@ -19,24 +19,25 @@ import (
 )
 
 var (
-	// ErrNoServer says that a Cluster has no servers.
+	// ErrNoServer is returned when a Cluster has no server available for a request.
 	ErrNoServer = upstream.ErrNoServer
-	// ErrOverloaded says that a Cluster has as many open requests as its circuit breaker allows.
+	// ErrOverloaded is returned when a Cluster already has as many open requests as its circuit breaker allows.
 	ErrOverloaded = upstream.ErrOverloaded
 )
 
-// Metrics are those of all Clusters.
+// Metrics holds the Prometheus metrics that all Clusters share.
 type Metrics struct{ inner *upstream.Metrics }
 
-// NewMetrics returns Metrics, and registers them if registry is not nil.
+// NewMetrics creates the Metrics, and registers them if registry is not nil.
 func NewMetrics(registry prometheus.Registerer) *Metrics {
 	return &Metrics{upstream.NewMetrics(registry)}
 }
 
-// Cluster sends requests to its servers. It does not change.
+// Cluster sends requests to the servers of one backend. It is immutable.
 type Cluster struct{ inner *upstream.Cluster }
 
-// Clusters returns the clusters of a Table by name. Those of last keep their connections and what is known of their servers.
+// Clusters returns a Cluster for each backend in a Table, by name. last is the previous result. Its Clusters pass on
+// their connections and the state of their servers.
 func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string]*Cluster {
 	if m == nil {
 		m = &Metrics{}
@@ -56,55 +57,59 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	return clusters
 }
 
-// HTTP2 reports whether the servers get requests with HTTP/2.
+// HTTP2 reports whether requests are sent to the servers over HTTP/2.
 func (c *Cluster) HTTP2() bool { return c.inner.HTTP2() }
 
-// Model reports whether the servers are those of a model.
+// Model reports whether the servers run a model.
 func (c *Cluster) Model() bool { return c.inner.Model() }
 
-// UsesPrompts reports whether Attempts.Prompt makes a difference.
+// UsesPrompts reports whether the Cluster's load balancer takes Attempts.Prompt into account.
 func (c *Cluster) UsesPrompts() bool { return c.inner.Picker().UsesPrompts() }
 
 // Serves reports whether a server of the Cluster has this address.
 func (c *Cluster) Serves(address string) bool { return c.inner.Serves(address) }
 
-// Continues reports whether the server of a session, see Attempts.SessionServer, is healthy and stays in the Cluster.
+// Continues reports whether a session can stay on its server, because that server is healthy and is not leaving the
+// Cluster. See Attempts.SessionServer.
 func (c *Cluster) Continues(sessionServer uint64) bool {
 	return c.inner.Picker().Continues(sessionServer)
 }
 
-// RoundTrip sends a request. If no connection to a server can be opened, it tries the others.
+// RoundTrip sends a request to one of the servers. If it cannot connect to that server, it tries the others.
 func (c *Cluster) RoundTrip(r *http.Request) (*http.Response, error) {
 	return c.Attempts().RoundTrip(r)
 }
 
-// Attempts returns a transport for one request that is sent several times: to another server each time, until all had it.
+// Attempts returns a transport for sending one request several times. Each attempt goes to a different server, until
+// all servers have been tried.
 func (c *Cluster) Attempts() *Attempts { return &Attempts{cluster: c.inner} }
 
-// Attempts sends one request several times.
+// Attempts is an http.RoundTripper for the repeated attempts of one request. It remembers which servers it has tried.
 type Attempts struct {
-	// Preferred are the addresses of the servers that get the request first.
+	// Preferred lists the addresses of the servers to try first.
 	Preferred []string
-	// SessionServer is the hash of the address of a server that gets the request even before those, while it is healthy.
+	// SessionServer is the address hash of the server of the request's session. While that server is healthy, it takes
+	// precedence even over Preferred.
 	SessionServer uint64
-	// Key is the hash for consistent hashing. 0: none.
+	// Key is the hash for consistent hashing, or 0 if there is none.
 	Key uint64
-	// Prompt is for prefix-aware picking. Without it, the server with the fewest open requests is chosen.
+	// Prompt is the request's prompt for prefix-aware load balancing. Without it, the server with the fewest open
+	// requests is chosen.
 	Prompt *prefix.Prompt
-	// Informational gets the responses with a status of 1xx while RoundTrip runs. Optional.
+	// Informational, if set, is called for each 1xx response that arrives while RoundTrip is running.
 	Informational func(status int, header http.Header)
 
 	cluster  *upstream.Cluster
 	delivery upstream.Delivery
 }
 
-// MoveTo sends the further attempts to a later version of the Cluster.
+// MoveTo directs the remaining attempts to a newer version of the Cluster.
 func (a *Attempts) MoveTo(c *Cluster) { a.cluster = c.inner }
 
-// Made returns the number of attempts so far, and the address of the server of the last one.
+// Made returns the number of attempts so far, and the address of the server that received the last attempt.
 func (a *Attempts) Made() (count int, last string) { return a.delivery.Sent() }
 
-// RoundTrip implements http.RoundTripper. The caller closes the body of the request.
+// RoundTrip implements http.RoundTripper, except that the caller must close the request's body.
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	return a.delivery.Send(a.cluster, upstream.Request{
 		Operation: new(inference.Of(r.Method, r.URL.EscapedPath())),
@@ -113,7 +118,7 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	}, r)
 }
 
-// Connection is a connection to a server. Until it is closed, it counts as an open request.
+// Connection is a TCP or UDP connection to a server. It counts as an open request until it is closed.
 type Connection struct {
 	net.Conn
 	inner *upstream.Connection
@@ -126,30 +131,31 @@ func wrapConnection(c *upstream.Connection, err error) (*Connection, error) {
 	return &Connection{c.Conn, c}, nil
 }
 
-// Connect opens a connection to a server. If that is not possible, it tries others, up to this number of attempts.
+// Connect opens a connection to one of the servers. If that fails, it tries other servers, up to the given total number
+// of attempts.
 func (c *Cluster) Connect(ctx context.Context, attempts int) (*Connection, error) {
 	return c.ConnectClient(ctx, "", attempts)
 }
 
-// ConnectClient is Connect with the address of the client, which is the key for consistent hashing.
+// ConnectClient is like Connect, but uses the client's address as the key for consistent hashing.
 func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int) (*Connection, error) {
 	return wrapConnection(c.inner.ConnectClient(ctx, client, attempts))
 }
 
-// Session returns a socket for datagrams to a server.
+// Session returns a UDP socket that is connected to one of the servers.
 func (c *Cluster) Session() (*Connection, error) { return c.ClientSession("") }
 
-// ClientSession is Session with the address of the client, which is the key for consistent hashing.
+// ClientSession is like Session, but uses the client's address as the key for consistent hashing.
 func (c *Cluster) ClientSession(client string) (*Connection, error) {
 	return wrapConnection(c.inner.ClientSession(client))
 }
 
-// Refused reports that the server does not accept datagrams.
+// Refused records that the server does not accept datagrams.
 func (c *Connection) Refused() { c.inner.Refused() }
 
-// Close implements net.Conn.
+// Close closes the connection and stops counting it as an open request.
 func (c *Connection) Close() error {
 	closing := *c.inner
-	closing.Conn = c.Conn // The program may have wrapped it.
+	closing.Conn = c.Conn // The caller may have replaced Conn with a wrapper.
 	return closing.Close()
 }

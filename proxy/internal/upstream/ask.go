@@ -7,18 +7,19 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 )
 
-// maxQuestions is how many calls of Ask can be open at the servers of one Cluster. Further calls wait.
+// maxConcurrentAsks is how many calls to Ask can be in flight for one Cluster. Further calls wait.
 const maxQuestions = 16
 
-// AskResponse is what a server has replied to Ask.
+// AskResponse is a server's response to Ask.
 type AskResponse struct {
 	Status int
 	Header http.Header
 	Body   []byte
 }
 
-// Ask sends a request of the data plane itself, which has no body, to one server. It reads at most maxBody bytes of the
-// answer. The request is no load, keeps no model awake, and its result does not count for the health of the server.
+// Ask sends one of the proxy's own requests, which must have no body, to one of the servers. It reads at most maxBody
+// bytes of the response. The request does not count as load, does not keep the model from scaling to zero, and does not
+// affect the server's health.
 func (c *Cluster) Ask(r *http.Request, maxBody int64) (*AskResponse, error) {
 	select {
 	case c.questions <- struct{}{}:

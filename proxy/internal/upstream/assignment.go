@@ -16,27 +16,30 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// assignment is one request or connection at a server. It passes what happens there on to the three records of the call: for load,
-// for health and for picking. It implements responsewatch.Observer.
+// assignment represents one request or connection on one server. It forwards the call's events to the records that
+// track load, health and load balancing. It implements responsewatch.Observer.
 type assignment struct {
 	*server
 	cluster *Cluster
-	// work is the record of the request's ticket, or else ownWork.
+	// work records the request's load. It points to the record in the request's queue ticket, or else to ownWork.
 	work    *load.Work
 	ownWork load.Work
 	call    health.Call
 	prompt  balancer.SentPrompt
-	// namedRank says that the data plane has told the engine which rank is to compute the request.
+	// namedRank is true if the proxy has told the engine which data-parallel rank should compute the request.
 	namedRank bool
-	// spreads says that the request has several sequences, and that the engine is left to spread them over its ranks.
+	// spreads is true if the request has several sequences and the proxy lets the engine spread them over its
+	// data-parallel ranks.
 	spreads bool
-	// reported is Responded unless the wording of an error shows another ending.
+	// reported is the outcome that the server's error message indicates, such as a crash or a full queue. It is
+	// Responded by default.
 	reported resend.Ending
-	// failure is the error that the server has reported, in an event or with its status, or nil.
+	// failure is the error that the server has reported, in a stream event or in an error response, or nil.
 	failure *inference.Failure
-	// answer is set only for a request to a model.
+	// response follows the engine's response. It is nil unless the request has a responsewatch.Call.
 	answer *responsewatch.Response
-	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
+	// prefill is the assignment of the paired prefill server, or nil. output, if not nil, is called on the engine's
+	// first output.
 	prefill *assignment
 	output  func()
 }
@@ -45,7 +48,8 @@ func (l *assignment) target() balancer.Target {
 	return balancer.Target{Picker: l.cluster.picker, Server: l.Record, Work: l.work}
 }
 
-// release ends the lease. It can be called again.
+// release ends the assignment, so that the request no longer counts toward the server's load. It is safe to call more
+// than once.
 func (l *assignment) release() {
 	l.cluster.mu.Lock()
 	defer l.cluster.mu.Unlock()
@@ -60,7 +64,8 @@ func (l *assignment) release() {
 	l.work.EndCall(l.call.IsComplete())
 }
 
-// Worked is called for each event of a stream, and takes the mutex only for a few.
+// Worked records that the engine has produced output. It is called for every event of a stream, so it takes the mutex
+// only occasionally.
 func (l *assignment) Worked() {
 	l.prompt.Computed(l.target())
 	l.work.NoteOutput()
@@ -93,7 +98,8 @@ func (l *assignment) Failed(f *inference.Failure) {
 	l.call.Failed(f)
 }
 
-// noteDeathOfRank is for an answer that a vLLM with data-parallel ranks has aborted.
+// noteRankCrash is called when vLLM aborts a response. If the abort shows that one of the engine's data-parallel ranks
+// has crashed, it records the crash and returns true.
 func (l *assignment) noteDeathOfRank() (hasDied bool) {
 	if !l.call.AbortShowsCrash() {
 		return false
@@ -104,8 +110,8 @@ func (l *assignment) noteDeathOfRank() (hasDied bool) {
 	return true
 }
 
-// noteError is for a call that has ended with an error. A broken body of the client, or an interruption by the data plane itself,
-// says nothing about the server.
+// noteError records that a call ended with an error. It ignores a failure to read the client's request body and an
+// interruption by the proxy itself, because neither is the server's fault.
 func (l *assignment) noteError(ctx context.Context, request *body.Body, err error) {
 	if request.Err() != nil || responsewatch.Interrupted(ctx) != nil {
 		return
@@ -120,8 +126,8 @@ func (l *assignment) noteError(ctx context.Context, request *body.Body, err erro
 	l.call.Broke(ctx, err)
 }
 
-// noteRefusal tells a full, dead or stopping engine from an engine that fails a request. It returns the response that takes the
-// place of r.
+// noteErrorResponse reads an error response to tell a full, crashed or stopping engine from an engine that failed only
+// this request. It returns the response to use in place of r.
 func (l *assignment) noteRefusal(r *http.Response) *http.Response {
 	var text string
 	switch {
@@ -140,7 +146,8 @@ func (l *assignment) noteRefusal(r *http.Response) *http.Response {
 	l.failure = inference.ReadError(r.StatusCode, text)
 	switch f := l.failure; {
 	case f.EngineEnded() && f.ByClient():
-		// vLLM 0.10 answers embeddings and responses so. A chat template in a request can raise the same text.
+		// vLLM 0.10 reports a crash as a client error for embeddings and the Responses API. A chat template in a
+		// request can raise the same message.
 		r.StatusCode, l.reported = http.StatusInternalServerError, resend.MaybeDead
 	case f.Full(), f.EngineEnded(), f.Stopping():
 		r.StatusCode = f.Status
@@ -149,7 +156,7 @@ func (l *assignment) noteRefusal(r *http.Response) *http.Response {
 	return r
 }
 
-// followResponse follows a response to its end, and releases the lease when the response is closed.
+// followResponse wraps a response's body to record how it ends, and to release the assignment when the body is closed.
 func followResponse(r *http.Response, l *assignment, request *body.Body) {
 	b := &responseBody{ReadCloser: r.Body, lease: l, ctx: r.Request.Context(), request: request}
 	l.prompt.Responded(l.target(), r.StatusCode)
@@ -164,7 +171,7 @@ func followResponse(r *http.Response, l *assignment, request *body.Body) {
 	}
 }
 
-// responseBody counts a request as open until it is closed.
+// responseBody is a response body that keeps its request counted as open until the body is closed.
 type responseBody struct {
 	io.ReadCloser
 	lease   *assignment
@@ -182,7 +189,7 @@ func (b *responseBody) Read(p []byte) (int, error) {
 	case err == nil, l.call.HasVerdict(), responsewatch.Interrupted(b.ctx) != nil:
 	case errors.Is(err, io.EOF):
 		l.call.Succeeded()
-	case b.ctx.Err() != nil: // A response that is too long for a time-out is no failure of the server.
+	case b.ctx.Err() != nil: // A response that outlasts a timeout is not a failure of the server.
 		l.call.GivenUp()
 	default:
 		l.noteError(b.ctx, b.request, err)

@@ -21,50 +21,57 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// ErrNoServer says that a Cluster has no servers.
+// ErrNoServer is returned when a Cluster has no server available for a request.
 var ErrNoServer = errors.New("no server is available")
 
-// ErrOverloaded says that a Cluster has as many open requests as its circuit breaker allows.
+// ErrOverloaded is returned when a Cluster already has as many open requests as its circuit breaker allows.
 var ErrOverloaded = fmt.Errorf("%w: too many open requests", ErrNoServer)
 
-// Cluster is one version of a backend, and sends requests to its servers. It does not change.
+// Cluster sends requests to the servers of a backend. It is immutable: a change to the backend's settings or endpoints
+// creates a new version of the Cluster.
 //
-// A model with prefill and decode has a Cluster for each role, so that health and load count within a role. Routes name the
-// Cluster of decode.
+// A model with prefill and decode has a Cluster for each role, so that health and load are tracked per role. Routes
+// refer to the decode Cluster.
 type Cluster struct {
 	settings  *routing.Cluster
 	endpoints *routing.Endpoints
-	// servers has the order of the picker's servers.
+	// servers is in the same order as the picker's servers, so the picker's indexes apply to it.
 	servers []server
-	// unrouted are the servers that are not Ready. No request can select them, but they may hang, so they are still checked.
+	// unrouted are the servers that are not Ready. They get no new requests, but they still get health checks because
+	// they may hang.
 	unrouted []server
-	// departed are the ports that have left the endpoints, and still had connections when this Cluster was made.
+	// removedPorts are the ports that are no longer among the endpoints, but still had connections when this Cluster
+	// was created.
 	departed []*port
 	metrics  *Metrics
 	picker   *balancer.Picker
-	// role is empty unless the model has prefill and decode. prefill is nil unless the role is decode.
+	// role is empty unless the model has prefill and decode. prefill is the Cluster of the prefill servers, and is nil
+	// unless the role is decode.
 	role    string
 	prefill *Cluster
 	load    *load.Backend
-	// names is the same for both roles.
+	// names records which model names each server knows. The prefill and decode Clusters share it.
 	names *modelrenames.Directory
 	*shared
 }
 
-// shared is what the versions of a Cluster have in common while its connections can be kept.
+// shared is the state that successive versions of a Cluster share for as long as their connection settings stay the
+// same.
 type shared struct {
 	connections *routing.Cluster
 	transport   *http.Transport
-	// filter is the filter of the latest version, or nil. It can change without the Cluster.
+	// filter is the backend's current filter, or nil. It can change without a new version of the Cluster.
 	filter atomic.Pointer[routing.Filter]
-	// lostWorkers comes from the latest Cluster, and can be nil.
+	// lostWorkers lists the servers that have lost a worker, according to the latest version of the Cluster. It can be
+	// nil.
 	lostWorkers atomic.Pointer[balancing.LostWorkers]
-	// questions has an element for each open request of Ask.
+	// openAsks is a semaphore that limits the concurrent calls to Ask.
 	questions chan struct{}
 
-	// placingTrial is taken before mu, while a suspect of the quarantine or a part of a list gets its server.
+	// isolationMu is held while a server is assigned to a suspect (a request that may have crashed a server) or to one
+	// part of a list of prompts. Lock it before mu.
 	placingTrial sync.Mutex
-	// mu is the mutex of health and picks, so that a server is chosen and its call begins in one step.
+	// mu guards both health and picks, so that choosing a server and beginning its call are one atomic step.
 	mu     sync.Mutex
 	health *health.Group
 	picks  *balancer.SharedState
@@ -77,10 +84,10 @@ func newShared(settings *routing.Cluster, work *load.Backend) *shared {
 	return s
 }
 
-// server is one server of a Cluster.
+// server is a destination for requests in a Cluster: an address, or one data-parallel rank at an address.
 type server struct {
 	balancer.Server
-	// port is shared by the ranks at the address, and by the versions of the Cluster.
+	// port is shared by all data-parallel ranks at the server's address, and by successive versions of the Cluster.
 	port          *port
 	bootstrapPort int
 }
@@ -89,7 +96,8 @@ func (s *server) member() health.ConfiguredServer {
 	return health.ConfiguredServer{Server: s.Health, Draining: s.Draining}
 }
 
-// Clusters returns the clusters of a Table by name. The clusters in last keep their connections and what is known of their servers.
+// Clusters returns a Cluster for each backend in a Table, by name. last is the previous result. Its Clusters pass on
+// their connections and the state of their servers.
 func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string]*Cluster {
 	clusters := make(map[string]*Cluster, len(t.Clusters))
 	for name, settings := range t.Clusters {
@@ -121,7 +129,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	return clusters
 }
 
-// withPrefill returns the clusters together with the clusters of their prefill servers.
+// withPrefill returns a copy of clusters that also contains their prefill Clusters.
 func withPrefill(clusters map[string]*Cluster) map[string]*Cluster {
 	all := maps.Clone(clusters)
 	for name, c := range clusters {
@@ -132,7 +140,8 @@ func withPrefill(clusters map[string]*Cluster) map[string]*Cluster {
 	return all
 }
 
-// start begins what runs in the background for a new version.
+// start begins the background work for a new version of the Cluster, such as health checks, and registers its servers
+// for load reports.
 func (c *Cluster) start() {
 	c.health.StartChecks(c.checks())
 	c.sizes.Watch(c.portsToSize())
@@ -144,7 +153,8 @@ func (c *Cluster) start() {
 	}
 }
 
-// stop ends what the next version does not continue. next is nil if the backend is gone.
+// stop ends the background work that the next version of the Cluster does not continue. next is nil if the backend was
+// removed.
 func (c *Cluster) stop(next *Cluster) {
 	c.health.StopChecks(c.checks(), next.checks())
 	c.sizes.Keep(next.portsToSize())
@@ -160,7 +170,7 @@ func (c *Cluster) stop(next *Cluster) {
 // checked returns the servers that get health checks.
 func (c *Cluster) checked() []server { return append(slices.Clip(c.servers), c.unrouted...) }
 
-// checks returns no checks for a nil Cluster.
+// checks returns the health check settings and the servers to check. The result is empty if c is nil.
 func (c *Cluster) checks() health.Checks {
 	if c == nil {
 		return health.Checks{}
@@ -176,7 +186,8 @@ func healthOf(servers []server) []*health.Server {
 	return all
 }
 
-// portsToSize returns nil unless a queue or an autoscaler needs the sizes of the servers. The Cluster can be nil.
+// portsToSize returns the ports whose concurrency limits must be estimated. It returns nil if neither a queue nor an
+// autoscaler needs the limits, or if c is nil.
 func (c *Cluster) portsToSize() (ports []waiting.Port) {
 	if c == nil || !c.settings.Balancing.WatchesEngines() {
 		return nil
@@ -189,7 +200,7 @@ func (c *Cluster) portsToSize() (ports []waiting.Port) {
 	return ports
 }
 
-// routed returns the addresses that get new requests, of both roles.
+// routed returns the addresses that receive new requests, including those of prefill servers.
 func (c *Cluster) routed() (addresses []string) {
 	if c.prefill != nil {
 		addresses = c.prefill.routed()
@@ -205,22 +216,23 @@ func (c *Cluster) routed() (addresses []string) {
 // Name returns the name of the cluster in the configuration.
 func (c *Cluster) Name() string { return c.settings.Name }
 
-// HTTP2 reports whether the servers get requests with HTTP/2.
+// HTTP2 reports whether requests are sent to the servers over HTTP/2.
 func (c *Cluster) HTTP2() bool { return c.settings.HTTP2 }
 
 // Model reports whether the servers run a model.
 func (c *Cluster) Model() bool { return c.settings.Model }
 
-// Load returns the counts of the cluster's work.
+// Load returns the record of the backend's open requests and other load.
 func (c *Cluster) Load() *load.Backend { return c.load }
 
-// Picker returns what chooses among the servers.
+// Picker returns the load balancer that chooses among the Cluster's servers.
 func (c *Cluster) Picker() *balancer.Picker { return c.picker }
 
-// Names is nil unless the servers differ in their names.
+// Names returns the directory of the model names that each server knows. It is nil unless the servers' names differ.
 func (c *Cluster) Names() *modelrenames.Directory { return c.names }
 
-// CanEjectSilent reports whether the Cluster is a model with another server to take the place of a silent server.
+// CanEjectSilent reports whether the Cluster serves a model and has more than one server, so that another server can
+// take over from an unresponsive one.
 func (c *Cluster) CanEjectSilent() bool { return c.Model() && len(c.servers) > 1 }
 
 // Serves reports whether a server of the Cluster has this address.
@@ -228,7 +240,7 @@ func (c *Cluster) Serves(address string) bool {
 	return slices.ContainsFunc(c.servers, func(s server) bool { return s.Address == address })
 }
 
-// AddressOf returns the address of the server with an ID, or "".
+// AddressOf returns the address of the server with the given ID, or "" if there is none.
 func (c *Cluster) AddressOf(id uint64) string {
 	for i := range c.servers {
 		if c.servers[i].ID == id {
@@ -238,7 +250,7 @@ func (c *Cluster) AddressOf(id uint64) string {
 	return ""
 }
 
-// RoundTrip sends a request of which nothing is known but its message.
+// RoundTrip sends a plain HTTP request, without the extra information that a Request carries.
 func (c *Cluster) RoundTrip(r *http.Request) (*http.Response, error) {
 	return new(Delivery).Send(c, Request{}, r)
 }
@@ -274,7 +286,7 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 	return c
 }
 
-// addressesOfRole returns the servers of a role, without their ports and records.
+// addressesOfRole returns the servers that have the given role. Their port and Record fields are not set yet.
 func addressesOfRole(all []balancing.Server, role string) (addresses []server) {
 	for i, pool := range balancer.Pools(all) {
 		if s := all[i]; s.Role == role {
@@ -284,16 +296,17 @@ func addressesOfRole(all []balancing.Server, role string) (addresses []server) {
 	return addresses
 }
 
-// newVersion finds the servers behind addresses. It keeps what the last version knows of them, unless the connections differ.
+// newVersion builds a version of a Cluster with the servers at the given addresses. It keeps the previous version's
+// state for those servers, unless the connection settings have changed.
 func newVersion(settings *routing.Cluster, role string, addresses []server, last *Cluster, m *Metrics) *Cluster {
 	c := &Cluster{settings: settings, role: role, metrics: m, load: m.Load().Of(settings.Name)}
 	if last != nil {
-		c.load = last.load // The open requests still count if the caller has passed other Metrics.
+		c.load = last.load // Keep counting the open requests even if the caller has passed different Metrics.
 	}
 	ports := &ports{cluster: c, byAddress: map[string]*port{}, logs: map[string]*health.CallLog{}}
 	if last != nil && sameConnections(*last.settings, *settings) {
 		c.shared = last.shared
-		// The first servers have no slow start, because there are no others.
+		// A backend's first servers skip slow start, because no other servers could take the traffic.
 		if len(last.servers) > 0 {
 			ports.readySince = time.Now()
 		}

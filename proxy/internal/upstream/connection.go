@@ -10,25 +10,25 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/balancer"
 )
 
-// Connection is a connection to a server. Until it is closed, it counts as an open request.
+// Connection is a TCP or UDP connection to a server. It counts as an open request until it is closed.
 type Connection struct {
 	net.Conn
 	lease *assignment
 }
 
-// Close implements net.Conn.
+// Close closes the connection and stops counting it as an open request.
 func (c *Connection) Close() error {
 	c.lease.release()
 	return c.Conn.Close()
 }
 
-// Connect opens a connection to a server. If that is not possible, it
-// tries others, until there were this number of attempts.
+// Connect opens a connection to one of the servers. If that fails, it tries other servers, up to the given total number
+// of attempts.
 func (c *Cluster) Connect(ctx context.Context, attempts int) (*Connection, error) {
 	return c.ConnectClient(ctx, "", attempts)
 }
 
-// ConnectClient is Connect with the address of the client, which is the key for consistent hashing.
+// ConnectClient is like Connect, but uses the client's address as the key for consistent hashing.
 func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int) (*Connection, error) {
 	d := deliveryFor(client)
 	errs := []error{ErrNoServer}
@@ -50,15 +50,15 @@ func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int
 	return nil, errors.Join(errs...)
 }
 
-// deliveryFor returns the Delivery of a connection, of which only the address of the client is known.
+// deliveryFor returns a Delivery for a TCP or UDP connection, for which only the client's address is known.
 func deliveryFor(client string) *Delivery {
 	return &Delivery{request: Request{Affinity: balancer.Affinity{Key: affinity.Hash(client)}}}
 }
 
-// Session returns a socket for datagrams to a server.
+// Session returns a UDP socket that is connected to one of the servers.
 func (c *Cluster) Session() (*Connection, error) { return c.ClientSession("") }
 
-// ClientSession is Session with the address of the client, which is the key for consistent hashing.
+// ClientSession is like Session, but uses the client's address as the key for consistent hashing.
 func (c *Cluster) ClientSession(client string) (*Connection, error) {
 	l, err := c.pick(deliveryFor(client), 0)
 	if err != nil {
@@ -73,7 +73,7 @@ func (c *Cluster) ClientSession(client string) (*Connection, error) {
 	return &Connection{Conn: conn, lease: l}, nil
 }
 
-// Refused reports that the server does not accept datagrams.
+// Refused records that the server does not accept datagrams.
 func (c *Connection) Refused() {
 	c.lease.cluster.metrics.connectionFailures.Inc()
 	c.lease.call.RefusedDatagram()

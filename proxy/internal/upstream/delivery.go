@@ -14,33 +14,37 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// Delivery takes one request to the servers of a backend, and remembers those that have had it. So each further Send goes to
-// another server, until all had it. Its zero value is ready for use.
+// Delivery sends one request to the servers of a backend, and remembers which servers it has tried. Each further call
+// to Send therefore goes to a different server, until all have been tried. Its zero value is ready for use.
 type Delivery struct {
 	// cluster and request are the arguments of the last Send.
 	cluster *Cluster
 	request Request
 
-	// tried are the servers that are skipped, and triedPrefill the prefill servers that have failed the request.
+	// tried are the servers to skip in the next pick. triedPrefill are the prefill servers that have failed the
+	// request.
 	tried, triedPrefill []*balancer.Record
-	// count is how often the request was sent, and last the address of the server that got it last.
+	// count is how many times the request was sent. last is the address of the server that received it most recently.
 	count int
 	last  string
-	// lastID is the ID of that server.
+	// lastID is the ID of the server that received the request most recently.
 	lastID uint64
-	// refusedRank is nil, or a port that has refused the request with a rank. The rest of this Send then names no rank.
+	// refusedRank is a port that has rejected the request when it named a data-parallel rank, or nil. Once it is set,
+	// the remaining attempts of this Send name no rank.
 	refusedRank *port
-	// doubts are the failures that another server has yet to explain.
+	// unattributed are the failures that could be the fault of either the server or the request. The result from
+	// another server decides which.
 	doubts health.UnattributedFailures
-	// prompted is the last lease whose server has got the prompt, or nil.
+	// prompted is the most recent assignment whose server had to compute the prompt, or nil.
 	prompted *assignment
 }
 
-// Sent returns how often the request was sent, and the address of the server that got it last.
+// Sent returns how many times the request was sent, and the address of the server that received it most recently.
 func (d *Delivery) Sent() (times int, last string) { return d.count, d.last }
 
-// Send returns the response of the first server that answers, or the failure of the last server that package resend allows.
-// c can be a later version of the Cluster of an earlier call. The caller closes the body of r.
+// Send tries servers until one serves the request, and returns its response. If package resend allows no further
+// attempt, Send returns the last failure. c can be a newer version of the Cluster than in an earlier call. The caller
+// must close the body of r.
 func (d *Delivery) Send(c *Cluster, request Request, r *http.Request) (*http.Response, error) {
 	d.cluster, d.request, d.refusedRank = c, request, nil
 	if c.Model() && inference.AsksToAbort(r.URL.Path) {
@@ -66,7 +70,8 @@ func (d *Delivery) Send(c *Cluster, request Request, r *http.Request) (*http.Res
 	return round.run(cmp.Or(corrected, d.serverOfQueue()))
 }
 
-// sender returns the way in which the request is sent. A later version of the Cluster can have lost its prefill role.
+// sender returns the sender for the request: to prefill-decode pairs, or to single servers. It checks the current
+// Cluster, because a newer version may no longer have a prefill role.
 func (d *Delivery) sender() sender {
 	if d.request.Pair != nil && d.cluster.prefill != nil {
 		return pairSender{d}
@@ -74,7 +79,8 @@ func (d *Delivery) sender() sender {
 	return plainSender{d}
 }
 
-// serverOfQueue returns the ID of the server that the queue has chosen, or 0. The queue chooses only the first server, and no pair.
+// serverOfQueue returns the ID of the server that the queue has chosen, or 0. The queue's choice applies only to the
+// first attempt, and not to prefill-decode pairs.
 func (d *Delivery) serverOfQueue() uint64 {
 	if d.count > 0 || d.cluster.prefill != nil {
 		return 0
@@ -82,8 +88,8 @@ func (d *Delivery) serverOfQueue() uint64 {
 	return d.request.Ticket.Server()
 }
 
-// takeBackRefusal returns the ID of the server that has refused only the form of a request which is now corrected, or 0. That
-// server no longer counts as tried.
+// serverForCorrection returns the ID of the last server if it rejected only the form of the request and the request has
+// since been corrected. That server then no longer counts as tried. Otherwise the result is 0.
 func (d *Delivery) takeBackRefusal() uint64 {
 	call := d.request.Call
 	if call == nil || !call.Corrected || len(d.tried) == 0 {
@@ -94,7 +100,7 @@ func (d *Delivery) takeBackRefusal() uint64 {
 	return d.lastID
 }
 
-// skipAllButPinned makes the servers at all other addresses count as tried.
+// skipAllButPinned marks every server as tried, except those at the address to which the request is pinned.
 func (d *Delivery) skipAllButPinned() {
 	d.tried = nil
 	for _, s := range d.cluster.servers {
@@ -104,14 +110,15 @@ func (d *Delivery) skipAllButPinned() {
 	}
 }
 
-// skip makes further servers of both roles count as tried, until restore is called.
+// skip marks additional servers and prefill servers as tried, until restore is called.
 func (d *Delivery) skip(servers, prefill []*balancer.Record) (restore func()) {
 	tried, triedPrefill := d.tried, d.triedPrefill
 	d.tried, d.triedPrefill = slices.Concat(tried, servers), slices.Concat(triedPrefill, prefill)
 	return func() { d.tried, d.triedPrefill = tried, triedPrefill }
 }
 
-// leaseNext leases a server, if possible the server with the ID first, and moves the request's slot there.
+// assignNext assigns a server to the request, and moves the request's queue slot to that server. It prefers the server
+// whose ID is first.
 func (d *Delivery) leaseNext(s sender, first uint64) (*assignment, error) {
 	l, err := s.pick(first)
 	if err != nil {
@@ -124,19 +131,21 @@ func (d *Delivery) leaseNext(s sender, first uint64) (*assignment, error) {
 	return l, nil
 }
 
-// Avoids reports whether the name of the request keeps it from the address with a hash.
+// Avoids reports whether the request must avoid the server with the given address hash, because that server does not
+// know the requested model name.
 func (d *Delivery) Avoids(address uint64) bool {
 	return d.cluster != nil && d.cluster.picker.NameAvoids(&d.request.Affinity, address)
 }
 
-// NoteStoredResponse is for the id under which the server of the last Send stores its answer.
+// NoteStoredResponse tells the balancer that the server of the last Send stores its response under the given id.
 func (d *Delivery) NoteStoredResponse(id string) {
 	if d.cluster != nil {
 		d.cluster.picker.NoteStoredResponse(d.lastID, id)
 	}
 }
 
-// CachedShare returns how much of its prompt the server of the last Send was expected to report as cached, from 0 to 1.
+// CachedShare returns the fraction of the prompt, from 0 to 1, that the server of the last Send was expected to report
+// as cached.
 func (d *Delivery) CachedShare() float64 {
 	l := d.prompted
 	if l == nil || d.request.Call == nil {
@@ -145,15 +154,16 @@ func (d *Delivery) CachedShare() float64 {
 	return l.prompt.CachedShare(l.target(), d.request.Call.Name)
 }
 
-// NoteUsage is for the tokens that the server of the last Send has reported for a whole answer. They show what its cache had.
+// NoteUsage passes the token usage of the last Send's complete response to the balancer, which learns from it what the
+// server had cached.
 func (d *Delivery) NoteUsage(u prefix.Usage) {
 	l := d.prompted
-	// The tokens of several sequences, or of a continued response, do not match the Prompt.
+	// The token counts for several sequences, or for a continuation of a stored response, do not match the Prompt.
 	if l == nil || d.request.Weight.Sequences > 1 || d.request.Pinned != 0 {
 		return
 	}
 	if l.cluster.role == balancing.Prefill {
-		u.Output, u.Cached = 0, 0 // Decode has made the answer, and can count the whole prompt as cached.
+		u.Output, u.Cached = 0, 0 // The decode server generated the response, and may count the whole prompt as cached.
 	}
 	l.prompt.Learn(l.target(), u)
 }

@@ -1,15 +1,19 @@
-// Package upstream answers the question: how does a request get to a server, and its answer back?
+// Package upstream sends requests to the servers of a backend and returns their responses.
 //
-// It only sends. It asks package balancer for a server, and reports what happens there to package health. Package waiting has
-// decided before that it is the request's turn, and package resend says whether a further server may get the request.
+// It leaves the decisions to other packages. It asks package balancer for a server, and reports the outcome to package
+// health. Package waiting has already decided that the request may be sent, and package resend decides whether it may
+// be retried on another server.
 //
-//   - cluster.go builds a Cluster for each version of a backend, and connects those packages. ports.go has its addresses.
-//   - delivery.go and round.go take a request from server to server. try.go sends it to one server, and stream.go moves a
-//     stream whose server fails before the first event.
-//   - pick.go gets the next server, as an assignment. assignment.go reports what happens while the request is there.
+//   - cluster.go defines Cluster. cluster_build.go builds a Cluster for each version of a backend's configuration, and
+//     connects those packages. ports.go tracks the Cluster's addresses.
+//   - delivery.go and round.go take a request from server to server. attempt.go sends it to one server, and stream.go
+//     retries a stream whose server fails before the first event.
+//   - pick.go assigns the next server to a request. assignment.go reports what happens while the request is on that
+//     server.
 //   - names.go, ranks.go and requestid.go adapt a request to its server.
-//   - versions.go compares the versions of a rollout, and lostworkers.go ends the requests of a server that has lost a worker.
+//   - versions.go and evidence.go compare the versions of a rollout, and lostworkers.go aborts the requests of a server
+//     that has lost a worker.
 //   - pair_sender.go and pair_calls.go send to a prefill and a decode server.
-//   - connection.go forwards TCP and UDP, and ask.go sends the data plane's own questions.
-//   - reports.go and metrics.go show the servers to operators.
+//   - connection.go forwards TCP and UDP, and ask.go sends the proxy's own requests.
+//   - reports.go and metrics.go expose the state of the servers to operators.
 package upstream

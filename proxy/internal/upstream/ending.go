@@ -10,11 +10,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// result is what has come back from one server, or from one pair. It has a response or an error.
+// result is the outcome of one attempt on a server or a prefill-decode pair. It holds either a response or an error.
 type result struct {
-	// lease belongs to the server that has responded or failed.
+	// assignment identifies the server that responded or failed.
 	lease *assignment
-	// partner is nil, or the lease of a second server that got the request at the same time, as in SGLang's pairs.
+	// partner is the assignment of a second server that received the request at the same time, as in SGLang's
+	// prefill-decode pairs, or nil.
 	partner  *assignment
 	response *http.Response
 	err      error
@@ -25,7 +26,7 @@ func (r result) ending() resend.Ending {
 		return endingOfError(r.err)
 	}
 	switch {
-	case r.response.StatusCode/100 == 2: // It has begun, whatever its later events say.
+	case r.response.StatusCode/100 == 2: // The response has begun, even if a later event reports an error.
 		return resend.Responded
 	case r.lease.reported != resend.Responded:
 		return r.lease.reported
@@ -52,7 +53,8 @@ func endingOfError(err error) resend.Ending {
 	return resend.Broken
 }
 
-// isUnexplained reports whether only another server can show whether this server or the request is to blame.
+// isUnexplained reports whether it takes a result from another server to tell whether the server or the request caused
+// a failure.
 func isUnexplained(e resend.Ending) bool {
 	return e == resend.MaybeDead || e == resend.NotReady || e == resend.Errored || e == resend.Broken
 }

@@ -20,8 +20,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// This file counts what happens to requests during a rollout. Package revisionerrors draws the conclusions. A request counts only
-// if some server serves it, or if it fails with a server error on both versions. So invalid requests do not dilute the failure rates.
+// This file counts the outcomes of requests during a rollout, and package revisionerrors analyzes them. A request
+// counts only if some server serves it, or if it fails with a server error on both versions. This keeps invalid
+// requests from diluting the failure rates.
 
 // versionFailure is an error that a server returned instead of any output.
 type versionFailure struct {
@@ -35,18 +36,20 @@ type versionFailure struct {
 // description contains the attributes of a request that the version comparison uses.
 type description struct {
 	revisionerrors.Request
-	// mayFetchURL says that the client could steer the outcome with a URL that fails only the first time.
+	// mayFetchURL is true if the request may contain a URL for the engine to fetch. A client could then manipulate the
+	// comparison with a URL that fails only the first time.
 	mayFetchURL bool
 }
 
-// isCounted reports whether the current server's result is evidence. Versions cannot be compared for a model name that
-// only some servers serve.
+// isCounted reports whether the current attempt counts toward the rollout's comparison of versions. Versions cannot be
+// compared for a model name that only some servers serve.
 func (d *round) isCounted() bool {
 	return d.isComparable() && d.versions().Comparison != "" && d.version != balancing.FailedVersion &&
 		d.cluster.names.Servers(d.request.Name) == nil
 }
 
-// compareFailure notes that the current server has not served the request.
+// compareFailure records a failed attempt for the rollout's comparison of versions, and decides whether the retry
+// should go to an old server.
 func (d *round) compareFailure(r result, e resend.Ending) {
 	d.wantsOld = d.wantsOld || d.version != balancing.OldVersion && e != resend.Unsent && e != resend.Full
 	if e != resend.Refused && e != resend.Errored || !d.isCounted() {
@@ -83,7 +86,7 @@ func isServerError(status int) bool {
 	return status == http.StatusInternalServerError || status == http.StatusBadGateway
 }
 
-// serversOf returns the server of a lease, followed by the prefill server that it depends on.
+// serversOf returns the server of an assignment, followed by the prefill server that it depends on, if any.
 func (d *round) serversOf(l *assignment) []*server {
 	if d.prefill == nil || d.prefill.Record == l.Record {
 		return []*server{l.server}
@@ -91,18 +94,19 @@ func (d *round) serversOf(l *assignment) []*server {
 	return []*server{l.server, d.prefill}
 }
 
-// compareAnswer notes that the client gets the current server's response.
+// compareResponse counts a successful response for the rollout's comparison of versions. A stream is counted only once
+// it produces output.
 func (d *round) compareAnswer(r result) {
 	if !d.isCounted() || r.response.StatusCode/100 != 2 {
 		return
 	}
 	l := r.lease
-	d.description() // The body may be gone by the time of the first output.
+	d.description() // Describe the request now, because its body may be released before the first output.
 	if !l.answer.IsStream() || l.answer.HasOutput() {
 		d.countSuccess(l)
 		return
 	}
-	// A stream can still fail after its status.
+	// A stream can still fail after status 200, so wait for its first output.
 	kept, ofPair := *d, l.output
 	l.output = func() {
 		if ofPair != nil {
@@ -112,7 +116,8 @@ func (d *round) compareAnswer(r result) {
 	}
 }
 
-// isFirst reports whether no other part or attempt of the request has noted a fact.
+// isFirst records a fact about the request, and reports whether no other part or attempt of the request had recorded it
+// before.
 func (d *round) isFirst(fact responsewatch.Fact) bool { return d.request.Call.Note(fact) }
 
 // countRequest returns a Sample with one request on a version, or an empty Sample if the request has already been counted there.
@@ -126,7 +131,8 @@ func (d *round) countRequest(version balancing.Version) (sample revisionerrors.S
 	return sample
 }
 
-// countSuccess credits the servers that have served the request, and turns its earlier failures into contradictions.
+// countSuccess credits the servers that served the request. The success also shows that the request was valid, so it
+// counts earlier failures against the old version, or against the new version if an old server succeeded.
 func (d *round) countSuccess(l *assignment) {
 	d.cluster.observe(&revisionerrors.Observation{
 		Request: d.description().Request, Sample: d.countRequest(d.version),
@@ -148,7 +154,8 @@ func (d *round) contradictionOfNew(f versionFailure) *revisionerrors.Observation
 	o := &revisionerrors.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
 	o.New.Contradictions = 1
 	o.Status, o.ClientName, o.RequestID = f.status, asInAccessLog(o.Client), d.message.Header.Get(idHeader)
-	// A faulty GPU or node does not make an engine reject requests as invalid, so only server errors count against single servers.
+	// A faulty GPU or node does not make an engine reject requests as invalid, so only server errors count against
+	// individual servers.
 	if isServerError(f.status) {
 		o.Servers, o.OnServers = d.newServers(f.servers), revisionerrors.Counts{Requests: 1, Contradictions: 1}
 	}
@@ -164,7 +171,7 @@ func (d *round) newServers(servers []*server) (ids []revisionerrors.ServerID) {
 		if p := d.cluster.prefill; p != nil && slices.ContainsFunc(p.servers, func(other server) bool { return other.Record == s.Record }) {
 			role, id.Role = p, balancing.Prefill
 		}
-		// A replica with data-parallel ranks can have several ports. Its lowest address stands for all of them.
+		// A replica with data-parallel ranks can have several ports. Its lowest address identifies the whole replica.
 		for i := 0; s.port.Replica != "" && i < len(role.servers); i++ {
 			if other := &role.servers[i]; other.port.Replica == s.port.Replica {
 				id.Address = min(id.Address, other.Address)
@@ -175,7 +182,8 @@ func (d *round) newServers(servers []*server) (ids []revisionerrors.ServerID) {
 	return ids
 }
 
-// asInAccessLog returns a client's name without its policy. The client is an address, or has the form NAMESPACE/POLICY:NAME.
+// asInAccessLog returns a client's name as the access log shows it, without the policy prefix. client is either an
+// address or has the form NAMESPACE/POLICY:NAME.
 func asInAccessLog(client string) string {
 	if policy, name, _ := strings.Cut(client, ":"); strings.Contains(policy, "/") {
 		return name
@@ -211,7 +219,8 @@ func (d *round) describe() *description {
 	if p != nil {
 		described.Kind, user = kindOf(call.Name, p), cmp.Or(user, account.UserInBody(p))
 	}
-	// Whatever routes the request identifies its conversation. A prompt comes last, because one user can have many.
+	// Prefer the hash key or session that routes the request to identify its conversation. The prompt is the last
+	// resort, because one user can send many prompts.
 	described.Conversation = cmp.Or(d.request.Key, d.request.SessionID)
 	if described.Conversation == 0 && user != "" {
 		described.Conversation = xxhash.Sum64String(user)

@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/balancer/prefixsync"
 )
 
-// index implements prefixsync.Index for the current Clusters.
+// index implements prefixsync.Index, which gives access to the prefix cache indexes of the current Clusters.
 type index struct{ *Metrics }
 
 func (x index) Servers() (servers []prefixsync.Server) {

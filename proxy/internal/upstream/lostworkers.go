@@ -7,9 +7,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// If the node of a worker is lost, the engine waits for that worker for minutes, while its API server keeps all requests open.
-// The control plane names such servers. But an unreachable node may only be cut off from the API server, so the requests are
-// ended only if the engine also gives no token.
+// If a worker's node is lost, the engine waits minutes for that worker while its API server keeps all requests open.
+// The control plane lists such servers. However, an unreachable node may only be cut off from the Kubernetes API
+// server, so this file aborts the requests only if the engine has also stopped producing tokens.
 
 // ports returns each port of the Cluster that may have open requests.
 func (c *Cluster) ports() []*port {
@@ -22,7 +22,7 @@ func (c *Cluster) ports() []*port {
 	return all
 }
 
-// departedSince returns the ports of the previous Cluster that this Cluster lacks, and that still have connections.
+// portsRemovedSince returns the ports of the previous Cluster that this Cluster lacks and that still have connections.
 func (c *Cluster) departedSince(last *Cluster) []*port {
 	stays := map[*port]bool{}
 	for _, s := range c.checked() {
@@ -31,7 +31,8 @@ func (c *Cluster) departedSince(last *Cluster) []*port {
 	return slices.DeleteFunc(last.ports(), func(p *port) bool { return stays[p] || !p.pool.IsInUse() })
 }
 
-// watchLostWorkers begins the watches that do not run yet. A watch ends by itself.
+// watchLostWorkers starts a goroutine for each port that has lost a worker and is not watched yet. The goroutine aborts
+// the port's requests if they are stuck, and exits when the port is no longer listed.
 func (c *Cluster) watchLostWorkers() {
 	lost := c.settings.Balancing.LostWorkers
 	c.lostWorkers.Store(lost)

@@ -15,28 +15,28 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 )
 
-// Metrics are the metrics of all Clusters.
+// Metrics holds the Prometheus metrics and the other state that all Clusters share.
 type Metrics struct {
-	// OnOutdated is called when the engine at an address has turned out to take no data-parallel rank. It should call Clusters
-	// again. Optional.
+	// OnOutdated, if set, is called when the engine at an address turns out to ignore or reject data-parallel ranks. It
+	// should call Clusters again to rebuild the Cluster.
 	OnOutdated func(cluster, address string)
-	// Journal has the ejections and returns of servers.
+	// Journal records when servers are ejected and when they return.
 	Journal *health.Journal
-	// MinWatchPeriod replaces health.MinWatchPeriod in tests with a real clock.
+	// MinWatchPeriod overrides health.MinWatchPeriod in tests that use a real clock.
 	MinWatchPeriod time.Duration
-	// TestHooks is zero outside of the simulation.
+	// TestHooks lets the simulation control the Clusters. It is zero in production.
 	TestHooks testhooks.Settings
 	// Handoff copies the index of cached prefixes between proxy Pods.
 	Handoff *prefixsync.Handoff
 
 	connectionFailures, resends prometheus.Counter
-	// clusters are the Clusters in force, including the Clusters of prefill.
+	// clusters are the current Clusters, including the prefill Clusters.
 	clusters atomic.Pointer[map[string]*Cluster]
 	peers    *prefixsync.Exchange
 	load     load.Counts
 }
 
-// NewMetrics returns Metrics, and registers them if registry is not nil.
+// NewMetrics creates the Metrics, and registers them if registry is not nil.
 func NewMetrics(registry prometheus.Registerer) *Metrics {
 	counter := func(name, help string) prometheus.Counter {
 		return promauto.With(registry).NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_" + name, Help: help})
@@ -66,7 +66,8 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 	return m
 }
 
-// Peers returns the exchange of all Clusters with the other data planes. It is nil if the Metrics are.
+// Peers returns the Exchange through which all Clusters share prefix cache information with other proxy Pods. It
+// returns nil if m is nil.
 func (m *Metrics) Peers() *prefixsync.Exchange {
 	if m == nil {
 		return nil
@@ -74,7 +75,7 @@ func (m *Metrics) Peers() *prefixsync.Exchange {
 	return m.peers
 }
 
-// minWatchPeriod is also for nil Metrics.
+// minWatchPeriod returns m.MinWatchPeriod, or the default from package health if that is unset or m is nil.
 func (m *Metrics) minWatchPeriod() time.Duration {
 	if m == nil || m.MinWatchPeriod == 0 {
 		return health.MinWatchPeriod
@@ -82,7 +83,7 @@ func (m *Metrics) minWatchPeriod() time.Duration {
 	return m.MinWatchPeriod
 }
 
-// twin is also for nil Metrics.
+// testHooks returns m.TestHooks, or the zero value if m is nil.
 func (m *Metrics) twin() testhooks.Settings {
 	if m == nil {
 		return testhooks.Settings{}
@@ -90,7 +91,7 @@ func (m *Metrics) twin() testhooks.Settings {
 	return m.TestHooks
 }
 
-// Load returns the count of the work of all Clusters. The Metrics can be nil.
+// Load returns the load counters of all Clusters. If m is nil, it returns new, empty counters.
 func (m *Metrics) Load() *load.Counts {
 	if m == nil {
 		return &load.Counts{}
@@ -98,14 +99,16 @@ func (m *Metrics) Load() *load.Counts {
 	return &m.load
 }
 
-// Hear implements prefixsync.Listener.
+// Hear passes a notice from another proxy Pod to the balancer of the Cluster that it names. It implements
+// prefixsync.Listener.
 func (m *Metrics) Hear(n prefixsync.Notice) {
 	if c := (*m.clusters.Load())[n.Cluster]; c != nil {
 		c.picker.Hear(n)
 	}
 }
 
-// LosePeers implements prefixsync.Listener.
+// LosePeers tells every Cluster's balancer that another proxy Pod is unreachable or has dropped notices. It implements
+// prefixsync.Listener.
 func (m *Metrics) LosePeers() {
 	for _, c := range *m.clusters.Load() {
 		c.picker.LosePeers()
@@ -117,7 +120,8 @@ var checkResults = prometheus.NewDesc("gangway_proxy_upstream_generate_check",
 		"`silent`, or `hung`. If the check did not pass, the `code` label contains the response status.",
 	[]string{"backend", "server", "result", "code"}, nil)
 
-// checkCollector reads the present servers, so a server that is gone leaves no series.
+// checkCollector exports the result of each server's generate check. It reads the current servers at each scrape, so a
+// removed server leaves no stale series.
 type checkCollector struct{ *Metrics }
 
 func (checkCollector) Describe(out chan<- *prometheus.Desc) { out <- checkResults }
@@ -142,7 +146,8 @@ var (
 			"`missed` (predicted but not cached), or `unexpected` (cached but not predicted).", []string{"backend", "result"}, nil)
 )
 
-// cacheCollector reads the pictures of caches, so a backend that is gone leaves no series.
+// cacheCollector exports the estimated size of each backend's prefix caches and the accuracy of the cache predictions.
+// It reads the current backends at each scrape, so a removed backend leaves no stale series.
 type cacheCollector struct{ *Metrics }
 
 func (cacheCollector) Describe(out chan<- *prometheus.Desc) {

@@ -11,16 +11,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// During a rollout, the servers of a model can differ in their names. Package modelrenames has the rules, and this file renames a
-// request for its server.
+// During a rollout, the servers of a model can serve it under different names. Package modelrenames defines the rules,
+// and this file rewrites the model name in a request to suit its server.
 
-// ErrNoServerForName says that a Cluster has servers, but none for the model of a request.
+// ErrNoServerForName is returned when a Cluster has servers, but none of them serves the requested model name.
 var ErrNoServerForName = fmt.Errorf("%w: the backend's servers serve the model under other names", ErrNoServer)
 
-// sendUnderOwnName is sendOrResend with the name that the server has for the alias of the request.
+// sendUnderOwnName sends a request whose model may be an alias, using the name by which server s knows the model. If
+// the server might still accept the name that the alias stands for, sendUnderOwnName tries that name first, and the
+// server's own name after a 404.
 func (d *Delivery) sendUnderOwnName(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
 	own, isCertain := d.cluster.names.Substitute(s.Address, d.request.Name)
-	// A server with a role gets no second call, because a refusal ends the hand-over.
+	// A prefill or decode server gets no second call, because a rejection ends the hand-over between them.
 	if own != "" && (isCertain || d.cluster.role != "") {
 		return d.sendAs(own, r, content, s, harmless)
 	}
@@ -28,11 +30,12 @@ func (d *Delivery) sendUnderOwnName(r *http.Request, content *body.Body, s *serv
 	if own == "" || err != nil || !resend.UnderOwnName(response.StatusCode, content) {
 		return response, err
 	}
-	_ = response.Body.Close() // Nobody reads it.
+	_ = response.Body.Close() // The response is discarded, so the error does not matter.
 	return d.sendAs(own, r, content, s, harmless)
 }
 
-// sendAs sends a copy of the request if it has an alias that is written as another name.
+// sendAs sends a request under the given model name. If the request uses an alias and currently contains a different
+// name, sendAs sends a rewritten copy.
 func (d *Delivery) sendAs(name string, r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
 	if d.request.Name.Alias == "" || name == d.request.Name.Written {
 		return d.sendOrResend(r, content, s, harmless)
@@ -47,7 +50,8 @@ func (d *Delivery) sendAs(name string, r *http.Request, content *body.Body, s *s
 	return d.sendOrResend(r, content, s, harmless)
 }
 
-// renamedBody returns nil unless a body has the name. The link for aliases has loaded each body that can have it.
+// renamedBody returns the request body with its model name changed, or nil if the body does not name the model from.
+// The alias middleware has already loaded into memory every body that could contain the name.
 func renamedBody(r *http.Request, content *body.Body, from, to string) []byte {
 	p := scanLoaded(r, content)
 	if p == nil || p.Model != from {
@@ -56,7 +60,7 @@ func renamedBody(r *http.Request, content *body.Body, from, to string) []byte {
 	return p.With(p.ModelEdit(to)).Data
 }
 
-// scanLoaded returns nil unless a body is in memory and can be read.
+// scanLoaded parses a request body. It returns nil if the body is not in memory or cannot be parsed.
 func scanLoaded(r *http.Request, content *body.Body) *payload.Request {
 	if content == nil {
 		return nil

@@ -7,18 +7,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 )
 
-// IsDown is health.Group.IsDown. Frozen prefill servers show as the silence of decode.
+// IsDown reports whether the model has an outage for all clients and no probe is due, so that Admit would reject every
+// request. It checks only this Cluster's role, because frozen prefill servers show up as silent decode servers.
 func (c *Cluster) IsDown() bool { return c.health.IsDown() }
 
-// IsSurelyDown reports whether the outage of the model is health.Confirmed.
+// IsSurelyDown reports whether the model's outage has reached the level health.Confirmed.
 func (c *Cluster) IsSurelyDown() bool { return c.health.HasOutage(health.Confirmed) }
 
-// Admit is health.Group.Admit.
+// Admit begins an attempt on the model, unless the model is down for the given client. See health.Group.Admit.
 func (c *Cluster) Admit(client string) (_ health.ModelAttempt, isAdmitted bool) {
 	return c.health.Admit(client)
 }
 
-// FailsEverywhere reports whether an outage of either role is at least health.Suspected. The Cluster can be nil.
+// FailsEverywhere reports whether the Cluster or its prefill Cluster has an outage of at least the level
+// health.Suspected. It returns false if c is nil.
 func (c *Cluster) FailsEverywhere() bool {
 	return c != nil && (c.health.HasOutage(health.Suspected) || c.prefill.FailsEverywhere())
 }
@@ -27,7 +29,8 @@ var outages = prometheus.NewDesc("gangway_proxy_upstream_down",
 	"Equals 1 while all of a model's servers are unresponsive or failing. The Gateway then sends requests to the fallback model "+
 		"or to other models with the same alias. The value is 0 if the model has no servers.", []string{"backend"}, nil)
 
-// outageCollector reads the present backends, so a backend that is gone leaves no series.
+// outageCollector exports whether each model is down. It reads the current backends at each scrape, so a removed
+// backend leaves no stale series.
 type outageCollector struct{ *Metrics }
 
 func (outageCollector) Describe(out chan<- *prometheus.Desc) { out <- outages }
@@ -38,7 +41,8 @@ func (m outageCollector) Collect(out chan<- prometheus.Metric) {
 			continue
 		}
 		value := 0.0
-		// Without visits, no other model gets the requests, and no examination clears a silent server.
+		// Report an outage only if requests have had another model to go to. Otherwise no traffic is diverted, and no
+		// check clears a silent server.
 		if c.health.HasRequestsWithFallback() && c.health.HasOutage(health.ForSomeClients) {
 			value = 1
 		}

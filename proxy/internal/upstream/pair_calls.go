@@ -16,27 +16,29 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
-// pairCalls implements prefilldecode.Servers.
+// pairCalls makes one request's calls to its prefill and decode servers. It implements prefilldecode.Servers.
 type pairCalls struct {
-	// delivery belongs to the goroutine of the request, which makes the call to decode.
+	// delivery may be used only by the request's goroutine, which makes the decode call.
 	delivery   *Delivery
 	cluster    *Cluster
 	request    *prefilldecode.Request
 	span       *spans.Request
 	name       modelrenames.Name
 	keepAlives *keepalive.Gate
-	// refusedRank is what Delivery.refusedRank was when the calls began.
+	// refusedRank is a snapshot of Delivery.refusedRank from when the calls began.
 	refusedRank *port
 
 	prefill, decode *assignment
-	// calledDecode says that the call to decode has taken over its lease.
+	// calledDecode is true once the decode call has taken over the job of releasing the decode assignment.
 	calledDecode bool
-	// A lease belongs to the goroutine of its call. Other goroutines report on a server through its witness.
+	// An assignment belongs to the goroutine that makes its call. Other goroutines report a server's failures through
+	// these observers.
 	prefillWitness *assignment
 	decodeWitness  atomic.Pointer[assignment]
 }
 
-// newPairCalls takes the lease of a decode server that has a prefill server.
+// newPairCalls returns the pairCalls for the assignment of a decode server, which must have a paired prefill
+// assignment.
 func newPairCalls(d *Delivery, r *http.Request, l *assignment) *pairCalls {
 	p := &pairCalls{
 		delivery: d, cluster: d.cluster, request: d.request.Pair, span: d.request.Span, name: d.request.Name, refusedRank: d.refusedRank,
@@ -47,13 +49,15 @@ func newPairCalls(d *Delivery, r *http.Request, l *assignment) *pairCalls {
 	return p
 }
 
-// detached returns the Delivery of a call that can outlive the request, and so must not use the Delivery of the request.
+// detached returns a separate Delivery for a call that can outlive the request, and therefore must not share the
+// request's Delivery.
 func (p *pairCalls) detached(c *Cluster, call *responsewatch.Call) *Delivery {
 	request := Request{Call: call, Span: p.span, Pair: p.request, Affinity: balancer.Affinity{Name: p.name}, Decompress: true}
 	return &Delivery{cluster: c, request: request, refusedRank: p.refusedRank}
 }
 
-// witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
+// silenceObserver returns an assignment to the same server that adds no load. Another goroutine can use it to report
+// that the server has been silent, measured from now.
 func (l *assignment) witness(call *responsewatch.Call, r *http.Request) *assignment {
 	return &assignment{server: l.server, cluster: l.cluster, call: l.call.SilenceObserver(call, r, l.cluster.role == balancing.Prefill)}
 }
@@ -75,8 +79,8 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 
 func (p *pairCalls) DecodeOnAnyServer(call *responsewatch.Call, r *http.Request) (*http.Response, error) {
 	d := p.detached(p.cluster, call)
-	d.request.Rank = dataparallel.Unknown // Any rank can free the blocks, also of an engine that has just refused to be told a rank.
-	// The request's own decode server comes last, since it may have refused the request for lack of room.
+	d.request.Rank = dataparallel.Unknown // Name no rank: any rank can free the KV cache blocks, and the engine may just have rejected a request that named a rank.
+	// Try the request's own decode server last, since it may have rejected the request for lack of capacity.
 	l := p.cluster.pickPartner(d, p.prefill.Pool, []*balancer.Record{p.decodeWitness.Load().Record})
 	if l == nil {
 		l = p.cluster.pickPartner(d, p.prefill.Pool, nil)
@@ -87,9 +91,10 @@ func (p *pairCalls) DecodeOnAnyServer(call *responsewatch.Call, r *http.Request)
 	return p.callDecode(d, r, l, func(*assignment) {})
 }
 
-// callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
-// A call that was sent is never resent: a server that has died since can have read the blocks, which then belong to other requests.
-// A request on trial begins again instead, because only the quarantine may choose its next server.
+// callDecode sends the decode call. If the server accepts no connection, it tries the other decode servers of the pool,
+// since the hand-over from prefill is still unused. A call that was sent is never resent: a server that has since
+// crashed may have read the KV cache blocks, which then belong to other requests. A request that the quarantine has
+// isolated starts again from prefill instead, because only the quarantine may choose its next server.
 func (p *pairCalls) callDecode(d *Delivery, r *http.Request, l *assignment, begin func(*assignment)) (*http.Response, error) {
 	for {
 		begin(l)
@@ -116,7 +121,7 @@ func (p *pairCalls) GiveUp(ctx context.Context, role string) {
 
 func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.Load) }
 
-// tryInRole is try with the metrics of the server's role.
+// attemptInRole calls attempt, and records the call in the metrics for the server's role (prefill or decode).
 func (d *Delivery) tryInRole(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
 	return d.request.Pair.Series.Measure(r.Context(), d.request.Call, l.cluster.role, func() (*http.Response, error) { return d.try(r, content, l, harmless) })
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// pairSender sends to a model with prefill and decode. A request goes to decode alone if it does not suit
-// a pair or finds none, provided that the engine can do without prefill.
+// pairSender sends requests to a model that has prefill and decode servers. If a request does not suit a pair, or no
+// pair is available, it goes to a decode server alone, provided that the engine can work without prefill.
 type pairSender struct{ *Delivery }
 
 func (s pairSender) alone() plainSender { return plainSender(s) }
@@ -51,9 +51,10 @@ func (s pairSender) send(r *http.Request, content *body.Body, l *assignment, har
 	return outcome
 }
 
-// tryPair lets the engine's protocol make its calls. Only the server whose result the client gets counts as tried.
+// attemptPair sends the request to a prefill-decode pair, using the engine's protocol. Only the server whose result is
+// returned counts as tried.
 func (s pairSender) tryPair(r *http.Request, l *assignment) result {
-	s.request.Decompress = true // The usage of prefill is written into the answer.
+	s.request.Decompress = true // The prefill server's token usage has to be written into the response.
 	countBefore, triedBefore := s.count, len(s.tried)
 	calls := newPairCalls(s.Delivery, r, l)
 	sent := s.request.Pair.Send(r, prefilldecode.Pair{
@@ -67,7 +68,7 @@ func (s pairSender) tryPair(r *http.Request, l *assignment) result {
 	}
 
 	if sent.Role == balancing.Decode {
-		if errors.Is(sent.Err, http1.ErrStale) { // The server may only have closed that connection.
+		if errors.Is(sent.Err, http1.ErrStale) { // The server may have closed only that connection, so it can be tried again.
 			s.tried = s.tried[:len(s.tried)-1]
 		}
 		return result{lease: calls.decode, response: sent.Response, err: sent.Err}
@@ -76,7 +77,7 @@ func (s pairSender) tryPair(r *http.Request, l *assignment) result {
 	if sent.Err != nil || health.IsServerError(sent.Response) || l.prefill.reported == resend.Full {
 		s.triedPrefill = append(s.triedPrefill, l.prefill.Record)
 	}
-	if sent.Err != nil { // The call may go on in its goroutine, which owns the lease.
+	if sent.Err != nil { // The prefill call may still be running in its own goroutine, which owns the assignment.
 		return result{lease: calls.prefillWitness, err: sent.Err}
 	}
 	return result{lease: l.prefill, response: sent.Response}

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 )
 
-// pickRequest returns what package balancer needs to know. first is the ID of a server that goes before its equals, or 0.
+// pickRequest describes the request for package balancer. first is the ID of a server to prefer over equally healthy
+// servers, or 0.
 func (d *Delivery) pickRequest(first uint64) balancer.Request {
 	return balancer.Request{
 		Affinity: &d.request.Affinity, Preferred: d.request.Preferred, First: first,
@@ -18,7 +19,7 @@ func (d *Delivery) pickRequest(first uint64) balancer.Request {
 	}
 }
 
-// pick leases the best server that the request has not tried yet.
+// pick assigns the request to the best server that it has not tried yet.
 func (c *Cluster) pick(d *Delivery, first uint64) (*assignment, error) {
 	now, request := time.Now(), d.pickRequest(first)
 	c.mu.Lock()
@@ -39,7 +40,8 @@ func (c *Cluster) pick(d *Delivery, first uint64) (*assignment, error) {
 	return l, nil
 }
 
-// pickPair returns the lease of a decode server, which has the lease of its prefill server.
+// pickPair assigns the request to a prefill and a decode server. It returns the decode assignment, whose prefill field
+// holds the other assignment.
 func (c *Cluster) pickPair(d *Delivery, first uint64) (*assignment, error) {
 	now, request := time.Now(), d.pickRequest(first)
 	c.mu.Lock()
@@ -62,7 +64,8 @@ func (c *Cluster) pickPair(d *Delivery, first uint64) (*assignment, error) {
 	return l, nil
 }
 
-// pickPartner leases a decode server of a pool, or returns nil. No limit applies, because nothing may wait between the two calls.
+// pickPartner assigns the request to a decode server in the given pool, or returns nil if none is left. It ignores the
+// circuit breaker, because nothing may delay a request between its prefill and decode calls.
 func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*balancer.Record) *assignment {
 	now := time.Now()
 	c.mu.Lock()
@@ -76,13 +79,14 @@ func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*balancer.Record) *
 	return l
 }
 
-// isOverloaded reports whether the circuit breaker allows no further request. The caller holds the mutex.
+// isOverloaded reports whether the circuit breaker's limit on open requests has been reached. The caller must hold the
+// mutex.
 func (c *Cluster) isOverloaded() bool {
 	limit := c.settings.Balancing.MaxInflight
 	return limit > 0 && c.load.Calls(c.countedAs()) >= limit
 }
 
-// noServerFor returns why no server was picked for a request.
+// noServerFor returns the error that explains why no server was picked for a request.
 func (c *Cluster) noServerFor(d *Delivery) error {
 	if c.picker.LacksName(&d.request.Affinity) {
 		return ErrNoServerForName
@@ -90,10 +94,10 @@ func (c *Cluster) noServerFor(d *Delivery) error {
 	return ErrNoServer
 }
 
-// lease begins a call to the server with an index. The caller holds the mutex.
+// assign begins a call to the server at the given index, and returns its assignment. The caller must hold the mutex.
 func (c *Cluster) lease(index int, d *Delivery, now time.Time) *assignment {
 	l := &assignment{server: &c.servers[index], cluster: c, work: d.request.Ticket.Work()}
-	// A call to prefill is work of its own, even if the queue has made a record for the request.
+	// A prefill call needs its own load record, even if the queue has already created one for the request.
 	if !l.work.BelongsTo(c.load) || c.countedAs() != demand.Main {
 		l.ownWork = c.load.NewWork(d.request.Weight)
 		l.work = &l.ownWork
@@ -103,10 +107,11 @@ func (c *Cluster) lease(index int, d *Delivery, now time.Time) *assignment {
 	return l
 }
 
-// beginPrompt notes that the server has to compute the request's prompt. The caller holds the mutex.
+// beginPrompt records that the server has to compute the request's prompt. The caller must hold the mutex.
 func (l *assignment) beginPrompt(d *Delivery, now time.Time) {
 	if d.request.Prompt == nil {
-		// One short prompt is not worth a notice. But the parts of a list come together, and can fill an engine.
+		// One short prompt is not worth announcing to other proxy Pods. But the prompts of a list arrive together, and
+		// can fill an engine.
 		if call := d.request.Call; d.request.Weight.Sequences > 1 || call != nil && call.Whole != nil {
 			l.prompt.Occupy(l.target())
 		}

@@ -15,32 +15,37 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
 )
 
-// Each data-parallel rank has a cache and a queue of its own, so each rank is a server: with its prefixes, its slots and its check
-// for hangs. The ranks at one address share a port, which has the connections. Sessions, stored responses, reports and the labels
-// of metrics name the port, as they do in data planes that know no ranks.
+// Each data-parallel rank has its own cache and queue, so each rank is treated as a server, with its own cached
+// prefixes, slots and hang detection. The ranks at one address share a port, which owns the connections. Sessions,
+// stored responses, reports and metric labels identify the port, as they do in proxy Pods that do not know about ranks.
 
-// port is an address of a Cluster. It lasts through the versions of the Cluster for as long as its servers do, and refers to no
-// version, so that a check in the background keeps no old list of servers in memory. It implements health.EngineClient.
+// port is one address of a Cluster, with its connections. It is passed from one version of the Cluster to the next for
+// as long as its servers exist. It does not refer to any version, so a background check cannot keep an old server list
+// in memory. It implements health.EngineClient.
 type port struct {
-	// PortRanks is zero for a model without ranks, and for other backends.
+	// PortRanks describes the data-parallel ranks at the address. It is zero for a model without ranks, and for
+	// backends that are not models.
 	balancing.PortRanks
 	address string
 	shared  *shared
 	pool    *http1.Pool
 	log     *health.CallLog
-	// records, loads and ranks have an element for each rank, or one element for all ranks together.
+	// records, loads and ranks each have one element per data-parallel rank, or a single element if the port is treated
+	// as one server.
 	records []*balancer.Record
 	loads   []*load.Server
 	ranks   []rankState
-	// ignoresRanks says that the engine has ignored or refused the rank of a request. The next version has one server for the port.
+	// ignoresRanks is true if the engine has ignored or rejected the rank that a request named. The next version of the
+	// Cluster then treats the port as one server.
 	ignoresRanks atomic.Bool
-	// wasAskedForRanks says that the engine has got the question whether it ignores ranks. The mutex guards it.
+	// wasProbedForRanks is true once the probe that tests whether the engine ignores ranks has been started. It is
+	// guarded by shared.mu.
 	wasAskedForRanks bool
-	// isWatched says that endRequestsIfStuck runs.
+	// isWatched is true while endRequestsIfStuck is running for the port.
 	isWatched atomic.Bool
 }
 
-// hasRanks reports whether the port has several servers.
+// hasRanks reports whether the port is treated as several servers, one per data-parallel rank.
 func (p *port) hasRanks() bool { return len(p.records) > 1 }
 
 func (p *port) Send(r *http.Request) (*http.Response, error) {
@@ -50,7 +55,8 @@ func (p *port) Send(r *http.Request) (*http.Response, error) {
 	return p.SendWithoutKey(r)
 }
 
-// SendWithoutKey takes no lease, so the request is no load, and keeps no model awake.
+// SendWithoutKey sends one of the proxy's own requests to the port, without adding an API key. It creates no
+// assignment, so the request does not count as load or keep the model from scaling to zero.
 func (p *port) SendWithoutKey(r *http.Request) (*http.Response, error) {
 	settings := p.shared.connections
 	r.Host = p.address
@@ -59,7 +65,7 @@ func (p *port) SendWithoutKey(r *http.Request) (*http.Response, error) {
 	}
 	r.Header.Set("User-Agent", "gangway-health-check")
 	if !settings.HTTP2 {
-		// llama.cpp has a thread wait on each open connection.
+		// Close the connection afterwards, because each open connection occupies a thread in llama.cpp.
 		r.Header.Set("Connection", "close")
 	}
 	return p.send(r, nil, http1.None, nil)
@@ -69,17 +75,19 @@ func (p *port) Connect(ctx context.Context) error { return p.pool.Connect(ctx) }
 
 func (p *port) CloseIdle() { p.pool.CloseIdle() }
 
-// ports finds the servers for one version of a Cluster.
+// ports builds the ports and servers for one version of a Cluster, and reuses those of the previous version where
+// possible.
 type ports struct {
 	cluster   *Cluster
 	byAddress map[string]*port
-	// logs are by role replica.
+	// logs holds the call log of each role replica, which all ports of that replica share.
 	logs map[string]*health.CallLog
-	// readySince is the beginning of the slow start of new servers.
+	// readySince is when slow start begins for new servers. It is zero if they skip slow start.
 	readySince time.Time
 }
 
-// inherit keeps the ports of the last version. Its unrouted servers that are among the next addresses start slowly, as if new.
+// inherit takes over the ports of the previous version of the Cluster. Servers that were not Ready and now appear in
+// next go through slow start, like new servers.
 func (all *ports) inherit(last *Cluster, next []server) {
 	for _, s := range last.checked() {
 		all.byAddress[s.Address] = s.port
@@ -100,7 +108,7 @@ func (all *ports) inherit(last *Cluster, next []server) {
 	}
 }
 
-// serversAt returns the servers behind addresses, with their ports and records.
+// serversAt expands addresses into servers, one per data-parallel rank, and sets their ports and records.
 func (all *ports) serversAt(addresses []server) []server {
 	servers := make([]server, 0, len(addresses))
 	for _, s := range addresses {
@@ -113,7 +121,8 @@ func (all *ports) serversAt(addresses []server) []server {
 	return servers
 }
 
-// at returns the port of the last version, unless the ranks at the address have changed.
+// at returns the port for an address. It reuses the previous version's port, and creates a new port if there is none or
+// the ranks at the address have changed.
 func (all *ports) at(address string) *port {
 	c, last := all.cluster, all.byAddress[address]
 	var stated balancing.PortRanks
@@ -151,14 +160,16 @@ func (all *ports) at(address string) *port {
 	return p
 }
 
-// hasFewerSlots reports whether requestsPerServer leaves a rank without a slot. Only the engine can then keep all ranks at work.
-// Prefill servers have no slots.
+// hasFewerSlots reports whether requestsPerServer is lower than the number of ranks, which would leave a rank without a
+// slot. Only the engine's own balancing can then keep all ranks busy. It returns false for prefill servers, which have
+// no slots.
 func (c *Cluster) hasFewerSlots(ranks int) bool {
 	q := c.settings.Balancing.Queue
 	return c.role != balancing.Prefill && q.RequestsPerServer > 0 && q.RequestsPerServer < ranks && !q.FollowsEngines
 }
 
-// isOutdated reports whether a port of either role has yet to become one server. The Cluster can be nil.
+// isOutdated reports whether the Cluster must be rebuilt, because a prefill or decode port is still split into ranks
+// although its engine ignores them. It returns false if c is nil.
 func (c *Cluster) isOutdated() bool {
 	if c == nil || c.settings.Balancing.Ranks == nil {
 		return false
@@ -166,7 +177,8 @@ func (c *Cluster) isOutdated() bool {
 	return c.prefill.isOutdated() || slices.ContainsFunc(c.servers, func(s server) bool { return s.port.hasRanks() && s.port.ignoresRanks.Load() })
 }
 
-// unrouted returns the checked servers of a role that are not among the routed servers, without their ports and records.
+// unrouted returns the servers of a role that get health checks but are not in routed. Their port and Record fields are
+// not set yet.
 func unrouted(checked *balancing.Checked, role string, routed []server) (addresses []server) {
 	if checked == nil {
 		return nil

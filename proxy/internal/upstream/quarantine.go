@@ -11,10 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// This file asks the quarantine before each server gets a request, and tells it of failures. Package health has the rules.
+// This file consults the quarantine, which isolates requests that may crash servers, before each attempt, and reports
+// failures to it. Packages requestquarantine and health define the rules.
 
-// admit leases the next server of a request, unless the quarantine refuses the request. first is the ID of a server that goes
-// before its equals, or 0.
+// admit assigns the next server to the request, unless the quarantine rejects the request. first is the ID of a server
+// to prefer over equally healthy servers, or 0.
 func (d *round) admit(first uint64) (*assignment, error) {
 	if !d.runsEngine() {
 		d.beforePick()
@@ -31,7 +32,8 @@ func (d *round) admit(first uint64) (*assignment, error) {
 	return d.admitForTrial(first)
 }
 
-// admitForTrial is for a suspect, and for a part of a list.
+// admitIsolated assigns a server to a suspect (a request that may have crashed a server) or to one part of a list of
+// prompts. It waits for a server that the quarantine allows, and takes any server if that wait times out.
 func (d *round) admitForTrial(first uint64) (l *assignment, leaseErr error) {
 	isPlaced, err := health.AwaitIsolation(d.message.Context(), &d.request.Call.Quarantine, func() bool {
 		d.beforePick()
@@ -49,17 +51,20 @@ func (d *round) admitForTrial(first uint64) (l *assignment, leaseErr error) {
 
 var errBarred = errors.New("a quarantine trial excludes the request from its servers")
 
-// leaseApart is leaseByVersion without the servers from which a trial keeps the request.
+// assignIsolated is like assignByVersion, but skips the servers from which the quarantine excludes the request. It
+// returns errExcluded if the request has to wait.
 func (d *round) leaseApart(first uint64) (*assignment, error) {
 	d.cluster.placingTrial.Lock()
 	defer d.cluster.placingTrial.Unlock()
 	barred, barredPrefill := d.barredIn(d.cluster), d.barredIn(d.cluster.prefill)
-	// A part that left its slot would overfill another server, although nothing has failed.
+	// A part of a list waits for the server where it has a slot. Moving it would overfill another server, although
+	// nothing has failed.
 	keepsSlot := d.count == 0 && d.standing().IsPart
 	if keepsSlot && slices.ContainsFunc(barred, func(s *balancer.Record) bool { return s.ID == d.request.Ticket.Server() }) {
 		return nil, errBarred
 	}
-	// If the trial has only new servers, a second try waits for an old server. After a further failure, the request gets no more tries.
+	// If the quarantine allows only new servers, a second attempt waits for an old server, because the request gets no
+	// more attempts after another failure.
 	restoreVersions := d.skipUnwantedVersions()
 	defer restoreVersions()
 	restore := d.skip(barred, barredPrefill)
@@ -74,7 +79,8 @@ func (d *round) leaseApart(first uint64) (*assignment, error) {
 	return l, err
 }
 
-// barredIn returns the servers of a role from which a trial keeps the request. The Cluster can be nil.
+// excludedServers returns the servers of c from which the quarantine currently excludes the request. It returns nil if
+// c is nil.
 func (d *round) barredIn(c *Cluster) (barred []*balancer.Record) {
 	if c == nil {
 		return nil
@@ -92,7 +98,9 @@ func (d *Delivery) standing() requestquarantine.IsolationState {
 	return d.request.Call.Quarantine.IsolationState()
 }
 
-// reportToQuarantine names the server that the request may have ended before any output, and the other server of its pair.
+// reportToQuarantine tells the quarantine about an attempt that failed before any output. If the request may have
+// caused the failure, the report names the server, and also its partner if both servers of a pair received the request
+// at once.
 func (d *round) reportToQuarantine(r result, e resend.Ending) {
 	if !d.runsEngine() {
 		return
@@ -105,14 +113,16 @@ func (d *round) reportToQuarantine(r result, e resend.Ending) {
 	tracked.Failed(r.asFailures(requestquarantine.Failure{ReportedCrash: e == resend.Dead, WasCut: e == resend.Broken}, tracked)...)
 }
 
-// reportAbandoned is for a call that nobody waits for any more. The Call can be nil.
+// reportAbandoned tells the quarantine about a canceled call, if that call is part of a list of prompts that has
+// failed. call can be nil.
 func reportAbandoned(call *responsewatch.Call, r result) {
 	if call != nil && call.Quarantine.IsPartOfFailedList() {
 		call.Quarantine.Abandoned(r.asFailures(requestquarantine.Failure{}, &call.Quarantine)...)
 	}
 }
 
-// asFailures completes f for the server of the result, and adds a Failure for its partner.
+// asFailures returns the quarantine's failure records for a result: f, filled in for the result's server, and another
+// record for the partner server, if there is one.
 func (r result) asFailures(f requestquarantine.Failure, tracked *requestquarantine.Request) []requestquarantine.Failure {
 	failures := r.lease.call.AsFailure(f, tracked.IsolationState())
 	if r.partner != nil {

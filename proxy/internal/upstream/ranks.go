@@ -16,34 +16,40 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// This file tells an engine the rank of a request, and notices an engine that refuses or ignores it. Its flags do not show that.
+// This file tells an engine which data-parallel rank should compute a request. It also detects engines that reject or
+// ignore the rank, which their flags do not reveal.
 
 const (
-	// rankQuestionTimeout is long, because an engine that ignores the rank puts the request into its queue.
+	// rankProbeTimeout limits the probe that tests whether an engine ignores ranks. It is long, because an engine that
+	// ignores the rank queues the probe like any other request.
 	rankQuestionTimeout = time.Minute
-	// maxRankRefusals is more than 1, because a request can also fail once by chance, as when its image cannot be fetched.
+	// maxRankRefusals is how many confirmed rejections of a rank make the proxy stop naming ranks at a port. It is more
+	// than 1, because a request can also fail once by chance, for example when its image cannot be fetched.
 	maxRankRefusals = 2
 )
 
-// rankState is what is known of whether an engine takes one rank.
+// rankState tracks whether an engine accepts requests that name one particular data-parallel rank.
 type rankState struct {
-	// isTaken says that the engine has answered a request which named the rank. The mutex guards it.
+	// isAccepted is true once the engine has produced output for a request that named the rank. It is guarded by
+	// shared.mu.
 	isTaken bool
-	// refusals counts the requests that the engine has refused with the rank, and answered without it.
+	// refusals counts the requests that the engine rejected with the rank and then served without it.
 	refusals atomic.Int32
 }
 
-// namesRank reports whether the data plane tells the engine of a server which rank is to compute the request.
+// namesRank reports whether the proxy should tell the engine of server s which data-parallel rank is to compute the
+// request.
 func (d *Delivery) namesRank(s *server, r *http.Request) bool {
 	if !s.port.hasRanks() || s.port.ignoresRanks.Load() || d.refusedRank != nil {
 		return false
 	}
 	runsModel := d.request.Call != nil && d.request.Call.Work != inference.NoWork
-	// The copy for a mirror has passed no link.
+	// Check the header too, because a mirrored copy of a request has not passed through the middleware.
 	return runsModel && !d.request.Rank.Made && !dataparallel.InHeader(r.Header).Made
 }
 
-// sendToRank is sendUnderOwnName with the rank of the lease's server.
+// sendToRank sends a request to its assigned server, and adds that server's data-parallel rank to the request where
+// needed.
 func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
 	s := l.server
 	l.namedRank = !l.spreads && d.namesRank(s, r)
@@ -62,8 +68,9 @@ func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *assignment
 	return d.sendUnderOwnName(r, content, l.server, harmless)
 }
 
-// mayRefuseRank reports whether the engine has called a request bad, and has never answered a request with that rank. Engines word their
-// errors differently and repeat what clients send, so only the same request without a rank can tell.
+// mayRefuseRank reports whether the engine may have rejected the request because of its rank: it called the request
+// invalid, and has never served a request with that rank. Engines word their errors differently and echo client input,
+// so only resending the request without a rank can confirm the cause.
 func (d *round) mayRefuseRank(r result) bool {
 	if r.err != nil || !r.lease.namedRank || !d.isRefusal(r) {
 		return false
@@ -81,15 +88,17 @@ func (d *round) isRefusal(r result) bool {
 	return status == http.StatusBadRequest || status == http.StatusUnprocessableEntity
 }
 
-// sendAgainWithoutRank takes back a refusal, and returns the ID of the server that gets the request once more.
+// sendAgainWithoutRank prepares to resend a rejected request without a rank. It discards the response, removes the
+// server from the tried list, and returns that server's ID.
 func (d *round) sendAgainWithoutRank(r result) uint64 {
-	_ = r.response.Body.Close() // Nobody reads it.
+	_ = r.response.Body.Close() // The response is discarded, so the error does not matter.
 	d.refusedRank = r.lease.port
 	d.tried = slices.DeleteFunc(d.tried, func(s *balancer.Record) bool { return s == r.lease.Record })
 	return r.lease.ID
 }
 
-// judgeRefusedRank is for the answer to a request that a port has refused with a rank.
+// confirmRefusedRank checks whether a port that rejected the request with a rank has now served it without one. After
+// maxRankRefusals such cases for a rank, the port is treated as a single server.
 func (d *round) judgeRefusedRank(r result) {
 	at, p := r.lease, d.refusedRank
 	if at.port != p {
@@ -103,14 +112,15 @@ func (d *round) judgeRefusedRank(r result) {
 	}
 }
 
-// noteRankTaken is for the first output of a request that has named its rank. The engine may have ignored the rank, so it is
-// asked once.
+// noteRankAccepted is called on the first output of a request that named its rank. The engine may have ignored the
+// rank, so the first call for a port also starts a probe to find out.
 func (l *assignment) noteRankTaken() {
 	c, s, p := l.cluster, l.server, l.port
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	p.ranks[s.Rank].isTaken = true
-	// Older versions of SGLang crash if a prefill or decode server gets a request without a room.
+	// Do not probe SGLang's prefill or decode servers, because older versions crash on a request without a bootstrap
+	// room.
 	if p.wasAskedForRanks || p.Engine == balancing.SGLang && c.role != "" {
 		return
 	}

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 )
 
-// eachServer visits the servers of both roles, with the mutex of their role. The Cluster can be nil.
+// eachServer calls visit for each server of the Cluster and of its prefill Cluster, while holding that Cluster's mutex.
+// It does nothing if c is nil.
 func (c *Cluster) eachServer(visit func(*server)) {
 	if c == nil {
 		return
@@ -21,7 +22,8 @@ func (c *Cluster) eachServer(visit func(*server)) {
 	}
 }
 
-// Loads returns the open work of the servers of both roles. A port has an entry for each of its ranks. The Cluster can be nil.
+// Loads returns the load and health of each server, including prefill servers. A port has one entry per data-parallel
+// rank. It returns nil if c is nil.
 func (c *Cluster) Loads() (all []adminapi.ServerLoad) {
 	now := time.Now()
 	c.eachServer(func(s *server) {
@@ -33,8 +35,8 @@ func (c *Cluster) Loads() (all []adminapi.ServerLoad) {
 	return all
 }
 
-// Ranks returns the open work of the data-parallel ranks of both roles, without their model. It leaves out the ports whose engine
-// chooses the rank. The Cluster can be nil.
+// Ranks returns the load of each data-parallel rank, including those of prefill servers, and leaves the model name in
+// the entries unset. It omits ports whose engine chooses the rank itself. It returns nil if c is nil.
 func (c *Cluster) Ranks() (all []adminapi.Rank) {
 	if c == nil || c.settings.Balancing.Ranks == nil {
 		return nil
@@ -51,7 +53,8 @@ func (c *Cluster) Ranks() (all []adminapi.Rank) {
 	return all
 }
 
-// addToSurvey tells a scale-down which servers of both roles do not answer, and how much work they have.
+// addToLoadQuery adds each server's load, and whether it is unresponsive, to the reply to a load query that precedes a
+// scale-down. Prefill servers are included.
 func (c *Cluster) addToSurvey(survey *demand.Survey) {
 	c.eachServer(func(s *server) {
 		survey.Add(s.Address, demand.ServerState{Work: s.Load.Sequences(), Unresponsive: s.Health.IsUnresponsive()})

@@ -13,41 +13,46 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// Request is what a Delivery needs to know of a request, besides its message. All fields are optional.
+// Request holds what a Delivery needs to know about a request besides the HTTP message. All fields are optional.
 type Request struct {
-	// Operation is what the request asks of a model. It decides whether a second server may get the request.
+	// Operation is the inference operation that the request calls. It determines whether the request may be retried on
+	// another server.
 	Operation *inference.Operation
-	// Call lets the Delivery follow the answer of an engine, and tells the caller how that has ended.
+	// Call lets the Delivery follow the engine's response, and tells the caller how the response ended.
 	Call *responsewatch.Call
-	// Pair is the plan for a model with prefill and decode.
+	// Pair describes how to send the request to a model that has prefill and decode servers.
 	Pair *prefilldecode.Request
-	// Weight is what the request counts for at a server.
+	// Weight is how much load the request adds to a server.
 	Weight load.Weight
 
-	// Ticket has the server that the queue has chosen. Its slot moves along to each further server that is tried, also after
-	// Send has returned a stream that has not begun.
+	// Ticket holds the request's slot on the server that the queue has chosen. The slot moves to each further server
+	// that is tried, even after Send has returned a stream that has produced no output yet.
 	Ticket *queue.Ticket
-	// Affinity chooses the server if no queue has, and each further server.
+	// Affinity guides the choice of the server for each retry, and for the first attempt if no queue has chosen a
+	// server.
 	balancer.Affinity
 	// SessionID identifies the persistent session, and User the authenticated user. A rollout uses them to tell conversations apart.
 	SessionID uint64
 	User      string
-	// Preferred are the addresses of the servers that get the request before a balancer is asked. Those that the Cluster does not
-	// have are ignored.
+	// Preferred lists the addresses of servers to try before the load balancer is consulted. Addresses that are not in
+	// the Cluster are ignored.
 	Preferred []string
 
-	// Decompress says that the caller reads or edits the answer, and so needs it plain even if it arrives compressed.
+	// Decompress is true if the caller reads or edits the response, and therefore needs a compressed response to be
+	// decompressed.
 	Decompress bool
-	// KeepID says that an engine needs the X-Request-Id as it is. Otherwise each engine gets a unique one.
+	// KeepID is true if the engine must receive the X-Request-Id header unchanged. Otherwise each attempt gets a unique
+	// ID.
 	KeepID bool
-	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
+	// HasOwnID is true if the client has chosen the ID that the engine uses to abort the request.
 	HasOwnID bool
-	// KeepAlives is set if the client may get keep-alives, which must not hide a frozen engine.
+	// KeepAlives is set if the client may receive keep-alives. It is used to pause them, so that they do not hide a
+	// frozen engine.
 	KeepAlives *keepalive.Gate
-	// Span gets a child each time that the request is sent.
+	// Span is the request's trace span. It gets a child span for each attempt.
 	Span *spans.Request
 	// Chosen is called with the address of each server before that server gets the request.
 	Chosen func(address string)
-	// Informational gets the responses with a status of 1xx while Send runs.
+	// Informational is called for each 1xx response that arrives while Send is running.
 	Informational func(status int, header http.Header)
 }

@@ -9,17 +9,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// vLLM 0.10 makes X-Request-Id the ID of a request in its engine. It refuses an ID that is in use, and with prefill and decode it
-// crashes. Clients pass one ID to many calls, and so do retries and mirrors. So each call to a model gets a unique ID, which
-// begins with the ID in the access log. The calls of a pair share their ID, because prefill frees its blocks by it.
+// vLLM 0.10 uses X-Request-Id as the request's ID in its engine. It rejects an ID that is already in use, and with
+// prefill and decode it crashes instead. Clients reuse one ID for many calls, and so do retries and mirrors. Each call
+// to a model therefore gets a unique ID, which begins with the ID in the access log. The prefill and decode calls share
+// an ID, because the prefill server frees its KV cache blocks by that ID.
 
 const (
 	idHeader = "X-Request-Id"
-	// maxIDPrefix limits the client's part of the ID, which vLLM repeats in each event.
+	// maxIDPrefix limits the length of the client's part of the ID, because vLLM repeats the ID in each event.
 	maxIDPrefix = 128
 )
 
-// replacedID returns the ID of a request, or "" if its server gets that ID unchanged.
+// replacedID returns the request's X-Request-Id if it has to be replaced with a unique ID, and "" otherwise.
 func (d *Delivery) replacedID(r *http.Request) string {
 	ids := r.Header[idHeader]
 	if len(ids) == 0 || d.request.KeepID || !d.cluster.Model() {
@@ -28,7 +29,8 @@ func (d *Delivery) replacedID(r *http.Request) string {
 	return ids[0]
 }
 
-// withUniqueID returns the request for one server, or one pair.
+// withUniqueID returns a copy of r with a unique X-Request-Id for one attempt, or r itself if the ID needs no
+// replacement.
 func (d *Delivery) withUniqueID(r *http.Request) *http.Request {
 	id := d.replacedID(r)
 	if id == "" {
@@ -37,7 +39,8 @@ func (d *Delivery) withUniqueID(r *http.Request) *http.Request {
 	return copyWithHeader(r, idHeader, responsewatch.UniqueID(id[:min(len(id), maxIDPrefix)]))
 }
 
-// withResendID returns the request for a server that has closed the connection, and may still run the first copy.
+// withResendID returns the request to resend after a server has closed the connection. It changes the ID where needed,
+// because the server may still be running the first copy.
 func (d *Delivery) withResendID(r *http.Request) *http.Request {
 	id := d.replacedID(r)
 	if id == "" || d.cluster.role == balancing.Prefill {
@@ -46,16 +49,18 @@ func (d *Delivery) withResendID(r *http.Request) *http.Request {
 	return copyWithHeader(r, idHeader, id+"-resent")
 }
 
-// copyWithHeader returns a copy, because an earlier call can still be sending the headers.
+// copyWithHeader returns a copy of r with one header set. It does not modify r, because an earlier call may still be
+// sending its headers.
 func copyWithHeader(r *http.Request, name, value string) *http.Request {
 	r = new(*r)
 	r.Header = maps.Clone(r.Header)
-	delete(r.Header, name) // A full map of eight headers would grow, even for a key that it has.
+	delete(r.Header, name) // Delete first, because assigning to a full map of eight headers would grow it, even for an existing key.
 	r.Header[name] = []string{value}
 	return r
 }
 
-// restoreID gives the client its own ID where the server has echoed the unique ID.
+// restoreID puts the client's original request ID back into the response headers where the server has echoed the unique
+// ID.
 func restoreID(response *http.Response, sent, original *http.Request) {
 	echoed := response.Header[idHeader]
 	for i, id := range echoed {
@@ -63,5 +68,5 @@ func restoreID(response *http.Response, sent, original *http.Request) {
 			echoed[i] = original.Header[idHeader][0]
 		}
 	}
-	response.Request = original // A stream would keep the copy of the headers for long.
+	response.Request = original // Drop the copied request, whose headers a long stream would otherwise keep in memory.
 }

@@ -31,9 +31,9 @@ func (d *round) noteEffects(e resend.Ending) {
 	}
 }
 
-// endingOf is result.ending, but it also recognizes a stream that failed before any output and still has status 200. Package responsewatch
-// keeps that status for a response.failed event that might report an invalid request. If no other server takes the request, the
-// client gets the stream unchanged.
+// endingOf classifies a result like result.ending, but also recognizes a stream that failed before any output and still
+// has status 200. Package responsewatch keeps that status for a response.failed event that might report an invalid
+// request. If no other server takes the request, the client gets the stream unchanged.
 func (d *round) endingOf(r result) resend.Ending {
 	e := r.ending()
 	if e != resend.Responded || r.response.StatusCode/100 != 2 || r.lease.failure == nil || !d.rules.ToModel {
@@ -46,11 +46,11 @@ func (d *round) endingOf(r result) resend.Ending {
 	return endingOfStart(r.lease, r.lease.failure, nil)
 }
 
-// asEvidence returns the result and the Ending that the comparison of versions should see.
+// asEvidence returns the result and the Ending that the rollout's comparison of versions should see.
 //
-// When a Responses stream fails, vLLM sends no error event. It closes the connection after response.created, so that counts as a
-// server error. A crash looks the same, but the comparison ignores a server that has died. A reset or a timeout stays Broken,
-// because the network can cause it.
+// When a Responses stream fails, vLLM sends no error event. It closes the connection after response.created, so that
+// counts as a server error. A crash looks the same, but the comparison ignores a server that has crashed. A reset or a
+// timeout stays Broken, because the network can cause it.
 func (d *round) asEvidence(r result, e resend.Ending) (result, resend.Ending) {
 	wasClosed := e == resend.Broken && errors.Is(r.err, io.ErrUnexpectedEOF) && r.lease.answer.HasOpened()
 	if !wasClosed || !d.request.Call.Stores {

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// round is one Send of a Delivery. It goes from server to server, until a server answers or the rules allow no further server.
+// round holds the state of one call to Delivery.Send. It tries one server after another, until a server serves the
+// request or the retry rules allow no further attempt.
 type round struct {
 	*Delivery
 	sender  sender
@@ -19,7 +20,8 @@ type round struct {
 	comparison
 }
 
-// run begins at the server with the ID first, if that is not 0 and as healthy as any.
+// run makes attempts until a server serves the request or no retry is allowed. If first is not 0, it starts with the
+// server that has this ID, provided that no other server is healthier.
 func (d *round) run(first uint64) (*http.Response, error) {
 	var noConnection error
 	for {
@@ -53,7 +55,7 @@ func (d *round) run(first uint64) (*http.Response, error) {
 		case e == resend.Unsent:
 			noConnection = errors.Join(ErrNoServer, r.err)
 		case r.err == nil:
-			_ = r.response.Body.Close() // Nobody reads it.
+			_ = r.response.Body.Close() // The response is discarded, so the error does not matter.
 		}
 	}
 }
@@ -80,14 +82,14 @@ func (d *round) client() string {
 	return d.request.Call.Client
 }
 
-// runsEngine reports whether the request reaches an engine, and so can end it.
+// runsEngine reports whether the request makes an engine run the model, and could therefore crash the engine.
 func (d *round) runsEngine() bool {
 	call := d.request.Call
 	return d.rules.ToModel && call != nil && call.AwaitsEngine()
 }
 
-// handleFailure notes a failure for the health of its server and for the quarantine, and reports whether another server gets the
-// request.
+// handleFailure records a failed attempt for the server's health, the quarantine and the rollout's comparison of
+// versions. It reports whether to retry the request on another server.
 func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 	d.rules.Note(e)
 	d.compareFailure(d.asEvidence(r, e))
@@ -106,13 +108,14 @@ func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 	return goesOn
 }
 
-// deliver returns the response of the server that has answered.
+// deliver records that a server has served the request, and returns the response to pass to the client.
 func (d *round) deliver(r result) *http.Response {
 	d.compareAnswer(r)
 	if d.refusedRank != nil {
 		d.judgeRefusedRank(r)
 	}
-	// An answer with a length is complete at its server. It is followed only if the quarantine needs to know of its end.
+	// A response with a Content-Length is already complete on its server. Follow it only if the quarantine needs to
+	// know how it ends.
 	succeeds := d.runsEngine() && r.response.StatusCode/100 == 2
 	if succeeds && (r.response.ContentLength < 0 || d.request.Call.Quarantine.AwaitsSuccess()) {
 		r.response.Body = d.follow(r.lease, r.response.Body)

@@ -6,15 +6,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// sender is a way to send a request: each time to one server, or each time to a prefill and a decode server.
+// sender picks servers and sends a request to them. Each attempt goes either to a single server (plainSender) or to a
+// prefill and a decode server (pairSender).
 type sender interface {
-	// pick leases the best server that the request has not tried. first is the ID of a server that goes before its equals, or 0.
+	// pick assigns the request to the best server that it has not tried yet. first is the ID of a server to prefer over
+	// equally healthy servers, or 0.
 	pick(first uint64) (*assignment, error)
-	// send sends the request with a lease from pick, and marks the server as tried. content is the body, or nil. A harmless
-	// request may be sent twice. The lease ends with the response or the error.
+	// send sends the request to the server that pick assigned, and marks that server as tried. content is the request
+	// body, or nil. A harmless request may be sent twice. The assignment is released on an error, or when the response
+	// is closed.
 	send(r *http.Request, content *body.Body, l *assignment, harmless bool) result
-	// hasAlternative reports whether a further pick would find a healthy server, and hasTriedAll whether it would find none
-	// at all.
+	// hasAlternative reports whether another pick would find a healthy server. hasTriedAll reports whether it would
+	// find no server at all.
 	hasAlternative() bool
 	hasTriedAll() bool
 	isPaired() bool

@@ -14,25 +14,28 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// stream is the body of an answer whose server can still fail.
+// stream is the body of a response whose server can still fail. It reports the outcome to the quarantine, and can retry
+// the request.
 //
-// A request can wait in an engine for longer than its headers may be held. If the engine fails meanwhile, the client has a
-// status, but no event yet, so the events of another server can follow.
+// A request can wait in an engine for longer than the proxy may delay the response headers. If the engine then fails,
+// the client has received a status but no event yet, so another server's events can follow.
 type stream struct {
 	io.ReadCloser
 	ctx   context.Context
 	call  *responsewatch.Call
 	lease *assignment
-	// pending is nil unless the request can still move. It has its own reader of the body then.
+	// pending is the round that can still retry the request on another server, or nil. It has its own reader for the
+	// request body.
 	pending *round
-	// ended says that the quarantine has been told how the answer has ended.
+	// ended is true once the outcome of the response has been reported to the quarantine.
 	ended bool
 }
 
 func (d *round) follow(l *assignment, answer io.ReadCloser) io.ReadCloser {
 	s := &stream{ReadCloser: answer, ctx: d.message.Context(), call: d.request.Call, lease: l}
 	d.request.Call.Quarantine.Identify()
-	// A failure can come together with the first token. A list then ends its other parts before it reads this part.
+	// A failure can arrive together with the first token. Report it now, because a list of prompts then cancels its
+	// other parts before it reads this part.
 	if s.call.Failure != nil {
 		s.end(nil)
 	}
@@ -42,7 +45,7 @@ func (d *round) follow(l *assignment, answer io.ReadCloser) io.ReadCloser {
 	}
 	s.pending = new(*d)
 	s.pending.content = d.content.Clone()
-	d.request.Call.Begun = false // An opening stays held, so the headers have to go out alone.
+	d.request.Call.Begun = false // The stream's opening events stay buffered, so the headers have to be sent on their own.
 	return s
 }
 
@@ -57,12 +60,13 @@ func (s *stream) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// awaitStart waits for the next bytes of a pending stream, and moves the request if they are a failure.
+// awaitStart waits for the next bytes of a stream that can still be retried. If they show a failure, it retries the
+// request on another server where the rules allow that.
 func (s *stream) awaitStart() {
 	d, l := s.pending, s.lease
 	err := l.answer.Await()
 	if err == nil && l.answer.Pending() {
-		return // It is a keep-alive.
+		return // Only a keep-alive has arrived.
 	}
 	defer s.stopPending()
 	e := endingOfStart(l, s.call.Failure, err)
@@ -83,7 +87,7 @@ func (s *stream) awaitStart() {
 	if !goesOn {
 		return
 	}
-	_ = s.ReadCloser.Close() // Nobody reads it.
+	_ = s.ReadCloser.Close() // The response is discarded, so the error does not matter.
 	d.request.Informational = nil
 	s.ReadCloser = s.continueWith(d.run(0))
 }
@@ -98,7 +102,8 @@ func endingOfStart(l *assignment, failure *inference.Failure, err error) resend.
 	return cmp.Or(l.reported, endingOfStatus(failure.Status))
 }
 
-// continueWith returns the events of the next server, or a body that ends with its failure.
+// continueWith takes the result of a retry and returns the body that continues the stream: the new server's events, or
+// a body that returns the retry's failure as an error.
 func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 	if err == nil && r.StatusCode/100 == 2 && sse.Is(r.Header) {
 		return r.Body
@@ -107,7 +112,7 @@ func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 	if err == nil {
 		var text string
 		text, r = responsewatch.Refusal(r)
-		_ = r.Body.Close() // Nobody reads the rest.
+		_ = r.Body.Close() // The remaining body is discarded, so the error does not matter.
 		if r.StatusCode >= http.StatusBadRequest {
 			failure = inference.ReadError(r.StatusCode, text)
 		}
@@ -116,14 +121,14 @@ func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 	return failedStream{&responsewatch.StreamError{Failure: *failure}}
 }
 
-// failedStream is a body that has nothing but an error.
+// failedStream is a response body whose reads always return err.
 type failedStream struct{ err error }
 
 func (s failedStream) Read([]byte) (int, error) { return 0, s.err }
 
 func (failedStream) Close() error { return nil }
 
-// end tells the quarantine how the answer has ended. err is the error of the last read.
+// end tells the quarantine how the response ended. err is the error from the last read.
 func (s *stream) end(err error) {
 	s.ended = true
 	switch failure := s.call.Failure; {

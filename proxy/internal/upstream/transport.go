@@ -22,16 +22,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// lostAfter is shorter in tests.
+// lostAfter is how long a server's node may be unresponsive before its connections fail. It is a variable so that tests
+// can shorten it.
 var lostAfter = tcpconn.LostAfter
 
-// isUnsent reports whether an error says that no connection could be opened.
+// isUnsent reports whether err means that no connection could be opened, so that the request was not sent.
 func isUnsent(err error) bool {
 	_, noConnection := errors.AsType[*tcpconn.ConnectError](err)
 	return noConnection
 }
 
-// dial opens a connection. A server without a valid certificate counts as a server that accepts no connection.
+// dial opens a connection to a server, with TLS if it is configured. A failed handshake, such as an invalid
+// certificate, counts as a failure to connect.
 func dial(ctx context.Context, settings *routing.Cluster, address string) (net.Conn, error) {
 	conn, err := tcpconn.Dialer{Timeout: settings.ConnectTimeout, LostAfter: lostAfter}.Dial(ctx, address)
 	if err != nil {
@@ -44,7 +46,7 @@ func dial(ctx context.Context, settings *routing.Cluster, address string) (net.C
 	defer cancel()
 	secure := tls.Client(conn, settings.TLS)
 	if err := secure.HandshakeContext(ctx); err != nil {
-		_ = conn.Close() // It was not used.
+		_ = conn.Close() // The connection was never used, so the error does not matter.
 		return nil, &tcpconn.ConnectError{Err: err}
 	}
 	return secure, nil
@@ -55,18 +57,19 @@ func newPool(settings *routing.Cluster, address string) *http1.Pool {
 		cmp.Or(settings.IdleTimeout, http1.DefaultIdleTimeout))
 }
 
-// newTransport returns the transport for HTTP/2.
+// newTransport returns the transport for backends that use HTTP/2.
 func newTransport(settings *routing.Cluster) *http.Transport {
 	connect := func(ctx context.Context, _, address string) (net.Conn, error) { return dial(ctx, settings, address) }
 	t := &http.Transport{
 		DialContext:    connect,
 		DialTLSContext: connect,
-		// Responses are forwarded as they are.
+		// Forward responses unchanged, without decompressing them.
 		DisableCompression:  true,
 		MaxIdleConnsPerHost: 1024,
 		IdleConnTimeout:     cmp.Or(settings.IdleTimeout, http1.DefaultIdleTimeout),
 		Protocols:           new(http.Protocols),
-		// TCP finds lost nodes. Servers of gRPC close a quiet connection with more than one ping in 5 minutes.
+		// Pings can be rare, because TCP already detects lost nodes. gRPC servers close a quiet connection that sends
+		// more than one ping in 5 minutes.
 		HTTP2: &http.HTTP2Config{SendPingTimeout: 6 * time.Minute, PingTimeout: time.Minute},
 	}
 	t.Protocols.SetHTTP2(settings.TLS != nil)
@@ -102,7 +105,7 @@ func (p *port) send(r *http.Request, content *body.Body, reuse http1.Reuse, info
 func sendHTTP2(transport *http.Transport, r *http.Request, content *body.Body, informational func(int, http.Header)) (*http.Response, error) {
 	var (
 		reused atomic.Bool
-		// mu keeps the transport from calling informational after the return.
+		// mu keeps the transport from calling informational after sendHTTP2 has returned.
 		mu sync.Mutex
 	)
 	r = r.WithContext(httptrace.WithClientTrace(r.Context(), &httptrace.ClientTrace{
@@ -121,7 +124,7 @@ func sendHTTP2(transport *http.Transport, r *http.Request, content *body.Body, i
 	if content != nil {
 		clone = content.Clone()
 		r.Body = clone
-		// The transport repeats a request that the server says it did not handle.
+		// The transport uses GetBody to resend a request that the server reports it did not process.
 		r.GetBody = func() (io.ReadCloser, error) {
 			_ = clone.Close()
 			if !content.Repeatable() {

@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// try sends a request to the server of a lease, and marks that server as tried. The lease ends with the response or
-// the error.
+// attempt sends a request to its assigned server, and marks that server as tried. The assignment is released on an
+// error, or when the response is closed.
 func (d *Delivery) try(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
 	c, call := d.cluster, d.request.Call
 	d.tried = append(d.tried, l.Record)
@@ -53,34 +53,37 @@ func (d *Delivery) try(r *http.Request, content *body.Body, l *assignment, harml
 	return response, nil
 }
 
-// watchRequest lets package health watch a call whose client waits for a stream with keep-alives. It returns the request to send.
+// watchRequest lets package health watch the call for a frozen engine if the client is waiting for a stream with
+// keep-alives. It returns the request to send.
 func (d *Delivery) watchRequest(l *assignment, r *http.Request) *http.Request {
 	gate := d.request.KeepAlives
 	if gate == nil || !gate.AsksForStream || !l.call.RunsEngine() {
 		return r
 	}
-	if d.request.Call.Background { // The engine keeps such a job without its call.
+	if d.request.Call.Background { // Canceling the call would not stop a background job, which the engine keeps running.
 		l.call.Watch(gate, nil)
 		return r
 	}
-	ctx, end := context.WithCancelCause(r.Context()) // It ends with the context of the request.
+	ctx, end := context.WithCancelCause(r.Context()) // The request's context eventually cancels ctx, so it does not leak.
 	l.call.Watch(gate, end)
 	return r.WithContext(ctx)
 }
 
-// watchResponse is for a request that has turned out to be a stream only with its response.
+// watchResponse lets package health watch the call for a frozen engine if only the response has revealed that it is a
+// stream.
 func (d *Delivery) watchResponse(l *assignment) {
 	if gate := d.request.KeepAlives; gate != nil && !gate.AsksForStream && l.call.RunsEngine() && l.answer.IsStream() {
 		l.call.Watch(gate, nil)
 	}
 }
 
-// needsPlain reports whether the data plane reads the body of a response.
+// needsPlain reports whether the proxy reads the response's body, and therefore needs it uncompressed.
 func (d *Delivery) needsPlain(r *http.Response) bool {
 	return d.request.Decompress || d.cluster.Model() && d.request.Call.ReadsEvents(r)
 }
 
-// sendOrResend sends a harmless request again if the server closes a kept-alive connection without a response.
+// sendOrResend sends a request to server s. It resends a harmless request once, on a new connection, if the server
+// closes a keep-alive connection without responding.
 func (d *Delivery) sendOrResend(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
 	if !harmless {
 		return d.sendOnce(r, content, s, http1.Safe)
@@ -92,7 +95,7 @@ func (d *Delivery) sendOrResend(r *http.Request, content *body.Body, s *server, 
 	d.cluster.metrics.resends.Inc()
 	r = d.withResendID(r)
 	response, err = d.sendOnce(r, content, s, http1.None)
-	if d.cluster.Model() && endingOfError(err) == resend.Unsent { // The engine has died with the request open.
+	if d.cluster.Model() && endingOfError(err) == resend.Unsent { // The engine has crashed while the request was open, so the request must not count as unsent.
 		err = fmt.Errorf("%w, and then: %w", http1.ErrStale, err)
 	}
 	return response, err

@@ -14,27 +14,33 @@ import (
 // During a rollout, a request that fails on a new server is retried on an old server. This file steers that retry, and
 // evidence.go counts its outcome.
 
-// comparison is what a round knows about the versions that its request has reached.
+// comparison tracks which versions of a rollout a request has reached during one round, and how it has failed there.
 type comparison struct {
-	// version belongs to the server that has the request now. Of a pair, the less trusted server counts.
+	// version is the version of the server that currently has the request. For a prefill-decode pair, it is the less
+	// trusted of the two versions.
 	version balancing.Version
-	// prefill is the prefill server that has the request now, or nil. pickedAt is set only during a rollout.
+	// prefill is the prefill server that currently has the request, or nil. pickedAt is when the current server was
+	// picked. Both are set only during a rollout.
 	prefill  *server
 	pickedAt time.Time
-	// wantsOld says that a server of a new or failed version has failed the request.
+	// wantsOld is true if a server of a new or failed version has failed the request, so that a retry should go to an
+	// old server.
 	wantsOld bool
-	// failures become contradictions if a later server serves the request.
+	// failures are the request's errors so far. They can count against their versions once a later server serves the
+	// request.
 	failures []versionFailure
-	// described is nil until the request is first counted.
+	// described caches the request's description. It is nil until the description is first needed.
 	described *description
 }
 
 func (d *round) versions() *balancing.Versions { return d.cluster.settings.Balancing.Versions }
 
-// isComparable reports whether the request runs a model during a rollout, and may go to a second server.
+// isComparable reports whether the request can be used to compare versions: a rollout is in progress, and the request
+// runs the model and can safely be retried.
 func (d *round) isComparable() bool { return d.versions() != nil && d.rules.Harmless && d.runsEngine() }
 
-// leaseByVersion is leaseNext without the unwanted versions, and notes the version that the request gets.
+// assignByVersion assigns the next server and records its rollout version. After a failure on a new or failed version,
+// it chooses an old server if one is available.
 func (d *round) leaseByVersion(first uint64) (*assignment, error) {
 	restore := d.skipUnwantedVersions()
 	defer restore()
@@ -50,9 +56,10 @@ func (d *round) leaseByVersion(first uint64) (*assignment, error) {
 	return l, err
 }
 
-// leaseSampleOrNext sends some first attempts to a new server: retests, and samples for a server that the balancer avoids because
-// of its errors. The comparison would otherwise get too few results before the rollout moves on. This costs the client little,
-// because an old server gets the retry.
+// assignSampleOrNext assigns the next server, but deliberately sends some first attempts to a new server of a rollout:
+// retests, and samples for a server that the balancer avoids because of its errors. The comparison would otherwise get
+// too few results before the rollout moves on. This costs the client little, because a failure is retried on an old
+// server.
 func (d *round) leaseSampleOrNext(first uint64) (*assignment, error) {
 	if d.count > 0 || !d.isCounted() || d.standing() != (requestquarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
 		return d.leaseNext(d.sender, first)
@@ -78,7 +85,7 @@ func (d *round) drawSample(picker *balancer.Picker, now time.Time) *balancer.Rec
 	if sample := picker.DrawAvoidedNewServer(now); sample != nil || !tally.HasRetests() {
 		return sample
 	}
-	// A body that is not in memory yet also sets mayFetchURL, so that description must not be kept.
+	// A body that is not in memory yet also sets mayFetchURL, so a description with that flag must not be cached.
 	described := d.describe()
 	if described.mayFetchURL {
 		return nil
@@ -90,7 +97,7 @@ func (d *round) drawSample(picker *balancer.Picker, now time.Time) *balancer.Rec
 	return nil
 }
 
-// allBut returns the Cluster's other servers, or nil if the server is not one of them. The Cluster can be nil.
+// allBut returns all servers of the Cluster except kept. It returns nil if kept is not in the Cluster, or if c is nil.
 func (c *Cluster) allBut(kept *balancer.Record) (others []*balancer.Record) {
 	if c == nil || !slices.ContainsFunc(c.servers, func(s server) bool { return s.Record == kept }) {
 		return nil
@@ -103,7 +110,8 @@ func (c *Cluster) allBut(kept *balancer.Record) (others []*balancer.Record) {
 	return others
 }
 
-// skipUnwantedVersions leaves only the old servers, if the request wants an old server and can get one.
+// skipUnwantedVersions marks all but the old version's servers as tried, until restore is called. It does nothing
+// unless the request should be retried on an old server and a healthy one is available.
 func (d *round) skipUnwantedVersions() (restore func()) {
 	if !d.wantsOld || !d.hasOldServer() {
 		return func() {}
@@ -117,7 +125,7 @@ func (d *round) hasOldServer() bool {
 	return d.sender.hasAlternative()
 }
 
-// allButOld returns the servers of new and failed versions. The Cluster can be nil.
+// allButOld returns the servers of a rollout's new and failed versions. It returns nil if c is nil.
 func (c *Cluster) allButOld() (records []*balancer.Record) {
 	for i := 0; c != nil && i < len(c.servers); i++ {
 		if c.servers[i].Version != balancing.OldVersion {
@@ -127,7 +135,8 @@ func (c *Cluster) allButOld() (records []*balancer.Record) {
 	return records
 }
 
-// mayBeRefusedByVersion reports whether an old server should get a request that a new or failed version has refused.
+// mayBeRefusedByVersion reports whether a request that a new or failed version has rejected as invalid should be
+// retried on an old server.
 func (d *round) mayBeRefusedByVersion(r result) bool {
 	if d.version == balancing.OldVersion || !d.isComparable() || !d.versions().AllErrors {
 		return false
@@ -136,8 +145,8 @@ func (d *round) mayBeRefusedByVersion(r result) bool {
 	return f != nil && resend.ToOldVersion(f.Status) && d.hasOldServer()
 }
 
-// failureOf returns the error that a server has sent in place of any output, or nil. A refusal of the data plane's own option for
-// usage does not count, since the client's request works without that option.
+// failureOf returns the error that a server sent instead of any output, or nil. It ignores a rejection of the usage
+// option that the proxy added, since the client's request works without that option.
 func (d *round) failureOf(r result) *inference.Failure {
 	f := r.lease.failure
 	if f == nil || r.lease.answer.HasOutput() || d.request.Call.HasAddedOption && resend.NamesUsageOption(f.Message) {

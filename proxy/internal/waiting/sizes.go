@@ -9,35 +9,39 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load/concurrency"
 )
 
-// Sizes gives the servers of a backend their slots and windows. It runs package concurrency for each port, and writes the results to package load,
-// where the queue and the autoscaler read them. It outlives changes of the servers.
+// Sizes keeps the slot count and the prompt window of each of a backend's servers up to date. It runs package
+// concurrency's estimator for each port, and writes the results to package load, where the queue and the autoscaler
+// read them. It persists when the set of servers changes.
 type Sizes struct {
 	load *load.Backend
 
-	// mu guards the rest. It is taken before the mutex of load.
+	// mu guards the fields below. Lock it before the mutex of load.
 	mu sync.Mutex
-	// siblings has the sizes that new servers begin with.
+	// siblings groups the estimates by the limit in the servers' flags, so that a new server starts with the size of
+	// similar servers.
 	siblings concurrency.Siblings
 	watches  map[concurrency.Sender]*watch
 }
 
-// NewSizes returns Sizes that watch no port yet.
+// NewSizes returns a Sizes that does not watch any port yet.
 func NewSizes(work *load.Backend) *Sizes {
 	return &Sizes{load: work, siblings: concurrency.Siblings{}, watches: map[concurrency.Sender]*watch{}}
 }
 
-// Port is an address whose size is needed.
+// Port is an engine address whose concurrency limit must be estimated.
 type Port struct {
-	// Engine is asked for the size. It also tells the port from others, so it must be comparable.
+	// Engine sends the requests that read the engine's limits and load. It also identifies the port as a map key, so it
+	// must be comparable.
 	Engine concurrency.Sender
-	// Flag is the size that the container states, or zero.
+	// Flag is the concurrency limit that the container's flags state, or zero.
 	Flag demand.Size
-	// Servers has an element for each server behind the address. FirstRank is the number of the first in the engine's answers.
+	// Servers has one element for each server (data-parallel rank) at the address. FirstRank is the rank number under
+	// which the engine reports the first of them.
 	Servers   []*load.Server
 	FirstRank int
 }
 
-// watch implements concurrency.Port.
+// watch is the running estimator for one port. It implements concurrency.Port.
 type watch struct {
 	concurrency.Sender
 	sizes       *Sizes
@@ -46,7 +50,7 @@ type watch struct {
 	fullWindows chan struct{}
 }
 
-// Keep stops the watches of all other ports, and of the ports whose flag has changed.
+// Keep stops watching every port that is not in ports, or whose Flag has changed.
 func (all *Sizes) Keep(ports []Port) {
 	flags := make(map[concurrency.Sender]demand.Size, len(ports))
 	for _, p := range ports {
@@ -66,7 +70,8 @@ func (all *Sizes) Keep(ports []Port) {
 	}
 }
 
-// Watch begins the watches that are missing. Each server has slots and a window when Watch returns.
+// Watch starts watching the ports that are not watched yet. When it returns, each of their servers has an initial slot
+// count and prompt window.
 func (all *Sizes) Watch(ports []Port) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -92,7 +97,7 @@ func (w *watch) HasDemand() bool { return w.sizes.load.HasDemand() }
 
 func (w *watch) FullWindows() <-chan struct{} { return w.fullWindows }
 
-// unlessStopped calls f, unless the watch was stopped during its reading.
+// unlessStopped calls f unless the watch has been stopped, which can happen while it is reading from the engine.
 func (w *watch) unlessStopped(f func()) {
 	w.sizes.mu.Lock()
 	defer w.sizes.mu.Unlock()
@@ -101,7 +106,7 @@ func (w *watch) unlessStopped(f func()) {
 	}
 }
 
-// sizedServer implements concurrency.Server.
+// sizedServer connects the estimator to one server's record in package load. It implements concurrency.Server.
 type sizedServer struct {
 	watch  *watch
 	server *load.Server

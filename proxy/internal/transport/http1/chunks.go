@@ -13,12 +13,14 @@ import (
 
 const maxTrailerBytes = 16 << 10
 
-// chunks is a chunked body. With that of http.ReadResponse, trailers would have to fit into the buffer of the connection.
+// chunkedBody reads a chunked response body and its trailers. It replaces the body from http.ReadResponse, which
+// accepts only trailers that fit into the connection's small read buffer.
 type chunks struct {
 	conn    *Conn
 	data    io.Reader
 	trailer *http.Header
-	// err is final: after the end, the connection belongs to another request.
+	// err is returned by every later Read, because the connection can belong to another request once the body has
+	// ended.
 	err error
 }
 

@@ -21,27 +21,28 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
-// maxHeaderBytes limits the headers of a response, with those of informational ones.
+// maxHeaderBytes limits the total size of a response's headers, including those of any 1xx responses before it.
 const maxHeaderBytes = 1 << 20
 
-// readBuffer is small because each open stream has one. Large reads bypass it.
+// readBuffer is the size of a connection's read buffer. It is small because every open stream needs its own buffer.
+// Large reads bypass it.
 const readBuffer = 1 << 10
 
-// ErrStale says that a connection that was used before ended without a byte of a response.
+// ErrStale is returned when a reused connection closes before the first byte of a response arrives.
 var ErrStale = errors.New("the server closed a kept-alive connection as it was reused")
 
-// Conn is a connection to a server.
+// Conn is an HTTP/1.1 connection to a server. It carries one request at a time.
 type Conn struct {
 	pool *Pool
-	// socket is raw, or TLS around it.
+	// socket reads and writes the raw connection, through TLS if the connection uses it.
 	socket io.ReadWriter
 	raw    net.Conn
 	limit  io.LimitedReader
 	reader *bufio.Reader
-	// aborted is nil, or the cause with which the Pool has ended the connection.
+	// aborted is the cause that was passed to Pool.Abort, or nil if the connection has not been aborted.
 	aborted atomic.Pointer[error]
 
-	// list is nil before the first response.
+	// list is the idle list that the connection returns to. It is nil before the first response.
 	list                 *idleList
 	idleSince            time.Time
 	idleFor, idleTimeout time.Duration
@@ -58,16 +59,16 @@ func newConn(p *Pool, socket net.Conn) *Conn {
 	return c
 }
 
-// close does not wait, as closing TLS can.
+// close closes the raw connection and removes it from the pool. It skips the TLS shutdown, which can block.
 func (c *Conn) close() {
 	c.pool.open.Delete(c)
 	_ = c.raw.Close()
 }
 
-// quiet reports whether the connection is open and has no bytes that would be taken for the next response.
+// quiet reports whether the connection is open and has no unread bytes, which would be mistaken for the next response.
 func (c *Conn) quiet() bool {
 	if _, ok := c.socket.(*tls.Conn); ok {
-		// With a deadline in the past, TLS returns only what is in its own buffers.
+		// With a deadline in the past, a TLS read returns only data that is already buffered.
 		_ = c.raw.SetReadDeadline(time.Unix(1, 0))
 		if _, err := c.reader.Peek(1); !errors.Is(err, os.ErrDeadlineExceeded) {
 			return false
@@ -80,14 +81,14 @@ func (c *Conn) quiet() bool {
 	return isTCP && c.reader.Buffered() == 0 && tcpconn.Quiet(socket)
 }
 
-// RoundTrip sends a request and closes its body. The connection returns to its Pool at the end of the response.
-// informational gets the responses with a status of 1xx, and can be nil.
+// RoundTrip sends a request and closes its body. A reusable connection returns to its Pool once the response has been
+// read to the end. informational, if not nil, is called for each 1xx response other than 101.
 func (c *Conn) RoundTrip(r *http.Request, informational func(int, http.Header)) (*http.Response, error) {
 	x := &call{conn: c, ctx: r.Context(), detach: context.AfterFunc(r.Context(), c.close)}
 	if b := body.Of(r); small(b) {
 		x.writeAtOnce(r)
 	} else {
-		// The server can respond before it has read the request.
+		// Write in the background, because the server can respond before it has read the whole request.
 		go x.writeInParts(r)
 	}
 	response, err := x.read(r, informational)
@@ -117,15 +118,15 @@ func small(b *body.Body) bool {
 	return ok && len(data) <= body.Small
 }
 
-// call is one use of a connection, and the body of its response.
+// call is one request and response on a connection. It also serves as the response's body.
 type call struct {
 	conn *Conn
 	ctx  context.Context
-	// detach keeps the end of ctx from closing the connection, and reports whether that was in time.
+	// detach stops the cancellation of ctx from closing the connection. It returns false if ctx was already canceled.
 	detach      func() bool
 	body        io.Reader
 	sent, ended atomic.Bool
-	// invalid is why the request could not be made.
+	// invalid is the error from serializing the request or reading its body, or nil.
 	invalid atomic.Pointer[error]
 
 	writing  sync.Mutex
@@ -164,7 +165,7 @@ func (x *call) writeInParts(r *http.Request) {
 	x.wrote(err)
 }
 
-// Write sends a part of the request.
+// Write writes request bytes to the connection and records any error in writeErr.
 func (x *call) Write(p []byte) (n int, err error) {
 	x.writing.Lock()
 	defer x.writing.Unlock()
@@ -172,7 +173,8 @@ func (x *call) Write(p []byte) (n int, err error) {
 	return n, x.writeErr
 }
 
-// ReadFrom keeps bufio.Writer from holding back parts of a body, and sends one that is in memory without a copy.
+// ReadFrom keeps bufio.Writer from delaying parts of a request body. If the body is in memory, ReadFrom sends it
+// without copying it.
 func (x *call) ReadFrom(r io.Reader) (int64, error) {
 	if limited, ok := r.(*io.LimitedReader); ok {
 		if content, ok := limited.R.(*body.Body); ok {
@@ -188,7 +190,7 @@ func (x *call) ReadFrom(r io.Reader) (int64, error) {
 
 func (x *call) wrote(err error) {
 	x.sent.Store(err == nil)
-	// After an error of the connection, a response can still be waiting to be read.
+	// Leave the connection open after a socket error, because a response may still be waiting to be read.
 	if err != nil && x.writeErr == nil {
 		x.invalid.Store(new(err))
 		x.conn.close()
@@ -219,7 +221,8 @@ func (x *call) read(r *http.Request, informational func(int, http.Header)) (*htt
 	}
 }
 
-// unanswered returns why the connection ended without a byte of a response.
+// noResponseError closes a connection that failed before the first byte of a response, and returns the error to report.
+// The error wraps ErrStale if the server closed a reused connection.
 func (x *call) unanswered(err error) error {
 	x.conn.close()
 	x.writing.Lock()
@@ -228,7 +231,7 @@ func (x *call) unanswered(err error) error {
 	case invalid != nil:
 		return *invalid
 	case tcpconn.IsLost(x.writeErr):
-		// The kernel reports an error once, to the reader or to the writer.
+		// The kernel reports a socket error only once, so the writer may have received it instead of the reader.
 		return x.writeErr
 	case x.conn.list == nil, x.ctx.Err() != nil, x.conn.aborted.Load() != nil, tcpconn.IsLost(err):
 		return err
@@ -250,7 +253,7 @@ func (x *call) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// causeOf returns why the data plane has ended the call, or else the error of the connection.
+// causeOf returns the cause if the call's context was canceled or the connection was aborted. Otherwise it returns err.
 func (x *call) causeOf(err error) error {
 	if cause := x.conn.aborted.Load(); cause != nil {
 		err = *cause
@@ -258,7 +261,7 @@ func (x *call) causeOf(err error) error {
 	return cmp.Or(context.Cause(x.ctx), err)
 }
 
-// Close closes the connection of an incomplete response, which tells the server to stop.
+// Close closes the connection if the response is incomplete, which tells the server to stop working on it.
 func (x *call) Close() error {
 	x.end(false)
 	return nil
@@ -277,7 +280,7 @@ func (x *call) end(complete bool) {
 	}
 }
 
-// upgraded is a connection with another protocol.
+// upgraded is the body of a 101 Switching Protocols response. It reads and writes the connection directly.
 type upgraded struct {
 	io.Reader
 	io.Writer

@@ -1,8 +1,9 @@
-// Package http1 keeps the HTTP/1.1 connections to one server. net/http writes the requests and parses the responses.
+// Package http1 pools the HTTP/1.1 connections to one server. It relies on net/http to parse responses and to write all
+// but the simplest requests.
 //
-// A server can close an idle connection while a request is on its way, and nobody can tell whether it was handled.
-// http.Transport does not let its caller choose a connection by this risk, or ask for a new one. It also has two goroutines
-// for each connection, where a Pool has none.
+// A server can close an idle connection while a request is in flight, and the sender then cannot tell whether the
+// request was handled. http.Transport does not let its caller choose a connection by this risk, or ask for a new
+// connection. It also runs two goroutines per connection, whereas a Pool runs none.
 package http1
 
 import (
@@ -19,49 +20,52 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// DefaultIdleTimeout is shorter than that of usual servers: uvicorn, which vLLM uses, and Node.js close a connection
-// after 5 s without a request.
+// DefaultIdleTimeout is how long a connection may stay idle by default. It is shorter than the timeout of common
+// servers: uvicorn (used by vLLM) and Node.js close a connection after 5 s without a request.
 const DefaultIdleTimeout = 4 * time.Second
 
 const (
 	maxIdle = 1024
-	// settled is the idle time after which a server that closes right after a response has done so.
+	// settled is how long it takes to notice that a server closes its connections right after a response.
 	settled = 200 * time.Millisecond
 	// sweepInterval is the time between two checks of the idle connections.
 	sweepInterval = time.Second
 )
 
-// Reuse says which idle connections a request can take.
+// Reuse selects which idle connections a request may use.
 type Reuse int
 
 const (
-	// Safe connections are idle for less time than the server was seen to allow.
+	// Safe allows only connections that have been idle for less time than the server is known to tolerate.
 	Safe Reuse = iota
-	// Any is for requests that can be repeated. It is like Safe once the server was seen to close a connection.
+	// Any allows any idle connection, and is meant for requests that can be resent. It behaves like Safe once the
+	// server has been seen to close a connection.
 	Any
-	// None opens a new connection.
+	// None always opens a new connection.
 	None
 )
 
-// Pool has the connections to one server. Idle ones expire, so that it need not be closed.
+// Pool manages the connections to one server. Idle connections expire, so a Pool does not need to be closed.
 type Pool struct {
 	dial        func(context.Context) (net.Conn, error)
 	idleTimeout time.Duration
-	// open has each *Conn that is not closed as a key.
+	// open is the set of open connections, keyed by *Conn.
 	open sync.Map
 
 	mu sync.Mutex
-	// llama.cpp closes a connection after a stream of events, unannounced, and keeps it after other responses.
+	// afterStream and afterOther separate the idle connections by whether their last response was an event stream.
+	// llama.cpp closes a connection without notice after an event stream, but keeps it open after other responses.
 	afterStream, afterOther idleList
 	sweeping                bool
 }
 
-// NewPool returns a Pool without connections. It reuses only a *net.TCPConn, or a *tls.Conn around one.
+// NewPool returns an empty Pool. Connections are reused only if dial returns a *net.TCPConn, or a *tls.Conn that wraps
+// one.
 func NewPool(dial func(context.Context) (net.Conn, error), idleTimeout time.Duration) *Pool {
 	return &Pool{dial: dial, idleTimeout: idleTimeout, afterOther: idleList{survived: settled}}
 }
 
-// Get returns a connection for one request.
+// Get returns a connection for one request: an idle connection if reuse allows it, and otherwise a new one.
 func (p *Pool) Get(ctx context.Context, reuse Reuse) (*Conn, error) {
 	if c := p.take(reuse); c != nil {
 		return c, nil
@@ -75,16 +79,16 @@ func (p *Pool) Get(ctx context.Context, reuse Reuse) (*Conn, error) {
 	return newConn(p, socket), nil
 }
 
-// Connect opens a connection and closes it again.
+// Connect checks that the server accepts connections, by opening one and closing it again.
 func (p *Pool) Connect(ctx context.Context) error {
 	socket, err := p.dial(ctx)
 	if err == nil {
-		_ = socket.Close() // It was not used.
+		_ = socket.Close() // The connection was never used, so the error does not matter.
 	}
 	return err
 }
 
-// CloseIdle closes the connections without a request.
+// CloseIdle closes the connections that are not carrying a request.
 func (p *Pool) CloseIdle() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -96,7 +100,7 @@ func (p *Pool) CloseIdle() {
 	}
 }
 
-// IsInUse reports whether a connection is open. An idle connection counts until it expires.
+// IsInUse reports whether the pool has any open connection. An idle connection counts until it expires.
 func (p *Pool) IsInUse() bool {
 	for range p.open.Range {
 		return true
@@ -104,7 +108,7 @@ func (p *Pool) IsInUse() bool {
 	return false
 }
 
-// Abort closes all connections. Their requests fail with the cause.
+// Abort closes all connections, and makes their requests fail with the given cause.
 func (p *Pool) Abort(cause error) {
 	p.CloseIdle()
 	for key := range p.open.Range {
@@ -130,7 +134,8 @@ func (p *Pool) take(reuse Reuse) *Conn {
 	return nil
 }
 
-// plan notes what a response says about the next use of its connection.
+// planReuse uses a response to decide which idle list its connection returns to, and how long the connection may stay
+// idle.
 func (p *Pool) plan(c *Conn, r *http.Response) {
 	c.list, c.idleTimeout = &p.afterOther, p.idleTimeout
 	if sse.Announced(r.Header) {
@@ -143,7 +148,7 @@ func (p *Pool) plan(c *Conn, r *http.Response) {
 			}
 		}
 	}
-	// uvicorn closes the connection after the response to an exception, unannounced.
+	// uvicorn closes the connection without notice after it responds to an exception with status 500.
 	if r.Close || r.Request.Close || r.StatusCode == http.StatusInternalServerError {
 		c.idleTimeout = 0
 	}
@@ -177,17 +182,18 @@ func (p *Pool) sweep() {
 	}
 }
 
-// closedInUse notes that the server closed a connection as it was reused.
+// closedInUse records that the server closed a connection just as it was being reused.
 func (p *Pool) closedInUse(c *Conn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	c.list.closed(c.idleFor)
 }
 
-// idleList has idle connections, the oldest first, and what the server did with earlier ones.
+// idleList holds idle connections, oldest first, and tracks how long the server has kept earlier connections open.
 type idleList struct {
 	conns []*Conn
-	// survived is the longest idle time after which a connection was open.
+	// survived is the longest idle time after which a connection was found to be still open. It is lowered if the
+	// server closes a connection sooner.
 	survived time.Duration
 	closes   bool
 }
@@ -197,7 +203,7 @@ func (l *idleList) take(reuse Reuse) *Conn {
 		last := len(l.conns) - 1
 		c := l.conns[last]
 		if (reuse == Safe || l.closes) && !l.safe(c) {
-			// The oldest connection shows best what the server allows.
+			// Check the oldest connection, because it shows best how much idle time the server tolerates.
 			if !l.check(l.conns[0]) {
 				l.conns = slices.Delete(l.conns, 0, 1)
 				continue
@@ -218,7 +224,8 @@ func (l *idleList) safe(c *Conn) bool {
 	return l.survived >= settled && time.Since(c.idleSince) < withMargin(l.survived)
 }
 
-// check learns from the state of a connection, and closes it unless it can be used.
+// check reports whether an idle connection is still usable, and closes it if not. It also updates the estimate of how
+// much idle time the server tolerates.
 func (l *idleList) check(c *Conn) (usable bool) {
 	c.idleFor = time.Since(c.idleSince)
 	if c.quiet() {
@@ -239,5 +246,6 @@ func (l *idleList) closed(after time.Duration) {
 	}
 }
 
-// withMargin shortens the idle time of a server, whose clock starts before a response arrives here.
+// withMargin shortens a server's idle timeout by a quarter, because the server's timer starts before its response
+// reaches the proxy.
 func withMargin(d time.Duration) time.Duration { return d / 4 * 3 }

@@ -12,11 +12,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// writeUsual writes what r.Write would, only faster, if the request is like nearly all to a model: it has a body in
-// memory, and nothing that would have to be cleaned or refused. It then closes the body. Otherwise it changes nothing but out.
+// writeUsual is a fast path that writes the same bytes as r.Write. It handles what nearly all requests to a model look
+// like: a POST with its body in memory, and nothing that net/http would sanitize or reject. On success, it closes the
+// body. Otherwise it returns false and has changed nothing but out.
 func writeUsual(out *bytes.Buffer, r *http.Request) (isUsual bool) {
 	content, target, agent := body.Of(r), r.URL.RequestURI(), r.Header["User-Agent"]
-	_, hasAgent := r.Header["User-Agent"] // Without the entry, net/http sends its own.
+	_, hasAgent := r.Header["User-Agent"] // Without this map entry, net/http sends its default User-Agent.
 	hasLength := content != nil && r.ContentLength > 0 && r.TransferEncoding == nil && r.Trailer == nil
 	if r.Method != http.MethodPost || !hasLength || r.Close || !hasAgent || !isPlainHost(r.Host) || !isPlain(target) {
 		return false
@@ -37,7 +38,7 @@ func writeUsual(out *bytes.Buffer, r *http.Request) (isUsual bool) {
 		return false
 	}
 	out.Write(data)
-	_ = content.Close() // It never fails.
+	_ = content.Close() // Closing a Body never fails.
 	return true
 }
 
@@ -75,7 +76,7 @@ func write(out *bytes.Buffer, texts ...string) {
 	}
 }
 
-// isPlain reports whether a text has only printable ASCII.
+// isPlain reports whether text consists only of printable ASCII characters.
 func isPlain(text string) bool {
 	for i := range len(text) {
 		if text[i] < ' ' || text[i] > '~' {
@@ -85,7 +86,8 @@ func isPlain(text string) bool {
 	return true
 }
 
-// isPlainHost is false for an address with a zone, which net/http removes.
+// isPlainHost reports whether host can be sent unchanged as the Host header. An IPv6 address with a zone cannot,
+// because net/http removes the zone.
 func isPlainHost(host string) bool {
 	return host != "" && httpguts.ValidHostHeader(host) && !strings.Contains(host, "%")
 }

@@ -1,5 +1,5 @@
-// Package jsonrewrite replaces some values in the JSON of an answer while the client reads it. All other bytes stay, and it
-// needs no buffer for the answer.
+// Package jsonrewrite replaces selected values in a JSON response while the client reads it. All other bytes pass
+// through unchanged, and the response is not buffered as a whole.
 package jsonrewrite
 
 import (
@@ -9,40 +9,42 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// Role is what a JSON value is for an Editor.
+// Role determines whether and how an Editor edits a JSON value.
 type Role uint8
 
 const (
-	// Other values pass as they are, with all that they contain.
+	// Other is a value that passes through unchanged, along with everything nested in it.
 	Other Role = iota
-	// Event is the data of a server-sent event.
+	// Event is the JSON object in the data of a server-sent event.
 	Event
-	// Document is an object whose members have roles too.
+	// Document is an object whose fields have their own roles.
 	Document
 	// Value is a string that is replaced as a whole.
 	Value
-	// Message is free text, or an object or array of it. A long one is edited in parts.
+	// Message is free text, or an object or array that contains free text. A long Message is edited in chunks.
 	Message
-	// Object is a small object whose members are replaced as a whole. One that is too long or incomplete gets no edit.
+	// Object is a small object whose fields are replaced together. It is left unchanged if it is too long or
+	// incomplete.
 	Object
 )
 
-// Editor says which strings change, and how.
+// Editor decides which values in a response are rewritten, and supplies their replacements.
 type Editor interface {
-	// Field returns the role of a member of an Event or a Document.
+	// Field returns the role of the named field of an Event or a Document.
 	Field(of Role, name []byte) Role
-	// Hints are texts of which an event has at least one if it needs an edit.
+	// Hints returns substrings that identify events to edit. An event that contains none of them can be skipped.
 	Hints() [][]byte
-	// Edit returns what replaces a Value or a Message. Both texts have the escapes of JSON, and no quotes. For an Object,
-	// they are what is between its braces.
+	// Edit returns the replacement for a Value or a Message. Both text and the result are JSON-escaped, without the
+	// surrounding quotes. For an Object, both are the text between the braces.
 	Edit(role Role, text string) string
 }
 
-// Response edits the body of a response. An error is one Message, since it can have any format. A compressed body stays
-// as it is.
+// Response wraps the body of r so that e edits it as it is read. An error response is treated as a single Message,
+// since it can have any format. A compressed body is left unchanged.
 func Response(r *http.Response, e Editor) { edit(r, scanner{editor: e, top: Document}) }
 
-// BatchResponse is Response for a body that can also be an array of Documents, as that of a batch is.
+// BatchResponse is like Response, but the body may also be an array of Documents, as in the response to a batch
+// request.
 func BatchResponse(r *http.Response, e Editor) {
 	edit(r, scanner{editor: e, top: Document, editsLists: true})
 }
@@ -71,7 +73,7 @@ func edit(r *http.Response, s scanner) {
 type editedBody struct {
 	io.ReadCloser
 	scanner scanner
-	// pending is what did not fit into the buffer of the caller, and err follows it.
+	// pending is edited output that did not fit into the caller's buffer. err is returned once pending has been read.
 	pending []byte
 	err     error
 }
@@ -91,6 +93,6 @@ func (a *editedBody) Read(p []byte) (int, error) {
 	if len(a.pending) > 0 {
 		return n, nil
 	}
-	a.pending = nil // A stream waits most of the time, and needs no buffer then.
+	a.pending = nil // Free the buffer, because a stream spends most of its time waiting.
 	return n, a.err
 }

@@ -6,45 +6,50 @@ import (
 )
 
 const (
-	// maxHeld is the size of the parts in which a long Message is edited.
+	// maxHeld is how many bytes the scanner buffers before it gives up waiting for the end of a value. A longer Message
+	// is edited in chunks.
 	maxHeld = 64 << 10
-	// maxName is more than the length of a name that has a role.
+	// maxName is how many bytes of a field name the scanner keeps. Every name that has a role is shorter.
 	maxName = 24
 )
 
-// scanner edits JSON objects that pass in parts of any size. It holds back only a Value, a Message or an Object until
-// its end, so that an answer of any size needs no buffer, and no event waits for a later one.
+// scanner edits JSON that arrives in chunks of any size. It buffers only the current Value, Message or Object, so a
+// response of any size can be streamed, and an event never waits for a later event.
 type scanner struct {
 	editor Editor
-	// top is the role of the outermost objects. With Message, the whole answer is one, whatever its format.
+	// top is the role of the outermost objects. If it is Message, the whole response is one Message, whatever its
+	// format.
 	top Role
-	// editsLists says that the objects of an outermost array have that role too, and isList that such an array is open.
+	// editsLists is true if the objects in an outermost array also have the role top. isList is true while the scanner
+	// is inside such an array.
 	editsLists, isList bool
 
-	// open has the roles of the outer objects and arrays. Those beyond it have none.
+	// open holds the roles of the enclosing objects and arrays, outermost first. Anything nested more deeply counts as
+	// Other.
 	open  [4]Role
 	depth int
-	// next is the role of the next value, unless a name comes first.
+	// next is the role of the next value. If a field name comes first, the name determines the role.
 	next      Role
 	wantsName bool
 	name      []byte
 
 	inString, escaped bool
-	// holds is the role of the text in held, or Other.
+	// holds is the role of the text that is buffered in held, or Other if nothing is being buffered.
 	holds Role
 	held  []byte
-	// outside is the depth at which an Object that is held has ended.
+	// outside is the nesting depth just outside the buffered Object. The Object has ended when depth returns to it.
 	outside int
-	// afterLine says that the last byte has ended a line.
+	// afterLine is true if the previous byte was a newline.
 	afterLine bool
 }
 
-// scan returns what the client gets for the next part. If that is the part itself, it returns nil and false.
+// scan processes the next chunk of the response and returns the bytes to send to the client. It returns nil and false
+// if the chunk can be sent as it is.
 func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 	if s.canSkip(p) {
 		return nil, false
 	}
-	// The bytes before done are in out or in held.
+	// The bytes of p before done have been copied to out or to held.
 	done := 0
 	changed = s.holds != Other
 	for i := 0; i < len(p) && s.top != Message; i++ {
@@ -87,25 +92,25 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 		out = s.endObject(out, false)
 	default:
 		out = s.release(out)
-		s.holds = Message // The rest of a Value that is too long is only text.
+		s.holds = Message // Treat the remainder of an overlong Value as free text.
 	}
 	return out, true
 }
 
-// canSkip reports whether a part consists of whole events that need no edit.
+// canSkip reports whether p consists of complete events that need no edit.
 func (s *scanner) canSkip(p []byte) bool {
 	whole := s.top == Event && s.depth == 0 && bytes.HasSuffix(p, []byte("\n\n"))
 	return whole && !slices.ContainsFunc(s.editor.Hints(), func(name []byte) bool { return bytes.Contains(p, name) })
 }
 
-// between reads a byte that is outside of strings.
+// scanOutsideString processes a byte that is not part of a JSON string.
 func (s *scanner) between(c byte) {
 	switch c {
 	case '\r':
 		return
 	case '\n':
 		if s.afterLine && s.top == Event {
-			s.depth = 0 // What is wrong with an event does not affect the next one.
+			s.depth = 0 // A blank line ends the event, so a malformed event does not affect the next one.
 		}
 	case '{', '[':
 		s.enter(c == '{')
@@ -151,7 +156,8 @@ func (s *scanner) parent() Role {
 	return s.open[s.depth-1]
 }
 
-// nextElement prepares for what follows a bracket or a comma. All strings in a Message are Messages.
+// nextElement resets the state for the element that follows a bracket or a comma. Every string nested in a Message is a
+// Message too.
 func (s *scanner) nextElement() {
 	parent := s.parent()
 	s.next, s.wantsName, s.name = Other, parent == Event || parent == Document, s.name[:0]
@@ -160,7 +166,8 @@ func (s *scanner) nextElement() {
 	}
 }
 
-// stringEnd returns the index of the closing quote, or len(p). The end of a line also ends a string, which is then not JSON.
+// stringEnd returns the index of the current string's closing quote, or len(p) if the string continues. A newline also
+// ends the string, which is then invalid JSON.
 func (s *scanner) stringEnd(p []byte) int {
 	for i, c := range p {
 		switch {
@@ -180,7 +187,7 @@ func (s *scanner) endString(c byte) {
 	}
 }
 
-// endObject appends the held members of an Object, with their edit if they are all.
+// endObject appends the buffered fields of an Object to out. They are edited only if the Object is complete.
 func (s *scanner) endObject(out []byte, complete bool) []byte {
 	if complete {
 		out = s.release(out)
@@ -189,7 +196,7 @@ func (s *scanner) endObject(out []byte, complete bool) []byte {
 	return out
 }
 
-// release appends the edit of the held text.
+// release edits the buffered text, appends the result to out, and clears the buffer.
 func (s *scanner) release(out []byte) []byte {
 	text := string(s.held)
 	s.held = nil

@@ -5,18 +5,18 @@ import (
 	"sync"
 )
 
-// EarlyHeader has the headers that go out with a keep-alive which comes before the response. Links add to them while the request
-// waits, and the timer of a Sender takes those that are known by then.
+// EarlyHeader holds the response headers to send if a keep-alive goes out before the real response arrives. Middleware
+// adds headers while the request waits, and the Sender's timer sends whichever are set when it fires.
 type EarlyHeader struct {
 	mu sync.Mutex
-	// header is nil once the client has got any headers.
+	// header is nil once any headers have been sent to the client.
 	header http.Header
 }
 
-// NewEarlyHeader returns an EarlyHeader that owns h.
+// NewEarlyHeader returns an EarlyHeader that takes ownership of h.
 func NewEarlyHeader(h http.Header) *EarlyHeader { return &EarlyHeader{header: h} }
 
-// Edit calls change unless it is too late for that. The EarlyHeader can be nil.
+// Edit calls change with the headers. It does nothing if headers have already been sent to the client, or if e is nil.
 func (e *EarlyHeader) Edit(change func(http.Header)) {
 	if e == nil {
 		return
@@ -28,7 +28,7 @@ func (e *EarlyHeader) Edit(change func(http.Header)) {
 	}
 }
 
-// take returns the headers, and ends their edits. The EarlyHeader can be nil.
+// take returns the headers and makes later calls to Edit do nothing. It returns nil if e is nil.
 func (e *EarlyHeader) take() (h http.Header) {
 	e.Edit(func(known http.Header) { h, e.header = known, nil })
 	return h

@@ -5,36 +5,39 @@ import (
 	"time"
 )
 
-// maxUnexplainedSilence is the default timeout of the SDKs of OpenAI and Anthropic. A single request can hang at a server that
-// answers all others, and nothing else would end its wait.
+// maxUnexplainedSilence is how long keep-alives continue for a request that shows no progress. It equals the default
+// timeout of the OpenAI and Anthropic SDKs. A single request can hang on a server that serves all others, and nothing
+// else would end its wait.
 const maxUnexplainedSilence = 10 * time.Minute
 
-// Gate lets those who send a request stop its keep-alives, so that the client's own timeout holds again. It is safe for concurrent
-// use, and a nil Gate is always open.
+// Gate lets the code that forwards a request pause its keep-alives, so that the client's own timeout applies again. It
+// is safe for concurrent use, and a nil Gate is always open.
 type Gate struct {
-	// AsksForStream says that the request is known to ask for a stream.
+	// AsksForStream is true if the request is known to ask for a streamed response.
 	AsksForStream bool
 
-	// closers counts the calls whose servers seem frozen. A list of prompts or a pair has several calls.
+	// closers counts the upstream calls whose servers seem frozen. A request makes several calls if it has a list of
+	// prompts or goes to a prefill-decode pair.
 	closers atomic.Int32
-	// progress is nil until a server has got the request.
+	// progress is the time of the last call to NoteProgress. It is nil until the request is sent to a server.
 	progress atomic.Pointer[time.Time]
 }
 
-// Close stops the keep-alives until Open has been called as often.
+// Close pauses the keep-alives until each call to Close has been matched by a call to Open.
 func (g *Gate) Close() { g.closers.Add(1) }
 
-// Open takes back one call of Close.
+// Open undoes one call to Close.
 func (g *Gate) Open() { g.closers.Add(-1) }
 
-// NoteProgress says that a server gets the request, or has shown why the request waits. The Gate can be nil.
+// NoteProgress records that the request is being sent to a server, or that the server has shown a reason for the wait.
+// It does nothing if g is nil.
 func (g *Gate) NoteProgress() {
 	if g != nil {
 		g.progress.Store(new(time.Now()))
 	}
 }
 
-// IsOpen reports whether a client that has had no event since a time gets keep-alives.
+// IsOpen reports whether keep-alives may be sent to a client that has received no event since silentSince.
 func (g *Gate) IsOpen(silentSince time.Time) bool {
 	if g == nil {
 		return true

@@ -1,8 +1,10 @@
-// Package keepalive writes to a client whose stream is silent, so that no load balancer between them ends the connection.
+// Package keepalive sends keep-alive messages to a client while its stream is silent, so that load balancers in between
+// do not close the connection.
 //
-// Keep-alives are added where the response leaves the data plane. So they cover every wait, and no link, plugin, timeout or
-// metric sees them. The first one can come before there is a response. It then commits the status 200, while the request goes on
-// as if nothing had been sent: it can still be retried, or go to a fallback.
+// Keep-alives are added at the point where the response leaves the proxy. They therefore cover every kind of wait, and
+// are invisible to middleware, plugins, timeouts and metrics. The first keep-alive can precede the response. It then
+// commits the client's status to 200, but the request continues as if nothing had been sent: it can still be retried or
+// go to a fallback model.
 package keepalive
 
 import (
@@ -14,28 +16,30 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// Plan says which keep-alives a request gets.
+// Plan configures the keep-alives for one request.
 type Plan struct {
 	Interval time.Duration
 	Form     Form
-	// EarlyHeader goes out with a keep-alive that comes before the response. It is nil unless the request is known to ask for a
-	// stream: only the response can then show that it is one.
+	// EarlyHeader holds the headers to send with a keep-alive that precedes the response. It is nil if the request is
+	// not known to ask for a stream. In that case, keep-alives start only once the response turns out to be a stream.
 	EarlyHeader *EarlyHeader
-	// Page is the origin of a web page that EarlyHeader lets read the stream, although only the server can allow that.
+	// Page is the web origin that EarlyHeader allows to read the stream (CORS), or "". That permission is provisional,
+	// because only the server's response can grant it.
 	Page string
-	// Gate can stop the keep-alives. Optional.
+	// Gate can pause the keep-alives. It is optional.
 	Gate *Gate
 }
 
-// Client is where a response goes.
+// Client writes a response and its keep-alives to the client's connection.
 type Client interface {
 	SendHeader(*http.Response)
 	Send(p []byte, flush bool) error
-	// SendKeepAlive sends nothing while the client has a part of an event, or after the last event.
+	// SendKeepAlive sends one keep-alive. It sends nothing in the middle of an event, or after the stream's last event.
 	SendKeepAlive(Form) (sent bool, err error)
 }
 
-// Sender shares a Client between a response and a timer. Until Stop has returned, all writes must go through it.
+// Sender serializes the writes of a response and of the keep-alive timer to one Client. All writes must go through the
+// Sender until Stop has returned.
 type Sender struct {
 	Plan
 	client Client
@@ -43,13 +47,13 @@ type Sender struct {
 	mu sync.Mutex
 	// timer is nil until it is known that the client expects a stream.
 	timer *time.Timer
-	// committed says that the client has the headers.
+	// committed is true once the headers have been sent to the client.
 	committed, stopped bool
 	silentSince        time.Time
 	sent               int64
 }
 
-// Start returns a Sender. The caller must call its Stop.
+// Start returns a Sender that writes keep-alives to client according to plan. The caller must call Stop on it.
 func Start(plan Plan, client Client) *Sender {
 	s := &Sender{Plan: plan, client: client}
 	if plan.EarlyHeader != nil {
@@ -60,7 +64,8 @@ func Start(plan Plan, client Client) *Sender {
 	return s
 }
 
-// beginSilence starts the interval anew. A timer that runs is not moved for each token: it finds out when it expires.
+// beginSilence restarts the keep-alive interval. To avoid resetting the timer for every token, it leaves a running
+// timer alone. The timer checks the remaining time when it fires.
 func (s *Sender) beginSilence() {
 	s.silentSince = time.Now()
 	if s.timer == nil {
@@ -87,7 +92,7 @@ func (s *Sender) expire() {
 	}
 	sent, err := s.client.SendKeepAlive(s.Form)
 	if err != nil {
-		return // net/http ends the context of the request.
+		return // After a failed write, net/http cancels the request's context.
 	}
 	if sent {
 		s.sent++
@@ -96,18 +101,19 @@ func (s *Sender) expire() {
 }
 
 func (s *Sender) sendHeader(r *http.Response) {
-	// nginx would keep the keep-alives in its buffer, where the client and further load balancers do not see them.
+	// Without this header, nginx would buffer the keep-alives, and they would not reach the client or other load
+	// balancers.
 	r.Header.Set("X-Accel-Buffering", "no")
 	s.client.SendHeader(r)
 	s.committed = true
 }
 
-// SendHeader sends the status and the headers of the response, unless a keep-alive has been earlier. A response that is no stream
-// ends the keep-alives.
+// SendHeader sends the response's status and headers. It returns false instead if a keep-alive has already sent
+// headers. If the response is not a stream, keep-alives stop.
 func (s *Sender) SendHeader(r *http.Response) (inTime bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.EarlyHeader.take() // A stream would keep these headers for long.
+	s.EarlyHeader.take() // Free the early headers, which a long stream would otherwise keep in memory.
 	switch {
 	case s.committed:
 		return false
@@ -122,7 +128,7 @@ func (s *Sender) SendHeader(r *http.Response) (inTime bool) {
 	return true
 }
 
-// BeforeHeader calls f, which may write to the Client, unless that has the headers already.
+// BeforeHeader calls f, which may write to the Client, unless the headers have already been sent.
 func (s *Sender) BeforeHeader(f func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -131,23 +137,24 @@ func (s *Sender) BeforeHeader(f func()) {
 	}
 }
 
-// Send writes a part of the body of the response.
+// Send writes a chunk of the response body. A chunk that completes a line restarts the keep-alive interval, unless it
+// begins with a comment.
 func (s *Sender) Send(p []byte, flush bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	err := s.client.Send(p, flush)
-	// The client may get nothing of a line that has not ended.
+	// An incomplete line does not end the silence, because the client may not receive any of it yet.
 	if s.stopped || bytes.IndexByte(p, '\n') < 0 {
 		return err
 	}
-	// The comments of a server do not count, because Codex does not count them.
+	// A server's SSE comments do not end the silence, because they do not reset Codex's idle timer.
 	if p[0] != ':' {
 		s.beginSilence()
 	}
 	return err
 }
 
-// Stop ends the keep-alives, and returns how many were sent. It can be called again.
+// Stop ends the keep-alives and returns how many were sent. It is safe to call more than once.
 func (s *Sender) Stop() (sent int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

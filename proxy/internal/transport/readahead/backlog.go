@@ -4,17 +4,19 @@ import "github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 
 const blockSize = 16 << 10
 
-// backlog has the bytes that a client has not taken yet. They are in blocks, so that the memory is freed as the client reads.
+// backlog buffers the response bytes that a slow client has not read yet. It stores them in blocks, so that memory is
+// freed as the client reads.
 type backlog struct {
 	claim fairshare.Reservation
 	limit int64
 
-	// blocks are full, except for the last one. offset is where the unread bytes begin in the first one.
+	// blocks are all full, except for the last block. offset is where the unread bytes begin in the first block.
 	blocks         [][]byte
 	offset, unread int
 }
 
-// space returns where the next bytes go, or nil if there is no memory for them. It stays valid while the backlog is read.
+// space returns the buffer for the next bytes, or nil if no memory is available. The buffer stays valid while the
+// backlog is being read.
 func (b *backlog) space() []byte {
 	if len(b.blocks) == 0 || len(b.last()) == blockSize {
 		granted := b.memory()+blockSize <= b.limit && b.claim.TryGrow(blockSize)
@@ -27,14 +29,14 @@ func (b *backlog) space() []byte {
 	return last[len(last):blockSize]
 }
 
-// commit adds the first n bytes of the space.
+// commit adds to the backlog the first n bytes of the buffer that space returned.
 func (b *backlog) commit(n int) {
 	last := b.last()
 	b.blocks[len(b.blocks)-1] = last[:len(last)+n]
 	b.unread += n
 }
 
-// read moves bytes to p. The backlog must not be empty.
+// read moves buffered bytes to p and returns their number. The backlog must not be empty.
 func (b *backlog) read(p []byte) int {
 	n := copy(p, b.blocks[0][b.offset:])
 	b.offset += n
@@ -47,7 +49,7 @@ func (b *backlog) read(p []byte) int {
 	return n
 }
 
-// release gives all memory back.
+// release discards the buffered bytes and returns their memory to the pool.
 func (b *backlog) release() {
 	b.claim.Shrink(b.memory())
 	b.blocks, b.offset, b.unread = nil, 0, 0

@@ -9,29 +9,34 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// Reader is an answer on its way to a client. One goroutine calls its methods.
+// Reader reads a response body on behalf of a client, and reads ahead when the client is slow. Its methods must be
+// called from one goroutine.
 //
-// After Writing, another goroutine can begin to read the source. So until Stop has returned, the caller must leave alone
-// whatever a read of the source changes.
+// After a call to Writing, a background goroutine can start to read the source. Until Stop has returned, the caller
+// must therefore not touch any state that reading the source modifies.
 type Reader struct {
 	source  io.Reader
 	cluster string
 	watcher *Watcher
 
 	mu sync.Mutex
-	// writing says that the caller is sending what it has read, and wasWriting that it did so at the last check.
+	// writing is true while the caller is writing to its client. wasWriting is the value of writing at the previous
+	// check.
 	writing, wasWriting bool
-	// backlog is nil until the client has been slow. Then it has what was read ahead, and err follows that.
+	// backlog holds the bytes that were read ahead, and is nil unless the client has fallen behind. err is returned
+	// once the backlog is drained.
 	backlog *backlog
 	err     error
-	// filling is nil unless a goroutine reads ahead, and is closed when that ends. stopping tells it to end.
+	// filling is non-nil while a goroutine reads ahead, and is closed when that goroutine exits. stopping tells the
+	// goroutine to exit.
 	filling  chan struct{}
 	stopping bool
-	// panicked describes a panic of that goroutine.
+	// panicked describes a panic in the read-ahead goroutine, or is nil.
 	panicked error
 }
 
-// Writing says that the caller waits for its client from now until its next Read. The source must not have ended.
+// Writing records that the caller is writing to its client from now until the next Read. It must not be called after
+// the source has ended.
 func (r *Reader) Writing() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -45,7 +50,8 @@ func (r *Reader) Read(p []byte) (int, error) {
 	return r.source.Read(p)
 }
 
-// readBacklog returns nothing if the source is next, and nobody else reads it.
+// readBacklog reads the bytes that were read ahead. If it returns 0 and nil, the backlog is empty and the read-ahead
+// goroutine has stopped, so the caller can read the source directly.
 func (r *Reader) readBacklog(p []byte) (int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -64,8 +70,8 @@ func (r *Reader) readBacklog(p []byte) (int, error) {
 	return 0, r.err
 }
 
-// Stop frees the memory, and leaves the source to the caller. It waits for a read of the source that is under way. That is
-// short after a failed write, because net/http then ends the context of the request.
+// Stop frees the buffered bytes and hands the source back to the caller. It waits for any read of the source that is in
+// progress. After a failed write, that wait is short, because net/http then cancels the request's context.
 func (r *Reader) Stop() {
 	r.watcher.forget(r)
 	r.mu.Lock()
@@ -75,11 +81,12 @@ func (r *Reader) Stop() {
 		r.backlog.release()
 	}
 	if r.panicked != nil {
-		panic(r.panicked) // Here net/http logs it, and it ends only this request.
+		panic(r.panicked) // On the caller's goroutine, net/http logs the panic and aborts only this request.
 	}
 }
 
-// stopFilling returns when no goroutine reads ahead. It releases the mutex while it waits.
+// stopFilling stops the read-ahead goroutine, if there is one, and waits for it to exit. It releases the mutex while it
+// waits.
 func (r *Reader) stopFilling() {
 	filling := r.filling
 	if filling == nil {
@@ -91,7 +98,8 @@ func (r *Reader) stopFilling() {
 	r.mu.Lock()
 }
 
-// check begins to read ahead if the client is slow. It also goes on with an answer for which the memory was used up.
+// check starts reading ahead if the caller was writing to its client at two consecutive checks. It also resumes a
+// read-ahead that had stopped for lack of memory.
 func (r *Reader) check() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -118,7 +126,7 @@ func (r *Reader) fill(space []byte) {
 	}
 }
 
-// filled records the result of a read, and returns the space for the next one, or nil if none should follow.
+// filled records the result of a read. It returns the buffer for the next read, or nil if reading ahead should stop.
 func (r *Reader) filled(n int, err error) []byte {
 	r.mu.Lock()
 	defer r.mu.Unlock()

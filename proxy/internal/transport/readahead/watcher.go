@@ -1,11 +1,12 @@
-// Package readahead takes an answer from its engine while the client is too slow for it.
+// Package readahead buffers an engine's response in memory when the client reads it too slowly.
 //
-// The work of an engine counts until its response has been read to the end. If the data plane read only as fast as the client
-// does, a slow client would keep a slot of an engine that has long finished.
+// A request counts toward an engine's load until its response has been read to the end. If the proxy read only as fast
+// as the client, a slow client would occupy a slot on an engine that finished long ago.
 //
-// Nearly all clients keep up, and must not pay for the others with a goroutine, a timer or a buffer. But net/http does not say
-// when a write blocks. So one Watcher looks at all open answers a few times a second. If it finds an answer in a write twice in
-// a row, a goroutine reads that answer into memory, until the answer ends, the client catches up, or the memory is used up.
+// Nearly all clients keep up, and should not each cost a goroutine, a timer or a buffer. But net/http does not report
+// when a write blocks, so a single Watcher checks all open responses several times a second. If a response is being
+// written at two consecutive checks, a goroutine reads it into memory until the response ends, the client catches up,
+// or the memory runs out.
 package readahead
 
 import (
@@ -16,13 +17,13 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// checkInterval is the time between two looks at the open answers.
+// checkInterval is the time between two checks of the open responses.
 const checkInterval = 100 * time.Millisecond
 
-// Watcher finds the answers whose clients are slow. It does nothing while no answer is open.
+// Watcher periodically checks the open responses for slow clients. It is idle while no response is open.
 type Watcher struct {
 	memory *fairshare.Pool
-	// maxEach limits the memory of one answer.
+	// maxEach is the maximum number of bytes to buffer for one response.
 	maxEach int64
 
 	mu        sync.Mutex
@@ -30,17 +31,18 @@ type Watcher struct {
 	scheduled bool
 }
 
-// NewWatcher returns a Watcher that keeps at most so many bytes. One answer can have half of them. The last quarter is not for
-// the team that holds the most.
+// NewWatcher returns a Watcher that buffers at most memory bytes in total. One response can use half of that. The last
+// quarter is off limits to the team that already uses the most.
 func NewWatcher(memory int64) *Watcher {
 	headroom := func(int64) int64 { return memory / 4 }
 	return &Watcher{memory: fairshare.New(memory, headroom), maxEach: memory / 2, readers: map[*Reader]struct{}{}}
 }
 
-// Used returns the bytes that are kept for slow clients.
+// Used returns the number of bytes allocated to buffer responses for slow clients.
 func (w *Watcher) Used() int64 { return w.memory.Used() }
 
-// Watch returns a Reader that takes the place of the answer of a cluster. The caller must call its Stop.
+// Watch returns a Reader to use in place of a response body from the named backend cluster. The caller must call Stop
+// on it.
 func (w *Watcher) Watch(answer io.Reader, cluster string) *Reader {
 	r := &Reader{source: answer, cluster: cluster, watcher: w}
 	w.mu.Lock()

@@ -1,19 +1,22 @@
-// Package resend says when the data plane sends a request again. It only decides: the packages in brackets do the sending.
+// Package resend decides when the proxy sends a request again. The packages named in parentheses do the sending.
 //
-// From the nearest place to the farthest, a request goes again:
+// From the nearest destination to the farthest, a request is resent:
 //
-//  1. to the same server, on a new connection, if a kept-alive one was closed as it was reused: [OnNewConnection] (upstream)
-//  2. to the same server, in another form, if that has refused what the data plane itself has written into the request:
-//     [UnderOwnName] and [WithoutRank] (upstream), [WithoutUsageOption] (usage)
-//  3. to another server of its backend, if the first has failed before any output: [Rules.ToAnotherServer] and
+//  1. to the same server on a new connection, if a keep-alive connection was closed just as it was reused:
+//     [OnNewConnection] (upstream)
+//  2. to the same server in another form, if the server rejected something that the proxy itself wrote into the
+//     request: [UnderOwnName] and [WithoutRank] (upstream), [WithoutUsageOption] (usage)
+//  3. to another server of the backend, if the first server failed before any output: [Rules.ToAnotherServer] and
 //     [ToOldVersion] (upstream)
-//  4. to the same backend after a pause, if the route or the AIService has retries: [ByRoute] (middleware/retry),
-//     [ByProvider] (providerclient)
-//  5. to an AIService or another model, if its backend has failed and the route has a fallback: [BackendFailed] (middleware/fallback)
+//  4. to the same backend after a pause, if the route or the AIService configures retries: [ByRoute]
+//     (middleware/retry), [ByProvider] (providerclient)
+//  5. to an AIService or another model, if the backend failed and the route has a fallback: [BackendFailed]
+//     (middleware/fallback)
 //
-// Each step begins when those before it have given up. None is taken once the client has left or has got an event, or if a part
-// of the body was sent and could not be kept. Package requestquarantine can keep any of them from reaching a further engine.
-// A request that may have had side effects at an engine skips steps 3 and 5: [Rules.MayHaveActed].
+// Each step begins when the earlier steps have given up. No step is taken once the client has disconnected or has
+// received an event, or if part of the body was sent and could not be buffered. Package requestquarantine can stop any
+// step from reaching another engine. A request that may have had side effects at an engine skips steps 3 and 5:
+// [Rules.MayHaveActed].
 package resend
 
 import (
@@ -31,64 +34,72 @@ import (
 )
 
 const (
-	// maxDetours limits the further servers that get a request that one has refused, as all servers of an overloaded model may.
+	// maxDetours limits how many more servers get a request after the first server has failed or rejected it. Every
+	// server of an overloaded model may reject the request.
 	maxDetours = 2
-	// maxFailures is the number of servers that may fail in a way that the request can have caused.
+	// maxFailures limits how many servers may fail in a way that the request itself could have caused.
 	maxFailures = 2
 )
 
-// Ending is what has become of a request at one server, before the client has got anything of it.
+// Ending is the outcome of an attempt on one server, before any of the response has been sent to the client.
 type Ending uint8
 
 const (
-	// Responded: the server works on the request, or has refused it as a bad one.
+	// Responded means that the server is processing the request, or has rejected it as invalid.
 	Responded Ending = iota
-	// Unsent: the server has accepted no connection.
+	// Unsent means that no connection to the server could be opened.
 	Unsent
-	// Full: the queue of the engine has no room.
+	// Full means that the engine's queue is full.
 	Full
-	// Stopping: the engine says that it takes no more requests.
+	// Stopping means that the engine reports that it no longer accepts requests.
 	Stopping
-	// Dead: the API server says that its engine has died.
+	// Dead means that the engine's API server reports that the engine has crashed.
 	Dead
-	// MaybeDead: it says so in a form that a request can also provoke.
+	// MaybeDead means that the server reports an engine crash with an error that a request can also provoke.
 	MaybeDead
-	// TimedOut: no token has come within timeouts.firstToken.
+	// TimedOut means that no token arrived within timeouts.firstToken.
 	TimedOut
-	// NotReady: the status is 503. A restarted engine answers so while it loads, and the endpoints show the restart only later.
+	// NotReady means that the status is 503. A restarted engine returns that status while it loads, before the
+	// endpoints reflect the restart.
 	NotReady
-	// Errored: the server has reported any other error of its own.
+	// Errored means that the server has reported any other server error.
 	Errored
-	// Broken: the connection has ended before the answer.
+	// Broken means that the connection ended before the response arrived.
 	Broken
-	// Refused: the new version of a rollout has called the request bad, and an old server may disagree.
+	// Refused means that a server of a rollout's new version has rejected the request as invalid, and an old server
+	// might accept it.
 	Refused
 )
 
-// MayBeCausedByRequest reports whether the next server could fail in the same way, or even die.
+// MayBeCausedByRequest reports whether the request itself could have caused the failure, so that the next server could
+// fail in the same way or even crash.
 func (e Ending) MayBeCausedByRequest() bool {
 	return e == Dead || e == MaybeDead || e == Errored || e == Broken
 }
 
-// IsOfOneRank reports whether another data-parallel rank of the same Pod may answer. All others are faults of the whole Pod, or of
-// the request.
+// IsOfOneRank reports whether the failure may be limited to one data-parallel rank, so that another rank of the same
+// Pod could serve the request. All other failures concern the whole Pod or the request.
 func (e Ending) IsOfOneRank() bool { return e == Full || e == TimedOut }
 
-// Rules are those for one request on its way through the servers of a backend.
+// Rules decides whether one request may be retried on another server of its backend, and counts the failed attempts.
 type Rules struct {
-	// Harmless says that the request may be repeated although a server may have handled it.
+	// Harmless is true if the request may be resent even though a server may already have handled it.
 	Harmless bool
-	// ToModel says that the servers are engines, and known that the request is one of their operations.
+	// ToModel is true if the servers are inference engines. known is true if the request is a known inference
+	// operation.
 	ToModel, known bool
-	// needsEffects says that the body decides whether the request is Harmless, and that SetEffects has not been called yet.
+	// needsEffects is true if the body determines whether the request is Harmless, and SetEffects has not been called
+	// yet.
 	needsEffects bool
 	effects      inference.Effects
 
-	// detours counts the servers that have got the request and not answered it, and failures those of them that it may have harmed.
+	// detours counts the servers that received the request and did not serve it. failures counts the subset whose
+	// failure the request may have caused.
 	detours, failures int
 }
 
-// RulesFor returns the Rules of a request, and has its body kept if they can need it. operation and content can be nil.
+// RulesFor returns the Rules for a request, and tells content to stay buffered if a retry could need it. operation and
+// content can be nil.
 func RulesFor(method string, toModel bool, operation *inference.Operation, content *body.Body) Rules {
 	rules := Rules{ToModel: toModel}
 	switch method {
@@ -105,7 +116,7 @@ func RulesFor(method string, toModel bool, operation *inference.Operation, conte
 	return rules
 }
 
-// NeedsEffects reports whether the request can become Harmless through SetEffects.
+// NeedsEffects reports whether the caller still has to call SetEffects, which can make the request Harmless.
 func (r *Rules) NeedsEffects() bool { return r.needsEffects }
 
 // SetEffects records the side effects that the request's body allows.
@@ -124,39 +135,44 @@ func (r *Rules) MayHaveActed(e Ending) bool {
 	return false
 }
 
-// OnNewConnection reports whether a harmless request goes to its server once more after an error. That happens only once,
-// because the request may be what has ended the server. Other requests get only connections that are known to be open.
+// OnNewConnection reports whether a harmless request should be resent to the same server on a new connection after err.
+// The caller resends it only once, because the request may have crashed the server. Requests that are not harmless
+// avoid this case by using only connections that are known to be open.
 func OnNewConnection(err error, content *body.Body) bool {
 	return errors.Is(err, http1.ErrStale) && content.Repeatable()
 }
 
-// UnderOwnName reports whether a server that may know its model by another name gets the request again under that name.
+// UnderOwnName reports whether to resend a request under the server's own name for the model, because the server may
+// not know the requested name.
 func UnderOwnName(status int, content *body.Body) bool {
 	return status == http.StatusNotFound && content.Repeatable()
 }
 
-// WithoutRank reports whether an engine that may have refused only the data-parallel rank of a request gets it again without one.
+// WithoutRank reports whether to resend a request without a data-parallel rank, because the engine may have rejected
+// only the rank. wasSentSo is true if that has already been tried.
 func WithoutRank(wasSentSo bool, content *body.Body) bool { return !wasSentSo && content.Repeatable() }
 
-// WithoutUsageOption reports whether a request to which the data plane has added stream_options goes again as its client has sent
-// it. text is that of the error, if there is one, and acceptedBefore says that this server has taken the option in the past.
+// WithoutUsageOption reports whether to resend a request without the stream_options that the proxy added to it. text is
+// the server's error message, if any. acceptedBefore is true if this server has accepted the option in the past.
 func WithoutUsageOption(status int, text string, acceptedBefore bool) bool {
-	// Not every server says which member it refuses.
+	// Not every server names the field that it rejects.
 	invalid := status == http.StatusBadRequest || status == http.StatusUnprocessableEntity
 	return NamesUsageOption(text) || invalid && !acceptedBefore
 }
 
-// NamesUsageOption reports whether the text of an error is about stream_options.
+// NamesUsageOption reports whether an error message mentions stream_options or one of its usage fields.
 func NamesUsageOption(text string) bool {
 	return strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage") || strings.Contains(text, "continuous_usage_stats")
 }
 
-// ToOldVersion reports whether a status of a new version counts as Refused, for a model with holdRolloutOn: AllErrors.
+// ToOldVersion reports whether a status from a server of a rollout's new version counts as Refused, so that the request
+// is retried on the old version. It applies to models with holdRolloutOn: AllErrors.
 func ToOldVersion(status int) bool {
 	return status == http.StatusBadRequest || status == http.StatusNotFound || status == http.StatusUnprocessableEntity
 }
 
-// Note counts an Ending other than Responded. The caller does that before it asks ToAnotherServer.
+// Note counts a failed attempt toward the retry limits. Call it for each Ending other than Responded, before calling
+// ToAnotherServer.
 func (r *Rules) Note(e Ending) {
 	if e != Unsent {
 		r.detours++
@@ -166,11 +182,12 @@ func (r *Rules) Note(e Ending) {
 	}
 }
 
-// ToAnotherServer reports whether the request goes on after an Ending at a server with a role, which can be empty. A request that
-// was Unsent goes to any server that is left, and all others only to a healthy one.
+// ToAnotherServer reports whether to retry the request on another server after an attempt ended with e. role is the
+// failed server's role, and can be empty. The caller may retry an Unsent request on any remaining server, and other
+// requests only on a healthy server.
 //
-// With prefill and decode, it begins again with prefill. Only a call to decode that was Unsent goes on alone, since its hand-over
-// is unused then.
+// With prefill and decode, a retry starts again from prefill. Only an Unsent decode call is retried on its own, since
+// the hand-over from prefill is still unused.
 func (r *Rules) ToAnotherServer(e Ending, role string, content *body.Body) bool {
 	withinLimits := r.detours <= maxDetours && r.failures < maxFailures
 	if !withinLimits || r.MayHaveActed(e) || !content.Repeatable() {
@@ -179,29 +196,31 @@ func (r *Rules) ToAnotherServer(e Ending, role string, content *body.Body) bool 
 	switch e {
 	case Unsent:
 		return true
-	case Full, Stopping, Dead, MaybeDead, TimedOut: // No result of the request is left, and none will come.
+	case Full, Stopping, Dead, MaybeDead, TimedOut: // The server has kept no result of the request, and will not produce one.
 		return r.known || r.Harmless
 	case NotReady, Errored, Broken, Refused:
-		return r.ToModel && (r.Harmless || role == balancing.Prefill) // Prefill stores nothing.
+		return r.ToModel && (r.Harmless || role == balancing.Prefill) // A prefill server does not store a response.
 	}
 	return false
 }
 
-// AfterHeaders reports whether ToAnotherServer still applies to a stream whose client has the headers, but no event yet.
+// AfterHeaders reports whether ToAnotherServer still applies to a stream whose client has received the headers but no
+// event yet.
 //
 // A request to a prefill-decode pair cannot be retried after the headers.
 func (r *Rules) AfterHeaders(isPaired bool, content *body.Body) bool {
 	return (r.Harmless || r.needsEffects) && !isPaired && content != nil && content.Repeatable()
 }
 
-// ByRoute reports whether the retry of a route repeats a request that it has repeated this often already. The owner of the route
-// has asked for that, so it also holds for requests that are not harmless.
+// ByRoute reports whether a route's retry policy calls for another attempt, given the number of retries so far. The
+// route's owner has asked for retries, so they apply even to requests that are not harmless.
 func ByRoute(policy *routing.Retry, retries int, response *http.Response, err error, content *body.Body) bool {
 	hasFailed := err != nil || policy.Repeats(response.StatusCode)
 	return hasFailed && retries < policy.Attempts && content.Repeatable()
 }
 
-// ByProvider reports whether the retries of an AIService apply to a result.
+// ByProvider reports whether a response or error from a provider qualifies for the retries that an AIService
+// configures.
 func ByProvider(response *http.Response, err error) bool {
 	if ofProxy, ok := errors.AsType[*egress.ProxyError](err); ok {
 		return !ofProxy.IsRefusal
@@ -213,8 +232,8 @@ func ByProvider(response *http.Response, err error) bool {
 	return response.StatusCode == http.StatusRequestTimeout || BackendFailed(response.StatusCode)
 }
 
-// BackendFailed reports whether a status says that the same request can succeed later or elsewhere. A fallback gets the request
-// after such a status, and if its backend has given no response at all.
+// BackendFailed reports whether a status indicates that the same request could succeed later or elsewhere. A request
+// goes to its fallback after such a status, or if the backend did not respond at all.
 func BackendFailed(status int) bool {
 	return status == http.StatusTooManyRequests || status >= http.StatusInternalServerError && status != http.StatusLoopDetected
 }

@@ -1,7 +1,7 @@
-// Package smallstack keeps the stacks of open streams small.
+// Package smallstack keeps the goroutine stacks of open streams small.
 //
-// The goroutine of a stream needs 8 KiB. One deep call doubles that, and the runtime does not shrink the stack again while the
-// stream lasts.
+// A stream's goroutine needs an 8 KiB stack. One deep call doubles that, and the runtime does not shrink the stack
+// again while the stream lasts.
 package smallstack
 
 import (
@@ -10,8 +10,8 @@ import (
 	"runtime/debug"
 )
 
-// Borrow calls f on the stack of another goroutine, and waits for it. If f panics, so does Borrow, so that net/http can end
-// the one request and the process survives.
+// Borrow calls f on another goroutine and waits for it, so that f does not grow the caller's stack. If f panics, Borrow
+// panics in the caller, so that net/http can abort that one request and the process survives.
 func Borrow(f func()) {
 	done := make(chan error)
 	go func() {
@@ -30,7 +30,8 @@ func Borrow(f func()) {
 	}
 }
 
-// grow takes the stack to 16 KiB while it is empty. To move a stack with many frames takes several microseconds each time.
+// grow expands the goroutine's stack to 16 KiB while it is still empty. Growing a stack with many frames takes several
+// microseconds each time.
 //
 //go:noinline
 func grow() {

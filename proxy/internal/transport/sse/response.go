@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// Announced reports whether the headers are those of a stream of events.
+// Announced reports whether the Content-Type header announces a stream of server-sent events.
 func Announced(h http.Header) bool {
 	const kind = "text/event-stream"
 	given := h.Get("Content-Type")
 	return len(given) >= len(kind) && strings.EqualFold(given[:len(kind)], kind)
 }
 
-// Is reports whether the headers are those of a stream of events that is not compressed.
+// Is reports whether the headers describe an uncompressed stream of server-sent events.
 func Is(h http.Header) bool { return Announced(h) && !Compressed(h) }
 
 // Compressed reports whether a body with these headers must be decoded before it can be read.
@@ -22,13 +22,14 @@ func Compressed(h http.Header) bool {
 	return encoding != "" && !strings.EqualFold(encoding, "identity")
 }
 
-// DropLength prepares a response for a body of another size.
+// DropLength removes a response's Content-Length, so that the size of its body can change.
 func DropLength(r *http.Response) {
 	r.ContentLength = -1
 	r.Header.Del("Content-Length")
 }
 
-// CanBegin reports whether an event can have these first bytes. The field error is llama.cpp's.
+// CanBegin reports whether text could be the beginning of a server-sent event. It also accepts the nonstandard error
+// field that llama.cpp sends.
 func CanBegin(text []byte) bool {
 	for _, field := range [...]string{"data:", "event:", ":", "id:", "retry:", "error:"} {
 		if n := min(len(text), len(field)); string(text[:n]) == field[:n] {
@@ -38,7 +39,7 @@ func CanBegin(text []byte) bool {
 	return false
 }
 
-// OnlyComments reports whether a text consists of complete lines that begin with a colon.
+// OnlyComments reports whether text consists of one or more complete SSE comment lines, which begin with a colon.
 func OnlyComments(text []byte) bool {
 	for line := range bytes.Lines(text) {
 		if line[0] != ':' || line[len(line)-1] != '\n' || bytes.IndexByte(bytes.TrimRight(line, "\r\n"), '\r') >= 0 {

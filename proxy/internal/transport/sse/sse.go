@@ -1,4 +1,4 @@
-// Package sse splits a stream of server-sent events as it arrives, and keeps its bytes as they are.
+// Package sse splits a stream of server-sent events into events as it arrives, without changing its bytes.
 package sse
 
 import (
@@ -6,26 +6,28 @@ import (
 	"errors"
 )
 
-// MaxEvent is the size of the largest incomplete event that a Splitter keeps.
+// MaxEvent is the maximum size, in bytes, of an incomplete event that a Splitter buffers.
 const MaxEvent = 4 << 20
 
-// ErrTooLarge says that an event has not ended after MaxEvent bytes.
+// ErrTooLarge is returned when an event is still incomplete after MaxEvent bytes.
 var ErrTooLarge = errors.New("an event of the stream is larger than 4 MiB")
 
-// Event is the text of an event with the blank line that ends it. It can be only a comment or a line ending.
+// Event is the raw text of an event, including the blank line that ends it. It may consist of only a comment or a line
+// ending.
 type Event []byte
 
-// Name returns the type of the event, or "".
+// Name returns the value of the event field, which is the event's type, or "" if there is none.
 func (e Event) Name() string {
 	var name []byte
 	e.eachValue("event", func(value []byte) { name = value })
 	return string(name)
 }
 
-// Data returns the data lines, joined with newlines, or nil. It can be a part of the Event.
+// Data returns the event's data lines joined with newlines, or nil if there are none. The result may share memory with
+// the Event.
 func (e Event) Data() []byte { return e.Field("data") }
 
-// Field is Data for the lines of any field.
+// Field is like Data, but returns the lines of the named field.
 func (e Event) Field(name string) []byte {
 	var data []byte
 	e.eachValue(name, func(value []byte) {
@@ -38,7 +40,8 @@ func (e Event) Field(name string) []byte {
 	return data
 }
 
-// eachValue calls f for each line of a field. Nested iterators would allocate for each event.
+// eachValue calls f with the value of each line of the given field. It takes a callback because nested iterators would
+// allocate for each event.
 func (e Event) eachValue(field string, f func(value []byte)) {
 	for rest := bytes.TrimPrefix(e, []byte("\uFEFF")); len(rest) > 0; {
 		var lines, line []byte
@@ -51,15 +54,17 @@ func (e Event) eachValue(field string, f func(value []byte)) {
 	}
 }
 
-// Splitter finds the events of one stream. Its zero value is ready for use.
+// Splitter splits one stream into events. Its zero value is ready for use.
 type Splitter struct {
 	rest []byte
-	// inLine says that the current line is not blank, and afterCR that a line feed would belong to the last one.
+	// inLine is true if the current line is not blank. afterCR is true if the last byte was a carriage return, so that
+	// a line feed would be part of the same line ending.
 	inLine, afterCR bool
 }
 
-// Split calls f with each event that p completes. An Event is valid during the call. The events and Rest together are
-// the bytes of the stream, also after ErrTooLarge. After an error of f, the Splitter cannot be used any more.
+// Split calls f with each event that p completes. The Event is valid only during that call. The events followed by Rest
+// add up to the exact bytes of the stream, even after ErrTooLarge. If f returns an error, the Splitter must not be used
+// again.
 func (s *Splitter) Split(p []byte, f func(Event) error) error {
 	withCR := s.afterCR || bytes.IndexByte(p, '\r') >= 0
 	for len(p) > 0 {
@@ -79,7 +84,7 @@ func (s *Splitter) Split(p []byte, f func(Event) error) error {
 		event := p[:n]
 		if len(s.rest) > 0 {
 			s.rest = append(s.rest, event...)
-			event, s.rest = s.rest, nil // A stream waits most of the time, and needs no buffer then.
+			event, s.rest = s.rest, nil // Free the buffer, because a stream spends most of its time waiting.
 		}
 		if err := f(event); err != nil {
 			return err
@@ -89,10 +94,11 @@ func (s *Splitter) Split(p []byte, f func(Event) error) error {
 	return nil
 }
 
-// Rest returns the start of an event that has not ended.
+// Rest returns the buffered beginning of an incomplete event.
 func (s *Splitter) Rest() []byte { return s.rest }
 
-// end returns the length of p up to the end of an event, or 0. p has no carriage return.
+// end returns the number of bytes of p up to the end of the current event, or 0 if the event does not end in p. p must
+// not contain a carriage return.
 func (s *Splitter) end(p []byte) int {
 	for at := 0; at < len(p); {
 		if !s.inLine && p[at] == '\n' {
@@ -108,14 +114,14 @@ func (s *Splitter) end(p []byte) int {
 	return 0
 }
 
-// endWithCR is end for all line endings.
+// endWithCR is like end, but also handles CR and CRLF line endings.
 func (s *Splitter) endWithCR(p []byte) int {
 	for i, c := range p {
 		second := s.afterCR && c == '\n'
 		s.afterCR = c == '\r'
 		switch {
 		case second && i == 0 && len(s.rest) == 0:
-			return 1 // A client may wait for it to finish the last event.
+			return 1 // Emit the line feed at once, because a client may need it to finish the previous event.
 		case second:
 		case c != '\r' && c != '\n':
 			s.inLine = true

@@ -12,13 +12,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// maxDirect limits the bytes of one system call, during which the scheduler cannot interrupt its goroutine.
+// maxDirect limits the bytes per system call, because the Go scheduler cannot preempt a goroutine during a raw system
+// call.
 const maxDirect = 64 << 10
 
-// Direct returns a cheaper way to read and write a connection, with the same deadlines and errors.
+// Direct returns a reader and writer for conn that uses less CPU, with the same deadlines and errors. It returns conn
+// itself if that is not a plain TCP connection.
 //
-// Package net tells the scheduler of each system call, although those of its sockets never block. Between the events of
-// streams the process sleeps, so that each of them would also wake the scheduler's monitor thread.
+// Package net notifies the Go scheduler of every system call, although calls on its sockets never block. The process
+// sleeps between the events of streams, so each event would also wake the scheduler's monitor thread.
 func Direct(conn net.Conn) io.ReadWriter {
 	socket, ok := conn.(*net.TCPConn)
 	if !ok {
@@ -58,11 +60,12 @@ func (d *direct) Write(p []byte) (written int, err error) {
 	return written, err
 }
 
-// operation is one direction of a socket. Arguments and results are fields, so that a call allocates nothing.
+// operation performs either the reads or the writes of a socket. It keeps arguments and results in fields, so that a
+// call does not allocate.
 type operation struct {
 	name string
 	conn *net.TCPConn
-	// poll calls try whenever the socket may be ready, until it returns true.
+	// poll calls try whenever the socket may be ready, until try returns true.
 	poll func(try func(fd uintptr) bool) error
 	try  func(fd uintptr) bool
 

@@ -8,13 +8,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tcpRTOMaxMS limits the time between retransmissions and between probes of a full window, since Linux 6.15.
+// tcpRTOMaxMS is the socket option TCP_RTO_MAX_MS, available since Linux 6.15. It limits the time between
+// retransmissions and between zero-window probes.
 const tcpRTOMaxMS = 44
 
-// limitRetransmissions sets TCP_USER_TIMEOUT. The option also ends a connection whose peer is alive but does not read, as
-// a busy server with a large request in its queue. So it is lifted while the peer answers the probes of its full window.
+// limitRetransmissions sets TCP_USER_TIMEOUT, so that the connection fails if data stays unacknowledged for limit. That
+// option also closes a connection whose peer is alive but not reading, such as a busy server with a large request in
+// its queue. The timeout is therefore lifted while the peer acknowledges zero-window probes.
 //
-// Errors are ignored: a kernel without these options still has its own, longer limits.
+// Errors are ignored, because a kernel without these options still applies its own, longer limits.
 func limitRetransmissions(conn *net.TCPConn, limit time.Duration) {
 	raw, err := conn.SyscallConn()
 	if err != nil {
@@ -35,14 +37,15 @@ func limitRetransmissions(conn *net.TCPConn, limit time.Duration) {
 	}
 	var watch func()
 	watch = func() {
-		if raw.Control(adjust) == nil { // Else the connection is closed.
+		if raw.Control(adjust) == nil { // Control fails once the connection is closed.
 			time.AfterFunc(limit/3, watch)
 		}
 	}
 	watch()
 }
 
-// Quiet reports whether a connection is open and has nothing to read. If not, it cannot be used any more.
+// Quiet reports whether a connection is open and has nothing to read. If it returns false, the connection must not be
+// used again.
 func Quiet(conn *net.TCPConn) bool {
 	raw, err := conn.SyscallConn()
 	if err != nil {
@@ -50,7 +53,7 @@ func Quiet(conn *net.TCPConn) bool {
 	}
 	var errno unix.Errno
 	err = raw.Control(func(fd uintptr) {
-		// As with Direct, the scheduler is not told of a call that never blocks.
+		// As in Direct, a raw system call avoids notifying the Go scheduler of a call that never blocks.
 		var b byte
 		_, _, errno = unix.RawSyscall6(unix.SYS_RECVFROM, fd, uintptr(unsafe.Pointer(&b)), 1, unix.MSG_DONTWAIT, 0, 0)
 	})

@@ -12,12 +12,13 @@ import (
 
 func limitRetransmissions(*net.TCPConn, time.Duration) {}
 
-// Direct returns the connection. Only Linux has a cheaper way to read and write it.
+// Direct returns conn unchanged. The faster way to read and write a connection exists only on Linux.
 func Direct(conn net.Conn) io.ReadWriter { return conn }
 
-// Quiet reports whether a connection is open and has nothing to read. If not, it cannot be used any more.
+// Quiet reports whether a connection is open and has nothing to read. If it returns false, the connection must not be
+// used again.
 func Quiet(conn *net.TCPConn) bool {
-	_ = conn.SetReadDeadline(time.Now().Add(100 * time.Microsecond)) // Then Read fails too.
+	_ = conn.SetReadDeadline(time.Now().Add(100 * time.Microsecond)) // If this fails, Read fails too.
 	_, err := conn.Read(make([]byte, 1))
 	return errors.Is(err, os.ErrDeadlineExceeded) && conn.SetReadDeadline(time.Time{}) == nil
 }

@@ -8,14 +8,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Backend is a cluster of a model.
+// Backend describes one backend cluster of a model that can scale to zero.
 type Backend struct {
 	demand.Settings
-	// Ready says that it has a server that is not terminating.
+	// Ready is true if the backend has a server that is not terminating.
 	Ready bool
 }
 
-// Models are the models of a data plane that can sleep.
+// Models tracks one proxy Pod's demand for all models that can scale to zero.
 type Models struct {
 	changed chan struct{}
 
@@ -25,23 +25,24 @@ type Models struct {
 }
 
 type model struct {
-	// Backend is Ready if one of the model's is.
+	// Backend merges the model's backends. It is Ready if any of them is.
 	Backend
 	tracker *demand.Tracker
 	// reported is the status that Demand returns. Changed signals each new value.
 	reported demand.Status
 	timer    *time.Timer
-	// trusted is when its servers are known to stay.
+	// serversStableAt is the time from which the model's servers are known not to be in the process of being deleted.
 	trusted time.Time
 }
 
-// New returns Models without backends.
+// New returns a Models without any backends. Call Configure to add them.
 func New() *Models { return &Models{changed: make(chan struct{}, 1)} }
 
-// Changed has an element after Demand has changed.
+// Changed returns a channel that receives a value when the result of Demand has changed.
 func (all *Models) Changed() <-chan struct{} { return all.changed }
 
-// Demand returns the state of each model.
+// Demand returns the demand state of each model, by name, for this proxy Pod's report. A model's use for model
+// swapping, if set, is under demand.UseKey.
 func (all *Models) Demand() map[string]string {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -55,7 +56,7 @@ func (all *Models) Demand() map[string]string {
 	return states
 }
 
-// Configure replaces the backends, which have the names of their clusters.
+// Configure replaces the set of backends, which is keyed by backend cluster name.
 func (all *Models) Configure(backends map[string]Backend) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -92,7 +93,8 @@ func (all *Models) expire(m *model) {
 	all.follow(m, now)
 }
 
-// follow must come after each call that changes the tracker of a model.
+// syncWithTracker reschedules a model's review timer, and signals Changed if the model's status has changed. It must be
+// called after each change to the model's tracker.
 func (all *Models) follow(m *model, now time.Time) {
 	if wait := m.tracker.NextReview(now); wait > 0 {
 		m.timer.Reset(wait)

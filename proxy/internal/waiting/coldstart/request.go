@@ -6,13 +6,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// settleTime is how long the first request after an idle report waits although there are servers. Their deletion may have
-// begun. After this time, either that is known, or the new demand has prevented it.
+// settleTime is how long the first request waits after a model was reported idle, even if the model has servers,
+// because their deletion may have begun. After this time, either the deletion is visible or the new demand has
+// prevented it.
 const settleTime = time.Second
 
-// Request keeps a model awake until End.
+// Request is an open request that keeps its model from scaling to zero until End is called.
 type Request struct {
-	// ServersStableAt is when the servers of the model are known to stay.
+	// ServersStableAt is when the request may be sent to the model's servers. Before that time, a scale-down might
+	// still delete them.
 	ServersStableAt time.Time
 
 	all        *Models
@@ -20,7 +22,8 @@ type Request struct {
 	isDiverted bool
 }
 
-// Begin wakes the model of a cluster. It returns nil for other clusters.
+// Begin records an open request for a backend cluster's model, which activates the model if it is scaled to zero. It
+// returns nil if the model cannot scale to zero.
 func (all *Models) Begin(cluster string) *Request {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -34,7 +37,8 @@ func (all *Models) Begin(cluster string) *Request {
 	return &Request{ServersStableAt: m.trusted, all: all, model: m}
 }
 
-// Activate wakes the model of a cluster for a request that another model answers at once. That request is never reported as open.
+// Activate records demand for a backend cluster's model on behalf of a request that another model serves immediately.
+// That request is never reported as open.
 func (all *Models) Activate(cluster string) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -49,21 +53,23 @@ func (all *Models) Activate(cluster string) {
 }
 
 func (m *model) begin(now time.Time) {
-	// The queue learns a moment after this package that it has to hold the requests of a Released model.
+	// The queue learns slightly later than this package that it must buffer the requests of a Released model (one that
+	// is about to yield its GPUs).
 	if m.reported.State == demand.Idle || m.reported.Use == demand.Released {
 		m.trusted = now.Add(settleTime)
 	}
 	m.tracker.Begin(now)
 }
 
-// Divert notes that another model gets the request, which therefore goes on asking for a turn after End. The Request can be nil.
+// Divert records that another model serves the request. The request then continues to count as demand for its original
+// model for a while after End, so that the model can be swapped in. It does nothing if r is nil.
 func (r *Request) Divert() {
 	if r != nil {
 		r.isDiverted = true
 	}
 }
 
-// End begins the idle time, unless other requests are open. The Request can be nil.
+// End closes the request. If it was the last open request, the model's idle time begins. It does nothing if r is nil.
 func (r *Request) End() {
 	if r == nil {
 		return

@@ -1,10 +1,11 @@
 package queue
 
-// An engine can go on with a request whose client has left, as it does with a call to prefill. That work keeps its place under
-// the limit of open requests, or an editor could give the engine any amount of it. But the client has no such request open,
-// and cannot tell when the work ends. So its next request waits for that place, however long it takes.
+// An engine can keep working on a request whose client has disconnected, as it does with a prefill call. That abandoned
+// work still counts toward the limit on open requests. Otherwise a client that often cancels, such as a code editor,
+// could give the engine unlimited work. But the client no longer has that request open, and cannot tell when the work
+// ends. Its next request therefore waits for the slot without timing out.
 
-// holders are the requests that have a place under a limit.
+// holders is the set of requests that occupy a slot under a Limit on open requests.
 type holders map[*Ticket]struct{}
 
 func (all *holders) add(t *Ticket) {
@@ -26,7 +27,7 @@ func (all holders) abandoned() (n int) {
 	return n
 }
 
-// waitsForAbandonedWork reports whether a request would have a place if the abandoned work had ended.
+// waitsForAbandonedWork reports whether a request would get a slot if the work for disconnected clients had ended.
 func (q *queue) waitsForAbandonedWork(t *Ticket) bool {
 	places := q.holders.abandoned()
 	for other := range q.clients.waiting {

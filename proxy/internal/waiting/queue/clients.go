@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// maxIdleClients is for how many clients without requests the service is remembered.
+// maxIdleClients is how many clients without requests a queue can remember, in addition to an allowance that grows with
+// the active clients. Beyond that, it forgets the service of all idle clients.
 const maxIdleClients = 1024
 
 type clientKey struct {
@@ -17,15 +18,18 @@ type clientKey struct {
 	priority int
 }
 
-// client has the requests of one client with one priority.
+// client tracks the requests and the past usage of one client at one priority, for fair queuing.
 type client struct {
 	clientKey
-	// slots is how many it holds, and service the slot-seconds of its requests that have ended.
+	// slots is how many slots the client occupies now. service is the slot-seconds that its finished requests have
+	// used.
 	slots   int
 	service float64
-	// read is the size of the prompts that it has had admitted while prompts were scarce. See prompts.go.
+	// promptBytes is the uncached size of the client's prompts that were admitted while prompt processing was the
+	// bottleneck. See prompts.go.
 	read int
-	// waiting has its tickets in the order of arrival, backlogs has the same by line, and bytes is their memory.
+	// waiting lists the client's waiting tickets in order of arrival, and backlogs groups the same tickets by line.
+	// bytes is the memory that they use.
 	waiting  list.List
 	backlogs []*backlog
 	bytes    int64
@@ -37,7 +41,7 @@ func (c *client) isIdle() bool { return c.slots == 0 && c.waiting.Len() == 0 }
 
 func (c *client) newest() *Ticket { return ticketOf(c.waiting.Back()) }
 
-// compare is negative if c is served before the other client.
+// compare returns a negative number if c should be served before other.
 func (c *client) compare(other *client) int {
 	return cmp.Or(
 		cmp.Compare(other.priority, c.priority),
@@ -47,7 +51,8 @@ func (c *client) compare(other *client) int {
 	)
 }
 
-// Before orders the clients whose requests are refused first.
+// Before reports whether c's requests should be rejected before other's. A lower priority goes first, then the client
+// with more waiting requests.
 func (c *client) Before(other *client) bool {
 	return cmp.Or(
 		cmp.Compare(c.priority, other.priority),
@@ -56,27 +61,30 @@ func (c *client) Before(other *client) bool {
 	) < 0
 }
 
-// reorder must follow a change of slots, service or read.
+// reorder updates the client's position in each line. It must be called after a change to slots, service or
+// promptBytes.
 func (c *client) reorder() {
 	for _, b := range c.backlogs {
 		heap.Fix(&b.line.backlogs, b.index)
 	}
 }
 
-// clients keeps the service of the clients of a queue.
+// clients tracks how much service each client of a queue has received, so that the queue can treat them fairly.
 type clients struct {
 	byKey map[clientKey]*client
-	// active is the number of clients with requests.
+	// active is the number of clients with running or waiting requests.
 	active int
-	// level has for each priority the service of the clients that are being served. It never falls.
+	// level is, for each priority, the service of the clients that are currently being served. A new or returning
+	// client starts at this level. It never decreases.
 	level map[int]float64
-	// readLevel is the same for the prompts that they have had read.
+	// promptBytesLevel is the starting value of client.promptBytes for new and returning clients, by priority.
 	readLevel map[int]int
-	// backlogged has the clients with waiting requests.
+	// backlogged is a heap of the clients that have waiting requests. The client whose requests are rejected first is
+	// on top.
 	backlogged ranking[*client]
 }
 
-// waiting yields the requests of each client in the order of arrival.
+// waiting iterates over all waiting requests, client by client, and in order of arrival within a client.
 func (all *clients) waiting(yield func(*Ticket) bool) {
 	for _, c := range all.backlogged {
 		for e := c.waiting.Front(); e != nil; e = e.Next() {
@@ -87,10 +95,11 @@ func (all *clients) waiting(yield func(*Ticket) bool) {
 	}
 }
 
-// withMostRequests returns the client of the lowest priority that has the most waiting requests.
+// withMostRequests returns the client with the most waiting requests among the lowest-priority waiting clients.
 func (all *clients) withMostRequests() *client { return all.backlogged[0] }
 
-// withMostBytes returns the client of the lowest priority whose waiting requests take the most memory.
+// withMostBytes returns the client whose waiting requests use the most memory among the lowest-priority waiting
+// clients.
 func (all *clients) withMostBytes() *client {
 	return slices.MaxFunc(all.backlogged, func(a, b *client) int {
 		return cmp.Or(
@@ -101,7 +110,7 @@ func (all *clients) withMostBytes() *client {
 	})
 }
 
-// join returns the client of a request, which must then run or wait.
+// join returns the client of a request, and creates it if necessary. The caller must then start or queue the request.
 func (all *clients) join(r *Request) *client {
 	key := clientKey{r.Client, r.Priority}
 	c := all.byKey[key]
@@ -122,8 +131,8 @@ func (all *clients) join(r *Request) *client {
 	return c
 }
 
-// leave follows the end of a request. While others wait, an idle client is remembered. Otherwise it could shed its service by
-// having no request for a moment.
+// leave must be called when one of a client's requests ends. An idle client is remembered while other clients are
+// waiting. Otherwise it could reset its service by having no request for a moment.
 func (all *clients) leave(c *client) {
 	if !c.isIdle() {
 		return
@@ -173,7 +182,7 @@ func (all *clients) finish(c *client, slots int, held time.Duration) {
 	c.service += service
 	c.reorder()
 	if c.isIdle() {
-		// Otherwise a stream of new clients would stay ahead of one that has been served once.
+		// Raise the level, or a steady stream of new clients would stay ahead of a client that has been served once.
 		all.level[c.priority] += service / float64(all.active)
 	}
 }

@@ -2,33 +2,38 @@ package queue
 
 import "time"
 
-// When clients time out and retry, their oldest requests are about to be given up. Serving those wastes the slots, and the
-// retries keep the queue long for ever. So while a client gives up most of its long waits, its newest requests go first.
+// When clients time out and retry, their oldest requests are about to be canceled. Serving those requests wastes slots,
+// and the retries keep the queue long forever. So while a client gives up on most of its long waits, its newest
+// requests go first.
 //
-// One client can be many people, behind one key or address. Those who press Stop, or an editor that cancels its completions,
-// must change nothing for the others. So only long waits count: a wait is short if another request of the client has stayed for
-// twice as long.
+// One client can be many users behind one key or address. A user who presses Stop, or an editor that cancels its
+// completions, must not affect the others. So only long waits count: a wait is short if another request of the client
+// has been waiting more than twice as long.
 const (
-	// giveUpsToReverse is by how many the long waits that a client has lately given up must outnumber those that were answered.
+	// giveUpsToReverse is the margin by which a client's recently canceled long waits must outnumber its successful
+	// long waits before its requests are served newest first.
 	giveUpsToReverse = 5
-	// answersToRestore is how many answers in a row restore the order. The reversed order itself lets most requests succeed,
-	// long before the overload has ended.
+	// successesToRestore is how many consecutive successes return a client to oldest-first order. It is high because
+	// newest-first order itself lets most requests succeed, long before the overload has ended.
 	answersToRestore = 32
 )
 
-// impatience is what the ends of a client's requests have shown.
+// impatience tracks how often a client gives up on its waiting requests, which determines whether they are served
+// newest first.
 type impatience struct {
-	// giveUps is by how many its long waits that were given up lead. It has a limit, so that the past is soon forgotten.
-	// answers counts those since the last of them.
+	// giveUps is the number of canceled long waits minus the number of successful long waits. It is capped so that the
+	// past is soon forgotten. successes counts the successful requests since the last canceled long wait.
 	giveUps, answers int
-	// patience is the length of its last long wait while its order is reversed, and else 0.
+	// patience is the length of the client's last canceled long wait while its requests are served newest first, and 0
+	// otherwise.
 	patience time.Duration
-	// steppedBack says that it has let others go ahead since it last got a slot.
+	// steppedBack is true if stepBack has moved the client behind others since it last got a slot.
 	steppedBack bool
 }
 
-// isNewestFirst reports whether the order of the client's own requests is reversed. That also ends when it has no backlog, or
-// one with a request that has proved to be patient. So it needs no timer, and starves nobody.
+// isNewestFirst reports whether the client's requests are currently served newest first. That order also ends when the
+// client has no waiting requests, or when one of them has waited more than twice the client's patience. It therefore
+// needs no timer, and cannot starve a request.
 func (c *client) isNewestFirst() bool { return c.patience > 0 && c.isLongWait(c.patience) }
 
 func (c *client) isLongWait(d time.Duration) bool {
@@ -39,8 +44,8 @@ func (c *client) isLongWait(d time.Duration) bool {
 	return oldest.waited+time.Since(oldest.since) <= 2*d
 }
 
-// noteGivingUp follows a request that the client has given up after some time. mayReverse is false with
-// Queues.OldestFirst.
+// noteGivingUp records that the client canceled a request after the given time, which can switch the client to
+// newest-first order. mayReverse is false if Queues.OldestFirst is set.
 func (c *client) noteGivingUp(after time.Duration, mayReverse bool) {
 	c.stepBack(after)
 	if !c.isLongWait(after) {
@@ -52,22 +57,23 @@ func (c *client) noteGivingUp(after time.Duration, mayReverse bool) {
 	}
 }
 
-// noteAnswer follows a request that has got its slots in time, after some wait.
+// noteSuccess records that a request got its slots before its client gave up, after waiting for the given time.
 func (c *client) noteAnswer(waited time.Duration) {
 	if c.isLongWait(waited) {
 		c.giveUps = max(0, c.giveUps-1)
 	}
 	c.answers++
-	// A short backlog would have been served by now. Its oldest requests would be given up only because of the order, and so keep
-	// it reversed.
+	// Restore the order early for a short backlog, which would have been served by now. Its oldest requests would be
+	// canceled only because of the newest-first order, and would thereby keep that order in place.
 	if c.answers >= min(answersToRestore, c.waiting.Len()) {
 		c.patience = 0
 	}
 }
 
-// stepBack is for a client that has given up its only request, and so has no newer one to go first. With many such clients,
-// their retries would keep the queue so long that the new requests are given up too. So the time of that request counts as
-// service, which lets new clients go ahead of the retry. It counts only once, or an impatient client would never be served.
+// stepBack lets other clients go ahead of a client that has canceled its only request, and so has no newer request to
+// serve first. With many such clients, their retries would keep the queue so long that new requests are canceled too.
+// The canceled request's time therefore counts as service, which puts new clients ahead of the retry. It counts only
+// once until the client gets a slot, or an impatient client would never be served.
 func (c *client) stepBack(after time.Duration) {
 	if c.isIdle() && !c.steppedBack {
 		c.service += after.Seconds()

@@ -6,16 +6,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
-// During a rollout, only some servers may know the model of a request. Such requests wait in lines of their own, so that they
-// do not hold up those for which another server has room.
+// During a rollout, only some servers may know a request's model name. Such requests wait in separate lines, so that
+// they do not block requests for which another server has capacity.
 
-// restriction is what the requests of such a line have in common.
+// restriction is the key of a line for requests that only some servers can serve: those servers, and whether the
+// requests need a slot.
 type restriction struct {
 	servers *modelrenames.Subset
 	slot    bool
 }
 
-// lineFor returns the line of a request that waits for no particular server.
+// lineFor returns the line for a request that is not waiting for a particular server.
 func (q *queue) lineFor(t *Ticket) *line {
 	switch {
 	case t.buffering == behindLongPrompts:
@@ -37,7 +38,8 @@ func (q *queue) lineFor(t *Ticket) *line {
 	return q.restricted[key]
 }
 
-// serversFor returns the servers that can answer a request. One that is pinned has no choice.
+// serversFor returns the servers that know a request's model name, or nil if there is no restriction. It also returns
+// nil for a pinned request, which has no choice of server.
 func (q *queue) serversFor(t *Ticket) *modelrenames.Subset {
 	if t.Pinned != 0 {
 		return nil
@@ -45,12 +47,13 @@ func (q *queue) serversFor(t *Ticket) *modelrenames.Subset {
 	return q.Names.Servers(t.Name)
 }
 
-// isAsleepFor reports whether a request waits for its model to wake. The servers that do not know its name do not count.
+// isScaledToZeroFor reports whether a request has to wait for a cold start. Servers that do not know the request's
+// model name do not count as running.
 func (q *queue) isAsleepFor(t *Ticket) bool {
 	return q.isAsleep() || q.ScaleToZero.Model != "" && t.servers != nil && !t.servers.Ready
 }
 
-// regroup puts the waiting requests into the lines for the Names that the backend has now.
+// regroup moves the waiting requests into the right lines after the backend's Names have changed.
 func (q *queue) regroup() {
 	q.restricted = nil
 	for t := range q.clients.waiting {
@@ -66,5 +69,5 @@ func (q *queue) regroup() {
 	}
 }
 
-// canUse reports whether a server knows the model of the request.
+// canUse reports whether a server knows the request's model name.
 func (t *Ticket) canUse(s *server) bool { return t.servers.Has(s.Address()) }

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// before is the order in which requests are served.
+// before reports whether t should be served before other.
 func (t *Ticket) before(other *Ticket) bool {
 	if t.client == other.client && t.client.isNewestFirst() {
 		return byFreshness(t, other) > 0
@@ -20,8 +20,8 @@ func byArrival(a, b *Ticket) int { return cmp.Compare(a.arrival, b.arrival) }
 
 func byDueTime(a, b *Ticket) int { return cmp.Or(a.due.Compare(b.due), byArrival(a, b)) }
 
-// byFreshness orders the requests of a client that is served newest first. A long prompt must yield in that order too, so it is
-// treated as if it had arrived earlier.
+// byFreshness compares two requests of a client that is served newest first. A long prompt must let shorter prompts go
+// first in that order too, so it is treated as if it had arrived earlier.
 func byFreshness(a, b *Ticket) int {
 	return cmp.Or(a.freshness().Compare(b.freshness()), byArrival(a, b))
 }
@@ -31,8 +31,8 @@ func (t *Ticket) freshness() time.Time {
 	return arrived.Add(-t.yields)
 }
 
-// isWellBefore is before for more than chance: by a higher priority, by fewer prompts while those are scarce, or by at least two
-// slots fewer.
+// isWellBefore reports whether t is ahead of other by more than chance: it has a higher priority, its client has had
+// fewer prompt bytes processed while prompt windows are full, or its client occupies at least two fewer slots.
 func (t *Ticket) isWellBefore(other *Ticket) bool {
 	return cmp.Or(
 		cmp.Compare(other.Priority, t.Priority),
@@ -41,7 +41,7 @@ func (t *Ticket) isWellBefore(other *Ticket) bool {
 	) < 0
 }
 
-// earlier returns the request that is served first. Either can be nil.
+// earlier returns whichever request should be served first. Either argument can be nil.
 func earlier(a, b *Ticket) *Ticket {
 	if a == nil || b != nil && b.before(a) {
 		return b
@@ -49,11 +49,12 @@ func earlier(a, b *Ticket) *Ticket {
 	return a
 }
 
-// line has waiting requests in the order in which they are served.
+// line is a set of waiting requests, kept in the order in which they will be served.
 type line struct {
 	backlogs  ranking[*backlog]
 	sequences int
-	// uncached is the sum of wait.uncached. It has a meaning only for the line of a server.
+	// uncached is the total uncached prompt size of the line's requests, in bytes. It is meaningful only for a line
+	// that belongs to a server.
 	uncached int
 }
 
@@ -65,14 +66,14 @@ type backlog struct {
 	rank
 }
 
-// Before orders the backlogs of a line.
+// Before reports whether b's first request should be served before other's first request.
 func (b *backlog) Before(other *backlog) bool {
 	return ticketOf(b.tickets.Front()).before(ticketOf(other.tickets.Front()))
 }
 
 func (l *line) isEmpty() bool { return len(l.backlogs) == 0 }
 
-// first returns nil if the line is empty.
+// first returns the next request to serve, or nil if the line is empty.
 func (l *line) first() *Ticket {
 	if l.isEmpty() {
 		return nil
@@ -84,7 +85,8 @@ func (l *line) first() *Ticket {
 	return ticketOf(b.tickets.Front())
 }
 
-// freshest can stop early, because no request is fresher than its due time.
+// freshest returns the request to serve first in newest-first order. The search can stop early, because a request's
+// freshness is never later than its due time.
 func (b *backlog) freshest() *Ticket {
 	best := ticketOf(b.tickets.Back())
 	for e := b.tickets.Back().Prev(); e != nil && ticketOf(e).due.After(best.freshness()); e = e.Prev() {
@@ -111,7 +113,7 @@ func (l *line) add(t *Ticket) {
 	heap.Push(&l.backlogs, t.backlog)
 }
 
-// leaveLine also gives up the slots that a server keeps free for the request.
+// leaveLine removes a request from its line, and releases any slots that a server was saving for it.
 func (t *Ticket) leaveLine() {
 	if t.chosen != nil && t.chosen.keptFor == t {
 		t.chosen.keptFor = nil
@@ -131,7 +133,8 @@ func (t *Ticket) leaveLine() {
 
 func ticketOf(e *list.Element) *Ticket { return e.Value.(*Ticket) }
 
-// insert keeps a list sorted. It searches from both ends, since a request is nearly always among the newest or the oldest.
+// insert adds t to a sorted list. It searches from both ends, since a request is nearly always among the newest or the
+// oldest.
 func insert(tickets *list.List, t *Ticket, compare func(a, b *Ticket) int) *list.Element {
 	for front, back := tickets.Front(), tickets.Back(); front != nil; front, back = front.Next(), back.Prev() {
 		if compare(ticketOf(back), t) < 0 {

@@ -10,12 +10,15 @@ import (
 )
 
 const (
-	// A request waits for the server with its prompt for a time in proportion to the work that the cache saves.
+	// A request waits for the server that has its prompt cached for patiencePerByte per byte of prompt, up to
+	// maxPatience. The wait is thus proportional to the work that the cache saves.
 	patiencePerByte = 250 * time.Microsecond
 	maxPatience     = 30 * time.Second
-	// maxPatienceBesideEmpty takes its place while another server has nothing to do, and so can read the prompt at nobody's cost.
+	// maxPatienceBesideEmpty limits the wait for a cached prompt while another server is idle, and so can process the
+	// prompt without delaying other requests.
 	maxPatienceBesideEmpty = 1500 * time.Millisecond
-	// overtakenDivisor shortens that time while the other servers take requests that it should come before.
+	// overtakenDivisor divides the wait for a cached prompt while other servers take requests that should come after
+	// the waiting request.
 	overtakenDivisor = 10
 )
 
@@ -35,7 +38,7 @@ func (q *queue) placeAll() {
 	}
 }
 
-// placeNext places a request that next has returned.
+// placeNext finds a server for a request that next has returned, or uses the server that it is already waiting for.
 func (q *queue) placeNext(t *Ticket) {
 	if t.chosen == nil {
 		q.place(t)
@@ -44,9 +47,9 @@ func (q *queue) placeNext(t *Ticket) {
 	}
 }
 
-// placeAheadOf places one request with a higher priority than t, which is about to be refused, and reports whether it did.
-// While the next part of a list is expected, slots stay free although requests wait for them. admitAnywhere would give such
-// a slot to t, ahead of all those requests.
+// placeAheadOf places one request with a higher priority than t, which is about to be rejected, and reports whether it
+// did. While the next part of a list is expected, slots stay free although requests wait for them. admitAnywhere would
+// give such a slot to t, ahead of all those requests.
 func (q *queue) placeAheadOf(t *Ticket) bool {
 	if !q.isOpen() || !q.nextParts.comeBefore(t, q.slots.now) {
 		return false
@@ -59,7 +62,7 @@ func (q *queue) placeAheadOf(t *Ticket) bool {
 	return true
 }
 
-// next returns the first request that has a use for a free slot, or nil.
+// next returns the first waiting request that can use a free slot, or nil.
 func (q *queue) next() (first *Ticket) {
 	var v vacancy
 	if t := q.main.first(); t != nil {
@@ -85,8 +88,8 @@ func (q *queue) next() (first *Ticket) {
 	return first
 }
 
-// firstInLines yields the requests that can be the next on their servers, and sets v to the vacancy for each. A vacancy can
-// take a look at all servers, so it is reused while the priority stays the same.
+// firstInLines iterates over each server's candidates for its next request, and sets v to the vacancy for the
+// candidate's priority. Computing a vacancy can scan all servers, so v is reused while the priority stays the same.
 func (q *queue) firstInLines(v *vacancy) iter.Seq2[*server, *Ticket] {
 	return func(yield func(*server, *Ticket) bool) {
 		for _, s := range q.slots.servers {
@@ -105,15 +108,15 @@ func (q *queue) firstInLines(v *vacancy) iter.Seq2[*server, *Ticket] {
 	}
 }
 
-// nextToChangeServer returns a request that gives up the server that it waits for, or nil. It takes a slot that would
-// otherwise go to the rival, or stay empty if the rival is nil.
+// nextToChangeServer returns a request that should stop waiting for its chosen server and go to another, or nil. That
+// request takes a slot that would otherwise go to competitor, or stay empty if competitor is nil.
 func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
 	var v vacancy
 	for s, t := range q.firstInLines(&v) {
 		if t.tied || v.total <= 0 || v.fits(s, t) {
 			continue
 		}
-		// One long answer stalls a server too, so the stall must outlast the patience of the request.
+		// A single long response also makes a server look stalled, so the stall must outlast the request's patience.
 		hopeless := v.most(s) == 0 || q.Load.IsStalled(s.Server, q.slots.now.Add(-t.patience()))
 		leavesServerEmpty := rival == nil && q.slots.now.Sub(t.turn) >= maxPatienceBesideEmpty && v.fitsEmptyServer(t)
 		if !leavesServerEmpty && !t.wouldChangeServer(rival, hopeless, q.slots.now) {
@@ -126,7 +129,7 @@ func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
 	return first
 }
 
-// patience returns for how long a request waits for the server with its prompt.
+// patience returns how long a request may wait for the server that has its prompt cached.
 func (t *Ticket) patience() time.Duration {
 	if t.Prompt == nil {
 		return 0
@@ -134,8 +137,8 @@ func (t *Ticket) patience() time.Duration {
 	return min(time.Duration(t.TextSize)*patiencePerByte, maxPatience)
 }
 
-// wouldChangeServer reports whether a request should take the slot of a rival, which can be nil. hopeless says that its own
-// server is not expected to have a slot soon.
+// wouldChangeServer reports whether a request should leave its chosen server and take the slot that would go to
+// competitor, which can be nil. hopeless is true if the chosen server is not expected to free a slot soon.
 func (t *Ticket) wouldChangeServer(rival *Ticket, hopeless bool, now time.Time) bool {
 	waited, patience := now.Sub(t.turn), t.patience()
 	switch {
@@ -146,18 +149,19 @@ func (t *Ticket) wouldChangeServer(rival *Ticket, hopeless bool, now time.Time) 
 	case t.isWellBefore(rival):
 		return waited >= patience/overtakenDivisor
 	default:
-		// While an equal can use the slot, a change would only lose a cache.
+		// While an equally deserving request can use the slot, changing servers would only lose a cache hit.
 		return hopeless && waited >= patience && t.before(rival)
 	}
 }
 
-// place chooses the server for a request whose turn it is.
+// place chooses a server for the request that is next in line, and starts or queues the request there.
 func (q *queue) place(t *Ticket) {
 	v := q.slots.vacancy(t.Priority)
 	q.placeOn(t, q.choose(t, &v))
 }
 
-// placeOn starts a request on a server, or lets it wait in a line of that server.
+// placeOn starts a request on server s if it fits there or s is nil. Otherwise it moves the request to one of that
+// server's lines.
 func (q *queue) placeOn(t *Ticket, s *server) {
 	v := q.slots.vacancy(t.Priority)
 	if s == nil || v.fits(s, t) {
@@ -176,14 +180,15 @@ func (q *queue) placeOn(t *Ticket, s *server) {
 	}
 }
 
-// choose returns the server for a request for which some slot is free. It returns nil if the request is tied to a server
-// that is not usable, and so has no line to wait in.
+// choose returns the server for a request, given that some slot is free. It returns nil if the request is tied to a
+// server that is not usable, and so has no line to wait in.
 func (q *queue) choose(t *Ticket, v *vacancy) *server {
 	hasFirstChoice := slices.ContainsFunc(q.slots.servers, func(s *server) bool { return q.slots.isFirstChoice(s) && v.fits(s, t) })
-	// With fewer slots on a server than there are data planes, equal prompts would meet on one server and leave others idle.
+	// If a server has fewer slots than there are proxy Pods, identical prompts would pile up on one server and leave
+	// others idle.
 	serversAreShared := q.slots.capacity.PerServer >= len(q.slots.basis.advice.SlotClaims)
-	// The balancer tolerates an imbalance in proportion to the load. With the backlog as a part of the load, it moves
-	// conversations no sooner than without a queue.
+	// The balancer tolerates an imbalance in proportion to the load. Counting the backlog as load keeps it from moving
+	// conversations sooner than it would without a queue.
 	backlog := q.waiting / len(q.slots.servers)
 
 	id, only := q.Servers.Choose(t.Affinity, func(id uint64) balancer.Offer {
@@ -209,8 +214,9 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 	return cmp.Or(v.soonestFree(t), v.freest(t))
 }
 
-// admitAnywhere reports whether a request that is about to be refused has begun after all. It may have waited only to see
-// whether the servers stay, or for the server with its prompt, and neither is worth a refusal.
+// admitAnywhere makes a last attempt to start a request that is about to be rejected, and reports whether it succeeded.
+// The request may have waited only for a possible scale-down to settle, or for the server with its cached prompt, and
+// neither justifies a rejection.
 func (q *queue) admitAnywhere(t *Ticket) bool {
 	q.survey()
 	if !q.needsSlots(t) {
@@ -224,7 +230,8 @@ func (q *queue) admitAnywhere(t *Ticket) bool {
 	return t.state == admitted
 }
 
-// dissolveLines returns the requests in the lines of servers to their earlier places, so that they are placed anew.
+// dissolveLines moves the requests that wait for a particular server back to the general lines, so that their servers
+// are chosen again.
 func (q *queue) dissolveLines() {
 	for t := range q.clients.waiting {
 		if t.chosen != nil {

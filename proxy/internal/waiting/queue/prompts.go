@@ -8,18 +8,22 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
-// An engine that is busy with prompts has free slots, and still makes each request wait for all earlier ones. So a server also has
-// a window of prompts that it has not begun, and takes no request while that window is full. Package load keeps the windows.
+// An engine that is busy processing prompts can have free slots and still make each request wait for all earlier
+// prompts. Each server therefore also has a window, which limits the prompts that it has not started, and takes no
+// request while that window is full. Package load maintains the windows.
 //
-// While a window is full, the next client of a priority is the one that has had the least read. The order by slots would starve a
-// chat, which holds many slots for its answers, beside a job that holds few.
+// While a window is full, the next client within a priority is the one with the fewest prompt bytes processed. Ordering
+// by slots would starve a chat application, which occupies many slots while it generates responses, next to a job that
+// occupies few.
 
-// fullUpTo returns the highest priority for which a server has enough prompts to read, or load.NoPriority. A decode server has
-// prompts of its own too, from the requests that a pair cannot serve.
+// fullUpTo returns the highest priority for which a server's prompt window is full, or load.NoPriority. It checks a
+// decode server's own window too, because that server processes the prompts of requests that a prefill-decode pair
+// cannot serve.
 func (all *slots) fullUpTo(s *server) int { return max(all.readerFor(s).FullUpTo(), s.FullUpTo()) }
 
-// readerFor returns the server in whose window a request counts when it gets its slots on s. With prefill and decode, the request
-// picks its prefill server later, and counts at the prefill server with the most room until then.
+// promptServerFor returns the server whose prompt window a request counts toward when it gets its slots on s. With
+// prefill and decode, the request picks its prefill server later. Until then, it counts toward the prefill server whose
+// window is least full.
 func (all *slots) readerFor(s *server) *load.Server {
 	if len(all.prefill) == 0 {
 		return s.Server
@@ -44,8 +48,9 @@ func (q *queue) uncachedAt(t *Ticket, s *server) int {
 	return q.Servers.Uncached(s.ID(), t.wholePrompt)
 }
 
-// windowWait estimates how long a server with a full window needs for the prompts in its lines. Such a server has free slots, so
-// the wait for a slot alone would make its lines look short, and later requests would overtake them on other servers.
+// windowWait estimates how long a server with a full prompt window needs to process the prompts in its lines. Such a
+// server has free slots, so the wait for a slot alone would make its lines look short, and later requests would
+// overtake them on other servers.
 func (q *queue) windowWait(s *server, t *Ticket) time.Duration {
 	uncached := s.tied.uncached + s.preferring.uncached
 	if uncached == 0 || t.Priority > q.slots.fullUpTo(s) {
@@ -58,7 +63,8 @@ func (q *queue) windowWait(s *server, t *Ticket) time.Duration {
 	return time.Duration(float64(uncached) / speed * float64(time.Second))
 }
 
-// chargePrompt follows the start of a request on a server.
+// chargePrompt adds the prompt of a request that has just started to the server's window. While any window is full, it
+// also charges the prompt to the request's client.
 func (q *queue) chargePrompt(t *Ticket, s *server) {
 	size := q.uncachedAt(t, s)
 	t.work.AddUnread(q.slots.readerFor(s), size)
@@ -68,7 +74,8 @@ func (q *queue) chargePrompt(t *Ticket, s *server) {
 	}
 }
 
-// reviewWindows must follow each attempt to admit the waiting requests.
+// reviewWindows checks which prompt windows are full, tells package load which priorities wait for them, and resets the
+// clients' prompt charges once no window is full. It must be called after each attempt to admit waiting requests.
 func (q *queue) reviewWindows() {
 	if !q.promptsAreScarce && q.waiting == 0 && q.backlogUpTo == load.NoPriority {
 		return
@@ -91,15 +98,16 @@ func (q *queue) reviewWindows() {
 	q.promptsAreScarce = highest != load.NoPriority
 }
 
-// charge notes that a client has had a prompt read.
+// charge adds size bytes of processed prompt to a client's total.
 func (all *clients) charge(c *client, size int) {
-	// The level also rises by itself, or a stream of new clients would stay ahead of a client that has been served once.
+	// The level also rises with each charge, or a steady stream of new clients would stay ahead of a client that has
+	// been served once.
 	all.readLevel[c.priority] = max(all.readLevel[c.priority], c.read) + size/(all.active+1)
 	c.read += size
 	c.reorder()
 }
 
-// forgetCharges returns to the order by slots.
+// forgetCharges resets every client's prompt bytes, so that clients are ordered by their slots again.
 func (all *clients) forgetCharges() {
 	clear(all.readLevel)
 	lines := map[*line]bool{}

@@ -8,24 +8,26 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
-// reviewInterval is how soon waiting requests see what sends no signal: a change of the servers' health, of the share or of
-// a window, and the end of their patience.
+// reviewInterval is how often the queue rechecks waiting requests for changes that send no signal: the servers' health,
+// this proxy Pod's share of the slots, the prompt windows, and the end of a wait for a cached prompt.
 const reviewInterval = 100 * time.Millisecond
 
-// queue has the requests of a Backend.
+// queue tracks the waiting and running requests of one Backend.
 type queue struct {
 	Backend
 	all *Queues
-	// opens is when its servers are known to stay, and woke when they came.
+	// opens is the earliest time to admit requests, because a scale-down might delete the servers before then.
+	// activatedAt is when the model last scaled up from zero or down to zero.
 	opens, woke time.Time
 
 	clients clients
-	// main has the requests that wait for any server, and slotless those that only need the model to be awake.
+	// main holds the requests that wait for a slot on any server. slotless holds the requests that need no slot, and
+	// only wait for a cold start.
 	main, slotless line
-	// restricted takes the place of both for the requests that only some servers can answer.
+	// restricted replaces main and slotless for requests whose model name only some servers know.
 	restricted map[restriction]*line
 	buffer     buffer
-	// waiting and bytes are for all lines.
+	// waiting and bytes are the number and the memory size of the waiting requests in all lines.
 	waiting int
 	bytes   int64
 	review  *time.Timer
@@ -34,16 +36,18 @@ type queue struct {
 	holders   holders
 
 	slots slots
-	// promptsAreScarce says that the window of some server is full. backlogUpTo is the last argument of load.Backend.NoteBacklog.
+	// promptsAreScarce is true while some server's prompt window is full. backlogUpTo is the priority that was last
+	// passed to load.Backend.NoteBacklog.
 	promptsAreScarce bool
 	backlogUpTo      int
-	// usable is the result of the last survey, and scratch the room for the next.
+	// usable is the list of usable servers from the last call to refreshServers. scratch is a reusable buffer for the
+	// next call.
 	usable, scratch []balancer.Usable
-	// prefillers is kept only to save allocations in isBacklogged.
+	// prefillers is a reusable buffer that saves allocations in isBacklogged.
 	prefillers []*load.Server
 
 	tickets int
-	// onEmpty is called when the last of its tickets has left. Optional.
+	// onEmpty, if set, is called when the queue's last ticket has left.
 	onEmpty func()
 }
 
@@ -80,7 +84,7 @@ func (q *queue) configure(b Backend) {
 	}
 }
 
-// survey brings the usable servers and the shares up to date.
+// refreshServers updates the list of usable servers and this proxy Pod's share of their slots.
 func (q *queue) survey() {
 	q.scratch, q.slots.prefill = q.scratch[:0], q.slots.prefill[:0]
 	if q.Queue.RequestsPerServer > 0 && !q.isAsleep() {
@@ -103,12 +107,15 @@ func (q *queue) isOpen() bool {
 	return !q.isAsleep() && (q.opens.IsZero() || !time.Now().Before(q.opens))
 }
 
-// needsSlots is false without a limit. It is also false without a server, since a request should then fail or fall back at once.
+// needsSlots reports whether a request must get slots before it can start. It returns false if the backend has no
+// concurrency limit. It also returns false if no server is usable for the request, which should then fail or fall back
+// at once.
 func (q *queue) needsSlots(t *Ticket) bool {
 	return t.Slot && slices.ContainsFunc(q.slots.servers, t.canUse)
 }
 
-// enter admits a request if nobody waits and there is room.
+// enter creates a request's Ticket. It admits the request at once if it needs no slot, or if slots are free and no
+// other request is waiting.
 func (q *queue) enter(r Request) *Ticket {
 	r.Sequences = max(1, r.Sequences)
 	q.tickets++
@@ -144,7 +151,7 @@ func (q *queue) tryToStart(t *Ticket) {
 	}
 	s := q.choose(t, &v)
 	if s != nil && !v.fits(s, t) {
-		t.chosen = s // The balancer remembers its choice, so it is not asked again.
+		t.chosen = s // Keep the choice, because the balancer has recorded it and must not be asked twice.
 		return
 	}
 	t.client = q.clients.join(&t.Request)
@@ -152,13 +159,14 @@ func (q *queue) tryToStart(t *Ticket) {
 	q.start(t, s)
 }
 
-// add lets a request wait, unless it can begin. It then refuses what is beyond the limits, which need not be this request.
+// add queues a request, and admits it at once if possible. Otherwise it enforces the limits on waiting requests, which
+// may reject this request or another.
 func (q *queue) add(t *Ticket) {
 	t.state, t.since = waiting, time.Now()
 	if !q.buffersPrompts() {
-		t.buffering = notBuffered // The configuration can have changed since Enter.
+		t.buffering = notBuffered // The configuration may have changed since Enter.
 	}
-	if q.ShortPromptsFirst && t.due.IsZero() { // After Yield, the request returns to its old place.
+	if q.ShortPromptsFirst && t.due.IsZero() { // After Yield, due is already set, so the request keeps its old position.
 		t.yields = q.yieldTime(t)
 		t.due = t.since.Add(t.yields)
 	}
@@ -176,10 +184,10 @@ func (q *queue) add(t *Ticket) {
 	}
 }
 
-// lineUp puts a waiting request into its line, counts it, and starts its timer.
+// lineUp adds a waiting request to its line, counts it toward the limits, and starts its timeout.
 func (q *queue) lineUp(t *Ticket) {
 	if t.Buffered() {
-		t.model = "" // It does not count against the limit for cold starts.
+		t.model = "" // A buffered request does not count toward the limit for cold starts.
 		t.work.Buffer(q.prefillRole())
 	} else {
 		t.model = q.ScaleToZero.Model
@@ -190,7 +198,7 @@ func (q *queue) lineUp(t *Ticket) {
 	t.setAlarm()
 }
 
-// dispatch admits the requests that can begin. It must follow each change that can make room.
+// dispatch admits the waiting requests that can start. It must be called after every change that can free capacity.
 func (q *queue) dispatch() {
 	if q.waiting > 0 && q.isOpen() {
 		q.releaseIfDown()
@@ -214,21 +222,21 @@ func (q *queue) dispatch() {
 	}
 }
 
-// lockAndDispatch is dispatch for a caller that does not hold the mutex.
+// lockAndDispatch locks the mutex and calls dispatch.
 func (q *queue) lockAndDispatch() {
 	q.all.mu.Lock()
 	defer q.all.mu.Unlock()
 	q.dispatch()
 }
 
-// admitWithoutSlots empties a line whose requests have nothing to wait for.
+// admitWithoutSlots admits requests from the front of a line for as long as they need neither a slot nor a cold start.
 func (q *queue) admitWithoutSlots(l *line) {
 	for !l.isEmpty() && !q.needsSlots(l.first()) && !q.isAsleepFor(l.first()) {
 		q.admit(l.first(), nil)
 	}
 }
 
-// admit ends the wait of a request that begins. The server can be nil.
+// admit ends a request's wait and lets it start. s is the server that provides its slots, and can be nil.
 func (q *queue) admit(t *Ticket, s *server) {
 	q.remove(t)
 	if q.needsSlots(t) {
@@ -238,10 +246,11 @@ func (q *queue) admit(t *Ticket, s *server) {
 		t.work.Release()
 		q.clients.leave(t.client)
 	}
-	close(t.decided) // This comes last, because the request reads its server without the mutex.
+	close(t.decided) // Signal the decision last, because the request then reads its server without the mutex.
 }
 
-// start gives a request its slots. Without a server, they are on the server that its first attempt picks.
+// start gives a request its slots on server s. If s is nil, the slots count against whichever server the first attempt
+// picks.
 func (q *queue) start(t *Ticket, s *server) {
 	var at *load.Server
 	if s != nil {
@@ -258,7 +267,7 @@ func (q *queue) start(t *Ticket, s *server) {
 	q.holders.add(t)
 }
 
-// finish charges a client for the time that its request has used the slots that it has just freed.
+// finish charges a request's client for the time that the request used its slots, after those slots have been freed.
 func (q *queue) finish(t *Ticket, used time.Duration) {
 	t.setMovedTo(0)
 	delete(q.holders, t)
@@ -267,7 +276,7 @@ func (q *queue) finish(t *Ticket, used time.Duration) {
 	t.slots = 0
 }
 
-// drop ends the wait of a request that does not begin.
+// drop removes a waiting request from the queue without admitting it.
 func (q *queue) drop(t *Ticket) {
 	q.remove(t)
 	t.state = outside

@@ -1,24 +1,26 @@
-// Package queue lets requests wait in the data plane: for a slot on a server, for a model that wakes, or for a client's own
-// limit. A model that sleeps is one without slots.
+// Package queue makes requests wait in the proxy: for a slot on a server, for a model's cold start, or for a client's
+// own limit on open requests. A model that is scaled to zero is treated as having no slots.
 //
-// The next request is one of the highest priority. Within that, the client with the least service goes first: the one that
-// holds the fewest slots now, and among those the one that has held slots for the shortest time. Slot time is what a client
-// takes from the others, whatever its engine counts as a token. A client that returns starts level with those that are being
-// served, so it cannot save up. While a window is full, the client with the fewest bytes of prompts read goes first (prompts.go).
+// The highest priority is served first. Within a priority, the client with the least service goes first: the client
+// that occupies the fewest slots now, and among those, the client that has occupied slots for the shortest time. Slot
+// time measures what a client takes from the others, however its engine counts tokens. A returning client starts level
+// with the clients that are being served, so it cannot save up credit. While a server's prompt window is full, the
+// client with the fewest prompt bytes processed goes first (prompts.go).
 //
-// A client's own requests keep their order, unless the backend sends short prompts first (shortfirst.go).
+// A client's own requests keep their order, unless the backend sends short prompts first (shortfirst.go) or the client
+// keeps giving up on them (impatience.go).
 //
-// The server is picked when it is a request's turn. If that server is full but has the prompt in its cache, the request steps
-// into a line for that server, and the next one has its turn. After a short time it takes another server, if that would
-// otherwise stay idle or serve a client that should come later.
+// The server is picked when a request reaches the front. If that server is full but has the prompt in its cache, the
+// request moves to a line for that server, and the next request proceeds. After a short time, the waiting request takes
+// another server if that server would otherwise stay idle or serve a client that should come later.
 //
-// A request takes one slot for each of its sequences, all on one server. If too few are free at its turn, one server keeps
-// its slots for the request as they become free, and the other servers go on.
+// A request takes one slot for each of its sequences, all on one server. If too few are free when it reaches the front,
+// one server saves its slots for the request as they become free, and the other servers carry on.
 //
-// With 2 slots, Alice sends 40 requests and then Bob one. When one of hers ends, she still holds a slot and he none, so he is
-// next. If the queue is full when he comes, her 40th is refused.
+// For example, with 2 slots, Alice sends 40 requests and then Bob sends one. When one of hers ends, she still occupies
+// a slot and he has none, so he is next. If the queue is full when his request arrives, her 40th request is rejected.
 //
-// The only clock is that of package time, which testing/synctest can simulate.
+// The package uses only the clock of package time, which testing/synctest can simulate.
 package queue
 
 import (
@@ -33,41 +35,49 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// Backend is a cluster whose requests can have to wait.
+// Backend describes a backend cluster whose requests may have to wait.
 type Backend struct {
-	// Queue is zero if the servers take any number of requests.
+	// Queue holds the queue settings. It is zero if the servers accept any number of requests.
 	Queue balancing.Queue
-	// ScaleToZero is zero if its model never sleeps. Ready says that it has a server that is not terminating.
+	// ScaleToZero is zero if the backend's model never scales to zero. Ready is true if the backend has a server that
+	// is not terminating.
 	ScaleToZero demand.Settings
 	Ready       bool
-	// ShortPromptsFirst reorders requests by the size of their prompts. HasPrefill says that separate servers process the prompts.
+	// ShortPromptsFirst reorders requests by the size of their prompts. HasPrefill is true if separate prefill servers
+	// process the prompts.
 	ShortPromptsFirst, HasPrefill bool
 
 	Servers Servers
-	// Names is nil unless the servers differ in their names.
+	// Names records which model names each server knows. It is nil unless the servers' names differ.
 	Names *modelrenames.Directory
-	// Load has the records of its work. It stays the same for as long as the cluster exists.
+	// Load records the backend's running and waiting work. It must stay the same for as long as the backend cluster
+	// exists.
 	Load *load.Backend
-	// Owner is charged for its waiting requests.
+	// Owner is the account that the backend's waiting requests count against when the limits shared by all queues are
+	// enforced.
 	Owner fairshare.Owner
-	// IsDown reports whether all servers are frozen or failing. Optional.
+	// IsDown reports whether all servers are frozen or failing. It can be nil.
 	IsDown func() bool
 }
 
 func (b *Backend) isAsleep() bool { return b.ScaleToZero.Model != "" && !b.Ready }
 
-// Queues are all queues of a data plane.
+// Queues holds all request queues of a proxy Pod, and enforces the limits that they share.
 type Queues struct {
-	// MaxWaiting limits the requests that wait in all queues, since each takes a connection. 0: no limit.
+	// MaxWaiting limits the total number of waiting requests in all queues, since each uses a connection. Zero means no
+	// limit.
 	MaxWaiting int
-	// OldestFirst keeps the order of a client's requests even if it gives up most of them. Tests compare that order with the usual.
+	// OldestFirst keeps a client's requests in order of arrival even if it gives up on most of them. Tests use it for
+	// comparison with the default behavior.
 	OldestFirst bool
 
-	// mu also guards all that belongs to the queues.
+	// mu guards the fields below, and all state of the individual queues and their tickets.
 	mu sync.Mutex
-	// backends are by cluster. A queue of limits exists while it has requests.
+	// backends holds the queues by backend cluster name, and limits by Limit name. A Limit's queue exists only while it
+	// has requests.
 	backends, limits map[string]*queue
-	// backlogged are the queues in which requests wait, and byModel has the number of those by demand.Settings.Model.
+	// backlogged is the set of queues that have waiting requests. byModel counts the waiting requests by
+	// demand.Settings.Model.
 	backlogged map[*queue]struct{}
 	byModel    map[string]int
 
@@ -77,12 +87,13 @@ type Queues struct {
 	stopped         bool
 }
 
-// New returns Queues whose waiting requests have at most this many bytes.
+// New returns Queues whose waiting requests may use at most maxBytes of memory in total.
 func New(maxBytes int64) *Queues {
 	return &Queues{limits: map[string]*queue{}, backlogged: map[*queue]struct{}{}, byModel: map[string]int{}, maxBytes: maxBytes}
 }
 
-// Configure replaces the backends, by cluster. Requests keep their slots and places. Requests to other clusters stop waiting.
+// Configure replaces the backends, which are keyed by cluster name. Requests keep their slots and their positions.
+// Requests for a backend that was removed stop waiting.
 func (all *Queues) Configure(backends map[string]Backend) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -106,7 +117,8 @@ func (all *Queues) Configure(backends map[string]Backend) {
 	}
 }
 
-// Enter returns the Ticket of a request to a cluster. Unless that is Admitted, the request must Wait.
+// Enter returns the Ticket for a request to a backend cluster. Unless the Ticket is already Admitted, the caller must
+// call Wait.
 func (all *Queues) Enter(cluster string, r Request) *Ticket {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -117,15 +129,15 @@ func (all *Queues) Enter(cluster string, r Request) *Ticket {
 	return q.enter(r)
 }
 
-// Limit is one counter of open requests. It is like a backend with one server.
+// Limit is one limit on concurrent open requests. It is queued like a backend with a single server.
 type Limit struct {
 	Name string
 	balancing.Queue
-	// Owner is charged for the requests that wait.
+	// Owner is the account that the waiting requests count against when the limits shared by all queues are enforced.
 	Owner fairshare.Owner
 }
 
-// EnterLimit is Enter for a Limit. A request takes one slot there, whatever its weight.
+// EnterLimit is like Enter, but for a Limit. The request takes one slot, whatever its weight.
 func (all *Queues) EnterLimit(limit Limit, r Request) *Ticket {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -145,7 +157,8 @@ func (all *Queues) EnterLimit(limit Limit, r Request) *Ticket {
 	return q.enter(Request{Client: r.Client, Priority: r.Priority, Slot: true, Ended: r.Ended})
 }
 
-// Stop refuses the requests that wait, and those that would: the data plane is about to end.
+// Stop rejects the waiting requests that cannot start at once, and any later request that would have to wait. It is
+// called when the proxy shuts down.
 func (all *Queues) Stop() {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -157,10 +170,11 @@ func (all *Queues) Stop() {
 	}
 }
 
-// Usage is the state of a backend with a queue. Slots are those that this data plane may fill.
+// Usage summarizes a backend's queue: the slots that this proxy Pod may fill, the slots in use, and the waiting
+// requests.
 type Usage struct{ Slots, Used, Waiting int }
 
-// Usage returns it by cluster.
+// Usage returns the Usage of each backend that has a queue, by cluster name.
 func (all *Queues) Usage() map[string]Usage {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -175,7 +189,8 @@ func (all *Queues) Usage() map[string]Usage {
 
 func (q *queue) usage() Usage {
 	q.survey()
-	// The share depends on the priority. The share of the highest priority with requests includes the slots of all others.
+	// This proxy Pod's share of the slots depends on the priority. Report the share of the highest priority that has
+	// requests, which includes the slots of all lower priorities.
 	var priorities []int
 	for _, c := range q.clients.byKey {
 		if !c.isIdle() {
@@ -194,17 +209,19 @@ func (q *queue) usage() Usage {
 	return usage
 }
 
-// Capacity is how heavy a request of some priority can be, in sequences.
+// Capacity describes how large a request of a given priority can be on a backend.
 type Capacity struct {
-	// Most is the greatest number of slots that it may use on one server. It is 0 only if the backend has no queue.
+	// Most is the largest number of slots that the request may use on one server. It is 0 only if the backend has no
+	// queue.
 	Most int
-	// Free is the greatest number that it could take now.
+	// Free is the largest number of slots that the request could take on one server right now.
 	Free int
-	// Window is the size of prompts that fills the smallest window of a server. It is 0 if no server has one.
+	// Window is the size in bytes of the smallest prompt window among the servers. It is 0 if no server has a window.
 	Window int
 }
 
-// Capacity returns the Capacity of a cluster. It changes with the shares of the data planes.
+// Capacity returns a backend cluster's Capacity for the given priority. The result changes as the slots are redivided
+// among the proxy Pods.
 func (all *Queues) Capacity(cluster string, priority int) Capacity {
 	all.mu.Lock()
 	defer all.mu.Unlock()

@@ -1,12 +1,12 @@
 package queue
 
-// rank is the place of an item in a ranking.
+// rank is an item's index in a ranking heap.
 type rank struct{ index int }
 
 func (r *rank) SetIndex(i int) { r.index = i }
 
-// ranking implements heap.Interface for items that know their index. Their methods are exported because the linter
-// does not see calls through a type parameter.
+// ranking implements heap.Interface for items that track their own index. The items' methods are exported because the
+// linter does not see calls through a type parameter.
 type ranking[T interface {
 	Before(T) bool
 	SetIndex(int)

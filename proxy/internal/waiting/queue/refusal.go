@@ -7,10 +7,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// Reason says why a request waits no longer.
+// Reason is why the queue rejected a request.
 type Reason int
 
-// The reasons of a Refusal.
+// The reasons for a Refusal: the queue is full, the request waited too long, the proxy is shutting down, or the model
+// is unavailable and another model can take the request.
 const (
 	Full Reason = iota
 	TimedOut
@@ -18,18 +19,20 @@ const (
 	Down
 )
 
-// Refusal is the error for a request that is not admitted.
+// Refusal is the error for a request that the queue rejects.
 type Refusal struct {
 	Reason Reason
-	// ScaledToZero says that the model has no server, and Unschedulable that the cluster has no room for one.
+	// ScaledToZero is true if the model has no server for the request. Unschedulable is true if the Kubernetes cluster
+	// has no capacity to start one.
 	ScaledToZero, Unschedulable bool
-	// WaitsForSwap says that other models keep the GPUs that the model needs, and FailsToStart that its last turn has failed.
+	// WaitsForSwap is true if other models occupy the GPUs that the model needs. FailsToStart is true if the model
+	// failed to start when it was last swapped in.
 	WaitsForSwap, FailsToStart bool
-	// WaitsForQuota says that Kueue has not admitted the model's Pods.
+	// WaitsForQuota is true if Kueue has not admitted the model's Pods.
 	WaitsForQuota bool
 	// RetryAfter is set if the model's wait for GPUs is known to be long.
 	RetryAfter time.Duration
-	// SlotTime is how long requests have recently held a slot.
+	// SlotTime is how long recent requests have typically occupied a slot.
 	SlotTime time.Duration
 }
 
@@ -40,10 +43,10 @@ func (r *Refusal) Error() string {
 	}[r.Reason]
 }
 
-// refuse ends the wait of a request, with a Refusal unless it can begin after all.
+// refuse ends a request's wait with a Refusal, unless a last attempt finds a server on which it can start.
 func (q *queue) refuse(t *Ticket, reason Reason) {
 	if !q.isAsleepFor(t) {
-		// While slots are free, the data plane's own lack of room is no reason to refuse a request.
+		// While slots are free, the proxy's own lack of queue space is no reason to reject a request.
 		t.ignoresWindows = reason == Stopped || reason == Full && !t.Overflows
 		hasBegun := q.admitAnywhere(t)
 		if hasBegun {
@@ -57,7 +60,8 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 	q.drop(t)
 }
 
-// releaseIfDown refuses the requests that another model can take. A frozen engine frees no slot for as long as its clients wait.
+// releaseIfDown rejects the waiting requests that another model can take, if this model is down. A frozen engine frees
+// no slot for as long as its clients wait.
 func (q *queue) releaseIfDown() {
 	if q.IsDown == nil || !q.IsDown() {
 		return
@@ -69,8 +73,9 @@ func (q *queue) releaseIfDown() {
 	}
 }
 
-// releaseToWoken refuses the requests for which an alternative has woken first. If the two models take turns on the same GPUs,
-// this model would not wake for as long as the alternative is in use.
+// releaseToReadyAlternative rejects the requests that wait for this model's cold start if an alternative backend has
+// become ready first, so that they can go there. If the two models are swapped on the same GPUs, this model would not
+// start for as long as the alternative is in use.
 func (q *queue) releaseToWoken() {
 	if !q.isAsleep() {
 		return
@@ -89,13 +94,14 @@ func (q *queue) isAwaitedInVain(t *Ticket) bool {
 	})
 }
 
-// release ends the wait of a request that another model can take.
+// release rejects a waiting request with the reason Down, so that another model can take it.
 func (q *queue) release(t *Ticket) {
 	t.refusal = &Refusal{Reason: Down}
 	q.drop(t)
 }
 
-// enforceLimits follows a request that has begun to wait.
+// enforceLimits is called after t has started to wait. It rejects t or other requests as needed to keep the queues
+// within their limits.
 func (q *queue) enforceLimits(t *Ticket) {
 	all := q.all
 	switch {
@@ -115,7 +121,7 @@ func (q *queue) enforceLimits(t *Ticket) {
 			break
 		}
 	}
-	// Whoever holds the most is refused, so that no flood locks out another team, another model or another client.
+	// Reject from the largest user, so that a flood of requests cannot lock out another team, model or client.
 	for all.bytes > all.maxBytes {
 		largest := all.largest(q, func(q *queue) int64 { return q.bytes })
 		largest.refuse(largest.clients.withMostBytes().newest(), Full)
@@ -126,7 +132,8 @@ func (q *queue) enforceLimits(t *Ticket) {
 	}
 }
 
-// shorten removes one request from an overfull queue. If a higher priority can begin, no request has to be refused.
+// shorten removes one request from an overfull queue. If a higher-priority request can start, no request has to be
+// rejected.
 func (q *queue) shorten() {
 	last, before := q.clients.withMostRequests().newest(), q.waiting
 	for q.placeAheadOf(last) {
@@ -148,10 +155,11 @@ func (q *queue) isOverfull() bool {
 	return q.waiting > q.Queue.MaxWaiting
 }
 
-// onlyWaitsToWake reports whether the limits of scaling to zero apply, and not those of the queue.
+// usesColdStartLimits reports whether the scale-to-zero limits on waiting apply instead of the queue's own limits.
 func (q *queue) onlyWaitsToWake() bool { return q.isAsleep() || q.Queue.RequestsPerServer == 0 }
 
-// largest returns the largest queue of the owner that holds the most. newcomer is the queue that has just grown.
+// largest finds the owner whose queues are largest in total, as measured by size, and returns that owner's largest
+// queue. newcomer is the queue that has just grown.
 func (all *Queues) largest(newcomer *queue, size func(*queue) int64) (largest *queue) {
 	holdings := func(yield func(fairshare.Owner, int64) bool) {
 		for q := range all.backlogged {
@@ -169,7 +177,7 @@ func (all *Queues) largest(newcomer *queue, size func(*queue) int64) (largest *q
 	return largest
 }
 
-// countWaiting adds a request to the numbers that have limits, or with a sign of -1 takes it out.
+// countWaiting adds a request to the counters of waiting requests and bytes if sign is 1, and removes it if sign is -1.
 func (q *queue) countWaiting(t *Ticket, sign int) {
 	all, bytes := q.all, int64(sign)*t.size
 	q.waiting += sign
@@ -187,7 +195,8 @@ func (q *queue) countWaiting(t *Ticket, sign int) {
 	}
 }
 
-// deadline returns when a request has waited for too long. The time for a slot begins when the model has woken.
+// deadline returns the time at which a waiting request times out. After a cold start, the queue's timeout counts from
+// when the model became ready.
 func (t *Ticket) deadline() time.Time {
 	q, began := t.queue, t.since.Add(-t.waited)
 	timeout := max(q.Queue.Timeout, t.MinTimeout)
@@ -204,7 +213,8 @@ func (t *Ticket) deadline() time.Time {
 	return began.Add(timeout)
 }
 
-// setAlarm must follow each change that can bring the deadline forward.
+// setAlarm sets the request's timer to its deadline, or to the time when the queue opens if that is earlier. It must be
+// called after each change that can move the deadline earlier.
 func (t *Ticket) setAlarm() {
 	at := t.deadline()
 	if opens := t.queue.opens; opens.After(time.Now()) && opens.Before(at) {
@@ -229,7 +239,7 @@ func (t *Ticket) onAlarm() {
 		t.alarm.Reset(reviewInterval)
 	default:
 		for t.queue.placeAheadOf(t) {
-			// Every higher priority that can begin does so before this request may take a slot.
+			// Start every higher-priority request that can start, before this request may take a slot.
 		}
 		t.queue.refuse(t, TimedOut)
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// Servers knows the health of the servers of a backend, and balances their load.
+// Servers is the queue's view of a backend's servers. It reports which servers are usable, and chooses among them.
 type Servers interface {
 	// AppendUsable appends the servers that should get requests now.
 	AppendUsable(list []balancer.Usable) []balancer.Usable
@@ -17,12 +17,12 @@ type Servers interface {
 	// Uncached returns the size of the part of a prompt that must be prefilled if the request gets its slots on the given server. With
 	// balancer.AnyServer, it returns the smallest size among all servers.
 	Uncached(id uint64, prompt *prefix.Prompt) int
-	// Choose returns the ID of the server for a request, or 0 if any will do. only says that no other server will do, whatever
-	// its Offer. Otherwise the server is one of those that are offered.
+	// Choose returns the ID of the server for a request, or 0 if any server is fine. only is true if the request must
+	// go to that server, regardless of its Offer. Otherwise the server is one of those on offer.
 	Choose(a balancer.Affinity, offer func(id uint64) balancer.Offer) (id uint64, only bool)
 }
 
-// oneServer is the Servers of a limit.
+// oneServer implements Servers for a Limit, which is modeled as a single server.
 type oneServer struct{ *load.Server }
 
 func (s oneServer) AppendUsable(list []balancer.Usable) []balancer.Usable {
@@ -39,24 +39,27 @@ func (s oneServer) Choose(balancer.Affinity, func(uint64) balancer.Offer) (id ui
 	return s.ID(), true
 }
 
-// server is a usable server with the requests that wait for it.
+// server is a usable server, together with the requests that are waiting specifically for it.
 type server struct {
 	balancer.Usable
-	// index is its place in a demand.Share. A server that awaits its probe has no place there.
+	// index is the server's position in demand.Share.Servers. It is not valid for a server that awaits its probe.
 	index int
-	// tied has the requests for which no other server will do, and preferring those that can still go elsewhere.
+	// tied holds the requests that can use only this server. preferring holds the requests that prefer it but can go
+	// elsewhere.
 	tied, preferring line
-	// keptFor is a request in one of these lines that has had its turn, but needs more slots than are free. The server keeps
-	// its slots for that request as they become free. Otherwise light requests would take each, and starve it.
+	// keptFor is a request in one of the server's lines that has reached the front, but needs more slots than are free.
+	// The server saves its slots for that request as they become free. Otherwise smaller requests would take each slot
+	// and starve it.
 	keptFor *Ticket
 }
 
-// firstInLines returns the requests that can be the next on the server. Each can be nil.
+// firstInLines returns the candidates for the server's next request. Any of them can be nil.
 func (s *server) firstInLines() [3]*Ticket {
 	return [...]*Ticket{s.keptFor, s.tied.first(), s.preferring.first()}
 }
 
-// isKeptFrom reports whether the free slots are for another request. Only a higher priority can take them.
+// isKeptFrom reports whether t must leave the server's free slots to the request that they are saved for. Only a higher
+// priority can take them.
 func (s *server) isKeptFrom(t *Ticket) bool {
 	return s.keptFor != nil && s.keptFor != t && s.keptFor.Priority >= t.Priority
 }

@@ -33,21 +33,22 @@ const (
 	maxBuffering = 30 * time.Second
 )
 
-// buffer holds the requests that wait only for the servers' prefill backlog.
+// buffer holds the requests that wait only for the servers to work through their prefill backlog.
 type buffer struct {
-	// short is needed only while a long prompt of a higher priority is buffered, which short prompts must not overtake.
+	// long holds the long prompts. short holds short prompts, but only while a long prompt of a higher priority is
+	// buffered, which they must not overtake.
 	long, short line
 }
 
 func (b *buffer) isEmpty() bool { return b.long.isEmpty() && b.short.isEmpty() }
 
-// outranks reports whether a long prompt with a higher priority is buffered.
+// outranks reports whether a long prompt with a higher priority than t is buffered.
 func (b *buffer) outranks(t *Ticket) bool {
 	first := b.long.first()
 	return first != nil && first.Priority > t.Priority
 }
 
-// buffering is why a request is in the buffer.
+// buffering is the reason why a request waits in the buffer.
 type buffering uint8
 
 const (
@@ -63,7 +64,7 @@ func (q *queue) buffersPrompts() bool {
 	return q.ShortPromptsFirst && q.Queue.RequestsPerServer == 0 && !q.isAsleep()
 }
 
-// bufferingFor decides whether a request that needs no slots has to wait.
+// bufferingFor decides whether a request to a backend without a queue has to wait in the buffer, and why.
 func (q *queue) bufferingFor(t *Ticket) buffering {
 	if !q.buffersPrompts() || !t.Slot {
 		return notBuffered
@@ -80,8 +81,8 @@ func (q *queue) bufferingFor(t *Ticket) buffering {
 	}
 }
 
-// releaseBuffered admits the buffered requests that can go on. It stops after one long prompt, because that prompt is not counted in a
-// server's backlog until its request has selected a server. That selection triggers the next dispatch.
+// releaseBuffered admits the buffered requests that can proceed. It stops after one long prompt, because that prompt is
+// not counted in a server's backlog until its request has selected a server. That selection triggers the next dispatch.
 func (q *queue) releaseBuffered() {
 	if t := q.buffer.long.first(); t != nil {
 		q.Load.OnNextPromptChange(q.lockAndDispatch)
@@ -96,8 +97,8 @@ func (q *queue) releaseBuffered() {
 	}
 }
 
-// emptyBuffer turns the buffered requests into ordinary waiting requests. It is for a backend that no longer buffers, because
-// it now has a queue, has scaled to zero, or has lost the setting.
+// emptyBuffer turns the buffered requests into ordinary waiting requests. It is called when a backend stops buffering
+// because it has gained a queue, has scaled to zero, or has had ShortPromptsFirst turned off.
 func (q *queue) emptyBuffer() {
 	for t := range q.clients.waiting {
 		if !t.Buffered() {
@@ -110,7 +111,8 @@ func (q *queue) emptyBuffer() {
 	}
 }
 
-// releaseAnyBuffered frees memory without rejecting a request, and reports whether any backend had a buffered request.
+// releaseAnyBuffered admits one buffered request of any backend, which frees memory without a rejection. It returns
+// false if no request is buffered.
 func (all *Queues) releaseAnyBuffered() bool {
 	for q := range all.backlogged {
 		if !q.buffer.isEmpty() {
@@ -134,7 +136,7 @@ func (q *queue) isBacklogged() bool {
 	return len(q.prefillers) > 0 && !slices.ContainsFunc(q.prefillers, hasRoom)
 }
 
-// yieldTime returns for how long a request lets its client's later requests with shorter prompts go first.
+// yieldTime returns how long a request lets its client's later requests with shorter prompts go first.
 func (q *queue) yieldTime(t *Ticket) time.Duration {
 	speed, _ := q.Load.PrefillSpeed(q.prefillRole())
 	if speed == 0 {

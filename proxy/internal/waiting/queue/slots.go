@@ -11,29 +11,32 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
-// slots knows which slots this data plane may fill. It does not count those that are held: package load does.
+// slots tracks which of the servers' slots this proxy Pod may fill. Package load counts the slots that are in use.
 type slots struct {
 	load *load.Backend
-	// servers are the usable ones, by ID. What is left on other servers takes none of their slots.
+	// servers are the usable servers, sorted by ID. Requests that are still running on other servers do not count
+	// against their slots.
 	servers  []*server
 	capacity *demand.Capacity
-	// prefill has the usable prefill servers. They have no slots, but their windows count instead of the windows of decode.
+	// prefill lists the usable prefill servers. They have no slots, but prompts count toward their windows instead of
+	// the decode servers' windows.
 	prefill []*load.Server
-	// followsEngines says that each server has its own number of slots. sizeChanges is how many of their changes capacity has.
+	// followsEngines is true if each server's slot count comes from its engine. sizeChanges is the value of
+	// load.Backend.SizeChanges that capacity reflects.
 	followsEngines bool
 	sizeChanges    uint64
-	// moved has by server the slots that retries have brought there.
+	// moved counts, by server ID, the slots that retried requests have brought to each server.
 	moved map[uint64]int
 
-	// shares, by priority, and firstChoice are computed when they are needed, and kept until their basis changes.
+	// shares (by priority) and firstChoice are computed on demand, and cached until basis changes.
 	basis       shareInputs
 	shares      map[int]*demand.Share
 	firstChoice []int
-	// now is the time of the last update.
+	// now is the time of the last call to update.
 	now time.Time
 }
 
-// shareInputs is all that shares depend on.
+// shareInputs holds everything that this proxy Pod's share of the slots depends on.
 type shareInputs struct {
 	capacity *demand.Capacity
 	advice   *demand.BackendAdvice
@@ -41,7 +44,7 @@ type shareInputs struct {
 	turn     int64
 }
 
-// setServers replaces the servers. No request may wait in their lines.
+// setServers replaces the usable servers. The old servers' lines must be empty.
 func (all *slots) setServers(usable []balancer.Usable, settings balancing.Queue) {
 	usable = slices.Clone(usable)
 	slices.SortFunc(usable, func(a, b balancer.Usable) int { return cmp.Compare(a.ID(), b.ID()) })
@@ -65,7 +68,8 @@ func (all *slots) setServers(usable []balancer.Usable, settings balancing.Queue)
 	all.resize()
 }
 
-// resize gives each server the slots that its engine has now. Requests keep their places in the lines of the servers.
+// resize updates each server's slot count to its engine's current limit, if the slots follow the engines. Requests keep
+// their positions in the servers' lines.
 func (all *slots) resize() {
 	all.sizeChanges = all.load.SizeChanges()
 	if !all.followsEngines || len(all.capacity.Servers) == 0 {
@@ -83,7 +87,8 @@ func (all *slots) resize() {
 	all.load.SetCapacity(all.capacity)
 }
 
-// update follows the sizes of the servers, and the advice of the control plane.
+// update picks up changes to the servers' sizes and to the control plane's advice on dividing the slots. It discards
+// the cached shares if they are outdated.
 func (all *slots) update(now time.Time) {
 	all.now = now
 	if all.sizeChanges != all.load.SizeChanges() {
@@ -95,7 +100,7 @@ func (all *slots) update(now time.Time) {
 	}
 }
 
-// server returns nil if no usable server has the ID.
+// server returns the usable server with the given ID, or nil if there is none.
 func (all *slots) server(id uint64) *server {
 	i, found := slices.BinarySearchFunc(all.servers, id, func(s *server, id uint64) int { return cmp.Compare(s.ID(), id) })
 	if !found {
@@ -109,7 +114,7 @@ func (all *slots) share(priority int) *demand.Share {
 	if share == nil {
 		share = new(all.basis.advice.Share(all.capacity, priority, all.basis.turn))
 		if !all.basis.fresh {
-			// The requests of the other data planes may have ended long ago.
+			// The advice is stale, so the other proxy Pods' requests may have ended long ago.
 			share.KeepOneSlot(all.capacity.MayUseReserve(priority))
 		}
 		all.shares[priority] = share
@@ -117,7 +122,7 @@ func (all *slots) share(priority int) *demand.Share {
 	return share
 }
 
-// isFirstChoice reports whether a server has a free slot that no other data plane counts on.
+// isFirstChoice reports whether a server has a free slot that no other proxy Pod is counting on.
 func (all *slots) isFirstChoice(s *server) bool {
 	if all.firstChoice == nil {
 		all.firstChoice = all.basis.advice.FirstChoice(all.capacity, all.basis.turn)
@@ -125,8 +130,8 @@ func (all *slots) isFirstChoice(s *server) bool {
 	return !s.IsLastResort && (s.AwaitsProbe || s.Slots() < all.firstChoice[s.index])
 }
 
-// neededBy returns the slots that a request holds while it runs: one for each sequence, but no more than its priority can
-// have on one server.
+// neededBy returns the slots that a request occupies while it runs: one per sequence, but no more than its priority may
+// use on one server.
 func (all *slots) neededBy(t *Ticket) load.Slots {
 	if !t.Slot {
 		return load.Slots{}
@@ -138,7 +143,7 @@ func (all *slots) neededBy(t *Ticket) load.Slots {
 	}
 }
 
-// countMoved changes the slots that retries have brought to a server.
+// countMoved adds n, which can be negative, to the slots that retries have brought to a server.
 func (all *slots) countMoved(id uint64, n int) {
 	if all.moved == nil {
 		all.moved = map[uint64]int{}

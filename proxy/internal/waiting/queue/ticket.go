@@ -11,29 +11,32 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// Request is what a queue needs to know of a request.
+// Request holds what a queue needs to know about a request.
 type Request struct {
 	Client string
-	// Priority is greater for requests that go first.
+	// Priority orders the requests. Higher values are served first.
 	Priority int
-	// Slot says that it runs the model. Other requests wait only while the model wakes.
+	// Slot is true if the request runs the model, and so needs a slot. Other requests wait only during a cold start.
 	Slot bool
 	load.Weight
-	// NotBefore is when the servers are known to stay, if the model was about to fall asleep.
+	// NotBefore is the earliest time to admit the request if the model was about to scale to zero. Before then, its
+	// servers might still be deleted.
 	NotBefore time.Time
 	balancer.Affinity
-	// TextSize is the size of its prompt in bytes. With a Prompt, it stands for the work that a cache saves.
+	// TextSize is the size of the request's prompt in bytes. If Prompt is set, TextSize approximates the work that a
+	// cache hit saves.
 	TextSize int
-	// Overflows says that it can fall back to another model, or has come from one. A short queue is how users ask for that, so
-	// a full queue does not push it into a server that is busy with prompts, where all other clients would wait behind it.
+	// Overflows is true if the request can fall back to another model, or has fallen back from one. Users ask for such
+	// overflow by configuring a short queue. A full queue therefore does not push the request into a server that is
+	// busy with prompts, where all other clients would wait behind it.
 	Overflows bool
 	// MinTimeout applies instead of the queue's timeout if that timeout is shorter.
 	MinTimeout time.Duration
-	// LeavesIfDown says that another model gets the request if this model goes down while the request waits.
+	// LeavesIfDown is true if the request should go to another model when this model goes down during the wait.
 	LeavesIfDown bool
-	// Alternatives are backends that get the request if they wake before this backend does.
+	// Alternatives are backends that take over the request if they finish a cold start before this backend does.
 	Alternatives []string
-	// Ended is for a Limit. It is closed when the request has ended for its client.
+	// Ended is closed when the request has ended from its client's point of view. It is used only with a Limit.
 	Ended <-chan struct{}
 }
 
@@ -46,42 +49,45 @@ const (
 	left
 )
 
-// Ticket is the place of a request in a queue, and then its slots. Leave can be called from any goroutine. The other methods
-// are for the goroutine of the request.
+// Ticket represents a request's position in a queue and, once it is admitted, its slots. Leave can be called from any
+// goroutine. The other methods are meant for the request's goroutine.
 type Ticket struct {
-	// The TextSize, the Prompt and the Name of the Request can be changed before Wait.
+	// The Request's TextSize, Prompt and Name can be changed before Wait is called.
 	Request
 	queue   *queue
 	work    load.Work
 	client  *client
 	arrival uint64
-	// since is when it began to wait, or to run, and waited is the length of the waits that have ended.
+	// since is when the request began to wait or to run. waited is the total length of its completed waits.
 	since  time.Time
 	waited time.Duration
 	state  state
-	// atOnce and waking are the result of Enter.
+	// atOnce is true if Enter admitted the request. activating is true if Enter found that the model needs a cold
+	// start.
 	atOnce, waking bool
 	buffering      buffering
-	// ignoresWindows says that it needs nothing but slots.
+	// ignoresWindows is true if the request needs only free slots, even if a server's prompt window is full.
 	ignoresWindows bool
-	// wholePrompt is the Prompt, also after the request has given up the server with its cache.
+	// wholePrompt is the original Prompt. Prompt itself is cleared when the request stops waiting for the server that
+	// has it cached.
 	wholePrompt *prefix.Prompt
 
-	// servers are those that know its name.
+	// servers are the servers that know the request's model name, or nil if there is no restriction.
 	servers *modelrenames.Subset
-	// chosen is the server that it waits for, or nil. tied says that no other will do.
+	// tied is true if the request can use only the chosen server. chosen is the server that the request is waiting for,
+	// or nil.
 	tied   bool
 	chosen *server
-	// wait is nil until it has had to wait.
+	// wait is nil until the request first has to wait.
 	*wait
 
-	// slots is how many it holds. server is the ID of their server, and movedTo is the same ID if a retry has
-	// taken them there.
+	// slots is how many slots the request occupies. server is the ID of their server. movedTo is the same ID if a retry
+	// has moved the slots there, and 0 otherwise.
 	slots           int
 	server, movedTo uint64
 }
 
-// wait is the part of a Ticket that most requests never need.
+// wait holds the fields that a Ticket needs only if it has to wait, which most requests never do.
 type wait struct {
 	size  int64
 	model string
@@ -89,11 +95,12 @@ type wait struct {
 	// is zero unless the backend sends short prompts first.
 	yields time.Duration
 	due    time.Time
-	// turn is when it began to wait for the chosen server.
+	// chosenAt is when the request began to wait for its chosen server.
 	turn time.Time
-	// uncached is how many bytes of its prompt the chosen server is expected to process.
+	// uncached is how many bytes of the request's prompt the chosen server is expected to process.
 	uncached int
-	// woke is when the first server for its name came, if the model had others before.
+	// activatedAt is when the first server that knows the request's model name became ready, if the backend already had
+	// other servers.
 	woke time.Time
 
 	backlog             *backlog
@@ -105,15 +112,16 @@ type wait struct {
 	cancelled <-chan struct{}
 }
 
-// Admitted reports whether the request can begin without a call of Wait.
+// Admitted reports whether the request can start without calling Wait.
 func (t *Ticket) Admitted() bool { return t.atOnce }
 
-// Activating reports whether the model was not known to be awake when the request came.
+// Activating reports whether the model was scaled to zero, or possibly about to be, when the request arrived.
 func (t *Ticket) Activating() bool { return t.waking }
 
-// Wait returns nil when the request is admitted, or else a *Refusal or the error of ctx. size is its memory.
+// Wait blocks until the request is admitted, and then returns nil. Otherwise it returns a *Refusal or ctx's error. size
+// is the memory that the request uses while it waits, in bytes.
 func (t *Ticket) Wait(ctx context.Context, size int64) error {
-	if ctx.Err() != nil { // It must not push another request out.
+	if ctx.Err() != nil { // A canceled request must not push another request out of the queue.
 		return ctx.Err()
 	}
 	t.locked(func() {
@@ -134,7 +142,7 @@ func (t *Ticket) Wait(ctx context.Context, size int64) error {
 	return t.refusal
 }
 
-// Work returns the record of the request, in which its attempts note their calls. It is nil if the Ticket is.
+// Work returns the request's load record, in which its attempts record their calls. It returns nil if t is nil.
 func (t *Ticket) Work() *load.Work {
 	if t == nil {
 		return nil
@@ -142,7 +150,8 @@ func (t *Ticket) Work() *load.Work {
 	return &t.work
 }
 
-// Server returns the ID of the server on which an admitted request has got its slots, or 0. The Ticket can be nil.
+// Server returns the ID of the server on which an admitted request has its slots. It returns 0 if there is no such
+// server, or if t is nil.
 func (t *Ticket) Server() uint64 {
 	if t == nil {
 		return 0
@@ -150,8 +159,8 @@ func (t *Ticket) Server() uint64 {
 	return t.server
 }
 
-// NoteCall must follow each load.Work.BeginCall, with the ID of the server. A call to another server has taken the slots
-// along, which makes room. The Ticket can be nil.
+// NoteCall must be called after each load.Work.BeginCall, with the server's ID. A call to a different server moves the
+// request's slots there, which frees capacity on the previous server. It does nothing if t is nil.
 func (t *Ticket) NoteCall(server uint64) {
 	if t == nil || t.server == 0 || t.server == server {
 		return
@@ -175,7 +184,8 @@ func (t *Ticket) setMovedTo(server uint64) {
 	}
 }
 
-// Yield gives back the slots of an admitted request that cannot use them yet. With Wait, it returns to its old place.
+// Yield releases the slots of an admitted request that cannot use them yet. Calling Wait again returns the request to
+// its old position.
 func (t *Ticket) Yield() {
 	t.locked(func() {
 		if t.slots > 0 {
@@ -187,7 +197,8 @@ func (t *Ticket) Yield() {
 	})
 }
 
-// Leave gives up the place or the slots. It must be called for each Ticket, and can be called again.
+// Leave removes the request from the queue, or releases its slots. It must be called for every Ticket, and is safe to
+// call more than once.
 func (t *Ticket) Leave() { t.locked(t.leave) }
 
 func (t *Ticket) leave() {
@@ -218,8 +229,9 @@ func (t *Ticket) leave() {
 	}
 }
 
-// wasAdmittedTooLate reports whether the client has given up a running request that spent much of its time in the queue. An
-// overload can last without anybody leaving the queue itself, if each request gets its slot just before its time is up.
+// wasAdmittedTooLate reports whether the client canceled a running request that had spent much of its time in the
+// queue. An overload can persist without any request being canceled in the queue itself, if each request gets its slot
+// just before its client times out.
 func (t *Ticket) wasAdmittedTooLate(ran time.Duration) bool {
 	return t.wait != nil && t.waited >= ran/4 && isClosed(t.cancelled) && !t.work.HasCompleteResponse()
 }

@@ -7,18 +7,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// maxWaitForHigher is for how long a server that keeps its slots for a request also waits for the slots of higher priorities.
+// maxWaitForHigher is how long a server that saves its slots for a request also waits for the slots that higher
+// priorities occupy.
 const maxWaitForHigher = 10 * time.Second
 
-// vacancy has the slots that are free for one priority. It is valid until a request starts or ends.
+// vacancy is a snapshot of the slots that are free for one priority. It is valid until a request starts or ends.
 type vacancy struct {
 	all           *slots
 	priority      int
 	share         *demand.Share
 	mayUseReserve bool
-	// total limits the free slots of all servers together.
+	// total is the most slots that can be taken on all servers combined.
 	total int
-	// kept is how many of the free slots outside the reserve are kept for heavy requests.
+	// kept is how many of the free unreserved slots are being saved for requests that need several slots.
 	kept int
 }
 
@@ -32,7 +33,8 @@ func (all *slots) vacancy(priority int) vacancy {
 	return v
 }
 
-// freeOutsideReserve does not count what a stalled server holds beyond its share, since that may never end.
+// freeOutsideReserve returns the number of free unreserved slots. It ignores the slots that a stalled server uses
+// beyond its share, since those requests may never end.
 func (v *vacancy) freeOutsideReserve() int {
 	free := v.share.Unreserved
 	for _, s := range v.all.servers {
@@ -58,8 +60,9 @@ func (v *vacancy) keptOutsideReserve() (kept int) {
 	return kept
 }
 
-// freeAfterRetries leaves one slot empty for each by which retries overfill a server. A retry does not wait again, so a server
-// that fails at once would otherwise move the whole queue to the others.
+// freeAfterRetries returns the number of free slots on all servers, minus one for each slot by which retries overfill a
+// server. A retry does not wait in the queue again, so a server that fails requests immediately would otherwise move
+// the whole queue onto the other servers.
 func (v *vacancy) freeAfterRetries() (free int) {
 	for _, s := range v.all.servers {
 		left := v.shareOn(s).Slots - s.Slots()
@@ -79,7 +82,7 @@ func (v *vacancy) shareOn(s *server) demand.ServerShare {
 	return v.share.Servers[s.index]
 }
 
-// most returns how many slots of a server the priority may use.
+// most returns the maximum number of a server's slots that the vacancy's priority may use.
 func (v *vacancy) most(s *server) int {
 	share := v.shareOn(s)
 	if v.mayUseReserve || s.AwaitsProbe {
@@ -119,24 +122,28 @@ func (v *vacancy) freestOf(t *Ticket, accept func(*server) bool) (best *server) 
 	return best
 }
 
-// fits reports whether a request can begin on a server. One that is heavier than the slots that it may use needs all of them.
+// fits reports whether a request can start on a server. A request with more sequences than the slots that it may use
+// there needs all of those slots.
 func (v *vacancy) fits(s *server, t *Ticket) bool {
 	if !t.canUse(s) {
 		return false
 	}
 	most := v.most(s)
 	if most == 0 {
-		// The slots of this data plane are on other servers. A request that cannot go there would wait for ever.
+		// This proxy Pod's slots are all on other servers. A request that cannot use those servers would otherwise wait
+		// forever.
 		return s.Slots() == 0 && v.hasNoOtherPlace(s, t) && v.freestOf(t, func(*server) bool { return true }) != nil
 	}
 	if s.keptFor == t && v.all.now.Sub(t.turn) >= maxWaitForHigher {
-		// A trickle of higher priorities would keep the server nearly idle, and the request waiting, for ever.
+		// Otherwise a trickle of higher-priority requests would keep the server nearly idle, and this request waiting,
+		// forever.
 		most = min(most, v.shareOn(s).Slots-v.all.load.SlotsAbove(s.Server, t.Priority))
 	}
 	return v.free(s, t) >= max(1, min(t.Sequences, most))
 }
 
-// hasNoOtherPlace reports whether a request cannot go to a server on which this data plane has slots, instead of to s.
+// hasNoOtherServer reports whether a request has to use s, because it cannot go to any server on which this proxy Pod
+// has slots.
 func (v *vacancy) hasNoOtherPlace(s *server, t *Ticket) bool {
 	if t.servers == nil || t.tied {
 		return t.isTiedTo(s)
@@ -144,7 +151,7 @@ func (v *vacancy) hasNoOtherPlace(s *server, t *Ticket) bool {
 	return !slices.ContainsFunc(v.all.servers, func(other *server) bool { return t.canUse(other) && v.most(other) > 0 })
 }
 
-// slotWait estimates how long it takes until a server has started the request and its part of the backlog.
+// slotWait estimates how long a server needs to start the request and the server's part of the backlog.
 func (v *vacancy) slotWait(s *server, t *Ticket, backlog int) time.Duration {
 	needed := backlog
 	if !v.fits(s, t) {
@@ -153,17 +160,18 @@ func (v *vacancy) slotWait(s *server, t *Ticket, backlog int) time.Duration {
 	return v.all.load.SlotTime() * time.Duration(needed) / time.Duration(max(1, v.all.capacity.PerServer))
 }
 
-// fitsAnywhere reports whether a request can begin on some server.
+// fitsAnywhere reports whether a request can start on any server.
 func (v *vacancy) fitsAnywhere(t *Ticket) bool {
 	return slices.ContainsFunc(v.all.servers, func(s *server) bool { return v.fits(s, t) })
 }
 
-// fitsEmptyServer reports whether a request can begin on a server on which this data plane has no other request.
+// fitsEmptyServer reports whether a request can start on a server where this proxy Pod has no other request.
 func (v *vacancy) fitsEmptyServer(t *Ticket) bool {
 	return slices.ContainsFunc(v.all.servers, func(s *server) bool { return s.Slots() == 0 && v.fits(s, t) })
 }
 
-// soonestFree is freest among the servers whose other slots can be expected to become free too.
+// soonestFree returns the server with the most free slots for a request, or nil. It skips stalled servers, whose
+// remaining slots cannot be expected to become free.
 func (v *vacancy) soonestFree(t *Ticket) *server {
 	return v.freestOf(t, func(s *server) bool { return t.canUse(s) && !v.all.isStalled(s) })
 }
