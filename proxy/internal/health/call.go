@@ -16,48 +16,54 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
-// Call is one request or connection at a server. The sender reports what happens to the call, and the first report that says
-// something of the server is its verdict. A Call belongs to one goroutine, and must not be copied after Begin.
+// Call tracks one request or connection to a server. The sender reports what happens to the call, and the first report
+// that shows the server's health becomes the call's verdict. A Call belongs to one goroutine, and must not be copied
+// after Begin.
 type Call struct {
 	server *Server
-	// number is its place among the calls to the server. lastBeforeEnd is the number of the latest call when this call ended.
+	// number is the call's sequence number in the server's CallLog. lastBeforeEnd is the highest sequence number at the
+	// time when this call ended.
 	number, lastBeforeEnd uint64
-	// answer and client are set only for a request to a model.
+	// response inspects the server's response, and client identifies the request's sender. Both are set only for
+	// inference requests.
 	answer *responsewatch.Response
 	client string
-	// heard is the time from the creation of the Server until the call began, or last had output.
+	// waitingSince is when the call began or last had output, as an offset from Server.created.
 	heard time.Duration
 	waits waits
 	// abortCallsBefore is the value of Group.abortCalls when the call began.
 	abortCallsBefore uint32
 	hasOwnID         bool
-	// draining says that the server was draining in the configuration from which it was chosen.
+	// draining is true if the server was draining in the configuration from which it was chosen.
 	draining bool
-	// spreads says that the engine may give the request's sequences to any rank of the port.
+	// spreads is true if the engine may run the request's sequences on any data-parallel rank of the port.
 	spreads bool
-	// awaitsEngine says that the request runs a model.
+	// awaitsEngine is true if the response requires the engine to run the model.
 	awaitsEngine bool
-	// hasStandIn says that another backend gets the request if this backend fails it.
+	// hasFallback is true if another backend gets the request when this backend fails.
 	hasStandIn bool
-	// beganWhileEjected is true for the probe, and for calls that had no better server.
+	// beganWhileEjected is true for the probe of an ejected server, and for calls that went to an ejected server
+	// because no better server was available. isProbe is true only for the probe.
 	beganWhileEjected, isProbe bool
-	// judged says that the call has its verdict, and doubted that this verdict is a doubt.
+	// hasVerdict is true once the call's result has been counted, so that later reports are ignored. isUnattributed is
+	// true if that result is a failure that the request itself may have caused.
 	judged, doubted bool
-	// complete says that the whole answer has arrived.
+	// complete is true once the whole response has arrived, and ended once End was called.
 	complete, ended bool
 }
 
-// Request is what the start of a Call needs to know of its request.
+// Request holds the properties of a request that Call.Begin needs.
 type Request struct {
-	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
+	// HasOwnID is true if the client chose the ID by which the engine can be told to abort the request.
 	HasOwnID bool
-	// Sequences is the number of the answers that the request asks for.
+	// Sequences is the number of sequences that the request starts in the engine.
 	Sequences int
-	// IsolationState is zero unless the request is a suspect of the quarantine, or a part of a list.
+	// IsolationState is zero unless the quarantine suspects the request of crashing servers, or the request is part of
+	// a split prompt list.
 	IsolationState requestquarantine.IsolationState
 }
 
-// Begin begins a call to a server that has just been chosen. The caller holds the mutex.
+// Begin starts tracking a call to a server that has just been chosen. The caller holds the mutex.
 func (c *Call) Begin(to ConfiguredServer, r Request, now time.Time) {
 	s := to.Server
 	*c = Call{
@@ -74,10 +80,12 @@ func (c *Call) Begin(to ConfiguredServer, r Request, now time.Time) {
 	}
 }
 
-// Spread says that the engine chooses the ranks of the request. It must come before Watch.
+// Spread records that the engine, not the proxy, chooses the request's data-parallel ranks. It must be called before
+// Watch.
 func (c *Call) Spread() { c.spreads = true }
 
-// ranks returns the servers on which the call may depend.
+// ranks returns the servers that may run the call: the chosen server, or all ranks of its port if the engine chooses
+// the ranks.
 func (c *Call) ranks() []*Server {
 	all := c.server.port.servers
 	if c.spreads {
@@ -86,17 +94,18 @@ func (c *Call) ranks() []*Server {
 	return all[c.server.rank : c.server.rank+1]
 }
 
-// Expect says what a request to a model asks for.
+// Expect records the properties of an inference request that are needed to interpret its wait and its failures.
+// ofPrefill is true for a call to a prefill server.
 func (c *Call) Expect(asked *responsewatch.Call, r *http.Request, ofPrefill bool) {
 	c.awaitsEngine, c.client = c.server.group.isModel && asked.AwaitsEngine(), asked.Client
 	c.hasStandIn = asked.HasFallback
 	c.waits.first = waitKindOf(asked, r, ofPrefill)
 }
 
-// Follow names the answer that shows whether the engine has had output.
+// Follow attaches the response watcher, from which the call learns whether the engine has produced output.
 func (c *Call) Follow(answer *responsewatch.Response) { c.answer = answer }
 
-// End ends the call. The caller holds the mutex.
+// End stops tracking the call on its server. The caller holds the mutex.
 func (c *Call) End() {
 	s := c.server
 	c.ended = true
@@ -105,7 +114,7 @@ func (c *Call) End() {
 	for _, rank := range c.ranks() {
 		rank.watch.remove(c)
 	}
-	if c.isProbe && s.inEngine && !c.doubted { // This probe has not reached the engine, so the next request takes its place.
+	if c.isProbe && s.inEngine && !c.doubted { // If this probe did not reach the engine, the next request becomes the probe.
 		s.nextProbe = time.Now()
 	}
 }
@@ -113,34 +122,35 @@ func (c *Call) End() {
 // HasEnded reports whether End was called. The caller holds the mutex.
 func (c *Call) HasEnded() bool { return c.ended }
 
-// HasVerdict reports whether the call has its verdict.
+// HasVerdict reports whether the call's result has already been counted for the server's health.
 func (c *Call) HasVerdict() bool { return c.judged }
 
-// IsComplete reports whether the whole answer has arrived.
+// IsComplete reports whether the whole response has arrived.
 func (c *Call) IsComplete() bool { return c.complete }
 
-// RunsEngine reports whether the request runs a model, and was not refused as a bad request.
+// RunsEngine reports whether the request runs the model, and was not rejected with a 4xx status.
 func (c *Call) RunsEngine() bool { return c.awaitsEngine }
 
-// Responded is for the headers of a response.
+// Responded updates the server's health when the response headers arrive.
 func (c *Call) Responded(r *http.Response) {
 	if refused := r.StatusCode/100 == 4; refused {
 		c.awaitsEngine = false
 	}
-	// Headers do not show that a silent engine works.
+	// Headers do not prove that the engine works, so they do not readmit a Silent server.
 	if !IsServerError(r) {
 		c.readmit(Failing, Unavailable, Lost)
 		return
 	}
-	// An error shows that the server is reachable, even if the request is to blame. Other backends count the error as a failure at
-	// once, which ends or renews the ejection.
+	// An error response shows that a model server is reachable, even if the request is to blame. For other backends,
+	// the error immediately counts as a failure, which ends or renews the ejection.
 	if c.server.group.isModel {
 		c.readmit(Unavailable, Lost)
 	}
 	c.doubt()
 }
 
-// IsServerError reports whether a response says that the server does not work. 501 is about what the request asks for.
+// IsServerError reports whether a response indicates that the server is broken: a 5xx status, or the gRPC status
+// INTERNAL or UNAVAILABLE. 501 is excluded, because it depends on what the request asks for.
 func IsServerError(r *http.Response) bool {
 	const grpcInternal, grpcUnavailable = "13", "14"
 	if code := r.Header["Grpc-Status"]; len(code) > 0 && (code[0] == grpcInternal || code[0] == grpcUnavailable) {
@@ -149,7 +159,8 @@ func IsServerError(r *http.Response) bool {
 	return r.StatusCode >= http.StatusInternalServerError && r.StatusCode != http.StatusNotImplemented
 }
 
-// Succeeded is for the end of a whole answer. It forgets the failures of the server.
+// Succeeded records that the whole response has arrived. It resets the server's failure counts, unless the server is
+// still ejected or the response does not prove a recovery.
 func (c *Call) Succeeded() {
 	s := c.server
 	s.group.mu.Lock()
@@ -165,7 +176,7 @@ func (c *Call) Succeeded() {
 	c.judged, c.complete = true, true
 }
 
-// Broke is for an error of the connection, or the end of the request's context.
+// Broke updates the server's health after a connection error, or after the request's context has ended.
 func (c *Call) Broke(ctx context.Context, err error) {
 	unsent, _ := errors.AsType[*tcpconn.ConnectError](err)
 	switch {
@@ -182,7 +193,7 @@ func (c *Call) Broke(ctx context.Context, err error) {
 	}
 }
 
-// Failed is for an error that the engine has reported.
+// Failed updates the server's health after the engine has reported an error.
 func (c *Call) Failed(f *inference.Failure) {
 	switch {
 	case f.EngineEnded(), f.Stopping():
@@ -194,7 +205,8 @@ func (c *Call) Failed(f *inference.Failure) {
 	}
 }
 
-// failOrDoubt blames the server at once if it has had output, since the engine has accepted the request then.
+// failIfAccepted counts a failure against the server if the call has had output, because the engine has then accepted
+// the request. Otherwise it records an unattributed failure.
 func (c *Call) failOrDoubt() {
 	if c.answer.HasOutput() {
 		c.fail(Failing)
@@ -203,7 +215,8 @@ func (c *Call) failOrDoubt() {
 	}
 }
 
-// Stalled is for a timeout. With a timeout, the owner of the model has said what is too long, so the usual wait does not matter.
+// Stalled counts a timeout against the server. The usual wait is not considered, because the model's owner has defined
+// what is too long by setting the timeout.
 func (c *Call) Stalled() {
 	keepsStalling := c.noteStall()
 	if _, isSilent := c.silence(); isSilent && !keepsStalling {
@@ -212,8 +225,9 @@ func (c *Call) Stalled() {
 	c.fail(Failing)
 }
 
-// noteStall reports whether several answers in a row have begun and then stalled. Such a server is Failing. If it were Silent,
-// the first token of each next answer would readmit it.
+// noteStall counts a response that timed out after its first output, and reports whether that has happened to enough
+// consecutive responses for an ejection. The server is then treated as Failing. If it were Silent, the first token of
+// each new response would readmit it.
 func (c *Call) noteStall() (keepsStalling bool) {
 	if c.judged || c.waits.outputs == 0 {
 		return false
@@ -225,7 +239,8 @@ func (c *Call) noteStall() (keepsStalling bool) {
 	return s.stalledAnswers >= s.group.config.Outliers.Failures
 }
 
-// Aborted is for an answer that the engine has aborted. It reports whether a client may have asked for that.
+// Aborted handles a response that the engine has aborted. It reports whether a client may have requested the abort. If
+// not, the abort counts as a server failure.
 func (c *Call) Aborted() (byClient bool) {
 	if c.mayBeAbortedByClient() {
 		c.judged = true
@@ -235,23 +250,26 @@ func (c *Call) Aborted() (byClient bool) {
 	return false
 }
 
-// NoteAbortCall is for a request that asks an engine to abort other answers.
+// NoteAbortCall records a client request that asks an engine to abort other requests, so that the resulting aborts are
+// not blamed on the servers.
 func (g *Group) NoteAbortCall() { g.abortCalls.Add(1) }
 
-// mayBeAbortedByClient reports whether a client has asked the backend for an abort since the call began, or may have done so
-// through another data plane. The answer does not say who has aborted it.
+// mayBeAbortedByClient reports whether a client has sent the backend an abort request since the call began, or may have
+// done so through another proxy Pod. The response itself does not show who aborted it.
 func (c *Call) mayBeAbortedByClient() bool {
 	return c.hasOwnID || c.server.group.abortCalls.Load() != c.abortCallsBefore
 }
 
-// AbortShowsCrash is for an answer that a vLLM with data-parallel ranks has aborted. Unless somebody has asked for the abort,
-// another rank has died, and the Pod is about to exit. The Pod's /health does not show that yet.
+// AbortShowsCrash reports whether an aborted response from a vLLM with data-parallel ranks indicates a crash. Unless a
+// client requested the abort or the engine is paused, another rank has crashed and the Pod is about to exit. The Pod's
+// /health does not show that yet.
 func (c *Call) AbortShowsCrash() bool { return !c.mayBeAbortedByClient() && !c.server.isPaused() }
 
-// Crashed is for a call whose abort has shown the death of its Pod.
+// Crashed marks the server as Lost, after an aborted response has shown that its Pod crashed.
 func (c *Call) Crashed() { c.fail(Lost) }
 
-// isPaused asks a vLLM whether a trainer has paused it for new weights. Its clients then continue their aborted answers.
+// isPaused asks vLLM whether a trainer has paused it to load new weights. In that case, aborted responses are expected,
+// and their clients resume them later.
 func (s *Server) isPaused() bool {
 	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
 	defer cancel()
@@ -268,18 +286,20 @@ func (s *Server) isPaused() bool {
 	return gjson.GetBytes(text, "is_paused").Bool()
 }
 
-// Connected is for a call that is only a TCP connection, which the server has accepted.
+// Connected records a success for a plain TCP call whose connection the server has accepted.
 func (c *Call) Connected() {
 	c.readmit(Failing, Unavailable, Lost)
 	c.Succeeded()
 }
 
-// OpenedSocket is for a call that sends datagrams. A server need not answer them, so it is taken to work until it refuses them.
+// OpenedSocket readmits an ejected server if this UDP call is its probe. A server does not have to reply to datagrams,
+// so it is assumed to work until it rejects them.
 func (c *Call) OpenedSocket() {
 	if c.isProbe {
 		c.readmit(Failing, Unavailable, Lost)
 	}
 }
 
-// RefusedDatagram can be called often, because each datagram is an attempt of its own.
+// RefusedDatagram marks the server as Unavailable because it rejected a UDP datagram. It can be called repeatedly,
+// because each datagram counts as a separate attempt.
 func (c *Call) RefusedDatagram() { (&Call{server: c.server, draining: c.draining}).fail(Unavailable) }

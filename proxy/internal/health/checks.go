@@ -11,19 +11,21 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
 )
 
-// maxCheckBody is how much of the response to a check is read.
+// maxCheckBody is the maximum number of bytes that are read from a health check's response.
 const maxCheckBody = 64 << 10
 
-// Checks says which servers one configuration checks, and how.
+// Checks describes the active health checks of one configuration: their settings, and the servers to check.
 type Checks struct {
 	Settings balancing.HealthCheck
-	// Servers can have more than the members: a server that is not Ready gets no requests, but its engine may hang.
+	// Servers are the servers to check. They can include servers that are not Ready and get no requests, because their
+	// engines may hang.
 	Servers []*Server
 }
 
 func (c *Checks) areOff() bool { return c.Settings.Path == "" && !c.Settings.Generate }
 
-// StopChecks ends the checks of the last configuration that the next configuration does not continue.
+// StopChecks stops the health checks of the last configuration that the next configuration does not continue with the
+// same settings.
 func (g *Group) StopChecks(last, next Checks) {
 	if last.areOff() {
 		return
@@ -52,7 +54,8 @@ func (g *Group) StopChecks(last, next Checks) {
 	}
 }
 
-// StartChecks begins the checks that do not run yet. Until a check fails, the readiness that Kubernetes reports is believed.
+// StartChecks starts health checks for the servers that do not have them yet. Until a check fails, the proxy trusts the
+// readiness that Kubernetes reports.
 func (g *Group) StartChecks(checks Checks) {
 	if checks.areOff() {
 		return
@@ -78,7 +81,7 @@ func (g *Group) StartChecks(checks Checks) {
 // awaitCheck waits until the next check is due. It reports false if the checks have been stopped.
 func (s *Server) awaitCheck(ctx context.Context, interval time.Duration, first bool) bool {
 	if first {
-		// Data planes do not all check at the same moment.
+		// Delay the first check randomly, so that the proxy Pods do not all check at the same moment.
 		random := s.port.Seed.For(fmt.Sprint("checks of ", s.port.Address, " rank ", s.rank))
 		interval = time.Duration(random.Int64N(int64(interval)))
 	}
@@ -90,9 +93,9 @@ func (s *Server) awaitCheck(ctx context.Context, interval time.Duration, first b
 	}
 }
 
-// checkPath runs the check of a path. Its result holds for all servers of the port.
+// checkPath periodically runs the HTTP path health check until ctx ends. The result applies to all ranks of the port.
 func (s *Server) checkPath(ctx context.Context, settings balancing.HealthCheck) {
-	// contrary is the number of results in a row that contradict the state.
+	// contrary is the number of consecutive results that contradict the current state.
 	contrary := 0
 	for first := true; s.awaitCheck(ctx, settings.Interval, first); first = false {
 		passed, threshold := s.port.passes(ctx, settings), settings.UnhealthyThreshold
@@ -131,7 +134,8 @@ func (p *port) passes(ctx context.Context, settings balancing.HealthCheck) bool 
 	return err == nil && response.StatusCode/100 == 2
 }
 
-// checkToken runs the check for one token, which a policy calls healthCheck.generate.
+// checkToken periodically asks the engine for one token, until ctx ends. A policy enables this check with
+// healthCheck.generate.
 func (s *Server) checkToken(ctx context.Context, settings balancing.HealthCheck) {
 	g, p, check := s.group, s.port, s.newTokenCheck(settings)
 	for first := true; s.awaitCheck(ctx, settings.Interval, first); first = false {
@@ -157,7 +161,8 @@ func (s *Server) newTokenCheck(settings balancing.HealthCheck) *inferenceprobe.C
 	return check
 }
 
-// TokenChecks returns the verdicts of the check for one token, by address. An address with several ranks has their worst verdict.
+// TokenChecks returns the latest result of the token check (healthCheck.generate) for each address. An address with
+// several ranks gets their worst result.
 func (g *Group) TokenChecks(servers []*Server) map[string]inferenceprobe.ResultWithStatus {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -170,7 +175,7 @@ func (g *Group) TokenChecks(servers []*Server) map[string]inferenceprobe.ResultW
 	return all
 }
 
-// IgnoresRanks asks the engine of the server whether it ignores the rank that a request names.
+// IgnoresRanks tests whether the server's engine ignores the data-parallel rank that a request selects.
 func (s *Server) IgnoresRanks(ctx context.Context, model string) bool {
 	return inferenceprobe.IgnoresRanks(ctx, checkedServer{s}, model, s.port.Stated.Count)
 }

@@ -12,31 +12,37 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
-// Package requestquarantine has the rule for requests that crash engines. This file tells the quarantine which calls were open at a
-// failure, and whether their server has died.
+// Package requestquarantine implements the rule for requests that crash engines. This file tells the quarantine which
+// calls were open at a failure, and whether their server has crashed.
 
-// lifeCheckTimeout is how long a server gets to say that its engine has died. The API server of a dead engine says so at once.
+// livenessTimeout is how long a server gets to respond when the proxy asks whether its engine has crashed. The HTTP
+// server of a crashed engine responds immediately.
 const lifeCheckTimeout = time.Second
 
-// CallLog is what the quarantine needs to know of a server, or of all ranks of a role replica. Its zero value is ready for use.
+// CallLog tracks the calls to a server, or to all ranks of a role replica, so that the quarantine can tell which
+// requests were open at a crash. The zero value is ready for use.
 type CallLog struct {
-	// deaths belongs to the quarantine. The mutex of the Group guards the rest.
+	// crashes is the server's record in the quarantine, which owns it. The Group's mutex guards the other fields.
 	deaths requestquarantine.Server
 	calls  requestquarantine.Calls
 	open   int
-	// peerAfter is the number of the last call that had begun when another data plane sent the server a prompt.
+	// peerAfter is the sequence number of the latest local call at the time when another proxy Pod last sent the server
+	// a prompt.
 	peerAfter uint64
-	// marked has the open calls of suspects and of the parts of lists. Other calls are only counted.
+	// marked holds the open calls of suspects (requests that may have crashed a server) and of the parts of split
+	// prompt lists. Other calls are only counted.
 	marked map[*Call]*markedCall
 }
 
 type markedCall struct {
 	requestquarantine.IsolationState
-	// trialEnds is in the past unless the call is a suspect's, and has had no output.
+	// isolationEnds is when the call stops keeping other suspects (requests that may have crashed a server) off this
+	// server. It is zero unless the call is a suspect that has had no output.
 	trialEnds time.Time
 }
 
-// begin numbers a call.
+// begin assigns the call a sequence number and counts it as open. It also marks the call if the request is a suspect or
+// part of a prompt list.
 func (log *CallLog) begin(c *Call, standing requestquarantine.IsolationState, now time.Time) {
 	log.calls.Last++
 	log.open++
@@ -53,10 +59,10 @@ func (log *CallLog) begin(c *Call, standing requestquarantine.IsolationState, no
 	}
 }
 
-// noteWork says that the engine was alive for the call with a number.
+// noteWork records that the engine was alive for the call with the given sequence number.
 func (log *CallLog) noteWork(call uint64) { log.calls.LastWorked = max(log.calls.LastWorked, call) }
 
-// owesOutput reports whether a call is open, or the latest call has ended without output.
+// awaitsOutput reports whether a call is open, or the latest call has ended without output.
 func (log *CallLog) owesOutput() bool { return log.open > 0 || log.calls.Last > log.calls.LastWorked }
 
 func (log *CallLog) noteFirstOutput(c *Call) {
@@ -72,7 +78,8 @@ func (log *CallLog) end(c *Call) {
 	delete(log.marked, c)
 }
 
-// hasOtherRequests reports whether a call shares its server with anything but the parts of its own list.
+// hasOtherRequests reports whether c shares its server with other requests, including requests from other proxy Pods.
+// Parts of c's own prompt list do not count.
 func (log *CallLog) hasOtherRequests(c *Call, standing requestquarantine.IsolationState) bool {
 	others := log.open
 	if !c.ended {
@@ -87,15 +94,15 @@ func (log *CallLog) hasOtherRequests(c *Call, standing requestquarantine.Isolati
 	return others > 0 || hadCallOfPeer
 }
 
-// NoteCallOfPeer says that another data plane has sent the server a prompt, so no open call is alone there. The caller holds
-// the mutex.
+// NoteCallOfPeer records that another proxy Pod has sent the server a prompt, so the quarantine must not treat any open
+// call as alone on that server. The caller holds the mutex.
 func (s *Server) NoteCallOfPeer() { s.port.Log.peerAfter = s.port.Log.calls.Last }
 
-// InQuarantine returns the record by which the quarantine knows the server.
+// InQuarantine returns the server's crash record, which identifies the server in the request quarantine.
 func (s *Server) InQuarantine() *requestquarantine.Server { return &s.port.Log.deaths }
 
-// AsFailure adds to f what is known of the call. It returns nothing for a server that has left its backend, as in a rollout,
-// since no request has ended that server.
+// AsFailure completes f with the details of this call, for reporting to the quarantine. It returns nil if the server
+// was removed from its backend or is draining, as in a rollout, because then no request caused the server to stop.
 func (c *Call) AsFailure(f requestquarantine.Failure, standing requestquarantine.IsolationState) []requestquarantine.Failure {
 	p, mu := c.server.port, c.server.group.mu
 	mu.Lock()
@@ -115,8 +122,8 @@ func (c *Call) AsFailure(f requestquarantine.Failure, standing requestquarantine
 	return []requestquarantine.Failure{f}
 }
 
-// HasCrashedSince reports whether the server's engine is down now, or has been seen down since the given time. It probes the server,
-// which can take a second.
+// HasCrashedSince reports whether the server's engine is down now, or has been seen down since the given time. It sends
+// the server a health request, which can take a second.
 func (s *Server) HasCrashedSince(since time.Time) bool {
 	found := s.port.askHealth()
 	s.group.mu.Lock()
@@ -127,7 +134,7 @@ func (s *Server) HasCrashedSince(since time.Time) bool {
 	return !s.port.lastDown.Before(since)
 }
 
-// askHealth implements requestquarantine.Failure.Ask.
+// askHealth checks whether the engine at the port is alive. It implements requestquarantine.Failure.Ask.
 func (p *port) askHealth() requestquarantine.Health {
 	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
 	defer cancel()
@@ -141,11 +148,11 @@ func (p *port) askHealth() requestquarantine.Health {
 	case acceptsNoConnection:
 		return requestquarantine.Gone
 	}
-	return requestquarantine.Dead // A mesh accepts the connections for a server that is gone, and then closes them.
+	return requestquarantine.Dead // A service mesh accepts connections for a server that is gone, and then closes them.
 }
 
-// readHealth asks the path at which vLLM, SGLang and llama.cpp say that their engine is dead, or loads after a restart. A server
-// without that path shows with its 404 that it is alive.
+// readHealth gets /health, where vLLM, SGLang and llama.cpp return a server error if their engine has crashed or is
+// loading after a restart. A server without that path returns 404, which shows that it is alive.
 func (p *port) readHealth(ctx context.Context) (requestquarantine.Health, error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+p.Address+"/health", nil) //nolint:gocritic // The transports take nil for no body.
 	if err != nil {

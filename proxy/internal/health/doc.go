@@ -1,72 +1,83 @@
-// Package health answers two questions: which servers work, and which requests harm them?
+// Package health tracks which upstream servers work, so that the proxy can avoid the others. It also detects the
+// crashes from which the quarantine identifies requests that harm servers.
 //
 // # Why is this server avoided?
 //
-// Server.AvoidedFor says so, as a FailureMode. A server is avoided while it fails a check, or while it is ejected. Each ejection and
-// each return writes a line to the log. Its Reason is the FailureMode in lower case. For a failed check, it is path_check or token_check.
+// Server.AvoidedFor returns the reason, as a FailureMode. A server is avoided while it fails a health check, or while
+// it is ejected. Each ejection and each return is logged with a Reason, which is the FailureMode in lower case. For a
+// failed check, the Reason is path_check or token_check.
 //
 //	FailureMode  cause                                                              first ejection
-//	Failing      outliers.Failures requests have failed there in a row              outliers.BaseEjection
-//	Silent       clients have given up, after an unusually long wait in which the   5 times as long
-//	             engine sent nothing to anybody; or the check for one token fails;
-//	             or an examination has found no work (see below)
-//	Unavailable  it accepts no connection; or the check of a path fails             1 s
-//	Lost         it answers no packets, or its engine has died or is stopping       15 s
+//	Failing      outliers.Failures consecutive requests failed on the server        outliers.BaseEjection
+//	Silent       clients gave up after an unusually long wait in which the engine   5 times as long
+//	             sent no output to any client; or the token check fails;
+//	             or an examination found no activity (see below)
+//	Unavailable  the server does not accept connections; or the path check fails    1 s
+//	Lost         packets get no reply; or the engine has crashed or is stopping     15 s
 //
-// Each further ejection lasts twice as long, up to a limit. When it is over, the server gets one request, the probe. An answer
-// readmits the server, and a failure ejects it again. Any output ends the ejection of a Silent server at once, but a
-// failed check counts until the check passes. A timeout of the route counts as a failure, and as Silent if the engine was silent.
+// Each further ejection lasts twice as long, up to a limit. When that time is over, the server gets one request, the
+// probe. A response readmits the server, and a failure ejects it again. Any output immediately ends the ejection of a
+// Silent server, but a failed check counts until the check passes. A route timeout counts as a failure, and as Silent
+// if the engine sent no output.
 //
-// Requests can be to blame for the first two faults. So these eject only one data-parallel rank, and at most outliers.MaxPercent
-// of the servers. An ejection for the other two faults covers a whole Pod. Since a request can be to blame, a model's failure
-// before any output is at first only a doubt, which counts as a failure when another server has answered the same request.
+// Bad requests can cause Failing and Silent. So these modes eject only one data-parallel rank, and at most
+// outliers.MaxPercent of the servers. An ejection for the other two modes covers the whole Pod. For the same reason, a
+// model server's failure before any output is unattributed at first. It counts against the server once another server
+// has served the same request.
 //
-// An avoided server still gets requests if no better server is left. Package balancer decides that. But if all servers of a
-// model have faults, the model is down for each request that another model can take (outage.go).
+// An avoided server still gets requests if no better server is left. Package balancer decides that. But if all of a
+// model's servers are unhealthy, the model is down for every request that another model can serve (outage.go).
 //
 // # Why have the keep-alives of this request stopped?
 //
-// A client with keep-alives does not give up, so the data plane watches its server. If that server has had no output for anybody
-// for one period, which is 10 s or the longer interval of the keep-alives, it is examined for a further period:
+// A client that gets keep-alives never times out, so the proxy watches the server on its behalf. If that server sends
+// no output to any client for one period, the proxy examines it for another period. A period is 10 s, or the keep-alive
+// interval if that is longer.
 //
-//	the check for one token  the engine's counters  the result
-//	passes                   any                    nothing happens
-//	does not pass            move                   nothing happens: the engine is full, or reads a long prompt
-//	does not pass            are missing            the server is ejected as Silent, and the keep-alives stop
-//	is refused               stand still            the same
-//	fails                    stand still            the same, and each call without output moves if a server or model is left;
-//	                                                after three examinations, the other streams end, except background jobs
+//	token check    engine's counters  result
+//	passes         any                nothing happens
+//	does not pass  change             nothing happens: the engine is full, or is processing a long prompt
+//	does not pass  are missing        the server is ejected as Silent, and the keep-alives stop
+//	is rejected    do not change      the same
+//	fails          do not change      the same, and each call without output moves if another server or model is left;
+//	                                  after three examinations, the other streams end, except background jobs
 //
-// Any output brings the keep-alives back. Only the servers of models are examined, so a provider gets no request that costs money.
-// Keep-alives also stop when a server has had a request for ten minutes without output, unless an examination explains that.
+// Any output resumes the keep-alives. Only model servers are examined, so a provider never gets a request that costs
+// money. Keep-alives also stop when a server has had a request for ten minutes without output, unless an examination
+// explains the delay.
 //
 // # Why does this request get 422?
 //
-// With the code request_quarantined, it is in quarantine, because servers have died while it was open. Each data plane knows
-// a request by its client, host, path and body. Each such death is a strike. A request with three strikes is refused, or with
-// two if it was alone. A list of prompts counts as one request. The comment of package requestquarantine has the whole rule, which a
-// BackendLBPolicy can disable. Any other 422 is the server's.
+// If the error code is request_quarantined, the request is quarantined because servers crashed while it was open. Each
+// proxy Pod identifies a request by its client, host, path and body, and counts these crashes. A request is rejected
+// after three crashes, or after two if it was alone on the server. A list of prompts counts as one request. Package
+// requestquarantine documents the full rule, which a BackendLBPolicy can disable. Any other 422 comes from the server.
 //
-// # Words
+// # Terms
 //
-//   - A doubt is a failure for which neither the server nor the request has been blamed yet.
-//   - A probe is the one request of a client with which an ejected server can show that it has recovered.
-//   - A check is a request of the data plane itself. An examination is a check for one token between two readings of counters.
-//   - A strike is a confirmed death of a server that had the request open. A suspect is a request with two strikes.
-//   - A trial is the short time in which a suspect or a list is kept apart, in case it crashes its engine.
+//   - An unattributed failure is a failure that has not been blamed on the server or the request yet.
+//   - A probe is the single client request with which an ejected server can show that it has recovered.
+//   - A check is a request that the proxy itself makes. The path check gets an HTTP path, and the token check asks the
+//     engine for one token.
+//   - An examination is a token check between two readings of the engine's counters.
+//   - A request's crash count is the number of confirmed crashes of servers that had the request open. A suspect is a
+//     request with a crash count of two.
+//   - Isolation is the short time for which a suspect or a list of prompts is kept apart, in case it crashes its
+//     engine.
 //
 // # Where to look
 //
 //   - call.go turns the events of one call into a verdict on its server.
-//   - ejection.go turns verdicts into ejections, probes and returns, and journal.go tells operators of them.
+//   - ejection.go turns verdicts into ejections, probes and returns, and journal.go logs them for operators.
 //   - unattributed.go decides whether the server or the request is to blame.
-//   - silence.go finds a frozen engine, and latency.go says which waits are unusual. watch.go finds it behind keep-alives.
+//   - silence.go detects a frozen engine, and latency.go determines which waits are unusual. watch.go detects a frozen
+//     engine whose clients get keep-alives.
 //   - stuck.go examines a server that has lost a worker.
-//   - checks.go runs the checks of a BackendLBPolicy. Package inferenceprobe has the check for one token.
-//   - crashes.go confirms deaths for the quarantine, and isolation.go finds the servers for its trials.
+//   - checks.go runs the health checks of a BackendLBPolicy. Package inferenceprobe implements the token check.
+//   - crashes.go confirms crashes for the quarantine, and isolation.go finds the servers for isolated requests.
 //
-// # The mutex
+// # Locking
 //
-// A server is chosen and its call begins in one step, or two requests could both become the probe. So a Group uses the mutex
-// of its owner. A method takes that mutex itself, unless its comment says that the caller holds it.
+// Choosing a server and beginning its call must be one atomic step, or two requests could both become the probe. So a
+// Group uses its owner's mutex. A method locks that mutex itself, unless its comment says that the caller holds it.
 package health

@@ -5,36 +5,40 @@ import (
 	"time"
 )
 
-// FailureMode is what is wrong with a server. A greater FailureMode is worse.
+// FailureMode describes what is wrong with a server. Greater values are more severe.
 type FailureMode int
 
 const (
-	// Healthy is no fault.
+	// Healthy means that nothing is known to be wrong with the server.
 	Healthy FailureMode = iota
 	// Failing servers accept requests and fail them.
 	Failing
-	// Silent servers accept requests, and their engines do not work on them.
+	// Silent servers accept requests, but their engines do not produce output.
 	Silent
-	// Unavailable servers accept no connections.
+	// Unavailable servers do not accept connections.
 	Unavailable
-	// Lost servers answer no packets, or have an engine that has died. They do not return soon.
+	// Lost servers do not reply to packets, or their engine has crashed. They are not expected to return soon.
 	Lost
 )
 
 const (
 	// MaxEjection is the longest ejection of a server that is Unavailable or Lost.
 	MaxEjection = 30 * time.Second
-	// unavailableEjection and lostEjection are the first ejections for these faults. No policy tunes them.
+	// unavailableEjection and lostEjection are the lengths of the first ejection of an Unavailable and a Lost server.
+	// Policies cannot change them.
 	unavailableEjection = time.Second
 	lostEjection        = 15 * time.Second
-	// silentEjections is how many times longer the first ejection of a Silent server is. Each probe costs a client its timeout.
+	// silentEjections multiplies the base ejection time for a Silent server. The ejection is longer because each failed
+	// probe makes a client wait until its timeout.
 	silentEjections = 5
 )
 
-// mayBeDueToRequests reports whether bad requests can cause the fault. Such a fault must not eject all servers.
+// mayBeDueToRequests reports whether bad requests can cause this failure mode, in which case it must not eject all
+// servers.
 func (f FailureMode) mayBeDueToRequests() bool { return f == Failing || f == Silent }
 
-// Configure replaces the members, and readmits the servers that cannot be spared any more.
+// Configure replaces the Group's servers and settings. It readmits Failing and Silent servers if too few other servers
+// are left.
 func (g *Group) Configure(config Config) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -52,7 +56,8 @@ func (g *Group) Configure(config Config) {
 	}
 }
 
-// Ejected returns the number of servers that are ejected or fail a check. The ranks of a Pod count as one.
+// Ejected returns the number of servers that are ejected or fail a health check. All ranks of a Pod count as one
+// server.
 func (g *Group) Ejected() (n int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -65,7 +70,8 @@ func (g *Group) Ejected() (n int) {
 	return n
 }
 
-// fail counts a failure, and ejects the server if it is one too many. Only the first verdict of a call counts.
+// fail counts a failure against the server, and ejects the server if necessary. It does nothing if the call already has
+// a verdict.
 func (c *Call) fail(f FailureMode) {
 	if c.judged {
 		return
@@ -78,7 +84,7 @@ func (c *Call) fail(f FailureMode) {
 	c.countFailure(f)
 }
 
-// countFailure is fail for a caller that holds the mutex.
+// countFailure counts a failure against the server, and ejects the server if necessary. The caller holds the mutex.
 func (c *Call) countFailure(f FailureMode) {
 	s, g, now := c.server, c.server.group, time.Now()
 	s.inEngine = f != Unavailable && (s.inEngine || c.awaitsEngine)
@@ -100,9 +106,10 @@ func (c *Call) countFailure(f FailureMode) {
 	c.judged, c.isProbe = true, false
 }
 
-// eject ejects a server, and the others that share its fault. The caller holds the mutex.
+// eject ejects a server. For Unavailable and Lost, it also ejects the other ranks in the server's Pod. The caller holds
+// the mutex.
 func (g *Group) eject(s *Server, f FailureMode, now time.Time) {
-	// The streams of a Pod that dies break on each of its ranks.
+	// When a Pod crashes, streams break on each of its ranks. Count only one ejection in the metric.
 	isCounted := slices.ContainsFunc(g.podOf(s)[1:], func(other *Server) bool { return f.mayBeDueToRequests() && other.ejectedFor >= f })
 	if !isCounted && g.config.Journal != nil {
 		g.config.Journal.ejections.Inc()
@@ -126,7 +133,8 @@ func (s *Server) endEjection(because string) {
 	}
 }
 
-// ejectionTimes returns the length of the first ejection, which doubles with each further ejection, and of the longest.
+// ejectionTimes returns the lengths of the first and the longest ejection for a failure mode. The length doubles with
+// each further ejection.
 func (g *Group) ejectionTimes(f FailureMode) (first, longest time.Duration) {
 	switch outliers := g.config.Outliers; f {
 	case Failing:
@@ -140,19 +148,20 @@ func (g *Group) ejectionTimes(f FailureMode) (first, longest time.Duration) {
 	}
 }
 
-// beginProbe keeps further requests from the server while its probe has no result. The caller holds the mutex.
+// beginProbe keeps other requests away from an ejected server while its probe request has no result. The caller holds
+// the mutex.
 func (g *Group) beginProbe(s *Server, now time.Time) {
 	wait := g.config.Outliers.Interval
 	if s.ejectedFor == Silent {
-		wait = max(wait, g.config.Outliers.MaxEjection()) // If the engine works, the output of this probe ends the ejection.
+		wait = max(wait, g.config.Outliers.MaxEjection()) // The long wait is harmless: if the engine works, this probe's output ends the ejection.
 	}
 	for _, each := range g.sharing(s.ejectedFor, s) {
 		each.nextProbe = now.Add(wait)
 	}
 }
 
-// readmit ends an ejection for one of the faults that the call's response has disproved. A call from before the ejection does not
-// show that the server has recovered.
+// readmit ends the server's ejection if its failure mode is one that the call's response has disproved. A call that
+// began before the ejection is ignored, because it does not show that the server has recovered.
 func (c *Call) readmit(disproved ...FailureMode) {
 	if !c.beganWhileEjected || c.judged {
 		return
@@ -170,10 +179,12 @@ func (c *Call) readmit(disproved ...FailureMode) {
 	}
 }
 
-// showsRecovery is false for what an API server answers alone, such as /health, while its engine fails.
+// showsRecovery reports whether a success of this call proves that the server has recovered. After failures in the
+// engine, a request that the HTTP server handles by itself, such as /health, proves nothing.
 func (c *Call) showsRecovery() bool { return c.awaitsEngine || !c.server.inEngine }
 
-// canSpare reports whether enough servers remain without the candidate. Bad requests fail everywhere, and must not eject all.
+// canSpare reports whether enough servers remain available if the candidate is ejected. Bad requests fail everywhere,
+// and must not eject all servers.
 func (g *Group) canSpare(candidate ConfiguredServer) bool {
 	if g.config.Dispensable && candidate.streak >= g.config.Outliers.Failures {
 		return true
@@ -190,7 +201,7 @@ func (g *Group) canSpare(candidate ConfiguredServer) bool {
 	return 100*remaining >= (100-g.config.Outliers.MaxPercent)*all
 }
 
-// podOf returns a server, followed by the other servers in its Pod. The caller holds the mutex.
+// podOf returns s, followed by the other data-parallel ranks in the same Pod. The caller holds the mutex.
 func (g *Group) podOf(s *Server) []*Server {
 	all := []*Server{s}
 	if !s.HasPod() {
@@ -204,7 +215,8 @@ func (g *Group) podOf(s *Server) []*Server {
 	return all
 }
 
-// sharing returns the servers that have a fault if s has it. The caller holds the mutex.
+// affectedServers returns the servers that a failure of s applies to: only s if bad requests can cause the failure
+// mode, and otherwise all ranks in its Pod. The caller holds the mutex.
 func (g *Group) sharing(f FailureMode, s *Server) []*Server {
 	if f.mayBeDueToRequests() {
 		return []*Server{s}

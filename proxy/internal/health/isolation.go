@@ -8,17 +8,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
-// Package requestquarantine says which requests need a trial. This file finds the servers on which such a request may begin.
+// Package requestquarantine decides which requests need isolation. This file finds the servers on which an isolated
+// request may start.
 
 const (
-	// maxTrialWait is how long a request waits for such a server. After that it takes any server.
+	// maxIsolationWait is how long a request that needs isolation waits for a suitable server. After that, it can use
+	// any server.
 	maxTrialWait = 30 * time.Second
-	// trialInterval is how often a request looks for such a server.
+	// isolationPollInterval is how often a request that needs isolation checks for a suitable server.
 	trialInterval = 100 * time.Millisecond
 )
 
-// AwaitIsolation lets a suspect or a part of a list wait until it may begin on a server. place reports whether the wait is over.
-// AwaitIsolation reports false if the request has to take any server after all.
+// AwaitIsolation makes a suspect (a request that may have crashed a server) or a part of a prompt list wait until it
+// may start on a server. It calls tryAssign repeatedly until that returns true. It returns false if the wait times out,
+// in which case the request can use any server.
 func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, place func() bool) (isPlaced bool, _ error) {
 	for deadline := time.Now().Add(maxTrialWait); time.Now().Before(deadline); {
 		listAnswered := r.ListResponded()
@@ -32,7 +35,7 @@ func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, place fun
 		case <-ctx.Done():
 			return false, ctx.Err()
 		}
-		// A copy or another part of the request can have been cleared or refused meanwhile.
+		// In the meantime, the quarantine may have cleared or rejected a copy or another part of the request.
 		if err := r.Check(ctx); err != nil {
 			return false, err
 		}
@@ -40,7 +43,8 @@ func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, place fun
 	return false, nil
 }
 
-// BarredFor returns the indexes of the servers on which a request may not begin now.
+// BarredFor returns the indexes of the servers on which the quarantine's isolation rules do not allow the request to
+// start now.
 func (g *Group) BarredFor(r *requestquarantine.Request, servers []*Server, ofPrefill bool) (barred []int) {
 	standing := r.IsolationState()
 	if standing.IsPart {
@@ -56,7 +60,7 @@ func (g *Group) BarredFor(r *requestquarantine.Request, servers []*Server, ofPre
 	if standing.IsSuspect {
 		var ofCopy *CallLog
 		taken, ofCopy = g.findSuspects(standing, servers)
-		if ofCopy != nil { // On different servers, each copy could end one.
+		if ofCopy != nil { // Send identical requests to the same server. On different servers, each copy could crash its own server.
 			only, taken = []*requestquarantine.Server{&ofCopy.deaths}, nil
 		}
 	}
@@ -68,7 +72,8 @@ func (g *Group) BarredFor(r *requestquarantine.Request, servers []*Server, ofPre
 	return barred
 }
 
-// findSuspects returns the servers on which another suspect is on trial, and nil or the server with a copy of this suspect.
+// findSuspects searches the servers for open suspects (requests that may have crashed a server). taken marks the
+// servers that are isolating a different suspect. ofCopy is the server that runs an identical request, or nil.
 func (g *Group) findSuspects(suspect requestquarantine.IsolationState, servers []*Server) (taken map[*CallLog]bool, ofCopy *CallLog) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

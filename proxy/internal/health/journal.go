@@ -8,7 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 )
 
-// Reason says why a server is ejected, in the log, in a label of a metric and in the admin API.
+// Reason names the cause of a server's ejection in logs, metric labels and the admin API.
 type Reason string
 
 const (
@@ -18,7 +18,8 @@ const (
 
 var reasonsOfFaults = [...]Reason{Failing: "failing", Silent: "silent", Unavailable: "unavailable", Lost: "lost"}
 
-// Reason is empty unless the server is ejected or fails a check. The caller holds the mutex.
+// Reason returns why the server is ejected or which health check it fails, or "" if neither applies. The caller holds
+// the mutex.
 func (s *Server) Reason() Reason {
 	switch {
 	case s.ejectedFor != Healthy:
@@ -31,23 +32,25 @@ func (s *Server) Reason() Reason {
 	return ""
 }
 
-// maxUnwritten limits the lines that wait for a log which is blocked. Further lines are dropped.
+// maxUnwritten limits the lines that are queued while the log is blocked. Further lines are dropped.
 const maxUnwritten = 1000
 
-// Journal tells operators of each ejection and return. A nil Journal tells nobody.
+// Journal logs each ejection and return of a server, and counts the ejections in metrics. With a nil Journal, nothing
+// is recorded.
 type Journal struct {
-	// Log must be set before the first use.
+	// Log receives the lines about ejections and returns. It must be set before the Journal is used.
 	Log logr.Logger
 
 	ejections prometheus.Counter
 	reasons   *prometheus.CounterVec
 
 	mu sync.Mutex
-	// unwritten begins with the line that is being written. Lines arise under the mutex of a Group, which must not wait for a log.
+	// unwritten queues the log lines, starting with the line that is being written. Lines are written asynchronously
+	// because they are produced under a Group's mutex, which must not be held while a log blocks.
 	unwritten []func()
 }
 
-// NewJournal registers its metrics if registry is not nil.
+// NewJournal returns a Journal, and registers its metrics unless registry is nil.
 func NewJournal(registry prometheus.Registerer) *Journal {
 	j := &Journal{
 		ejections: promauto.With(registry).NewCounter(prometheus.CounterOpts{
@@ -66,7 +69,7 @@ func NewJournal(registry prometheus.Registerer) *Journal {
 	return j
 }
 
-// noteEjection writes the line for a server that is avoided from now on. The caller holds the mutex.
+// noteEjection logs and counts that the server is avoided from now on. The caller holds the mutex.
 func (s *Server) noteEjection(reason Reason, details ...any) {
 	if j := s.group.config.Journal; j != nil {
 		j.reasons.WithLabelValues(string(reason)).Inc()
@@ -74,14 +77,14 @@ func (s *Server) noteEjection(reason Reason, details ...any) {
 	}
 }
 
-// noteReturn writes the line for a server that is no longer ejected for a reason. The caller holds the mutex.
+// noteReturn logs that the server is no longer ejected for the given reason. The caller holds the mutex.
 func (s *Server) noteReturn(reason Reason, because string) {
 	if j := s.group.config.Journal; j != nil {
 		j.write("A server returns", s, reason, []any{"because", because})
 	}
 }
 
-// noteCheck is for each result of a check. The caller holds the mutex.
+// noteCheck logs an ejection or a return if the result of a health check has changed. The caller holds the mutex.
 func (s *Server) noteCheck(check Reason, failedBefore, fails bool) {
 	switch {
 	case fails && !failedBefore:

@@ -9,40 +9,44 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// A healthy engine can be silent for 20 ms or for minutes, depending on the model, its hardware and the request. So the data
-// plane measures how long the requests of each kind wait at the servers of a model.
+// A healthy engine can be silent for 20 ms or for minutes, depending on the model, its hardware and the request. So the
+// proxy measures how long each kind of request usually waits at a model's servers.
 
 const (
-	// smallBody is the size of the smallest class of requests. A slow engine reads such a prompt in a second.
+	// smallBody is the body size in bytes below which a request is in the smallest size class. Even a slow engine
+	// processes a prompt of that size in a second.
 	smallBody = 4 << 10
-	// A request for fewer than fewSequences answers is timed like a single answer.
+	// fewSequences is the number of sequences below which a request is timed like a request for a single sequence.
 	fewSequences = 4
-	// assumedMean and assumedLongest stand in for the times of an answer without a stream, until such an answer has been measured.
+	// assumedMean and assumedLongest are the mean and longest durations that are assumed for a non-streaming response,
+	// until a response of that kind has been measured.
 	assumedMean    = 5 * time.Second
 	assumedLongest = 30 * time.Second
 )
 
-// output is what a request waits for.
+// output is the kind of engine output that a request is waiting for.
 type output uint8
 
 const (
 	firstToken output = iota
 	nextToken
 	wholeAnswer
-	// embedding stands for all answers without generated tokens.
+	// embedding covers all responses without generated tokens, such as embeddings and rerank scores.
 	embedding
 )
 
-// waitKind groups the waits that take a similar time.
+// waitKind classifies a request's wait for output, so that waits of the same kind take a similar time.
 type waitKind struct {
 	awaits output
-	// size is the class of the body's size. length is the class of the limit on the tokens of a whole answer.
+	// size is the class (see classOf) of the request body's size. length is the class of the output token limit, for
+	// non-streaming responses.
 	size, length uint8
-	// sequences is the class of the number of answers. A list with more prompts than its engine has slots takes several rounds.
+	// sequences is the class (see classOf) of the request's number of sequences. It matters because a list with more
+	// prompts than the engine has slots takes several rounds.
 	sequences uint8
 }
 
-// classOf returns 0 for 0 or less, and one more for each factor of four.
+// classOf puts n into a logarithmic bucket: 0 for n <= 0, 1 for 1 to 3, 2 for 4 to 15, and so on.
 func classOf(n int64) uint8 { return uint8((bits.Len64(uint64(max(0, n))) + 1) / 2) }
 
 // waitKindOf returns the kind of a request's wait for its first output.
@@ -59,10 +63,11 @@ func waitKindOf(call *responsewatch.Call, r *http.Request, ofPrefill bool) waitK
 	return kind
 }
 
-// latency has moving averages of a wait and of its deviation, with the weights that TCP uses for round trips (RFC 6298).
+// latency holds moving averages of a wait time and of its deviation, with the weights that TCP uses for round-trip
+// times (RFC 6298).
 type latency struct{ mean, deviation time.Duration }
 
-// latencies has the usual waits at all servers of a Group.
+// latencies holds the usual wait time for each kind of wait, across all servers of a Group.
 type latencies map[waitKind]latency
 
 func (all latencies) add(kind waitKind, wait time.Duration) {
@@ -75,7 +80,8 @@ func (all latencies) add(kind waitKind, wait time.Duration) {
 	all[kind] = l
 }
 
-// usual returns the mean wait of a kind, and a time that a healthy server rarely exceeds.
+// usual returns the mean time for a kind of wait, and a time that a healthy server rarely exceeds. It uses assumptions
+// for kinds that have not been measured.
 func (all latencies) usual(kind waitKind) (mean, longest time.Duration) {
 	if l, known := all[kind]; known {
 		return l.mean, l.mean + max(4*l.deviation, l.mean/2)
@@ -87,7 +93,7 @@ func (all latencies) usual(kind waitKind) (mean, longest time.Duration) {
 	if kind.awaits == wholeAnswer {
 		return prompt + assumedMean, prompt + assumedLongest
 	}
-	// The other kinds show whether the model is slow.
+	// This kind has not been measured, so use the other kinds to tell whether the model is slow.
 	var slowest time.Duration
 	for _, l := range all {
 		slowest = max(slowest, l.mean)
@@ -96,7 +102,7 @@ func (all latencies) usual(kind waitKind) (mean, longest time.Duration) {
 	return assumed, assumed
 }
 
-// longestOfAll returns a time that no kind of request which was measured usually exceeds.
+// longestOfAll returns a wait time that a healthy server rarely exceeds for any of the measured kinds of request.
 func (all latencies) longestOfAll() (longest time.Duration) {
 	for kind := range all {
 		_, ofKind := all.usual(kind)
@@ -105,7 +111,8 @@ func (all latencies) longestOfAll() (longest time.Duration) {
 	return longest
 }
 
-// assumedPromptTime allows a second for each whole smallBody in the largest body of a class, up to assumedLongest.
+// assumedPromptTime returns the assumed time to process a prompt of a size class. It allows one second for each whole
+// smallBody in the largest body of the class, up to assumedLongest.
 func assumedPromptTime(size uint8) time.Duration {
 	seconds := int64(1)<<(2*size) - 1
 	return time.Duration(min(seconds, int64(assumedLongest/time.Second))) * time.Second

@@ -5,20 +5,23 @@ import (
 	"time"
 )
 
-// minSilentVisit is how long a ModelAttempt must last to count as unanswered. A full queue refuses at once, and so
-// short a silence says nothing about the engines.
+// minSilentAttempt is how long a ModelAttempt without a response must last to count as a sign of frozen engines. A full
+// queue rejects requests immediately, and so short a wait says nothing about the engines.
 const minSilentVisit = 5 * time.Second
 
-// ModelAttempt is the stay at a model of a request that another model can take. It includes the time in the model's queue and at its
-// prefill servers. Clients can spend all their patience there, so that no call ever shows that the engines are frozen.
+// ModelAttempt tracks the whole time that a request spends at one model, if another model could also serve the request.
+// That includes the time in the model's queue and at its prefill servers. Clients can time out there, so that no
+// individual Call ever shows that the engines are frozen.
 type ModelAttempt struct {
 	group *Group
-	// began is zero if the model had no server then. The wait for a cold start says nothing about its engines.
+	// began is when the attempt started. It is zero if the model had no servers then, because the wait for a cold start
+	// says nothing about the engines.
 	began   time.Time
 	IsProbe bool
 }
 
-// Admit begins a ModelAttempt, unless the model is down for the client. While a probe is open, the model stays down for all other requests.
+// Admit begins a ModelAttempt, unless the model is down for this client. A model that is down occasionally admits one
+// request as a probe, and stays down for other requests while that probe is open.
 func (g *Group) Admit(client string) (v ModelAttempt, isAdmitted bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -40,14 +43,15 @@ func (g *Group) Admit(client string) (v ModelAttempt, isAdmitted bool) {
 	return v, true
 }
 
-// HasRequestsWithFallback reports whether any request for the model has had another model to go to.
+// HasRequestsWithFallback reports whether the model has ever had a request that another model could have served.
 func (g *Group) HasRequestsWithFallback() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return g.hasVisits
 }
 
-// EndProbe lets the next request be a probe, if one is due.
+// EndProbe records that this attempt's probe of the model has ended, so that another request can become the probe when
+// one is due.
 func (v ModelAttempt) EndProbe() {
 	g := v.group
 	g.mu.Lock()
@@ -57,9 +61,9 @@ func (v ModelAttempt) EndProbe() {
 	}
 }
 
-// NoteNoResponse is for a request that has left the model without a response. The model is taken to be frozen if several requests
-// have left while all its servers had work and sent nothing to anybody. That silence must outlast the slowest kind of request,
-// since answers without a stream can hold all slots.
+// NoteNoResponse records that a request has left the model without a response. The model is considered frozen if
+// several requests have left while all its servers had work but sent no output to any client. That silence must outlast
+// the slowest kind of request, because non-streaming requests can occupy all slots.
 func (v ModelAttempt) NoteNoResponse() {
 	g, now := v.group, time.Now()
 	g.mu.Lock()

@@ -9,11 +9,14 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
 )
 
-// The last servers of a model are not ejected, since its requests have no better server. But a request with a fallback or a
-// shared alias has another model. For such a request, a model is down while each of its servers is ejected, fails a check, or
-// would be ejected if it could be spared. From time to time, one request is let through as the probe of the whole model (modelattempt.go).
+// A model's last servers are not ejected, because its requests have no better server. But a request with a fallback or
+// a shared alias can go to another model. For these requests, a model is down while each of its servers is ejected,
+// fails a health check, or would be ejected if enough other servers were left. From time to time, one request is let
+// through as a probe of the whole model (modelattempt.go).
 
-// keep is for a server that has earned an ejection, but cannot be spared. The caller holds the mutex.
+// keepDespiteFailure handles a server that should be ejected, but must stay in use because too few other servers are
+// left. It remembers the failure mode, so that requests with a fallback can treat the model as down. The caller holds
+// the mutex.
 func (g *Group) keep(s *Server, f FailureMode, now time.Time) {
 	s.endEjection("too few other servers are left")
 	if ejectsNothing := g.config.Outliers.MaxPercent == 0; ejectsNothing {
@@ -23,7 +26,8 @@ func (g *Group) keep(s *Server, f FailureMode, now time.Time) {
 		s.keptSince = now
 	}
 	s.keptWith = max(s.keptWith, f)
-	// The pause grows with the age of the fault and not with the failures, since many clients give up at once.
+	// The time until the next probe grows with the duration of the problem rather than the number of failures, because
+	// many clients give up at once.
 	first, longest := g.ejectionTimes(s.keptWith)
 	g.nextProbe = now.Add(min(max(first, now.Sub(s.keptSince)), longest))
 	if f == Silent && g.hasVisits && !g.config.NeedsPrefill && !s.isExamined {
@@ -32,8 +36,8 @@ func (g *Group) keep(s *Server, f FailureMode, now time.Time) {
 	}
 }
 
-// examine asks a server that is kept as Silent for a token. A client may only have given up a long answer, and that must not
-// take a healthy model from the other clients.
+// examine asks a server for a token after the server was found Silent but could not be ejected. A client may merely
+// have given up on a long response, and that must not make a healthy model unavailable to other clients.
 func (s *Server) examine(settings WatchSettings) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -46,12 +50,14 @@ func (s *Server) examine(settings WatchSettings) {
 	}
 }
 
-// hasFault reports whether the server is ejected, fails a check, or is kept in spite of a fault. The caller holds the mutex.
+// isUnhealthy reports whether the server is ejected, fails a health check, or is kept in use only because too few other
+// servers are left. The caller holds the mutex.
 func (s *Server) hasFault() bool {
 	return s.ejectedFor != Healthy || s.keptWith != Healthy || s.failsCheck()
 }
 
-// maxFailedClients is the number of clients from which the failures of a server are taken to hit everybody.
+// maxFailedClients is the number of distinct clients with failures at which a server is assumed to fail for all
+// clients.
 const maxFailedClients = 8
 
 func (s *Server) noteFailedClient(client string) {
@@ -60,25 +66,27 @@ func (s *Server) noteFailedClient(client string) {
 	}
 }
 
-// Outage says how sure it is that a server cannot answer. Each degree includes the lower degrees. The more requests a decision
-// takes from a model, the higher the degree that all its servers must have.
+// Outage is the degree of certainty that a server cannot serve requests. Each degree implies the lower degrees. The
+// more requests a decision diverts from a model, the higher the degree that all of the model's servers must have.
 type Outage int
 
 const (
 	noOutage Outage = iota
-	// Suspected is for as many failures in a row as an ejection takes, doubts included. One client's bad requests can cause
-	// these failures, so this degree decides only about a request that has failed itself.
+	// Suspected means that the server has had enough consecutive failures for an ejection, if unattributed failures are
+	// included. One client's bad requests can cause these failures, so this degree affects only a request that has
+	// itself failed.
 	Suspected
-	// ForSomeClients is for a fault that has hit only a few clients. Their requests can be to blame, as with a broken adapter,
-	// so other clients still try the server.
+	// ForSomeClients means that the server has failed for only a few clients. Their requests may be to blame, as with a
+	// broken adapter, so other clients still try the server.
 	ForSomeClients
-	// ForAllClients keeps new requests away, although the examination of a silent server can still show that it works.
+	// ForAllClients means that new requests from any client are kept away, although a running examination can still
+	// show that the silent server works.
 	ForAllClients
-	// Confirmed lets a queue give up all its requests at once.
+	// Confirmed is the highest degree. It allows a queue to give up on all its waiting requests at once.
 	Confirmed
 )
 
-// outage returns the degree of the server. The caller holds the mutex.
+// outage returns how certain it is that the server cannot serve requests. The caller holds the mutex.
 func (s *Server) outage() Outage {
 	config := &s.group.config
 	switch {
@@ -96,8 +104,9 @@ func (s *Server) outage() Outage {
 	return Confirmed
 }
 
-// holdsForAll reports whether a condition holds for each server that stays. It is false without such servers, since
-// the endpoints then say whether the model sleeps or is gone. The caller holds the mutex.
+// allServersMatch reports whether condition is true for every server that is not draining. It returns false if there
+// are no such servers, because the endpoints then determine whether the model is scaled to zero or gone. The caller
+// holds the mutex.
 func (g *Group) holdsForAll(condition func(*Server) bool) bool {
 	hasServers := false
 	for _, m := range g.config.Servers {
@@ -112,15 +121,18 @@ func (g *Group) holdsForAll(condition func(*Server) bool) bool {
 	return hasServers
 }
 
-// isProbeDue is for a Group in which each server has a fault. The caller holds the mutex.
+// isProbeDue reports whether a model whose servers are all unhealthy should get one request as a probe now. The caller
+// holds the mutex.
 func (g *Group) isProbeDue(now time.Time) bool {
 	isAvoided := func(s *Server) bool { return s.AvoidedFor(now) != Healthy }
-	// A patient client can wait at a frozen engine for ever, so an open probe counts only for some time.
+	// A client without a timeout can wait at a frozen engine forever, so an open probe blocks the next probe only for a
+	// limited time.
 	hasOpenProbe := now.Sub(g.probeBegan) < g.config.Outliers.MaxEjection()
 	return !hasOpenProbe && !now.Before(g.nextProbe) && !g.holdsForAll(isAvoided)
 }
 
-// HasOutage reports whether each server has at least some degree, also while a probe is due.
+// HasOutage reports whether the Group has servers that are not draining, and all of them have at least the given degree
+// of Outage. Unlike IsDown, it ignores whether a probe is due.
 func (g *Group) HasOutage(degree Outage) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -131,7 +143,7 @@ func (g *Group) hasOutage(degree Outage) bool {
 	return g.holdsForAll(func(s *Server) bool { return s.outage() >= degree })
 }
 
-// IsDown reports whether Admit would refuse every client now.
+// IsDown reports whether Admit would reject every client now.
 func (g *Group) IsDown() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()

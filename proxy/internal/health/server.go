@@ -14,92 +14,101 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/random"
 )
 
-// penaltyTime is how long failures count as open requests. A server that fails at once has no open requests, and would look idle.
+// penaltyTime is how long after a server's last failure its failures count as open requests in load balancing. A server
+// that fails immediately has no open requests, and would otherwise look idle.
 const penaltyTime = 2 * time.Second
 
-// Group is the health of the servers that can stand in for each other: all servers of a backend, or of one of its roles. It
-// outlives changes of the servers.
+// Group tracks the health of a set of interchangeable servers: all servers of a backend, or of one of its roles. A
+// Group persists when its servers change.
 type Group struct {
 	load    *load.Backend
 	isModel bool
-	// checkProven is shared by the checks for one token. See inferenceprobe.Check.Proven.
+	// checkProven is true once some server has passed the token check. All of the Group's token checks share it. See
+	// inferenceprobe.Check.Proven.
 	checkProven atomic.Bool
-	// abortCalls counts the requests that have asked a server to abort other answers.
+	// abortCalls counts the client requests that have asked a server to abort other requests.
 	abortCalls atomic.Uint32
 
-	// mu guards the rest, and the Servers of the Group.
+	// mu guards the fields below, and the Group's Servers.
 	mu     *sync.Mutex
 	config Config
-	// latencies tell an impatient client from a frozen server.
+	// latencies holds the usual wait times, which distinguish an impatient client from a frozen server.
 	latencies latencies
-	// hasVisits says that the model has had a request which another model could take.
+	// hasFallbackRequests is true once the model has had a request that another model could serve.
 	hasVisits bool
-	// nextProbe is when a model that is down gets one request again. probeBegan is zero unless that request is open.
+	// nextProbe is when a model that is down gets its next request as a probe. probeBegan is when the open probe began,
+	// or zero if no probe is open.
 	nextProbe, probeBegan time.Time
-	// unanswered counts the ModelAttempts that have ended in silence since the last output. The first of them began at silentSince.
+	// abandoned counts the ModelAttempts that have ended without a response since the model's last output. The first of
+	// them began at silentSince.
 	unanswered  int
 	silentSince time.Time
 }
 
-// NewGroup returns a Group without servers.
+// NewGroup returns a Group without servers. It shares the mutex mu with its owner.
 func NewGroup(mu *sync.Mutex, work *load.Backend, isModel bool) *Group {
 	return &Group{mu: mu, load: work, isModel: isModel, latencies: latencies{}}
 }
 
-// Config is what the latest configuration says of a Group.
+// Config holds a Group's servers and health settings.
 type Config struct {
-	// Name is the name of the backend.
+	// Name is the backend's name, for the log.
 	Name string
 	// Servers are the servers that requests can select.
 	Servers  []ConfiguredServer
 	Outliers balancing.Outliers
-	// Dispensable says that the members are prefill servers without which decode can work, so even the last can be ejected.
+	// Dispensable is true if the servers are prefill servers that the decode servers can do without, so even the last
+	// server can be ejected.
 	Dispensable bool
-	// NeedsPrefill says that the members are decode servers that cannot answer alone, so a check does not show that the model works.
+	// NeedsPrefill is true if the servers are decode servers that cannot serve a request alone, so a passed check does
+	// not prove that the model works.
 	NeedsPrefill bool
-	// Watch is for the calls whose clients get keep-alives.
+	// Watch configures how frozen engines are detected for calls whose clients get keep-alives.
 	Watch WatchSettings
-	// Journal is optional.
+	// Journal logs ejections and returns. It can be nil.
 	Journal *Journal
 }
 
-// ConfiguredServer is a server in a Config.
+// ConfiguredServer is a Server together with its draining state in one Config.
 type ConfiguredServer struct {
 	*Server
 	Draining bool
 }
 
-// EngineClient reaches the engine at one address. Its requests are no load, and keep no model awake.
+// EngineClient sends the proxy's own requests to the engine at one address. These requests do not count as load, and do
+// not keep a model from scaling to zero.
 type EngineClient interface {
-	// Send sends a request with the key for checks, if the backend has such a key.
+	// Send sends a request with the API key for health checks, if the backend has that key.
 	Send(*http.Request) (*http.Response, error)
-	// SendWithoutKey sends a request as it is.
+	// SendWithoutKey sends a request without adding an API key.
 	SendWithoutKey(*http.Request) (*http.Response, error)
 	// Connect opens a new connection, and closes it again.
 	Connect(context.Context) error
-	// CloseIdle closes the connections that wait for a request.
+	// CloseIdle closes the idle connections to the engine.
 	CloseIdle()
 }
 
-// Port describes one address of a Group.
+// Port describes one address in a Group, which can have several data-parallel ranks behind it.
 type Port struct {
 	Address string
 	Client  EngineClient
-	// Stated is zero for a model without data-parallel ranks, and for other backends.
+	// Stated describes the data-parallel ranks behind the address. It is zero for a model without ranks, and for
+	// backends that are not models.
 	Stated balancing.PortRanks
-	// Loads has an element for each server behind the address.
+	// Loads holds the load record of each server (rank) behind the address.
 	Loads []*load.Server
-	// Log is the same for all ports of a role replica, since the death of one of its Pods can end the others.
+	// Log tracks the calls for the quarantine. All ports of a role replica share one log, because a crash of one of its
+	// Pods can bring down the others.
 	Log *CallLog
-	// ReadySince is zero for servers without a slow start.
+	// ReadySince is when the servers became ready, for slow start. It is zero for servers without a slow start.
 	ReadySince time.Time
 	Seed       random.Seed
 }
 
-// port is a Port with its servers. It does not change.
+// port is a Port with its servers. Only lastDown changes after creation.
 type port struct {
 	Port
-	// pod is equal for the ports of one Pod. It is empty without ranks.
+	// pod identifies the Pod that the port belongs to. It is empty for a port without data-parallel ranks.
 	pod     string
 	servers []*Server
 	// lastDown is when the port last refused a connection, was unreachable, or reported a dead engine. The mutex of the Group guards it.
@@ -119,58 +128,67 @@ func (g *Group) NewServers(described Port) []*Server {
 	return p.servers
 }
 
-// Server is the health of one server, or of one data-parallel rank.
+// Server holds the health state of one server, or of one data-parallel rank.
 type Server struct {
-	// These four fields do not change.
+	// group, port, rank and created do not change after creation.
 	group   *Group
 	port    *port
 	rank    int
 	created time.Time
-	// heard is the time from created to the last output of the engine. It needs no mutex.
+	// lastOutput is when the engine last produced output, as a time.Duration since created. It can be accessed without
+	// the mutex.
 	heard atomic.Int64
 
-	// retired says that the latest configuration lacks or drains the server.
+	// retired is true if the server is draining or missing in the latest configuration.
 	retired    bool
 	readySince time.Time
 
-	// streak is the number of failures in a row.
+	// streak is the number of consecutive failures.
 	streak      int
 	doubts      serverUnattributedFailures
 	lastFailure time.Time
-	// stalledAnswers counts the answers that a timeout has ended after their first token, since the last whole answer.
+	// stalledResponses counts the responses that timed out after their first token, since the last complete response.
 	stalledAnswers int
-	// lastSuccess is when the engine has last completed an answer, and lastClient is who has got that answer.
+	// lastSuccess is when the engine last completed a response, and lastClient is the client that got that response.
 	lastSuccess time.Time
 	lastClient  string
-	// unanswered counts the clients that have given up since the last output, each after more than the mean wait.
+	// abandoned counts the requests whose clients have given up since the engine's last output, each after waiting
+	// longer than the mean.
 	unanswered int
 
-	// ejectedFor is Healthy unless the server is ejected. An ejected server gets one request at nextProbe.
+	// ejectedFor is the reason for the server's ejection, or Healthy if it is not ejected. An ejected server gets one
+	// request as a probe at nextProbe.
 	ejectedFor FailureMode
 	nextProbe  time.Time
-	// keptWith is Healthy, or the fault for which the server would have been ejected at keptSince if it could be spared.
+	// keptWith is the failure mode for which the server would have been ejected at keptSince, had enough other servers
+	// been left. Otherwise it is Healthy.
 	keptWith  FailureMode
 	keptSince time.Time
-	// failedClients have had a failure since the last whole answer.
+	// failedClients lists the clients whose requests have failed since the last complete response, up to
+	// maxFailedClients.
 	failedClients []string
-	// isExamined says that examine runs.
+	// isExamined is true while Server.examine is running.
 	isExamined bool
-	// inEngine says that requests which run the model have failed. Only such a request can show the recovery.
+	// failedInEngine is true if requests that run the model have failed. Only a request that runs the model can then
+	// prove that the server has recovered.
 	inEngine bool
 	// ejections counts the ejections since the last complete response.
 	ejections int
 
-	// stopChecks is nil unless the server is checked.
+	// stopChecks stops the server's health checks. It is nil if no checks are running.
 	stopChecks     func()
 	failsPathCheck bool
 	tokenCheck     inferenceprobe.ResultWithStatus
-	// owed has the start of each call without output. It is nil without the check for one token.
+	// awaitingOutput holds the start time of each open call that has had no output. It is nil unless the token check is
+	// enabled.
 	owed map[*Call]time.Time
-	// watch is nil unless the client of an open call gets keep-alives.
+	// watch detects a frozen engine on behalf of clients that get keep-alives. It is nil unless such a client has an
+	// open call.
 	watch *watch
 }
 
-// AvoidedFor returns why the server should get no request now, or Healthy. The caller holds the mutex.
+// AvoidedFor returns the reason why the server should not get a request now, or Healthy if there is no reason. The
+// caller holds the mutex.
 func (s *Server) AvoidedFor(now time.Time) FailureMode {
 	f := Healthy
 	if s.failsPathCheck {
@@ -191,20 +209,23 @@ func (s *Server) AwaitsProbe(now time.Time) bool {
 	return s.ejectedFor != Healthy && s.AvoidedFor(now) == Healthy
 }
 
-// IsAvailable reports whether the server can take the place of another. An ejection for which requests can be to blame expires
-// if no probe comes, since sessions can leave a server without requests. The caller holds the mutex.
+// IsAvailable reports whether the server can take over another server's requests. An ejection for Failing or Silent
+// expires if no probe arrives, because session affinity can leave a server without requests. The caller holds the
+// mutex.
 func (s *Server) IsAvailable() bool {
 	expired := s.ejectedFor.mayBeDueToRequests() && time.Since(s.nextProbe) > s.group.config.Outliers.MaxEjection()
 	return (s.ejectedFor == Healthy || expired) && !s.failsCheck()
 }
 
-// IsUnresponsive is also true for a frozen server that is not ejected, because too many others are. The caller holds the mutex.
+// IsUnresponsive reports whether the server is not available, or appears frozen. That includes a frozen server that is
+// not ejected because too many other servers are. The caller holds the mutex.
 func (s *Server) IsUnresponsive() bool { return s.unanswered >= maxUnanswered || !s.IsAvailable() }
 
-// IsRetired reports whether the latest configuration lacks or drains the server. The caller holds the mutex.
+// IsRetired reports whether the server is draining or missing in the latest configuration. The caller holds the mutex.
 func (s *Server) IsRetired() bool { return s.retired }
 
-// RecentFailures returns the number of failures that count as load. The caller holds the mutex.
+// RecentFailures returns the number of recent failures that the load balancer counts as open requests, so that a
+// failing server does not look idle. The caller holds the mutex.
 func (s *Server) RecentFailures(now time.Time) int {
 	if failures := s.streak + s.doubts.count; failures > 0 && now.Sub(s.lastFailure) < penaltyTime {
 		return failures
@@ -212,19 +233,21 @@ func (s *Server) RecentFailures(now time.Time) int {
 	return 0
 }
 
-// ReadySince returns when the server has appeared or has passed its checks again. The caller holds the mutex.
+// ReadySince returns when the server became ready, or last recovered from a failed health check. The caller holds the
+// mutex.
 func (s *Server) ReadySince() time.Time { return s.readySince }
 
-// Rejoin is for a server that Kubernetes calls Ready again, and that is therefore no longer dead. The caller holds the mutex.
+// Rejoin records that Kubernetes reports the server as Ready again, so it no longer counts as crashed. The caller holds
+// the mutex.
 func (s *Server) Rejoin(since time.Time) {
 	s.readySince, s.keptWith = since, Healthy
 	s.port.Log.noteWork(s.port.Log.calls.Last + 1)
 }
 
-// HasPod reports whether the server is known to share a Pod with others. Only the ranks of a model are.
+// HasPod reports whether the server's Pod is tracked, which is the case only for a model's data-parallel ranks.
 func (s *Server) HasPod() bool { return s.port.pod != "" }
 
-// SharesPod reports whether two servers are ranks in one Pod, and so end together.
+// SharesPod reports whether two servers are data-parallel ranks in the same Pod, and so terminate together.
 func (s *Server) SharesPod(other *Server) bool { return s.HasPod() && s.port.pod == other.port.pod }
 
 // SharesReplica reports whether two servers are behind one port or in one role replica, and so can hang together.

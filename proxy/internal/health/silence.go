@@ -7,26 +7,29 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// An engine can freeze while its API server accepts requests and stays Ready. Only its clients notice: they give up while it
-// sends nothing to anybody. That counts against the server only if they have waited longer than is usual for their kind of
-// request. Even then the engine may just be slow, so no request is cut, and the first output of any request ends the ejection.
-// A client that gets keep-alives does not give up, so watch.go stands in for it.
+// An engine can freeze while its HTTP server still accepts requests and stays Ready. Only the clients notice: they give
+// up while the engine sends no output to any of them. That counts against the server only if they waited longer than is
+// usual for their kind of request. Even then the engine may just be slow, so open requests are not canceled, and the
+// first output of any request ends the ejection. A client that gets keep-alives does not give up, so watch.go detects
+// the freeze on its behalf.
 
 const (
-	// minPatience is how long a client must have waited, however fast the model is. A client that leaves sooner has changed its mind.
+	// minSilentWait is the shortest wait that can count against a server, however fast the model is. A client that
+	// disconnects sooner has simply changed its mind.
 	minPatience = 400 * time.Millisecond
-	// maxUnanswered is how many clients in a row must give up after more than the mean wait. Where waits vary much, the timeout
-	// of the clients can be within the usual range, and no single client would ever reveal a frozen server.
+	// maxAbandoned is how many consecutive clients must give up, each after more than the mean wait, before a server is
+	// considered frozen. If waits vary widely, the clients' timeout can be within the usual range, and no single client
+	// would ever reveal a frozen server.
 	maxUnanswered = 3
 )
 
-// waits describes how a request has waited for the output of its engine.
+// waits records how a request has waited for its engine's output.
 type waits struct {
-	// first is the kind of its wait for the first output.
+	// first classifies the request's wait for its first output.
 	first waitKind
-	// sequences is waitKind.sequences.
+	// sequences is the class of the request's number of sequences, as in waitKind.sequences.
 	sequences uint8
-	// outputs counts the times that output has come, and between is the time from the first to the last.
+	// outputs counts how often output has arrived, and between is the time from the first output to the last.
 	outputs int32
 	between time.Duration
 }
@@ -34,12 +37,12 @@ type waits struct {
 // meanGap returns the mean time between two outputs, or 0.
 func (w *waits) meanGap() time.Duration { return w.between / time.Duration(max(1, w.outputs-1)) }
 
-// waitKind returns the kind of the request's present wait.
+// waitKind classifies what the request is currently waiting for.
 func (c *Call) waitKind() waitKind {
 	switch {
 	case c.waits.outputs > 0:
 		return waitKind{awaits: nextToken}
-	case c.answer.IsStream(): // The data plane need not have read the body that asked for a stream.
+	case c.answer.IsStream(): // The response can be a stream even if that was not expected, because the proxy does not always read the request body.
 		return waitKind{awaits: firstToken, size: c.waits.first.size}
 	}
 	kind := c.waits.first
@@ -47,10 +50,12 @@ func (c *Call) waitKind() waitKind {
 	return kind
 }
 
-// RestartWait is for a call to decode, whose server is not to blame for the time of prefill.
+// RestartWait restarts the call's wait time. It is used for a decode call, whose server is not to blame for the time
+// that prefill took.
 func (c *Call) RestartWait() { c.heard = time.Since(c.server.created) }
 
-// SilenceObserver returns a Call with which another goroutine can judge the server by its silence from now on. It counts as ended.
+// SilenceObserver returns a separate Call with which another goroutine can report that the server has been silent from
+// now on. The returned Call counts as ended.
 func (c *Call) SilenceObserver(asked *responsewatch.Call, r *http.Request, ofPrefill bool) Call {
 	return Call{
 		server: c.server, draining: c.draining, number: c.number, ended: true,
@@ -58,7 +63,8 @@ func (c *Call) SilenceObserver(asked *responsewatch.Call, r *http.Request, ofPre
 	}
 }
 
-// Worked is for each output of the engine, and takes the mutex only for a few. It reports whether the output is the call's first.
+// Worked records that the engine has produced output for the call, and reports whether this is the call's first output.
+// It is called for every output, so it locks the mutex only for the first output or after a silence.
 func (c *Call) Worked() (isFirst bool) {
 	if !c.awaitsEngine {
 		return false
@@ -91,21 +97,23 @@ func (c *Call) noteFirstOutput(waited time.Duration) {
 	}
 }
 
-// measureGaps is for a complete answer. The caller holds the mutex.
+// measureGaps adds the mean time between a completed stream's outputs to the Group's usual latencies. The caller holds
+// the mutex.
 func (c *Call) measureGaps() {
 	if c.waits.outputs > 1 && c.answer.IsStream() {
 		c.server.group.latencies.add(waitKind{awaits: nextToken}, c.waits.meanGap())
 	}
 }
 
-// endSilence readmits a server whose engine has shown that it works.
+// endSilence readmits a Silent server, because its engine has shown that it works.
 func (s *Server) endSilence() {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
 	s.noteSignOfWork()
 }
 
-// noteSignOfWork is endSilence for a caller that holds the mutex.
+// noteSignOfWork records that the engine works: it resets the signs of a freeze, resumes keep-alives, and readmits a
+// Silent server. The caller holds the mutex.
 func (s *Server) noteSignOfWork() {
 	s.unanswered, s.group.unanswered = 0, 0
 	s.watch.resume()
@@ -115,16 +123,18 @@ func (s *Server) noteSignOfWork() {
 	}
 }
 
-// silence returns how long the request has waited, and whether the engine has sent nothing to anybody in that time.
+// silence returns how long the request has been waiting for output, and whether the engine has sent no output to any
+// client in that time. A wait below minSilentWait never counts as silent.
 func (c *Call) silence() (waited time.Duration, isSilent bool) {
 	now := time.Since(c.server.created)
 	waited, quiet := now-c.heard, now-time.Duration(c.server.heard.Load())
-	// The tokens of an engine's last step do not reach all of its streams at the same moment.
+	// Allow a 10% margin, because the tokens of the engine's last step do not reach all streams at the same moment.
 	quietThroughout := quiet >= waited/10*9
 	return waited, c.awaitsEngine && waited >= minPatience && quietThroughout
 }
 
-// GivenUp is for a request whose client has left. It ejects a server that has been silent for unusually long.
+// GivenUp handles a request whose client has disconnected. It marks the server as Silent if the engine has sent no
+// output for unusually long.
 func (c *Call) GivenUp() {
 	waited, isSilent := c.silence()
 	if !isSilent || c.judged {
@@ -137,7 +147,8 @@ func (c *Call) GivenUp() {
 	c.judged = true
 }
 
-// noteUnanswered weighs a wait that has ended without output, and reports whether the server seems to be frozen.
+// noteAbandoned records that a client gave up after waiting without output, and reports whether the server appears to
+// be frozen. Waits that are no longer than usual are ignored.
 func (c *Call) noteUnanswered(waited time.Duration) bool {
 	s := c.server
 	s.group.mu.Lock()

@@ -10,9 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health/inferenceprobe"
 )
 
-// IsPortStuck examines all ranks at the address of the server, which has lost a worker. It reports whether some rank shows no
-// work within the timeout, while no client gets output from any rank. Unlike the watch, it needs no counters of the engine, since
-// the lost worker explains the silence better than a full queue does.
+// IsPortStuck examines all ranks at the address of a server that has lost a worker. It reports whether some rank shows
+// no activity within the timeout, while no client gets output from any rank. Unlike the keep-alive watch, it does not
+// require the engine's counters, because the lost worker explains the silence better than a full queue does.
 func (s *Server) IsPortStuck(timeout time.Duration) bool {
 	s.group.mu.Lock()
 	settings := balancing.HealthCheck{Timeout: timeout, Model: s.group.config.Watch.Model}
@@ -31,7 +31,8 @@ func (s *Server) IsPortStuck(timeout time.Duration) bool {
 	return !hasOutput && (slices.Contains(found, inferenceprobe.Frozen) || slices.Contains(found, inferenceprobe.Unknown))
 }
 
-// EjectPort ejects all ranks of a stuck port. New requests would otherwise wait there until the next examination has ended.
+// EjectPort ejects all ranks of a stuck port as Silent, if enough other servers are left. New requests would otherwise
+// wait there until the next examination has ended.
 func (s *Server) EjectPort() {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()

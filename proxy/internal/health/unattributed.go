@@ -5,21 +5,24 @@ import (
 	"time"
 )
 
-// An engine gives the same errors when it is broken as for some bad requests, and their wording changes. But a broken engine
-// fails everybody's requests, and a bad request fails on every server. So a failure before any output is first only a doubt,
-// which makes its server less attractive. It counts towards an ejection when another server has answered the same request.
+// An engine returns the same errors when it is broken as it does for some bad requests, and the wording of these errors
+// changes. But a broken engine fails every client's requests, whereas a bad request fails on every server. So a failure
+// before any output is unattributed at first, and only makes the load balancer prefer other servers. It counts toward
+// an ejection once another server has served the same request.
 
-// serverUnattributedFailures are a server's unattributed failures since its last success.
+// serverUnattributedFailures counts a server's failures since its last success that have not been blamed on the server
+// or the request yet.
 type serverUnattributedFailures struct {
 	count int
-	// untested is the number of doubts whose requests no other server could get. since is the time of the first such doubt, and
-	// client has sent the request of the last.
+	// untested is the number of these failures whose requests could not be retried on another server. since is when the
+	// first of them happened, and client sent the request of the latest.
 	untested int
 	since    time.Time
 	client   string
 }
 
-// doubt notes a failure of which the request can be the cause.
+// failUnattributed records a failure that the request itself may have caused. For a backend that is not a model, the
+// failure counts against the server immediately.
 func (c *Call) doubt() {
 	if c.judged {
 		return
@@ -36,7 +39,7 @@ func (c *Call) doubt() {
 	c.judged, c.doubted = true, true
 }
 
-// blame turns n doubts into failures of the server.
+// blame turns n unattributed failures into failures that count toward the server's ejection.
 func (c *Call) blame(n int) {
 	s := c.server
 	s.group.mu.Lock()
@@ -46,15 +49,16 @@ func (c *Call) blame(n int) {
 	c.fail(Failing)
 }
 
-// UnattributedFailures are the failures of one request for which nobody has been blamed yet.
+// UnattributedFailures holds one request's failed calls that have not been blamed on the server or the request yet.
 type UnattributedFailures []*Call
 
-// Add keeps a failed call until another server has had the request.
+// Add remembers a failed call until a retry on another server shows whether the server or the request is to blame.
 func (all *UnattributedFailures) Add(c *Call) {
 	*all = append(*all, &Call{server: c.server, client: c.client, draining: c.draining, awaitsEngine: c.awaitsEngine, isProbe: c.isProbe})
 }
 
-// BlameExcept is for a request that a server has answered. The other servers are to blame for their failures.
+// BlameExcept is called when a server has served the request, which shows that the request is valid. It counts the
+// request's earlier failures against all other servers.
 func (all *UnattributedFailures) BlameExcept(answering *Server) {
 	for _, c := range *all {
 		if c.server != answering {
@@ -64,8 +68,9 @@ func (all *UnattributedFailures) BlameExcept(answering *Server) {
 	*all = nil
 }
 
-// AttributeWithoutResponse is for a request that goes no further. If it has failed at several servers, the request is to blame. The
-// client is empty if it is not known.
+// AttributeWithoutResponse is called when a failed request will not be retried again. If the request failed on several
+// servers, the request is to blame. A single failure may count against its server (see addUntested). client is empty if
+// the client is unknown.
 func (all *UnattributedFailures) AttributeWithoutResponse(client string) {
 	if len(*all) != 1 {
 		return
@@ -77,8 +82,9 @@ func (all *UnattributedFailures) AttributeWithoutResponse(client string) {
 	}
 }
 
-// addUntested notes a doubt that no other server could settle, as after a request with side effects. It returns the number of
-// these doubts once they cannot be the work of one client's bad requests, or else 0.
+// addUntested records an unattributed failure whose request could not be retried on another server, for example because
+// of side effects. Once one client's bad requests can no longer explain these failures, or if the client is unknown, it
+// returns their number. Otherwise it returns 0.
 func (s *Server) addUntested(client string) int {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()

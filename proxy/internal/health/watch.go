@@ -13,50 +13,55 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
-// A client that gets keep-alives never gives up, and so would wait at a frozen engine for ever. While a server has such calls, the
-// data plane therefore watches it, with one timer for all calls. After a period without output for anybody, it examines the engine
-// for a further period. The package comment says what follows.
+// A client that gets keep-alives never times out, and so would wait at a frozen engine forever. The proxy therefore
+// watches each server that has calls from these clients, with one timer for all of the calls. After one period without
+// output for any client, it examines the engine for another period. The package comment describes the consequences.
 
 const (
-	// MinWatchPeriod is the shortest period. An engine's counters must move in that time, also while it reads a long prompt.
+	// MinWatchPeriod is the minimum for WatchSettings.Period. A working engine's counters must change within that time,
+	// even while it processes a long prompt.
 	MinWatchPeriod = 10 * time.Second
-	// lastExamination is the examination in a row that also ends the calls which cannot go to another server. These calls wait longer
-	// than the others, because an engine can stand still for a while and then go on, as when it compiles a kernel.
+	// lastExamination is the number of consecutive failed examinations after which even the calls that cannot move to
+	// another server are ended. These calls wait longer than the others, because an engine can pause and then continue,
+	// for example when it compiles a kernel.
 	lastExamination = 3
 )
 
-// WatchSettings says how the servers of a Group are watched.
+// WatchSettings configures how frozen engines are detected for clients that get keep-alives.
 type WatchSettings struct {
-	// Period is the silence before an examination, and also the time that the examination takes.
+	// Period is how long an engine must be silent before it is examined, and also how long the examination can wait for
+	// a token.
 	Period time.Duration
-	// Model is the name under which the engine is asked for a token. Default: the first name that the engine lists.
+	// Model is the model name in the request for a token. It defaults to the first name that the engine lists.
 	Model string
 }
 
-// watch has the calls at one server whose clients get keep-alives. The mutex of the Group guards it. Its methods do nothing for nil.
+// watch detects that a server is frozen while it has calls whose clients get keep-alives. The Group's mutex guards it.
+// noteOutput, remove and resume do nothing on a nil watch.
 type watch struct {
 	server *Server
 	period time.Duration
 	calls  map[*Call]*watchedCall
 	timer  *time.Timer
-	// quietSince is when the watch has begun, or when an examination has last found the engine at work.
+	// quietSince is when the watch began, or when an examination last found that the engine works.
 	quietSince time.Time
-	// stalls counts the examinations in a row that have found no work. Keep-alives stop while it is above 0.
+	// stalls counts the consecutive examinations that found no activity. Keep-alives are stopped while it is above 0.
 	stalls int
-	// check belongs to the examination. stop ends the examination, and is nil before the first.
+	// check runs the examinations of the engine. stop cancels the current examination, and is nil before the first.
 	check *inferenceprobe.Check
 	stop  context.CancelFunc
 }
 
 type watchedCall struct {
 	keepAlives *keepalive.Gate
-	// end is nil for a call that must not be ended.
+	// end cancels the call if the engine is frozen. It is nil for a call that must not be canceled.
 	end       context.CancelCauseFunc
 	hasOutput bool
 }
 
-// Watch is for a call whose client gets keep-alives. If the engine is frozen, the call is ended with end, unless that is nil.
-// A call that spreads is watched at each rank, since one frozen rank keeps its answer from ending.
+// Watch monitors the engine for a call whose client gets keep-alives. If the engine freezes, the keep-alives stop and
+// the call is canceled with end, unless end is nil. A call that can run on any rank (see Spread) is watched at every
+// rank, because one frozen rank keeps its response from completing.
 func (c *Call) Watch(keepAlives *keepalive.Gate, end context.CancelCauseFunc) {
 	mu := c.server.group.mu
 	mu.Lock()
@@ -86,7 +91,7 @@ func (w *watch) noteOutput(c *Call) {
 	}
 }
 
-// remove ends the watch with its last call.
+// remove stops watching a call, and ends the watch if that was its last call.
 func (w *watch) remove(c *Call) {
 	if w == nil || w.calls[c] == nil {
 		return
@@ -105,7 +110,7 @@ func (w *watch) remove(c *Call) {
 	}
 }
 
-// resume is for an engine that works again.
+// resume restarts the keep-alives after a stalled engine has shown that it works again.
 func (w *watch) resume() {
 	if w == nil || w.stalls == 0 {
 		return
@@ -116,14 +121,15 @@ func (w *watch) resume() {
 	}
 }
 
-// untilExamination returns how much longer the engine may be silent.
+// untilExamination returns how much longer the engine may stay silent before it is examined.
 func (w *watch) untilExamination() time.Duration {
 	s := w.server
 	lastOutput := s.created.Add(time.Duration(s.heard.Load()))
 	return w.period - min(time.Since(lastOutput), time.Since(w.quietSince))
 }
 
-// look runs when the timer expires. It is the only method that takes the mutex itself.
+// onTimer runs when the watch's timer expires, and examines the engine if it has been silent for a whole period. It is
+// the only method of watch that locks the mutex itself.
 func (w *watch) look() {
 	s, mu := w.server, w.server.group.mu
 	mu.Lock()
@@ -152,14 +158,16 @@ func (w *watch) judge(found inferenceprobe.Activity) {
 	}
 	w.quietSince = time.Now()
 	w.server.noteSignOfWork()
-	if found == inferenceprobe.Progresses { // That explains why the calls wait.
+	if found == inferenceprobe.Progresses { // The engine is busy with other work, which explains why the calls wait.
 		for _, call := range w.calls {
 			call.keepAlives.NoteProgress()
 		}
 	}
 }
 
-// stall is for an examination that has found no work.
+// stall handles an examination that found no activity. It marks the server as Silent and stops the keep-alives. If the
+// engine is known to be frozen, it also cancels the calls without output that can move elsewhere and, after
+// lastExamination, the other calls.
 func (w *watch) stall(isFrozen bool) {
 	s := w.server
 	w.stalls++
@@ -183,7 +191,7 @@ func (w *watch) stall(isFrozen bool) {
 	}
 }
 
-// noteNoWork ejects the server as Silent, if it can be spared. The caller holds the mutex.
+// noteNoWork ejects the server as Silent, if enough other servers are left. The caller holds the mutex.
 func (s *Server) noteNoWork() {
 	(&Call{server: s, draining: s.retired, awaitsEngine: true}).countFailure(Silent)
 }

@@ -1,4 +1,5 @@
-// Package knownfilters names the filters of routes that this data plane knows.
+// Package knownfilters lists the route filters that this proxy supports. The proxy announces them to the control plane,
+// and rejects requests on routes that require any other filter.
 package knownfilters
 
 import (
@@ -14,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// The control plane reads these names, so they never change.
+// These are the filter names. The control plane reads them, so they must not change.
 const (
 	CORS            = "cors"
 	TokenPolicy     = "token-policy"
@@ -27,33 +28,35 @@ const (
 	Provider        = "provider"
 )
 
-// Known are all filters, in the order in which a request passes them.
+// Known lists the route filters in the order in which a request passes through them.
 var Known = []string{CORS, TokenPolicy, Wasm, StoredResponses, Timeout, EndpointPicker, Mirror, Retry, Provider}
 
-// TokenPolicyMarkers are no steps of their own. Each says that this data plane enforces a part of a TokenPolicy.
+// TokenPolicyMarkers are filter names that do not add a processing step. Each name shows that this proxy enforces one
+// feature of a TokenPolicy.
 var TokenPolicyMarkers = []string{
 	tokenpolicy.ModelsFilter, tokenpolicy.BudgetFilter, tokenpolicy.UserBudgetFilter, tokenpolicy.JWTFilter, tokenpolicy.AllowedClientsFilter,
 	tokenpolicy.CacheIsolationFilter,
 }
 
-// Has reports whether this data plane can serve a route with a filter.
+// Has reports whether this proxy supports the named route filter.
 func Has(name string) bool {
 	return slices.Contains(Known, name) || slices.Contains(TokenPolicyMarkers, name)
 }
 
 // Features returns the xDS client features that announce the filters and the features in package proxyfeature.
 func Features() []string {
-	// These filters are not steps of a request.
+	// These filters are supported too, but are not steps in a route's request processing.
 	others := []string{egress.ClusterFilter, egress.ProxyFilter, egress.LoginFilter, balancing.CheckKeyFilter, auditlog.Filter}
 	features := proxyfeature.Names()
 	for _, name := range slices.Concat(others, Known, TokenPolicyMarkers) {
 		features = append(features, proxyfeature.FilterPrefix+name)
 	}
 	slices.Sort(features)
-	return slices.Compact(features) // Some features are filters too.
+	return slices.Compact(features) // Some names appear both as a feature and as a filter.
 }
 
-// Unenforced returns why a route is closed, or nil.
+// Unenforced returns an error if a route must not serve requests, because it is marked as closed or requires a filter
+// that this proxy cannot run.
 func Unenforced(route *routing.Route, table *routing.Table) error {
 	if route.Closed != "" {
 		return errors.New(route.Closed)

@@ -10,20 +10,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
-// Backend has the sums of the work of one cluster.
+// Backend holds this proxy Pod's load totals for one backend cluster.
 type Backend struct {
-	// Tally has the evidence on the new version of a rollout.
+	// Tally collects the error counts by which a rollout's new revision is compared with the old revision.
 	Tally revisionerrors.Tally
 
-	// advice stays when the control plane is gone.
+	// advice is the control plane's latest advice. It remains in effect while the control plane is unreachable.
 	advice atomic.Pointer[advice]
-	// survey is what surveyor has answered to the question in the advice, or nil.
+	// loadQuery is the result that loadQueryHandler produced for the control plane's current per-server load query, or
+	// nil.
 	survey   atomic.Pointer[demand.Survey]
 	surveyor atomic.Pointer[func(*demand.Survey)]
 
 	mu    sync.Mutex
 	roles [demand.Roles]role
-	// busy has the servers with work or unread hand-overs, also those that were removed.
+	// busy is the set of servers that have work or unread KV cache transfers, including servers that were removed from
+	// the backend.
 	busy    map[*Server]struct{}
 	sampled time.Time
 
@@ -31,26 +33,28 @@ type Backend struct {
 	turnedAway unserved
 	names      names
 
-	// capacity is nil without a queue.
+	// capacity describes the slots of the backend's request queue. It is nil if the backend has no queue.
 	capacity *demand.Capacity
 	sizes    sizes
-	// slotTime is a moving average.
+	// slotTime is a moving average of how long a request occupies its slots.
 	slotTime time.Duration
 	claims   []*slotDemand
 	backlog  backlog
-	// onPromptChange is the pending argument of OnNextPromptChange, or nil.
+	// onPromptChange is the callback that OnNextPromptChange has registered, or nil if none is pending.
 	onPromptChange func()
-	// reported has the claims of the last reports, the latest first.
+	// reported holds the slot claims of the last three load reports, the latest first.
 	reported [3][]demand.Claim
 
-	// routed are the addresses that get new requests, and configured says that the cluster exists.
+	// routed lists the addresses that get new requests. configured is true while the backend cluster exists in the
+	// configuration.
 	routed     []string
 	configured bool
 	hung       map[*Server]bool
 	drains     map[string]drain
 }
 
-// NewBackend returns a Backend that is in no report. The Backend of a cluster comes from Counts.
+// NewBackend returns a standalone Backend that is not included in load reports. Use Counts.Of to get the Backend of a
+// backend cluster.
 func NewBackend() *Backend {
 	b := &Backend{busy: map[*Server]struct{}{}, sampled: time.Now(), sizes: sizes{since: time.Now()}}
 	b.backlog = backlog{NoPriority, NoPriority}
@@ -60,28 +64,30 @@ func NewBackend() *Backend {
 
 func (b *Backend) main() *role { return &b.roles[demand.Main] }
 
-// Calls returns the number of open calls to the servers of a role, also to those that were removed.
+// Calls returns the number of open calls to the servers of a role, including servers that were removed from the
+// backend.
 func (b *Backend) Calls(role demand.Role) int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.roles[role].calls
 }
 
-// SetServers says which addresses of a cluster get new requests from now on.
+// SetServers sets the addresses that get new requests, and marks the backend cluster as configured.
 func (b *Backend) SetServers(addresses []string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.routed, b.configured = addresses, true
 }
 
-// Remove forgets a cluster when its requests have ended.
+// Remove marks the backend cluster as deleted. Counts.Prune drops the Backend once its requests have ended.
 func (b *Backend) Remove() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.routed, b.configured = nil, false
 }
 
-// SetHung says whether a server should be replaced.
+// SetHung sets whether load reports name a server as hung, which tells the control plane that the server should be
+// replaced.
 func (b *Backend) SetHung(s *Server, hung bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -95,7 +101,8 @@ func (b *Backend) SetHung(s *Server, hung bool) {
 	b.hung[s] = true
 }
 
-// hungAddresses returns demand.Load.Hung. One rank is enough, since nothing smaller than a Pod can be replaced.
+// hungAddresses returns the sorted addresses of the hung servers, for demand.Load.Hung. One hung rank is enough to list
+// an address, because only a whole Pod can be replaced.
 func (b *Backend) hungAddresses() (addresses []string) {
 	for s := range b.hung {
 		addresses = append(addresses, s.address)
@@ -104,7 +111,7 @@ func (b *Backend) hungAddresses() (addresses []string) {
 	return slices.Compact(addresses)
 }
 
-// sample returns the load since the last call.
+// sample returns the backend's load since the previous call, for a load report.
 func (b *Backend) sample(inherited occupancy) demand.Load {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -129,7 +136,7 @@ func (b *Backend) sample(inherited occupancy) demand.Load {
 	return l
 }
 
-// isUnused reports whether the cluster is gone, and its requests too.
+// isUnused reports whether the backend cluster was removed and has no work left at its servers.
 func (b *Backend) isUnused() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -7,14 +7,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// A backlog is the requests that wait in a data plane because the windows of all servers are full. The data planes tell each other
-// of their backlogs with demand.Claim.Fillable. That keeps lower priorities out of the engines, and it divides the windows.
+// A backlog consists of the requests that wait in a proxy Pod because every server's window (its allowance of prompts
+// that the engine has not started) is full. The proxy Pods learn of each other's backlogs through
+// demand.Claim.Fillable. That keeps lower priorities out of the engines, and determines how the windows are divided.
 
-// maxBacklogRatio limits how much larger a backlog counts than another. A client with far more connections than a client in another
-// data plane thus gets only twice as much read.
+// maxBacklogRatio limits how much more weight one proxy Pod's backlog can have than another's. A client with far more
+// connections than a client of another proxy Pod therefore gets only twice the prompt throughput.
 const maxBacklogRatio = 2
 
-// NoteBacklog takes the highest priority whose requests wait for the windows, or NoPriority.
+// NoteBacklog records the highest priority whose requests are waiting because the servers' prompt windows are full, or
+// NoPriority if no request is waiting for that reason.
 func (b *Backend) NoteBacklog(upTo int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -22,12 +24,14 @@ func (b *Backend) NoteBacklog(upTo int) {
 }
 
 type backlog struct {
-	// upTo is the last argument of NoteBacklog, and latelyUpTo the highest since the last report. Among many servers, some window
-	// often has room for a moment.
+	// upTo is the priority that was last passed to NoteBacklog, and latelyUpTo is the highest since the last load
+	// report. Reports use latelyUpTo, because among many servers, some window often has free space for a moment.
 	upTo, latelyUpTo int
 }
 
-// sampleFillable returns demand.Claim.Fillable for a claim of so many slots.
+// sampleFillable returns demand.Claim.Fillable for a priority that claims the given number of slots. It is how many of
+// these slots the requests can fill while they wait for the prompt windows, or 0 if there is no backlog or no other
+// proxy Pod.
 func (b *Backend) sampleFillable(c *slotDemand, claimed int) int {
 	held := 0
 	for s := range b.busy {
@@ -45,13 +49,15 @@ func (b *Backend) sampleFillable(c *slotDemand, claimed int) int {
 	return min(max(1, smoothed), claimed)
 }
 
-// partOfWindows returns the part of each window that this data plane may fill.
+// windowFraction returns the fraction of each server's prompt window that this proxy Pod may fill.
 //
-// The data planes with requests have equal parts. Those with backlogs have parts in proportion to these, within maxBacklogRatio.
-// Otherwise chance would let the backlog of a job pile up in one data plane, where its requests would wait far longer.
+// Proxy Pods with requests get equal fractions. If they have backlogs, the fractions are proportional to the backlogs,
+// within maxBacklogRatio. Otherwise a job's backlog could pile up in one proxy Pod by chance, and its requests would
+// wait far longer there.
 func (b *Backend) partOfWindows() float64 {
 	a, isFresh := b.Advice(time.Now())
-	// The advice has the backlogs of the others no sooner than the own backlog.
+	// Use equal fractions until the advice shows this Pod's own backlog, because it does not show the other Pods'
+	// backlogs any sooner.
 	if !isFresh || !a.HasPeers() || !slices.ContainsFunc(a.SlotClaims[a.Own], demand.Claim.WaitsForPrompts) {
 		return 1 / float64(b.activePlanes())
 	}
@@ -65,7 +71,7 @@ func (b *Backend) partOfWindows() float64 {
 	return own / all
 }
 
-// activePlanes counts this data plane, and the others that have requests.
+// activeProxies returns the number of proxy Pods that have requests for the backend, always including this Pod.
 func (b *Backend) activePlanes() int {
 	a, others := b.advice.Load(), 0
 	for plane, claims := range a.SlotClaims {

@@ -1,12 +1,12 @@
-// Package load keeps one record for each piece of work in a data plane: a Work. The sums of these records are all that the
-// features know of load:
+// Package load tracks the load that one proxy Pod puts on its backends. It keeps one record, a Work, for each piece of
+// work. All features take their view of load from the sums of these records:
 //
-//   - the queue reads the slots that are held on each Server, and the prompts that it has not begun,
-//   - the balancer reads the sequences and the unfinished prompts of each Server,
-//   - the other data planes get claims for slots, by priority,
-//   - the autoscaler gets the open and waiting sequences of each Backend, with those that it has turned away, and
-//     by name while its servers differ in their names, and
-//   - a drain ends when its servers have no work left.
+//   - The queue reads the occupied slots of each Server, and the prompts that the server has not started.
+//   - The load balancer reads the sequences and the unfinished prompts of each Server.
+//   - The other proxy Pods get this Pod's slot claims: the slots that its requests occupy or wait for, by priority.
+//   - The autoscaler gets the open and waiting sequences of each Backend, plus the sequences that the backend did not
+//     serve. While the servers serve different model names, it also gets the load by name.
+//   - A drain ends when its servers have no work left.
 package load
 
 import (
@@ -16,13 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Counts has a Backend for each cluster. The zero value is ready for use.
+// Counts holds the load of every backend cluster, as one Backend each. The zero value is ready for use.
 type Counts struct {
 	mu       sync.Mutex
 	backends map[string]*Backend
 }
 
-// Of returns the Backend of a cluster. It is the same for all versions of the cluster.
+// Of returns the Backend of a backend cluster, and creates it if necessary. The same Backend is used across
+// configuration updates.
 func (c *Counts) Of(cluster string) *Backend {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -37,14 +38,15 @@ func (c *Counts) Of(cluster string) *Backend {
 	return b
 }
 
-// Prune drops what Remove has left. No cluster may be added meanwhile.
+// Prune drops the Backends that are not configured (see Backend.Remove) and have no work left. It must not run while a
+// backend cluster is being added.
 func (c *Counts) Prune() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	maps.DeleteFunc(c.backends, func(_ string, b *Backend) bool { return b.isUnused() })
 }
 
-// Sample returns the Report for the time since the last call, which should be a demand.Interval ago.
+// Sample returns the load report for the time since the previous call, which should be one demand.Interval ago.
 func (c *Counts) Sample() demand.Report {
 	report, all := demand.Report{}, c.all()
 	for name, b := range all {
@@ -55,7 +57,7 @@ func (c *Counts) Sample() demand.Report {
 	return report
 }
 
-// Advise replaces the last Advice.
+// Advise applies the control plane's latest Advice to each Backend, and runs any load query that the advice contains.
 func (c *Counts) Advise(advice demand.Advice) {
 	for name, b := range c.all() {
 		b.advise(advice[name])

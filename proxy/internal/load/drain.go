@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
-// HandOver keeps the drain of a prefill server from ending, until done is called once. The server has finished its work, but
-// a decode server has yet to read the result.
+// HandOver keeps a prefill server's drain from finishing until the caller calls done, exactly once. The server has
+// finished its work, but a decode server still has to read the KV cache from it.
 func (b *Backend) HandOver(s *Server) (done func()) {
 	add := func(n int) {
 		b.mu.Lock()
@@ -22,17 +22,18 @@ func (b *Backend) HandOver(s *Server) (done func()) {
 	return func() { add(-1) }
 }
 
-// occupancy is what keeps servers from being drained, by their IP address.
+// occupancy lists, by IP address, the servers that keep a Pod's drain from finishing.
 type occupancy map[string][]occupant
 
-// occupant is a server that has requests or unread hand-overs, or that gets new requests.
+// occupant is a server that has requests or unread KV cache transfers, or that still gets new requests.
 type occupant struct {
 	port     int32
 	requests int
 	isRouted bool
 }
 
-// addOccupants must be called with the mutex.
+// addOccupants adds the backend's busy servers, and the servers that get new requests, to o. The caller holds the
+// mutex.
 func (b *Backend) addOccupants(o occupancy) {
 	for s := range b.busy {
 		at := demand.ParseServer(s.address)
@@ -44,7 +45,8 @@ func (b *Backend) addOccupants(o occupancy) {
 	}
 }
 
-// ofPod returns the requests of a Pod, and whether it can get more.
+// ofPod returns the number of requests and unread KV cache transfers at a Pod's IP addresses, and whether the Pod can
+// get new requests. It ignores foreignPorts.
 func (o occupancy) ofPod(ips []string, foreignPorts []int32) (requests int, canGetMore bool) {
 	for _, ip := range ips {
 		for _, server := range o[ip] {
@@ -59,8 +61,9 @@ func (o occupancy) ofPod(ips []string, foreignPorts []int32) (requests int, canG
 
 func (b *Backend) isAskedAboutDrains() bool { return len(b.advice.Load().Draining) > 0 }
 
-// occupancyOfPredecessors returns the occupancy of the clusters which a model had before its port changed. The control plane no longer asks
-// about them, but their streams go on. It returns nil unless the backend has drains to report.
+// occupancyOfPredecessors returns the occupancy of the backend clusters that a model had before its port changed. The
+// control plane no longer asks about these clusters, but their streams continue. It returns nil unless the backend has
+// drains to report.
 func occupancyOfPredecessors(name string, all map[string]*Backend) occupancy {
 	if !all[name].isAskedAboutDrains() {
 		return nil
@@ -76,7 +79,8 @@ func occupancyOfPredecessors(name string, all map[string]*Backend) occupancy {
 	return o
 }
 
-// sampleDrains returns demand.Load.Draining. inherited can be nil.
+// sampleDrains returns the remaining requests of each draining Pod, for demand.Load.Draining. inherited is the
+// occupancy of the model's earlier backend clusters, and can be nil.
 func (b *Backend) sampleDrains(inherited occupancy) map[string]int {
 	asked, last := b.advice.Load(), b.drains
 	if len(asked.Draining) == 0 {
@@ -100,11 +104,12 @@ func (b *Backend) sampleDrains(inherited occupancy) map[string]int {
 	return left
 }
 
-// drain is the number of requests that was last reported for a Pod that is being drained.
+// drain holds the number of requests that was last reported for a draining Pod.
 type drain struct{ reported int }
 
-// sample returns the number to report. It is 0 exactly if there are no requests, and otherwise changes only by a quarter or
-// more: a Pod with 1000 streams must not cause 1000 writes.
+// sample returns the number of requests to report for a draining Pod. The result is 0 exactly when there are no
+// requests. Otherwise it changes only in steps of at least 25%, so that a Pod with 1000 streams does not cause 1000
+// writes.
 func (d *drain) sample(requests int) int {
 	if difference := max(requests-d.reported, d.reported-requests); 4*difference >= d.reported {
 		d.reported = requests

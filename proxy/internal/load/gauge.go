@@ -6,7 +6,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// role has the work for the servers of one demand.Role.
+// role holds the load totals for the servers of one demand.Role.
 type role struct {
 	requests, sequences traffic
 	calls               int
@@ -23,15 +23,15 @@ func (r *role) finish(sequences int) {
 	r.sequences.finished += sequences
 }
 
-// traffic counts work in one unit: requests or sequences.
+// traffic counts open, waiting and finished work, measured either in requests or in sequences.
 type traffic struct {
 	open, waiting gauge
-	// finished counts from the last sample.
+	// finished counts the work that has finished since the last sample.
 	finished int
 	smoother demand.Smoother
 }
 
-// period is the time since the last sample.
+// period is the time span that one sample covers. It starts at the previous sample.
 type period struct {
 	end     time.Time
 	seconds float64
@@ -43,7 +43,8 @@ func (t *traffic) sample(p period) demand.Sample {
 	return s
 }
 
-// sampleRoles returns what to report for a period, and the whole load of the period before it was divided and smoothed.
+// sampleRoles returns each role's smoothed load for a period, for the load report. It also returns the main role's raw
+// sample, from before the load was divided between the roles and smoothed.
 func (b *Backend) sampleRoles(main, prefill *traffic, away unservedSum, p period) ([demand.Roles]demand.Requests, demand.Sample) {
 	whole := main.sample(p)
 	whole.TurnedAway, whole.Seconds = away.beside(whole), b.answerTime.mean.Seconds()
@@ -54,9 +55,9 @@ func (b *Backend) sampleRoles(main, prefill *traffic, away unservedSum, p period
 	}, whole
 }
 
-// divide gives each role its own load. A request has its place on a decode server from before its first call, so the main
-// role has counted the first calls too. Waiting requests wait for the roles as much as these keep the slots, and
-// the same goes for requests that were turned away.
+// divide splits the load between the main (decode) role and the prefill role. A request is assigned to a decode server
+// before its prefill call, so the main role's sample also includes the prefill calls. Waiting and unserved requests are
+// attributed to each role in proportion to the time for which that role occupies the slots.
 func divide(main, prefill demand.Sample) [demand.Roles]demand.Sample {
 	if prefill.Open > 0 {
 		part := prefill.Open / max(main.Open, prefill.Open)
@@ -67,10 +68,11 @@ func divide(main, prefill demand.Sample) [demand.Roles]demand.Sample {
 	return [...]demand.Sample{demand.Main: main, demand.Prefill: prefill}
 }
 
-// gauge is a number whose samples are means over time, so that short requests count for what they cost.
+// gauge is a value that is sampled as a time-weighted mean, so that short requests count in proportion to their
+// duration.
 type gauge struct {
 	value int
-	// integral sums the value over time, from the last sample until changed.
+	// integral is the integral of value over time, in seconds, from the last sample until the time in changed.
 	integral float64
 	changed  time.Time
 }
@@ -89,7 +91,7 @@ func (g *gauge) advance(now time.Time) {
 	g.changed = now
 }
 
-// mean returns the mean value in a period, and begins the next period.
+// mean returns the gauge's time-weighted mean over a period, and starts the next period.
 func (g *gauge) mean(p period) float64 {
 	g.advance(p.end)
 	mean := g.integral / p.seconds

@@ -6,11 +6,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// SetLoadQueryHandler sets the function that adds the servers of the backend's cluster to a survey.
+// SetLoadQueryHandler sets the function that adds the load of the backend's servers to a demand.Survey, the result of a
+// per-server load query.
 func (b *Backend) SetLoadQueryHandler(surveyor func(*demand.Survey)) { b.surveyor.Store(&surveyor) }
 
-// takeSurvey answers a question once. Later reports repeat that answer until the question ends, and so cause no writes.
-// The caller must not hold the mutex, because a cluster takes its own one first.
+// runLoadQuery computes the result of the control plane's per-server load query, once for each query time. Later
+// reports repeat that result until the query ends, so they do not cause writes. The caller must not hold the mutex,
+// because the handler locks the backend cluster's mutex, which must be locked first.
 func (b *Backend) takeSurvey(asked time.Time) {
 	switch surveyor := b.surveyor.Load(); {
 	case asked.IsZero(), surveyor == nil:

@@ -7,15 +7,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// names counts the sequences of each Weight.RestrictedTo. It is empty while all servers know the same names.
+// names counts sequences by the model or adapter name that they ask for (Weight.RestrictedTo). It is empty while all
+// servers serve the same names.
 type names struct {
 	byName map[string]*nameLoad
-	// others is for the sequences that any server can answer.
+	// others smooths the count of the sequences that any server can serve.
 	others demand.Smoother
 }
 
 type nameLoad struct {
-	// present are open or wait.
+	// present counts the sequences for this name that are open or waiting.
 	present    gauge
 	turnedAway int
 	smoother   demand.Smoother
@@ -31,8 +32,8 @@ func (n *names) of(name string) *nameLoad {
 	return n.byName[name]
 }
 
-// count adds the sequences of a record, or with a sign of -1 takes them out. A call to prefill is left out, because its request
-// also has a place on a decode server.
+// count adds a Work's sequences to the total for its name, or subtracts them if sign is -1. A prefill call is not
+// counted, because its request is also counted on a decode server.
 func (n *names) count(w *Work, sign int, now time.Time) {
 	if w.weight.RestrictedTo == "" {
 		return
@@ -48,11 +49,11 @@ func (n *names) countTurnedAway(r unservedRequest, sign int) {
 	}
 }
 
-// sample returns demand.Load.ByName. whole has all sequences of the period, reported is their smoothed number, and away has all
-// that were turned away, of which whole counts only a part.
+// sample returns the load by model name, for demand.Load.ByName. whole covers all sequences of the period, and reported
+// is their smoothed number. counts covers all unserved sequences, of which whole includes only a part.
 //
-// Each name gets its share of reported. Numbers that are smoothed separately do not add up, and the autoscaler would take
-// the difference for requests that any replica can answer.
+// Each name gets a proportional part of reported. Numbers that are smoothed separately would not add up, and the
+// autoscaler would mistake the difference for requests that any replica can serve.
 func (n *names) sample(whole demand.Sample, reported int, away unservedSum, p period) map[string]int {
 	if len(n.byName) == 0 {
 		return nil

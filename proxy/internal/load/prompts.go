@@ -7,23 +7,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// An engine computes prompts in turn, so a request waits for those that have reached its server earlier. Their sizes are in
-// bytes, because a data plane has no tokenizer.
+// An engine computes prompts one after another, so a request waits for the prompts that reached its server earlier.
+// Prompt sizes are in bytes, because the proxy has no tokenizer.
 
-// maxLine is the length of a line at which it takes no more prompts of other data planes.
+// maxPromptQueue is the length at which a server's promptQueue stops accepting prompts from other proxy Pods.
 const maxLine = 1024
 
-// Prompt is what a server has to compute before the first token of a call.
+// Prompt describes the input that a server has to compute before a call's first token.
 type Prompt struct {
-	// ID tells it from the other prompts at its server. It is not 0.
+	// ID identifies the prompt among the prompts at its server. It must not be 0.
 	ID uint64
-	// Uncached is the size of the part that the server is not expected to have in its cache.
+	// Uncached is the size in bytes of the part of the prompt that the server is not expected to have cached.
 	Uncached int
-	// Streamed says that the first output comes as soon as the prompt is done. Otherwise that moment has to be estimated.
+	// Streamed is true if the first output arrives as soon as the prompt is computed. Otherwise that moment has to be
+	// estimated.
 	Streamed bool
 }
 
-// BeginPrompt notes the prompt of the call that has just begun. It counts until EndPrompt, or until the next call begins.
+// BeginPrompt adds the prompt of the call that has just begun to its server's pending prompts. The prompt counts until
+// EndPrompt, or until the next call begins.
 func (w *Work) BeginPrompt(p Prompt, now time.Time) {
 	w.backend.mu.Lock()
 	defer w.backend.mu.Unlock()
@@ -32,7 +34,8 @@ func (w *Work) BeginPrompt(p Prompt, now time.Time) {
 	w.backend.notePromptChange()
 }
 
-// EndPrompt ends what BeginPrompt has begun. computed says that the first output has come, which shows how fast the model is.
+// EndPrompt removes the prompt that BeginPrompt added, if it has the given id. computed is true if the first output has
+// arrived, in which case the elapsed time is used to measure the prefill speed.
 func (w *Work) EndPrompt(id uint64, computed bool) {
 	w.backend.mu.Lock()
 	defer w.backend.mu.Unlock()
@@ -62,8 +65,9 @@ func (w *Work) dropPrompt() {
 	}
 }
 
-// BeginPromptOfPeer notes a prompt that another data plane has sent. The news of its end can get lost, so it counts only for as
-// long as it should take, like one without a stream. That is also why it is ignored while the speed is unknown.
+// BeginPromptOfPeer records a prompt that another proxy Pod has sent to the server. The message about its end can get
+// lost, so the prompt counts only for its expected duration, like a non-streaming prompt. For the same reason, it is
+// ignored while the prefill speed is unknown.
 func (b *Backend) BeginPromptOfPeer(s *Server, id uint64, uncached int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -72,7 +76,7 @@ func (b *Backend) BeginPromptOfPeer(s *Server, id uint64, uncached int) {
 	}
 }
 
-// EndPromptOfPeer ends what BeginPromptOfPeer has begun.
+// EndPromptOfPeer removes a prompt that BeginPromptOfPeer recorded.
 func (b *Backend) EndPromptOfPeer(s *Server, id uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -81,10 +85,11 @@ func (b *Backend) EndPromptOfPeer(s *Server, id uint64) {
 
 func (b *Backend) speedOf(s *Server) *promptSpeed { return &b.roles[s.role].speed }
 
-// promptLine has the prompts that one server has not finished, the oldest first.
+// promptQueue holds the prompts that one server has not finished computing, oldest first.
 type promptLine struct {
 	waiting []Prompt
-	// uncached is the sum of their sizes, and since is when the turn of the first one began.
+	// uncached is the total size of the queued prompts, and since is when the first prompt reached the front of the
+	// queue.
 	uncached int
 	since    time.Time
 }
@@ -102,7 +107,7 @@ func (l *promptLine) index(id uint64) int {
 	return slices.IndexFunc(l.waiting, func(p Prompt) bool { return p.ID == id })
 }
 
-// remove does nothing if the prompt has already left the line.
+// remove removes the prompt with the given id, if it is still in the queue.
 func (l *promptLine) remove(id uint64, now time.Time) {
 	i := l.index(id)
 	if i < 0 {
@@ -115,7 +120,8 @@ func (l *promptLine) remove(id uint64, now time.Time) {
 	}
 }
 
-// dropUnstreamed removes the prompts at the front that show no first token, and should be done by now.
+// dropUnstreamed removes non-streaming prompts from the front of the queue once they should be done. No first token
+// signals their end.
 func (l *promptLine) dropUnstreamed(bytesPerSecond float64, now time.Time) {
 	for bytesPerSecond > 0 && len(l.waiting) > 0 && !l.waiting[0].Streamed {
 		seconds := float64(l.waiting[0].Uncached) / bytesPerSecond
@@ -126,7 +132,7 @@ func (l *promptLine) dropUnstreamed(bytesPerSecond float64, now time.Time) {
 	}
 }
 
-// left returns how many bytes of the line are still to be computed.
+// left estimates how many bytes of the queued prompts the server still has to compute.
 func (l *promptLine) left(bytesPerSecond float64, now time.Time) float64 {
 	l.dropUnstreamed(bytesPerSecond, now)
 	if len(l.waiting) == 0 {
@@ -136,13 +142,14 @@ func (l *promptLine) left(bytesPerSecond float64, now time.Time) float64 {
 	if done <= first {
 		return float64(l.uncached) - done
 	}
-	// The first token is overdue. The server has work that this data plane does not see, so the prompt may not even have begun.
-	// The longer such a delay has lasted, the longer it tends to go on.
+	// The first token is overdue. The server has work that this proxy Pod does not see, so the prompt may not even have
+	// started. The longer such a delay has lasted, the longer it tends to continue.
 	return float64(l.uncached) + done - first
 }
 
-// PromptsAhead returns how many bytes of prompts a server is expected to compute before that of a new request. If the request has
-// to wait for a slot first, that time counts as the bytes that could be computed in it.
+// PromptsAhead returns how many bytes of prompts a server is expected to compute before it starts a new request's
+// prompt. If the request must first wait for a slot, slotWait is added as the bytes that could be computed in that
+// time.
 func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time) float64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -150,9 +157,10 @@ func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time)
 	return s.prompts.left(speed, now) + slotWait.Seconds()*speed
 }
 
-// StreamedBacklog returns the bytes that a server has yet to process, counting this proxy's prompts that are longer than minSize. It
-// counts only streams, because only their first tokens show that the server is still busy with them. For the same reason, an
-// overdue prompt counts as nearly done. A wrong estimate therefore cannot leave the server idle.
+// StreamedBacklog returns the bytes that a server has yet to process, counting this proxy's prompts that are longer
+// than minSize. It counts only streaming requests, because only their first token shows whether the server is still
+// busy with the prompt. For the same reason, an overdue prompt counts as nearly done. A wrong estimate therefore cannot
+// leave the server idle.
 func (b *Backend) StreamedBacklog(s *Server, minSize int, now time.Time) (bytes float64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -212,8 +220,8 @@ func (b *Backend) notePromptChange() {
 	}
 }
 
-// UsualResponseTime returns how long a whole answer takes, and how many bytes of prompts a server computes in that time. Each is 0 while
-// it is unknown.
+// UsualResponseTime returns the mean time for a complete response, and how many bytes of prompts a server computes in
+// that time. Each value is 0 while it is unknown.
 func (b *Backend) UsualResponseTime() (took time.Duration, bytes float64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -14,17 +14,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
-// quietFailures is how many reports in a row can fail without a line in the log. Some do whenever the data plane connects.
+// quietFailures is the number of consecutive failed load reports at which the failure is logged. A few reports fail
+// whenever the proxy connects.
 const quietFailures = 15
 
-// State connects the reports with the parts of the proxy that are not about load: Valkey and the audit log.
+// State lets the parts of the proxy that are unrelated to load, Valkey and the audit log, send their state along with
+// the load reports.
 type State struct {
-	// Add completes a message, and Delivered is called after the control plane has responded to it.
+	// Add adds that state to an outgoing message. Delivered is called after the control plane has responded to the
+	// message.
 	Add, Delivered func(*exchange.Message)
 }
 
-// Report sends the load to the control plane and follows its advice, until ctx is done. The last advice remains in force while
-// that fails.
+// Report periodically sends the load to the control plane and applies the advice in each response, until ctx is done.
+// The last advice remains in effect while reports fail.
 func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface, node string, state State, log logr.Logger) {
 	ticker := time.NewTicker(demand.Interval)
 	defer ticker.Stop()
@@ -51,11 +54,11 @@ func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface
 	}
 }
 
-// reporter keeps a stream open.
+// reporter sends load reports over one gRPC stream, and reopens the stream after an error.
 type reporter struct {
 	connection grpc.ClientConnInterface
 	stream     exchange.Stream
-	// end is nil without a stream.
+	// end closes the stream. It is nil while no stream is open.
 	end context.CancelFunc
 }
 
@@ -65,7 +68,7 @@ func (r *reporter) send(ctx context.Context, m *exchange.Message) (advice demand
 		r.stream, err = exchange.Open(ctx, r.connection)
 	}
 	if err == nil {
-		// After io.EOF, Receive returns the reason.
+		// If Send returns io.EOF, Receive returns the actual error.
 		if err = r.stream.Send(m); err == nil || errors.Is(err, io.EOF) {
 			err = r.stream.Receive(&advice)
 		}

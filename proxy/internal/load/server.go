@@ -11,41 +11,45 @@ import (
 )
 
 const (
-	// A server is stalled if it has work, and has freed no slot for stallFactor times as long as slots are usually
-	// held, and at least for minStall.
+	// A server is stalled if it has work, but has not freed a slot for stallFactor times the usual slot time, and for
+	// at least minStall.
 	stallFactor = 4
 	minStall    = 2 * time.Second
-	// slotTimeSamples is about how many requests the usual time remembers.
+	// slotTimeSamples is roughly the number of requests that the moving average of the slot time covers.
 	slotTimeSamples = 8
 )
 
-// Server has the sums of the work at one server.
+// Server holds this proxy Pod's load totals for one server, or for one data-parallel rank.
 type Server struct {
 	id      uint64
 	address string
 	role    demand.Role
-	// rank is its place among the ranks behind its address. Without any, it is the first of one.
+	// rank is the server's data-parallel rank, and ranks is the number of ranks behind its address. Without data
+	// parallelism, they are 0 and 1.
 	rank, ranks int
 
-	// The mutex of the Backend guards these. slots has one entry for each priority.
+	// The Backend's mutex guards these totals. slots has one entry for each combination of priority and
+	// Slots.Unreserved.
 	requests, sequences, unsent, handOvers int
 	slots                                  []Slots
 	isBusy                                 bool
-	// progress is when it last freed a slot, or got work after it had none.
+	// progress is when the server last freed a slot, or got work after being idle.
 	progress time.Time
 	prompts  promptLine
 	window   window
 
-	// published has copies that need no mutex, since each pick reads the sums of all servers.
+	// published holds copies of the totals that can be read without the mutex, because every load-balancing decision
+	// reads the totals of all servers.
 	published struct{ sequences, unsent, slots, unreserved, fullUpTo atomic.Int64 }
 }
 
-// Server returns the Server at an address. One that returns to the backend still has the work that was left on it.
+// Server returns a load record for the server at an address. If the address still has work, as when a server rejoins
+// the backend, the existing record is returned.
 func (b *Backend) Server(role demand.Role, address string) *Server {
 	return b.Rank(role, address, 0, 1)
 }
 
-// Rank is Server for one of the data-parallel ranks behind an address.
+// Rank is like Server, but returns the record for one of the data-parallel ranks behind an address.
 func (b *Backend) Rank(role demand.Role, address string, rank, ranks int) *Server {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -63,25 +67,27 @@ func (b *Backend) Rank(role demand.Role, address string, rank, ranks int) *Serve
 	return s
 }
 
-// ID returns the hash of the address, or for a rank the hash of HOST:PORT/RANK. It is the same in all data planes.
+// ID returns the hash of the server's address, or of HOST:PORT/RANK for a data-parallel rank. It is the same in all
+// proxy Pods.
 func (s *Server) ID() uint64 { return s.id }
 
-// Address returns HOST:PORT.
+// Address returns the server's address as HOST:PORT.
 func (s *Server) Address() string { return s.address }
 
-// PartOf returns what the server gets of a number of slots for its address.
+// PartOf divides the slots of an address evenly among its data-parallel ranks, and returns this rank's part.
 func (s *Server) PartOf(slots int) int { return (slots + s.ranks - 1 - s.rank) / s.ranks }
 
-// Sequences returns the number of sequences of all work at the server.
+// Sequences returns the total number of sequences of this proxy Pod's work at the server.
 func (s *Server) Sequences() int { return int(s.published.sequences.Load()) }
 
-// Unsent returns how many of the Sequences have slots at the server, but have not been sent to it.
+// Unsent returns how many of the server's Sequences have been given slots, but have not been sent to the server yet.
 func (s *Server) Unsent() int { return int(s.published.unsent.Load()) }
 
-// Slots returns how many slots are held.
+// Slots returns how many of the server's slots this proxy Pod's requests occupy.
 func (s *Server) Slots() int { return int(s.published.slots.Load()) }
 
-// UnreservedSlots returns how many slots are held without a right to the reserve.
+// UnreservedSlots returns how many of the server's slots are occupied by requests that may not use the queue's reserved
+// slots.
 func (s *Server) UnreservedSlots() int { return int(s.published.unreserved.Load()) }
 
 func (s *Server) count(w *Work, sign int) {
@@ -106,7 +112,8 @@ func (s *Server) count(w *Work, sign int) {
 	}
 }
 
-// publish must follow each change of a server's sums. The server can be nil.
+// publish updates a server's lock-free totals and its entry in the busy set. It must be called after every change of
+// the totals. s can be nil.
 func (b *Backend) publish(s *Server, now time.Time) {
 	if s == nil {
 		return
@@ -133,7 +140,7 @@ func (b *Backend) publish(s *Server, now time.Time) {
 	}
 }
 
-// SlotsAbove returns how many slots of a server are held by higher priorities than this one.
+// SlotsAbove returns how many of a server's slots are occupied by requests with a priority above the given priority.
 func (b *Backend) SlotsAbove(s *Server, priority int) (slots int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -145,8 +152,8 @@ func (b *Backend) SlotsAbove(s *Server, priority int) (slots int) {
 	return slots
 }
 
-// IsStalled reports whether a server has freed no slot for unusually long. It may be frozen, or only busy with long
-// answers. That is no reason to eject it, but nobody should count on its slots becoming free.
+// IsStalled reports whether a busy server has not freed a slot for unusually long. It may be frozen, or just busy with
+// long responses. That is no reason to eject the server, but callers should not expect its slots to become free.
 func (b *Backend) IsStalled(s *Server, now time.Time) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -166,7 +173,7 @@ func (b *Backend) noteFreedSlots(s *Server, heldSince time.Time) {
 	b.slotTime += (held - b.slotTime) / slotTimeSamples
 }
 
-// SlotTime returns for how long work has recently held its slots.
+// SlotTime returns a moving average of how long requests have occupied their slots.
 func (b *Backend) SlotTime() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()

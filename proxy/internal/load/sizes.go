@@ -8,18 +8,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// inheritTime is for how long a new data plane takes over what the others have measured. Later, two data planes would hand an
-// outdated size back and forth.
+// inheritTime is how long a new proxy Pod adopts the server capacity that other Pods have measured. Without this limit,
+// two Pods would pass an outdated value back and forth.
 const inheritTime = 30 * time.Second
 
-// sizes has what package concurrency has found for the servers of a Backend.
+// sizes holds the size of each server in a Backend: the number of sequences that it runs at once, as determined by
+// package concurrency.
 type sizes struct {
-	// since is when the data plane got the Backend.
+	// since is when this proxy Pod created the Backend.
 	since time.Time
-	// changes counts the changes of slots, so that a request need not look at each server to notice one.
+	// changes counts the changes to any server's slots, so that a request can notice a change without checking each
+	// server.
 	changes atomic.Uint64
 
-	// The mutex of the Backend guards these.
+	// The Backend's mutex guards byServer and smoothers.
 	byServer  map[*Server]serverSize
 	smoothers [demand.Roles]demand.SizeSmoother
 }
@@ -29,7 +31,7 @@ type serverSize struct {
 	size  demand.Size
 }
 
-// SetSize gives a server the slots that a queue may fill, and the size to report.
+// SetSize sets the number of slots that the queue may fill on a server, and the server's capacity for the load report.
 func (b *Backend) SetSize(s *Server, slots int, size demand.Size) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -42,7 +44,7 @@ func (b *Backend) SetSize(s *Server, slots int, size demand.Size) {
 	b.sizes.byServer[s] = serverSize{slots, size}
 }
 
-// ForgetSize undoes SetSize and SetWindow.
+// ForgetSize clears the capacity and the prompt window that SetSize and SetWindow have set for a server.
 func (b *Backend) ForgetSize(s *Server) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -51,7 +53,7 @@ func (b *Backend) ForgetSize(s *Server) {
 	s.publishWindow()
 }
 
-// SlotsOf returns the slots that SetSize has given a server, and at least one.
+// SlotsOf returns the number of slots that SetSize has set for a server, but at least 1.
 func (b *Backend) SlotsOf(s *Server) int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -61,7 +63,8 @@ func (b *Backend) SlotsOf(s *Server) int {
 // SizeChanges returns a number that grows whenever SetSize changes the slots of a server.
 func (b *Backend) SizeChanges() uint64 { return b.sizes.changes.Load() }
 
-// InheritedSize returns what other data planes have measured on such a server while this one is new, and else zero.
+// InheritedSize returns the capacity that other proxy Pods have measured for a server of the same role, scaled to one
+// rank. It returns zero once the Backend is older than inheritTime.
 func (b *Backend) InheritedSize(s *Server) demand.Size {
 	if b.sizes.isNew() {
 		return b.advice.Load().MeasuredSize(s.role).Part(s.ranks)
@@ -69,7 +72,8 @@ func (b *Backend) InheritedSize(s *Server) demand.Size {
 	return demand.Size{}
 }
 
-// sizeOfPort returns the size of a port whose ranks are all like this one. Reports count ports, as those of earlier releases do.
+// sizeOfPort scales one rank's capacity to the whole port, assuming that all ranks are equal. Load reports give sizes
+// per port, as they do in earlier releases.
 func (s *Server) sizeOfPort(size demand.Size) demand.Size {
 	size.Slots = min(size.Slots*s.ranks, demand.MaxSlots)
 	return size
@@ -77,15 +81,15 @@ func (s *Server) sizeOfPort(size demand.Size) demand.Size {
 
 func (all *sizes) isNew() bool { return time.Since(all.since) <= inheritTime }
 
-// HasDemand reports whether this data plane has work at a server, or any data plane claims slots.
+// HasDemand reports whether this proxy Pod has work at a server, or any proxy Pod's requests occupy or wait for slots.
 func (b *Backend) HasDemand() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return len(b.busy) > 0 || slices.ContainsFunc(b.advice.Load().SlotClaims, func(claims []demand.Claim) bool { return len(claims) > 0 })
 }
 
-// WantsMoreOf reports whether requests wait in the queue while this data plane fills its part of a server. If it does not,
-// they wait for another server.
+// WantsMoreOf reports whether requests are waiting in the queue while this proxy Pod is using its part of the server's
+// slots. If that part is not used, the requests are waiting for another server.
 func (b *Backend) WantsMoreOf(s *Server) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -93,11 +97,12 @@ func (b *Backend) WantsMoreOf(s *Server) bool {
 		return false
 	}
 	part := b.capacity.Unreserved(b.sizes.byServer[s].slots) / max(1, len(b.advice.Load().SlotClaims))
-	// Half is enough, because a heavy request can wait beside free slots.
+	// Half of the slots is enough, because a request that needs many slots can wait while some are free.
 	return s.Slots() > 0 && 2*s.Slots() >= part
 }
 
-// sample returns demand.Load.Sizes and SizesAreCurrent.
+// sample returns each role's mean server capacity and whether these values reflect current traffic, for
+// demand.Load.Sizes and SizesAreCurrent.
 func (all *sizes) sample(advice *demand.BackendAdvice) (reported [demand.Roles]demand.Size, areCurrent bool) {
 	var byRole [demand.Roles][]demand.Size
 	for s, of := range all.byServer {
@@ -106,7 +111,7 @@ func (all *sizes) sample(advice *demand.BackendAdvice) (reported [demand.Roles]d
 	someAreMeasured := false
 	for role, servers := range byRole {
 		mean := all.smoothers[role].Add(demand.MeanSize(servers))
-		if !mean.Origin.IsFlag() { // The control plane knows the flags, and room in a Lease is scarce.
+		if !mean.Origin.IsFlag() { // Omit a size that comes from the engine's flags. The control plane knows the flags, and space in a Lease is scarce.
 			reported[role] = mean
 		}
 		someAreMeasured = someAreMeasured || mean.Origin == demand.Measured || advice.Measured[role] > 0

@@ -8,20 +8,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// adviceLifetime is for how long advice is fresh.
+// adviceLifetime is how long the control plane's advice counts as fresh after it was last confirmed.
 const adviceLifetime = 5 * demand.Interval
 
-// advice is the last answer of the control plane.
+// advice is the control plane's latest response to this proxy Pod's load reports for one backend.
 type advice struct {
 	*demand.BackendAdvice
-	// confirmed is when an answer last had the claims that this data plane had just reported. A control plane that cannot
-	// reach the API server goes on answering, but with old claims.
+	// confirmed is when the advice last included the slot claims that this proxy Pod had just reported, or had no
+	// peers. A control plane that cannot reach the API server keeps responding, but with old claims.
 	confirmed time.Time
 }
 
 var noAdvice = advice{BackendAdvice: &demand.BackendAdvice{}}
 
-// Advice returns the last advice, and whether it is fresh. The pointer stays the same until the content changes.
+// Advice returns the control plane's latest advice, and whether it is fresh. The pointer stays the same until the
+// content changes.
 func (b *Backend) Advice(now time.Time) (_ *demand.BackendAdvice, fresh bool) {
 	a := b.advice.Load()
 	return a.BackendAdvice, now.Sub(a.confirmed) < adviceLifetime
@@ -41,24 +42,26 @@ func (b *Backend) advise(a demand.BackendAdvice) {
 	b.advice.Store(&next)
 }
 
-// isAdvised reports whether advice repeats a claim. The control plane of an earlier release leaves out what is Fillable.
+// isAdvised reports whether a slot claim in the advice matches a claim that was reported. It ignores Fillable, which
+// the control plane of an earlier release omits.
 func isAdvised(reported, advised demand.Claim) bool {
 	reported.Fillable, advised.Fillable = 0, 0
 	return reported == advised
 }
 
-// SetCapacity tells the backend of the slots of its queue, or with nil that it has no queue. The value must not change.
+// SetCapacity sets the slots of the backend's request queue, or nil if the backend has no queue. The caller must not
+// modify c afterwards.
 func (b *Backend) SetCapacity(c *demand.Capacity) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.capacity = c
 }
 
-// slotDemand has the slots that the work of one priority holds or waits for.
+// slotDemand counts the slots that the requests of one priority occupy or wait for.
 type slotDemand struct {
 	priority int
 	slots    gauge
-	// smoother is for all these slots, and heldSmoother for those that the work holds.
+	// smoother smooths the total number of slots, and heldSmoother only the number of occupied slots.
 	smoother, heldSmoother demand.SlotClaimSmoother
 }
 
@@ -73,7 +76,8 @@ func (b *Backend) claimOf(priority int) *slotDemand {
 	return c
 }
 
-// sampleClaims returns demand.Load.Claims.
+// sampleClaims returns the slots that this proxy Pod's requests occupy or wait for, by priority, for
+// demand.Load.Claims. It returns nil if the backend has no queue.
 func (b *Backend) sampleClaims(p period) []demand.Claim {
 	scarce := b.slotsAreScarce()
 	claims := []demand.Claim{}
@@ -103,8 +107,9 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 	return b.reported[0]
 }
 
-// limitClaim hides the ups and downs of a long backlog, which change no share. The limit is twice the slots, because another
-// data plane may use servers that this one has ejected.
+// limitClaim caps a slot claim to hide the fluctuations of a long backlog, which do not change how slots are divided.
+// The cap is twice the backend's slots plus the stuck slots, because another proxy Pod may use servers that this Pod
+// has ejected.
 func (b *Backend) limitClaim(slots float64, stuck int) float64 {
 	if b.capacity == nil || b.capacity.Slots() == 0 {
 		return slots
@@ -112,7 +117,8 @@ func (b *Backend) limitClaim(slots float64, stuck int) float64 {
 	return min(slots, float64(2*b.capacity.Slots()+stuck))
 }
 
-// slotsAreScarce reports whether the data planes together want all slots. Only then are exact claims worth writes to a Lease.
+// slotsAreScarce reports whether the proxy Pods together want all unreserved slots. Only then are exact slot claims
+// worth the writes to a Lease.
 func (b *Backend) slotsAreScarce() bool {
 	a := b.advice.Load()
 	if b.capacity == nil || !a.HasPeers() {
@@ -122,7 +128,7 @@ func (b *Backend) slotsAreScarce() bool {
 	for _, c := range slices.Concat(a.SlotClaims...) {
 		wanted += c.Slots
 	}
-	// The advice does not have what this data plane has got since its last report.
+	// The advice does not include the requests that this proxy Pod has received since its last report.
 	unreported := 0
 	for _, c := range b.claims {
 		unreported += c.slots.value
@@ -133,7 +139,8 @@ func (b *Backend) slotsAreScarce() bool {
 	return wanted+max(0, unreported) >= b.capacity.Unreserved(b.capacity.Slots())
 }
 
-// stuckClaims returns the slots that are held on servers which are stalled, or take no more work.
+// stuckClaims returns server-specific claims for the slots that requests occupy on servers that are stalled or no
+// longer take work.
 func (b *Backend) stuckClaims(now time.Time) (claims []demand.Claim) {
 	for s := range b.busy {
 		_, takesWork := slices.BinarySearch(b.capacity.Servers, s.id)
@@ -150,8 +157,9 @@ func (b *Backend) stuckClaims(now time.Time) (claims []demand.Claim) {
 	return claims
 }
 
-// isGrantedAnyway reports whether slots on a server are within the equal part that a flood gets of each server. A claim for
-// them would only shift the slots of all data planes, and move conversations away from their caches.
+// isGrantedAnyway reports whether the slots belong to a priority that floods the backend, and fit within this proxy
+// Pod's equal part of a server. Claiming them separately would only shift the slots of all proxy Pods, and move
+// conversations away from their caches.
 func (b *Backend) isGrantedAnyway(held Slots) bool {
 	isFlood := b.claimOf(held.Priority).slots.value >= 2*b.capacity.Slots()
 	return isFlood && held.Count*len(b.advice.Load().SlotClaims) <= b.capacity.PerServer

@@ -3,11 +3,12 @@ package load
 import "time"
 
 const (
-	// speedSamples is about how many requests the speed remembers.
+	// speedSamples is roughly the number of requests that the moving average of the prefill speed covers.
 	speedSamples = 256
-	// fasterSamples is about how many fast answers it takes to believe them. A single one may have found an unexpected cache.
+	// fasterSamples is roughly how many fast non-streaming responses are needed before their speed is trusted. A single
+	// fast response may be due to an unexpected cache hit.
 	fasterSamples = 4
-	// longPrompt is the size from which computing a prompt takes most of the time to its first token.
+	// longPrompt is the prompt size in bytes from which computing the prompt dominates the time to first token.
 	longPrompt = 4 << 10
 	// A speed that is inherited from a peer counts as one measured prompt of inheritedPrompt bytes. That weight is large enough that a
 	// new Pod's first short prompts barely change the speed, and small enough that a few long prompts correct it.
@@ -16,12 +17,13 @@ const (
 
 // promptSpeed measures how fast the servers of one role compute prompts.
 type promptSpeed struct {
-	// bytes and seconds are fading sums over the prompts of streams. Each prompt is weighted by its size, since the time of a
-	// short prompt is mostly that of a pass, whatever the pass computes.
+	// bytes and seconds are exponentially decaying sums over the prompts of streaming requests. Each prompt is weighted
+	// by its size, because a short prompt's time is mostly the fixed cost of a forward pass.
 	bytes, seconds float64
-	// fastest is in seconds for a byte. It follows the fastest of the answers without a stream.
+	// fastest tracks the lowest times of non-streaming responses, in seconds per byte of prompt.
 	fastest float64
-	// wholeAnswers is a fading count of those answers. Streams make it fade too, so an outdated fastest loses its say.
+	// wholeResponses is a decaying count of the non-streaming responses. Streams make it decay too, so that an outdated
+	// value of fastest stops being used.
 	wholeAnswers float64
 }
 
@@ -32,13 +34,14 @@ func (s *promptSpeed) addFirstToken(uncached int, took time.Duration) {
 	s.wholeAnswers -= s.wholeAnswers / speedSamples
 }
 
-// addWholeAnswer takes a time that includes generating the answer. The answers that are fastest for the size of their prompts
-// have generated the least, and so come closest to the time for the prompt alone.
+// addWholeResponse records the duration of a non-streaming response, which includes generating the output. The
+// responses that are fastest for their prompt size have generated the least, and so come closest to the time for the
+// prompt alone.
 func (s *promptSpeed) addWholeAnswer(uncached int, took time.Duration) {
 	perByte := took.Seconds() / float64(max(1, uncached))
 	s.wholeAnswers += 1 - s.wholeAnswers/speedSamples
 	switch {
-	case s.wholeAnswers < fasterSamples: // It begins as the mean of the first few.
+	case s.wholeAnswers < fasterSamples: // Start with the mean of the first few samples.
 		s.fastest += (perByte - s.fastest) / s.wholeAnswers
 	case perByte < s.fastest:
 		s.fastest += (perByte - s.fastest) / fasterSamples
@@ -47,7 +50,8 @@ func (s *promptSpeed) addWholeAnswer(uncached int, took time.Duration) {
 	}
 }
 
-// bytesPerSecond returns 0 before the first answer. Both measures include other delays, so the faster one is closer to the truth.
+// bytesPerSecond returns the estimated prefill speed, or 0 before the first response. The streaming and non-streaming
+// measurements both include other delays, so the faster measurement is closer to the truth.
 func (s *promptSpeed) bytesPerSecond() (speed float64) {
 	if s.seconds > 0 {
 		speed = s.bytes / s.seconds
@@ -59,5 +63,6 @@ func (s *promptSpeed) bytesPerSecond() (speed float64) {
 	return speed
 }
 
-// knowsLongPrompts reports whether the speed holds for a long prompt. Short prompts and whole answers show only its lower bound.
+// knowsLongPrompts reports whether the measured speed is valid for long prompts. Short prompts and non-streaming
+// responses give only a lower bound.
 func (s *promptSpeed) knowsLongPrompts() bool { return s.bytes >= longPrompt*longPrompt }

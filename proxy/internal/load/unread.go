@@ -6,54 +6,62 @@ import (
 	"time"
 )
 
-// An engine begins requests in their order of arrival, so whatever it has got is beyond the reach of the queue. The queue
-// therefore gives a server only a window of prompts that the engine has not begun to read. Package concurrency finds the window for
-// all data planes together. This file counts what one data plane has in it.
+// An engine starts requests in their order of arrival, so the queue cannot reorder the requests that it has already
+// sent. The queue therefore limits the prompts that a server has received but not started reading. That limit is the
+// server's window. Package concurrency determines the window for all proxy Pods together, and this file tracks one
+// proxy Pod's prompts in it.
 //
-// Sizes are the bytes of prompts that are not expected in the server's cache.
+// Sizes are the bytes of prompts that are not expected to be in the server's cache.
 
-// NoPriority is below every priority.
+// NoPriority is a sentinel that is lower than every request priority.
 const NoPriority = math.MinInt
 
-// excessReadings is about how many readings it takes to make up for an overfilled window.
+// excessReadings is roughly how many readings of the engine's metrics it takes to compensate for an overfilled window.
 const excessReadings = 4
 
-// unreadPrompt is the prompt of work that has had no output yet. The mutex of the Backend guards it.
+// unreadPrompt is the prompt of a request that has had no output yet, and so counts in a server's window. The Backend's
+// mutex guards it.
 type unreadPrompt struct {
 	size, sequences, priority int
-	// at is the server that has got it at the time sent. It is nil when the output of a later prompt has shown that it is read.
+	// at is the server that has the prompt, and sent is when it got the prompt. at is nil once the prompt has left the
+	// window, for example because a later prompt's output showed that it was read.
 	at   *Server
 	sent time.Time
-	// readBefore is what the engine had read by then.
+	// readBefore is the engine's Gauges.Read at the time when the prompt was sent.
 	readBefore float64
 }
 
-// window has the unread prompts of one server.
+// window tracks the prompts that this proxy Pod has sent to one server and that have had no output yet. It limits how
+// many bytes of them can wait in the engine.
 type window struct {
-	// limit is this data plane's part of the window. It is 0 if the server has no window.
+	// limit is this proxy Pod's part of the window, in bytes. It is 0 if the server has no window.
 	limit int
-	// excess makes up for the last prompt, which overfills the limit. Without it, a limit of one and a half prompts would be as good as
-	// a limit of two, and the parts of the data planes would have little effect.
+	// excess is subtracted from limit to compensate for the last prompt, which overfills the window. Without it, a
+	// limit of one and a half prompts would admit as much as a limit of two, and dividing the window among the proxy
+	// Pods would have little effect.
 	excess int
-	// onFull gets a signal whenever the window is full.
+	// onFull gets a non-blocking signal whenever the window is found full.
 	onFull chan<- struct{}
 
-	// prompts has the oldest first. The engine is taken to have begun the first ones, up to the index begun. waitingSize is the
-	// size of the others.
+	// prompts lists the prompts, oldest first. The engine is assumed to have started prompts[:begun]. waitingSize is
+	// the total size of the remaining prompts.
 	prompts            []*unreadPrompt
 	begun, waitingSize int
 
-	// read and waiting are from the last Gauges. waitedUntil is the result of WaitedUntil.
+	// read and waiting are the values from the engine's latest Gauges. waitedUntil is the last time at which sequences
+	// may have been waiting in the engine.
 	read        float64
 	waiting     int
 	waitedUntil time.Time
 
-	// These count from the last call of NoteReading.
+	// begunSize is the size of the prompts that the engine has started, and wasFull is true if the window has been
+	// full. Both cover the time since the last NoteReading.
 	begunSize int
 	wasFull   bool
 }
 
-// setBegun moves the border between the prompts that the engine has begun and those that wait in it.
+// setBegun records that the engine has started the first begun prompts, and that the other prompts are still waiting in
+// its queue.
 func (w *window) setBegun(begun int) {
 	waitingSize := 0
 	for _, p := range w.prompts[begun:] {
@@ -63,8 +71,9 @@ func (w *window) setBegun(begun int) {
 	w.begun, w.waitingSize = begun, waitingSize
 }
 
-// fullUpTo returns the highest priority for which the window is full, or NoPriority. The prompts of lower priorities do not count
-// against a request, so a chat of a higher priority goes to the engine at once, and waits only for what is there.
+// fullUpTo returns the highest priority for which the window is full, or NoPriority. Lower-priority prompts do not
+// count against a request. So a higher-priority chat goes to the engine immediately, and waits only for the prompts
+// that are already there.
 func (w *window) fullUpTo() int {
 	full := NoPriority
 	limit := w.limit - min(w.excess, w.limit/2)
@@ -85,7 +94,8 @@ func (w *window) fullUpTo() int {
 	}
 }
 
-// publishWindow must follow each change of a server's window.
+// publishWindow updates the value that FullUpTo returns, and signals onFull if the window is full. It must be called
+// after every change of the server's window.
 func (s *Server) publishWindow() {
 	full := s.window.fullUpTo()
 	s.published.fullUpTo.Store(int64(full))
@@ -99,11 +109,12 @@ func (s *Server) publishWindow() {
 	}
 }
 
-// FullUpTo returns the highest priority for which the server has enough prompts to read, or NoPriority.
+// FullUpTo returns the highest priority for which the server already has enough prompts waiting, or NoPriority if its
+// prompt window is not full.
 func (s *Server) FullUpTo() int { return int(s.published.fullUpTo.Load()) }
 
-// SetWindow gives a server its window for all data planes together, or with 0 takes the window away. Each time that this data
-// plane's part is full, onFull gets a signal if it has room for one.
+// SetWindow sets a server's window: the bytes of prompts that all proxy Pods together may have waiting in its engine. A
+// size of 0 removes the limit. Whenever this Pod's part is full, onFull gets a signal, unless sending would block.
 func (b *Backend) SetWindow(s *Server, size int, onFull chan<- struct{}) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -111,35 +122,39 @@ func (b *Backend) SetWindow(s *Server, size int, onFull chan<- struct{}) {
 	s.publishWindow()
 }
 
-// WindowOf returns this data plane's part of a server's window, or 0 if the server has no window.
+// WindowOf returns this proxy Pod's part of a server's prompt window in bytes, or 0 if the server has no window.
 func (b *Backend) WindowOf(s *Server) int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return s.window.limit
 }
 
-// Progress is what has happened in a window since the last reading of its engine.
+// Progress describes what has happened in a server's prompt window since the previous reading of its engine's metrics.
 type Progress struct {
-	// Begun is the size of the prompts that the engine has begun. It is an estimate for all data planes, from the own prompts.
+	// Begun is the size in bytes of the prompts that the engine has started. It covers all proxy Pods, and is
+	// extrapolated from this Pod's prompts.
 	Begun float64
-	// WasFull says that the window was full at some time. HasQueuedRequests says that requests also wait in the queue.
+	// WasFull is true if the window was full at some point. HasQueuedRequests is true if, in addition, requests are
+	// waiting in the proxy's queue.
 	WasFull, HasQueuedRequests bool
 }
 
-// Gauges are what an engine shows of its prompts.
+// Gauges holds what an engine's metrics show about its progress with prompts.
 type Gauges struct {
-	// Waiting is the number of sequences that it has not begun, among those that were sent until CountedUntil.
+	// Waiting is the number of sequences that the engine has not started, among the sequences that were sent before
+	// CountedUntil.
 	Waiting      int
 	CountedUntil time.Time
-	// Read is about the size of all prompts that it has ever read.
+	// Read is the approximate total size of all prompts that the engine has ever processed.
 	Read float64
 }
 
-// countBegun returns how many of the prompts the engine has begun. An answer without a stream shows nothing until its end, so only
-// the gauges can tell.
+// countBegun estimates how many of the window's prompts the engine has started. A non-streaming response shows nothing
+// until its end, so only the engine's gauges can tell.
 //
-// The sequences that wait are the newest. So a prompt is begun when as many sequences as wait have been sent after it. Of those, a
-// data plane knows its own. The other data planes have sent about equal parts of what the engine has read meanwhile.
+// The waiting sequences are the newest. So a prompt has started once at least g.Waiting sequences were sent after it.
+// This proxy Pod knows its own later sequences. It estimates the other Pods' sequences by assuming that all Pods sent
+// equal parts of what the engine has read in the meantime.
 func (w *window) countBegun(g Gauges, partOfOthers float64) int {
 	size, sequences := 0, 0
 	for _, p := range w.prompts {
@@ -159,7 +174,8 @@ func (w *window) countBegun(g Gauges, partOfOthers float64) int {
 	return 0
 }
 
-// NoteReading takes the gauges of a server's engine.
+// NoteReading updates a server's prompt window from a new reading of its engine's metrics, and returns the progress
+// since the previous reading.
 func (b *Backend) NoteReading(s *Server, g Gauges) Progress {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -176,16 +192,16 @@ func (b *Backend) NoteReading(s *Server, g Gauges) Progress {
 	return progress
 }
 
-// WaitedUntil returns the latest time up to which the readings show that sequences may have waited in a server's engine. It is
-// zero if no reading has shown any.
+// WaitedUntil returns the latest time at which, according to its metrics, sequences may have been waiting in a server's
+// engine. It is zero if no reading has shown waiting sequences.
 func (b *Backend) WaitedUntil(s *Server) time.Time {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return s.window.waitedUntil
 }
 
-// AddUnread puts the prompt of work that has just got its slots into the window of a server. The prompt stays there until the
-// first output, and moves with the calls of the work.
+// AddUnread adds the prompt of a request that has just been given slots to a server's prompt window. The prompt counts
+// there until the first output, and moves along if the request is sent to another server.
 func (w *Work) AddUnread(s *Server, size int) {
 	w.backend.mu.Lock()
 	defer w.backend.mu.Unlock()
@@ -196,7 +212,8 @@ func (w *Work) AddUnread(s *Server, size int) {
 	}
 }
 
-// HandPromptTo lets the call to prefill stand for the unread prompt of a request. The Work can be nil.
+// HandPromptTo moves the request's unread prompt to the Work of its prefill call, so that the prompt counts in the
+// prefill server's window. w can be nil.
 func (w *Work) HandPromptTo(prefill *Work) {
 	if !w.BelongsTo(prefill.backend) || w.unread.Load() == nil {
 		return
@@ -208,8 +225,8 @@ func (w *Work) HandPromptTo(prefill *Work) {
 	p.moveTo(prefill.server)
 }
 
-// NoteOutput is for each output of the engine, and takes the mutex only for the first. That output shows that the engine has read
-// the prompt, and so the earlier prompts too.
+// NoteOutput removes the request's prompt and all earlier prompts from the server's window, because output shows that
+// the engine has read them. It is called for every output, but locks the mutex only for the first.
 func (w *Work) NoteOutput() {
 	if w.unread.Load() == nil {
 		return
@@ -219,7 +236,7 @@ func (w *Work) NoteOutput() {
 	p := w.unread.Swap(nil)
 	for p != nil && p.at != nil {
 		window := &p.at.window
-		if window.begun == 0 { // Otherwise a reading has counted the prompt already.
+		if window.begun == 0 { // If begun is above 0, a metrics reading has already counted this prompt as started.
 			window.begunSize += window.prompts[0].size
 		}
 		window.prompts[0].leave()
@@ -233,7 +250,7 @@ func (w *Work) dropUnread() {
 	}
 }
 
-// moveTo does nothing for a nil prompt.
+// moveTo moves the prompt to the end of the window of s. It does nothing if p is nil or is already at s.
 func (p *unreadPrompt) moveTo(s *Server) {
 	if p == nil || p.at == s {
 		return
@@ -245,7 +262,8 @@ func (p *unreadPrompt) moveTo(s *Server) {
 	s.publishWindow()
 }
 
-// leave does not count the prompt as begun, since a prompt also leaves when it is refused or goes to another server.
+// leave removes the prompt from its server's window. It does not count the prompt as started, because a prompt also
+// leaves when it is rejected or goes to another server.
 func (p *unreadPrompt) leave() {
 	if p.at == nil {
 		return

@@ -8,25 +8,27 @@ import (
 )
 
 const (
-	// maxTurnedAway limits the memory of a backend to about a megabyte. Further requests are not counted.
+	// maxUnserved limits the unserved requests that a backend remembers, to about one megabyte of memory. Further
+	// requests are not counted.
 	maxTurnedAway = 1 << 13
-	// maxRefusedFactor limits the refused requests that count to a multiple of the open and waiting ones. A client that goes
-	// on to its next request after each refusal sends far more of them than it would if it got answers.
+	// maxRejectedFactor caps the rejected requests that count as load, as a multiple of the open and waiting requests.
+	// A client that moves on to its next request after each rejection sends far more requests than it would if they
+	// were served.
 	maxRefusedFactor = 4
 
-	// assumedAnswerTime applies until the backend has answered a request.
+	// assumedResponseTime is the response time that is assumed until the backend has completed a request.
 	assumedAnswerTime = time.Second
-	// answerTimeSamples is about how many requests the usual time remembers.
+	// responseTimeSamples is roughly the number of requests that the moving average of the response time covers.
 	answerTimeSamples = 64
 )
 
-// Fingerprint is the same for a request and its retries. It is 0 if it is not known.
+// Fingerprint identifies a request's content, and so is the same for a request and its retries. It is 0 if unknown.
 type Fingerprint uint64
 
-// unserved has the requests that a backend has not served. Each counts for as long as its answer would have taken, so that
-// the autoscaler sees the same load whether requests are served or not.
+// unserved tracks the requests that a backend has not served. Each request counts as load for as long as its response
+// would have taken, so that the autoscaler sees the same load whether or not requests are served.
 type unserved struct {
-	// list has the oldest first.
+	// list holds the unserved requests, oldest first.
 	list                []unservedRequest
 	byFingerprint       map[Fingerprint]equalRequests
 	requests, sequences unservedSum
@@ -40,31 +42,34 @@ type unservedRequest struct {
 	fellBack     bool
 }
 
-// equalRequests describes the requests in the list that have one Fingerprint.
+// equalRequests summarizes the unserved requests that have the same Fingerprint.
 type equalRequests struct {
 	count int
-	// admitted says that such a request has got its slots since. Those that still come are then no retries: their client sends
-	// one text many times, as a load test does.
+	// admitted is true if an identical request has since been admitted. Further identical requests are then not
+	// retries: their client sends the same text many times, as a load test does.
 	admitted bool
 }
 
-// unservedSum counts in one unit: requests or sequences.
+// unservedSum counts the work that was rejected or went to a fallback, measured either in requests or in sequences.
 type unservedSum struct{ refused, fellBack int }
 
-// beside returns how many count beside the requests that the backend has.
+// extraDemand returns how much unserved work counts as load, in addition to the open and waiting work in present.
+// Fallbacks count fully, whereas rejections are capped by maxRejectedFactor.
 func (s unservedSum) beside(present demand.Sample) float64 {
 	return float64(s.fellBack) + min(float64(s.refused), maxRefusedFactor*max(1, present.Open+present.Waiting))
 }
 
-// NoteFallback counts a request that another backend serves instead.
+// NoteFallback counts a request that a fallback backend serves instead, so that the autoscaler still sees the demand.
 func (b *Backend) NoteFallback(w Weight) { b.turnAway(w, unservedRequest{fellBack: true}) }
 
-// NoteRefusal counts a request that nobody has served. A retry adds nothing while an earlier try still counts.
+// NoteRefusal counts a request that no backend has served, so that the autoscaler still sees the demand. A retry is not
+// counted while an earlier attempt still counts.
 func (b *Backend) NoteRefusal(w Weight, f Fingerprint) {
 	b.turnAway(w, unservedRequest{fingerprint: f})
 }
 
-// NoteAdmission follows a request that has got its slots after a wait.
+// NoteAdmission records that a request has been given its slots after waiting, so that later requests with the same
+// Fingerprint are not mistaken for retries.
 func (b *Backend) NoteAdmission(f Fingerprint) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -94,7 +99,7 @@ func (b *Backend) turnAway(w Weight, r unservedRequest) {
 	b.names.countTurnedAway(r, 1)
 }
 
-// expireTurnedAway forgets the requests that would have been answered by now.
+// expireUnserved forgets the unserved requests that would have completed by now.
 func (b *Backend) expireTurnedAway(now time.Time) {
 	away, lifetime := &b.turnedAway, cmp.Or(b.answerTime.mean, assumedAnswerTime)
 	for len(away.list) > 0 && now.Sub(away.list[0].at) >= lifetime {
@@ -103,11 +108,11 @@ func (b *Backend) expireTurnedAway(now time.Time) {
 		away.list = away.list[1:]
 	}
 	if len(away.list) == 0 {
-		*away = unserved{} // This frees the memory of a flood.
+		*away = unserved{} // Reset the struct to free the memory that a flood of requests has allocated.
 	}
 }
 
-// count adds a request to the sums, or with a sign of -1 takes it out.
+// count adds an unserved request to the totals, or subtracts it if sign is -1.
 func (away *unserved) count(r unservedRequest, sign int) {
 	if r.fellBack {
 		away.requests.fellBack += sign
@@ -130,8 +135,8 @@ type responseTime struct {
 	samples int
 }
 
-// NoteResponseTime takes the time of a request that has got a whole answer from the model. Errors, and what a server answers without
-// its model, would make the usual time seem far too short.
+// NoteResponseTime adds the duration of a request that got a complete response from the model to the moving average.
+// Callers must skip errors and responses that did not run the model, which would make the average far too short.
 func (b *Backend) NoteResponseTime(took time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -140,8 +145,8 @@ func (b *Backend) NoteResponseTime(took time.Duration) {
 	usual.mean += (took - usual.mean) / time.Duration(usual.samples)
 }
 
-// MeasureResponseTime is NoteResponseTime for the last call. A call to prefill is left out, because the
-// call to decode begins with it.
+// MeasureResponseTime passes the duration of the work's last call to NoteResponseTime. It skips a prefill call, because
+// the decode call's time already includes the prefill.
 func (w *Work) MeasureResponseTime() {
 	w.backend.mu.Lock()
 	role, called := w.server.role, w.called

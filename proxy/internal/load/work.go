@@ -7,54 +7,60 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Work is the record of what one request asks of a backend, from its arrival until the engine is done with it. All numbers of
-// a Server and a Backend are sums of these records.
+// Work records the load that one request puts on a backend, from its arrival until the engine is done with it. The load
+// totals of a Server and a Backend are sums of these records.
 //
-// The queue notes that the work waits or holds slots, and each attempt notes its call. The work is at its server for as long
-// as it has slots or a call. The methods can be called from any goroutine.
+// The queue records that the work waits for or occupies slots, and each attempt records its call. The work counts at
+// its server for as long as it has slots or an open call. The methods can be called from any goroutine.
 type Work struct {
 	backend *Backend
 	weight  Weight
 
-	// The mutex of the backend guards the rest.
+	// waiting is true while the work waits for slots or for a cold start. completed is true if its last call ended with
+	// a complete response. The backend's mutex guards these fields and the fields below.
 	waiting, answered bool
-	// buffered says that the work counts as open although it has no server yet. bufferedFor is the role that processes its prompt.
+	// buffered is true if the work counts as open although it has no server yet. bufferedFor is the role that processes
+	// its prompt.
 	buffered    bool
 	bufferedFor demand.Role
-	// slots are those that it waits for or holds.
+	// slots are the queue slots that the work waits for or occupies.
 	slots  Slots
 	calls  int
 	server *Server
-	// started is when it got slots, and called when its last call began.
+	// started is when the work was given its slots, and called is when its last call began.
 	started, called time.Time
 	// prompt is the Prompt of the last call until its first output, and promptSent is when that call began.
 	prompt     Prompt
 	promptSent time.Time
-	// unread is nil unless its prompt counts in the window of a server. It can be read without the mutex.
+	// unread is the work's prompt while that counts in a server's prompt window, or nil. It can be read without the
+	// mutex.
 	unread atomic.Pointer[unreadPrompt]
 }
 
-// Weight is how much a request asks of an engine.
+// Weight describes how much load a request puts on an engine.
 type Weight struct {
-	// Sequences is the number of sequences that it starts. 0 counts as 1.
+	// Sequences is the number of sequences that the request starts in the engine. 0 counts as 1.
 	Sequences int
-	// LaterSequences is for a part of a list, and counts the sequences of the parts that follow. The autoscaler sees them as waiting.
+	// LaterSequences applies to one part of a split prompt list, and counts the sequences of the parts that follow. The
+	// autoscaler sees them as waiting.
 	LaterSequences int
-	// RestrictedTo is the name that it asks for, if only some servers know that name.
+	// RestrictedTo is the model or adapter name that the request asks for, if only some servers serve that name.
+	// Otherwise it is empty.
 	RestrictedTo string
 }
 
-// maxLaterSequences keeps the sums in a report within what the control plane accepts.
+// maxLaterSequences caps Weight.LaterSequences, which keeps the totals in a load report within the range that the
+// control plane accepts.
 const maxLaterSequences = 1 << 14
 
-// Slots are the slots that one Work holds or waits for in a queue.
+// Slots describes the queue slots that one Work occupies or waits for.
 type Slots struct {
 	Count, Priority int
-	// Unreserved says that the work has no right to the reserve.
+	// Unreserved is true if the work may not use the queue's reserved slots.
 	Unreserved bool
 }
 
-// NewWork returns a record that counts for nothing yet. It must not be copied after its first use.
+// NewWork returns a Work that does not count as load yet. The Work must not be copied after its first use.
 func (b *Backend) NewWork(weight Weight) Work {
 	weight.Sequences = max(1, weight.Sequences)
 	weight.LaterSequences = min(weight.LaterSequences, maxLaterSequences)
@@ -64,7 +70,7 @@ func (b *Backend) NewWork(weight Weight) Work {
 // BelongsTo reports whether the work is counted in a backend. The Work can be nil.
 func (w *Work) BelongsTo(b *Backend) bool { return w != nil && w.backend == b }
 
-// Wait notes that the work waits for slots, or without any for its model to wake.
+// Wait records that the work is waiting for slots or, if slots is zero, for its model to scale up from zero.
 func (w *Work) Wait(slots Slots) {
 	w.update(func() { w.waiting, w.buffered, w.slots = true, false, slots })
 }
@@ -75,12 +81,13 @@ func (w *Work) Buffer(role demand.Role) {
 	w.update(func() { w.buffered, w.bufferedFor = true, role })
 }
 
-// HoldSlots notes that the work has got slots. If the server is nil, they are on the server of the first call.
+// HoldSlots records that the work has been given slots on s. If s is nil, the slots count on the server of the first
+// call.
 func (w *Work) HoldSlots(slots Slots, s *Server) {
 	w.update(func() { w.waiting, w.slots, w.server, w.started = false, slots, s, time.Now() })
 }
 
-// Release ends what Wait, Buffer or HoldSlots has begun, if the work has not run.
+// Release undoes Wait, Buffer or HoldSlots for work that has not run.
 func (w *Work) Release() {
 	w.update(func() { w.waiting, w.buffered, w.slots = false, false, Slots{} })
 }
@@ -95,17 +102,19 @@ func (w *Work) Finish() {
 	})
 }
 
-// DropLaterSequences is for a part of a list whose next part counts them now.
+// DropLaterSequences stops counting Weight.LaterSequences for this part of a prompt list, because the next part counts
+// them from now on.
 func (w *Work) DropLaterSequences() {
 	w.update(func() { w.weight.LaterSequences = 0 })
 }
 
-// RestrictTo changes Weight.RestrictedTo, for work that waits while the names of the servers change.
+// RestrictTo updates Weight.RestrictedTo. It is used if the model names that the servers serve change while the work is
+// waiting.
 func (w *Work) RestrictTo(name string) {
 	w.update(func() { w.weight.RestrictedTo = name })
 }
 
-// BeginCall notes that a server gets the request. The slots move to that server, even if it is full.
+// BeginCall records that the request is being sent to s. The work's slots move to that server, even if it is full.
 func (w *Work) BeginCall(s *Server) {
 	w.update(func() {
 		w.dropPrompt()
@@ -114,7 +123,8 @@ func (w *Work) BeginCall(s *Server) {
 	})
 }
 
-// EndCall ends what BeginCall has begun. answered says that the engine has given a whole answer.
+// EndCall records the end of the call that BeginCall started. completed is true if the engine returned a complete
+// response.
 func (w *Work) EndCall(answered bool) {
 	w.update(func() {
 		w.calls--
@@ -123,14 +133,14 @@ func (w *Work) EndCall(answered bool) {
 	})
 }
 
-// HasCompleteResponse reports whether the last call has ended with a whole answer.
+// HasCompleteResponse reports whether the last call ended with a complete response.
 func (w *Work) HasCompleteResponse() bool {
 	w.backend.mu.Lock()
 	defer w.backend.mu.Unlock()
 	return w.answered
 }
 
-// SequencesAt returns what the work adds to the Sequences of a server.
+// SequencesAt returns how many sequences this work contributes to the Sequences of s.
 func (w *Work) SequencesAt(s *Server) int {
 	w.backend.mu.Lock()
 	defer w.backend.mu.Unlock()
@@ -148,7 +158,8 @@ func (w *Work) location() *Server {
 	return w.server
 }
 
-// update changes the record. It takes the old state out of all sums and adds the new one, so no sum can drift.
+// update applies a change to the Work. It subtracts the old state from all totals and adds the new state, so that the
+// totals cannot drift.
 func (w *Work) update(change func()) {
 	b := w.backend
 	b.mu.Lock()
@@ -168,7 +179,7 @@ func (w *Work) update(change func()) {
 	b.publish(to, now)
 }
 
-// count adds a record to the sums, or with a sign of -1 takes it out.
+// count adds a Work to the backend's totals, or subtracts it if sign is -1.
 func (b *Backend) count(w *Work, sign int, now time.Time) {
 	sequences, later := sign*w.weight.Sequences, sign*w.weight.LaterSequences
 	b.names.count(w, sign, now)

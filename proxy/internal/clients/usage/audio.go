@@ -10,16 +10,19 @@ import (
 )
 
 const (
-	// audioTokensPerSecond is what a sound counts as. vLLM reports as many in a stream of Whisper, which has no duration.
+	// audioTokensPerSecond converts the duration of audio to tokens. It matches what vLLM reports in a Whisper stream,
+	// which does not include the duration.
 	audioTokensPerSecond = 100
-	// usualByteRate is that of an MP3 with 128 kbit/s.
+	// usualByteRate is the assumed number of bytes per second of audio. It corresponds to an MP3 file at 128 kbit/s.
 	usualByteRate = 16_000
-	// A client writes the header of its WAV file, so only the rates from a telephone's to a studio's are believed.
+	// minByteRate and maxByteRate bound the byte rate of a WAV file, from telephone to studio quality. The client
+	// writes the file's header, so other rates are not trusted.
 	minByteRate, maxByteRate = 8_000, 288_000
 )
 
-// likelySeconds estimates the duration of the sound in a form, for the formats of answers that do not have it. It returns 0 for a
-// request that is no transcription or translation. The file is nil if only the size of the form is known.
+// likelySeconds estimates the duration of the audio in a multipart form, for response formats that do not report the
+// duration. It returns 0 unless the request is a transcription or a translation. file is nil if only the size of the
+// form is known.
 func likelySeconds(o *inference.Operation, size int64, file []byte) float64 {
 	if !strings.HasPrefix(o.Name, "audio/trans") {
 		return 0
@@ -27,7 +30,8 @@ func likelySeconds(o *inference.Operation, size int64, file []byte) float64 {
 	return float64(max(1, size)) / float64(byteRate(file))
 }
 
-// byteRate returns the bytes for a second of a sound. A WAV file has them in its chunk fmt, which other chunks can precede.
+// byteRate returns the number of bytes per second of an audio file. A WAV file states the rate in its fmt chunk, which
+// other chunks can precede. Other files get usualByteRate.
 func byteRate(file []byte) uint32 {
 	const firstChunk, chunkHeader, rateOffset, maxChunks = 12, 8, 16, 16
 	if !bytes.HasPrefix(file, []byte("RIFF")) {
@@ -44,7 +48,8 @@ func byteRate(file []byte) uint32 {
 	return usualByteRate
 }
 
-// audioTokens counts each second that has begun, as vLLM and OpenAI do in their usage. The text costs nothing more.
+// audioTokens converts the duration of audio to input tokens. It rounds up to whole seconds, as vLLM and OpenAI do in
+// their usage. The transcribed text is not charged separately.
 func audioTokens(seconds float64) Tokens {
 	return Tokens{Input: int64(min(math.Ceil(seconds)*audioTokensPerSecond, maxCount))}
 }

@@ -11,27 +11,32 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// memoryTime is how long it is believed what a backend did with the option. A rollout can bring another engine.
+// optionSupportTTL is how long the proxy remembers whether a backend accepts stream_options. The knowledge expires
+// because a rollout can change the engine.
 const memoryTime = 10 * time.Minute
 
-// Backends keeps one option that the data plane adds from doing harm. Its zero value is ready for use.
+// Backends remembers which backends reject a usage option that the proxy adds to stream_options, so that adding the
+// option does not break their requests. The zero value is ready for use.
 type Backends struct {
 	mu sync.RWMutex
-	// known has the time of each fact.
+	// known records when each acceptance or rejection was observed.
 	known map[optionSupport]time.Time
 }
 
-// optionSupport says that a backend, or one of its servers, has accepted or refused the option.
+// optionSupport records that a backend, or one of its servers, has accepted or rejected the usage option in
+// stream_options.
 type optionSupport struct {
 	backend, server string
 	accepted        bool
 }
 
-// Sender sends a request with or without the option, and returns the server that has answered, if it knows.
+// Sender sends a request with or without the usage option. It returns the response and, if known, the server that
+// responded.
 type Sender func(withOption bool) (r *http.Response, server string, err error)
 
-// Send sends a request with the option. A backend that refuses it gets the request again without the option, and later
-// ones at once. The last call of send gave the result.
+// Send sends a request with the usage option in stream_options. If the backend appears to reject the option, Send
+// repeats the request without it. Once a rejection is confirmed, later requests omit the option for optionSupportTTL.
+// The result comes from the last call to send.
 func (b *Backends) Send(backend string, call *responsewatch.Call, send Sender) (*http.Response, error) {
 	refused, accepted := optionSupport{backend: backend}, optionSupport{backend: backend, accepted: true}
 	known := b.knows(refused, memoryTime)
@@ -47,9 +52,10 @@ func (b *Backends) Send(backend string, call *responsewatch.Call, send Sender) (
 		}
 		return r, nil
 	}
-	_ = r.Body.Close() // Nobody reads it.
-	// A client must not turn counting off for all. An error event can quote its request, and it can send one that fails anyway
-	// or is no stream.
+	_ = r.Body.Close() // The response is discarded.
+	// One client must not be able to turn token counting off for all clients. An error event can quote the client's
+	// request, and a client can send a request that fails anyway or is not streamed. None of these cases proves that
+	// the backend rejects the option.
 	proves := call.Failure == nil && !b.knows(accepted, memoryTime)
 	call.Corrected = true
 	r, _, err = send(false)
@@ -63,7 +69,8 @@ func streams(r *http.Response, call *responsewatch.Call) bool {
 	return r.StatusCode == http.StatusOK && sse.Is(r.Header) && call.Failure == nil
 }
 
-// suspectsOption reports whether the option can be to blame for a response. The one that it returns takes the place of r.
+// suspectsOption reports whether the usage option may have caused an error response. It can read from r's body, so the
+// caller must use the returned response instead of r.
 func suspectsOption(r *http.Response, call *responsewatch.Call, acceptedBefore bool) (_ *http.Response, suspected bool) {
 	var text string
 	if r.StatusCode >= http.StatusBadRequest {
@@ -81,7 +88,8 @@ func (b *Backends) knows(f optionSupport, within time.Duration) bool {
 	return ok && time.Since(at) < within
 }
 
-// learn also forgets what is too old, and so the backends and servers that are gone.
+// learn records that the facts were observed now. It also drops expired facts, which cleans up after backends and
+// servers that no longer exist.
 func (b *Backends) learn(facts ...optionSupport) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -2,8 +2,9 @@ package usage
 
 import "time"
 
-// Complete returns the tokens of a request that a server has worked on. What the Result lacks gets its likely value, and makes all of
-// them an estimate. unseen is for how long the server may have generated an answer that its client has not waited for.
+// Complete returns the tokens to charge for a request that a server has worked on. It estimates any count that r lacks,
+// and then marks the whole result as estimated. unseen is how long the server may have spent generating a response that
+// the client did not wait for.
 func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated bool) {
 	if isAudio := e.seconds > 0; isAudio && !r.HasInput {
 		if r.seconds > 0 {
@@ -20,30 +21,33 @@ func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated 
 		t.Cached = e.prefix.cached(t, reports)
 		return t, true
 	}
-	// Only counts beside text show that a stream has a running usage. That usage is for one answer, and can lack the cached tokens.
+	// An unfinished stream has current counts only if the server sends a running usage, and the only sign of that is
+	// counts alongside text. A running usage covers a single choice, and can lack the cached tokens.
 	isUpToDate := r.Final || r.Complete || r.Events > 0 && r.hasCached && e.choices == 1
 	return t, t != r.Tokens || !r.IsReported() || !isUpToDate
 }
 
-// Parts says how far a list of prompts that runs in parts has got. It is zero for other requests.
+// Parts describes the progress of a list of prompts that the proxy splits into several requests. It is zero for other
+// requests.
 type Parts struct {
-	// Sent is their number, and Unsent the share of the bytes of the list that no server has got yet, from 0 to 1.
+	// Sent is the number of parts that were sent. Unsent is the fraction of the list's bytes, from 0 to 1, that no
+	// server has received yet.
 	Sent   int64
 	Unsent float64
 }
 
-// In returns the Estimate for what was sent of a list.
+// In returns the Estimate for only those parts of a prompt list that were sent.
 func (e Estimate) In(p Parts) Estimate {
 	e.text, e.parts = max(0, e.text-int64(p.Unsent*float64(e.prompts.first+e.prompts.others))), p.Sent
 	return e
 }
 
-// IsReported reports whether all Tokens are the server's own counts.
+// IsReported reports whether all Tokens are the server's own counts, rather than estimates.
 func (r Result) IsReported() bool { return r.HasInput && !r.counted && !r.onlyFirst }
 
 func (e Estimate) completeInput(r Result) int64 {
 	hasSomePrompts := e.prompts.count > 1 && !r.Final && !r.Complete
-	hasSomeDocuments := 0 < r.listed && r.listed < e.documents // With top_n, SGLang reports only the documents that it returns.
+	hasSomeDocuments := 0 < r.listed && r.listed < e.documents // With top_n, SGLang reports tokens only for the documents that it returns.
 	switch {
 	case !r.HasInput, e.background && r.Input == 0:
 		return e.input()
@@ -58,7 +62,7 @@ func (e Estimate) completeInput(r Result) int64 {
 func (e Estimate) completeOutput(r Result, unseen time.Duration) int64 {
 	output := r.Output
 	if e.choices > 1 {
-		output = max(output, r.Events) // In a chat, llama.cpp reports only one of the answers.
+		output = max(output, r.Events) // In a chat completion, llama.cpp reports the tokens of only one choice.
 	}
 	if reported := r.Input > 0 && r.Output > 0; e.background && r.Size > 0 && !reported {
 		return max(output, e.backgroundOutput())

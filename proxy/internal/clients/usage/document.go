@@ -7,37 +7,41 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// maxMember is the size of the largest member that can have counts.
+// maxFieldSize is the size in bytes from which a top-level JSON field is no longer parsed for token counts.
 const maxMember = 4 << 10
 
-// document finds the members of the top level of JSON objects that pass in parts, also in the list that answers a batch. A
-// usage at a deeper level can be the text of a client, such as the arguments of a tool.
+// document is an incremental scanner that finds the top-level fields of JSON objects as a response arrives in chunks.
+// It also scans each object in the array that a batch request returns. Deeper levels are ignored, because a "usage"
+// there can be client-controlled text, such as tool arguments.
 type document struct {
-	// depth does not count that list.
+	// depth is the current JSON nesting level, not counting the array that wraps the results of a batch.
 	depth             int
 	batch             bool
 	inString, escaped bool
 	escapes           escapes
-	// start has the first bytes of a member that began in an earlier part.
+	// start holds the first bytes of the current field, if the field began in an earlier chunk.
 	start []byte
-	// predictions is the number of open lists if the batch is in the member of that name, as Vertex AI has it.
+	// predictions is the number of open arrays while the scanner is inside a "predictions" field, where Vertex AI puts
+	// the results of a batch. Otherwise it is 0.
 	predictions int
 
-	// choices has the sizes of the generated text in that member. inChoices says that the member is passing, and inText that
-	// such a text is.
+	// choices holds the sizes of the generated texts in the "choices" field. inChoices is true while the scanner is
+	// inside that field, and inText while it is inside one of the texts.
 	choices           texts
 	inChoices, inText bool
-	// before has the last bytes of the earlier parts while inChoices is set.
+	// before holds the last bytes of the earlier chunks while inChoices is set, so that a key split across chunks is
+	// still recognized.
 	before []byte
 
-	// lines counts the objects with text if they are the lines of a stream. Otherwise it is nil.
+	// lines counts the objects that contain text if the response is a stream of JSON lines (NDJSON). Otherwise it is
+	// nil.
 	lines *events
 }
 
 var structural = [256]bool{'"': true, '\\': true, '{': true, '}': true, '[': true, ']': true, ',': true}
 
 func (d *document) scan(p []byte, r *report) {
-	// from is where the current member begins in p, and textFrom where the current text does.
+	// from is the offset in p where the current field begins, and textFrom is the offset of the current generated text.
 	from, textFrom, i := 0, 0, 0
 	d.escapes.resume(p)
 	if d.escaped && len(p) > 0 {
@@ -83,8 +87,8 @@ func (d *document) scan(p []byte, r *report) {
 	}
 }
 
-// open enters an object or a list, and reports whether it is an object whose members count. head is the part of the current
-// member that d.start lacks.
+// open enters a JSON object or array, and reports whether it is an object whose fields are read for token counts. head
+// is the part of the current field that is not yet in d.start.
 func (d *document) open(bracket byte, head []byte, r *report) bool {
 	isList := bracket == '['
 	switch {
@@ -109,7 +113,7 @@ func (d *document) open(bracket byte, head []byte, r *report) bool {
 	return d.depth == 1
 }
 
-// close leaves an object or a list.
+// close leaves the current JSON object or array.
 func (d *document) close() {
 	switch {
 	case d.depth > 0:
@@ -121,7 +125,7 @@ func (d *document) close() {
 	}
 }
 
-// isAtValueOf reports whether the current member has a name, and nothing after it yet.
+// isAtValueOf reports whether the current field is named quotedName and its value is about to begin.
 func (d *document) isAtValueOf(quotedName string, head []byte) bool {
 	if len(d.start)+len(head) >= maxMember {
 		return false
@@ -132,7 +136,8 @@ func (d *document) isAtValueOf(quotedName string, head []byte) bool {
 	return string(bytes.Trim(head, ": \t\r\n")) == quotedName
 }
 
-// announcesText reports whether the string after the start of a part is generated text.
+// endsWithTextKey reports whether the JSON string that follows head is generated text, judging by its key. head is the
+// current chunk up to that string.
 func (d *document) announcesText(head []byte) bool {
 	if len(head) < maxTextKey {
 		head = d.lastBytes(head)
@@ -140,7 +145,7 @@ func (d *document) announcesText(head []byte) bool {
 	return slices.ContainsFunc(textKeys[:], func(key []byte) bool { return bytes.HasSuffix(head, key) })
 }
 
-// lastBytes returns enough of the document up to the end of head to hold one of the textKeys.
+// lastBytes returns the document's last bytes up to the end of head, enough to contain any of the textKeys.
 func (d *document) lastBytes(head []byte) []byte {
 	last := slices.Concat(d.before, head[max(0, len(head)-maxTextKey):])
 	return last[max(0, len(last)-maxTextKey):]

@@ -2,15 +2,15 @@ package usage
 
 import "github.com/gangway-serving/gangway/internal/inference/payload"
 
-// escapes measures the escapes in JSON that passes in parts.
+// escapes measures the size overhead of escape sequences in JSON that arrives in chunks.
 type escapes struct {
-	// overhead is how much longer they are than the text that they stand for.
+	// overhead is how many bytes longer the escape sequences are than the text that they encode.
 	overhead int64
-	// unfinished is the start of an escape at the end of the last part.
+	// unfinished holds the start of an escape sequence that may continue in the next chunk.
 	unfinished []byte
 }
 
-// add measures the escape with which the rest of a part begins.
+// add measures the escape sequence at the start of rest, which is the remainder of the current chunk.
 func (e *escapes) add(rest []byte) {
 	continues := len(rest) == 1 || rest[1] == 'u' && len(rest) < payload.MaxEscape
 	if continues {
@@ -22,7 +22,7 @@ func (e *escapes) add(rest []byte) {
 	e.unfinished = e.unfinished[:0]
 }
 
-// resume must be called with each new part.
+// resume completes an escape sequence that began in the previous chunk. It must be called with each new chunk.
 func (e *escapes) resume(part []byte) {
 	if len(e.unfinished) > 0 {
 		e.add(append(e.unfinished, part[:min(len(part), payload.MaxEscape)]...))

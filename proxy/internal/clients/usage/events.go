@@ -10,33 +10,39 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// textKeys are the ends of the names under which events have generated text.
+// textKeys are the suffixes of the JSON keys under which responses and stream events carry generated text.
 var textKeys = [...][]byte{
 	[]byte(`content":`), []byte(`text":`), []byte(`delta":`), []byte(`reasoning":`), []byte(`arguments":`),
 	[]byte(`thinking":`), []byte(`partial_json":`), []byte(`refusal":`),
 }
 
-// maxTextKey is at least the size of each of the textKeys.
+// maxTextKey is an upper bound for the length of the textKeys.
 const maxTextKey = 16
 
-// events follows a stream. Most events have one token and no counts, and are only searched, not parsed.
+// events counts the output in a stream of events. Most events carry one token and no usage, so they are only searched,
+// not parsed.
 type events struct {
-	// count is the number of events with text, and size that of its bytes, since the server last reported its output.
+	// count is the number of events with text since the server last reported its output tokens, and size is the size of
+	// that text in bytes.
 	count, size int64
-	// key is the index of the last of the textKeys that was found, and offset where it ended in an event without counts.
+	// key is the index in textKeys of the key that matched last, and offset is where that key ended in the event. The
+	// next event is checked there first. offset is reset after an event that had to be parsed.
 	key, offset int
-	// total is the number of all events with text.
+	// total is the number of events with text in the whole stream.
 	total int64
-	// outputs has the running count of each answer, and is nil unless the data plane has asked for those of several.
+	// outputs holds the running count of output tokens for each choice. It is nil unless the proxy has asked for the
+	// running usage of a request with several choices.
 	outputs []int64
-	// done says that the server has announced the end, and summed that its last usage was that of the whole request.
+	// done is true once the server has announced the end of the stream. summed is true if the last usage that the
+	// server sent covers the whole request.
 	done, summed bool
 }
 
-// lastEvents end the streams that have no [DONE].
+// lastEvents are the event types that end a stream in the APIs that do not send [DONE].
 var lastEvents = map[string]bool{"message_stop": true, "response.completed": true, "response.incomplete": true}
 
-// read reports whether an event is the one that stream_options adds: it has the usage, and no choices.
+// read counts the text and the usage in an event. It reports whether this is the final event that stream_options adds,
+// which has a usage and no choices.
 func (s *events) read(e sse.Event, r *report) (final bool) {
 	if size, unseen := s.text(e); size > 0 {
 		s.add(1, size)
@@ -44,7 +50,7 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 			return false
 		}
 	} else if bytes.Contains(e, []byte(`"token_ids":[`)) {
-		s.add(gjson.GetBytes(e.Data(), "choices.0.token_ids.#").Int(), 0) // vLLM can stream tokens without their text.
+		s.add(gjson.GetBytes(e.Data(), "choices.0.token_ids.#").Int(), 0) // vLLM can stream token IDs without their text.
 	}
 	s.offset = 0
 	data := e.Data()
@@ -55,9 +61,9 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	event := gjson.ParseBytes(data)
 	s.done = s.done || lastEvents[event.Get("type").Str]
 	if index := event.Get("index"); index.Type == gjson.Number && !event.Get("type").Exists() {
-		r.turnTo(index.Int()) // The answers of a batch. Events with a type number the blocks of one answer.
+		r.turnTo(index.Int()) // Here, index identifies a completion in a batch. In events with a type, it numbers the content blocks of one completion instead.
 	} else if event.Get("object").Str == "text_completion" && event.Get("timings").Exists() {
-		r.turnTo(event.Get("choices.0.index").Int()) // llama.cpp reports each answer alone.
+		r.turnTo(event.Get("choices.0.index").Int()) // llama.cpp reports the tokens of each choice separately.
 	}
 	if r.stored != nil {
 		for name, value := range event.Get("response").ForEach {
@@ -81,8 +87,9 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	return usage && !choices
 }
 
-// readRunning is read for the usual event of a stream with the running usage, in which only the text and the count of the output are
-// new. It returns where the event has its usage. For any other event, it counts nothing, and end is 0.
+// readRunning is a fast path of read for streams with a running usage. It handles the typical event, in which only the
+// text and the output count are new, and returns the byte range of the event's usage field. For any other event, it
+// counts nothing and end is 0.
 func (s *events) readRunning(e sse.Event, r *report) (start, end int) {
 	if size, _ := s.text(e); size == 0 || !r.hasInput || s.finishesChoice(e) {
 		return 0, 0
@@ -96,7 +103,8 @@ func (s *events) readRunning(e sse.Event, r *report) (start, end int) {
 	return s.offset + start, s.offset + end
 }
 
-// withOtherAnswers returns the output of the whole stream, given the running count in an event, which covers only its own choice.
+// sumOverChoices returns the output tokens of the whole stream. output is the running count in the event, which covers
+// only that event's choice.
 func (s *events) withOtherAnswers(e sse.Event, output int64) (sum int64) {
 	if s.outputs == nil {
 		return output
@@ -108,10 +116,11 @@ func (s *events) withOtherAnswers(e sse.Event, output int64) (sum int64) {
 	return sum
 }
 
-// findUsage returns the place of the member usage with the comma before it, and its count of the output. It knows only the spelling of
-// vLLM and SGLang, which generated text cannot have, since its quotes are escaped. end is 0 if there is no such member.
+// findUsage returns the byte range of the usage field in p, including the comma before it, and the field's count of
+// output tokens. It recognizes only the exact formatting of vLLM and SGLang, which cannot occur in generated text
+// because quotes are escaped there. end is 0 if the field is missing or reports no output.
 func findUsage(p []byte) (start, end int, output int64) {
-	const member, rareEnd = `,"usage":{`, `ge":{` // A search is faster if its first letter is rare.
+	const member, rareEnd = `,"usage":{`, `ge":{` // A byte search is faster if the pattern's first letter is rare.
 	before, usage, found := bytes.Cut(p, []byte(rareEnd))
 	end = len(before) + len(rareEnd)
 	if !found || !bytes.HasSuffix(p[:end], []byte(member)) {
@@ -128,7 +137,8 @@ func findUsage(p []byte) (start, end int, output int64) {
 	return end - len(member), end + size, output
 }
 
-// sizeOfOpenObject returns how much of p is the rest of an object without braces in its strings, or 0 if the object does not end.
+// sizeOfOpenObject returns how many bytes of p belong to a JSON object whose opening brace precedes p, or 0 if the
+// object does not end in p. The object's strings must not contain braces.
 func sizeOfOpenObject(p []byte) (size int) {
 	for depth := 1; depth > 0; {
 		n := bytes.IndexByte(p[size:], '}') + 1
@@ -141,17 +151,19 @@ func sizeOfOpenObject(p []byte) (size int) {
 	return size
 }
 
-// finishesChoice reports whether the event that was read last has a finish reason. Most servers put the reason after the text.
+// finishesChoice reports whether e, which must be the last event that was read, has a finish reason. Most servers put
+// the reason after the text, so the search starts there.
 func (s *events) finishesChoice(e sse.Event) bool {
-	name := []byte(`h_reason":`) // A search is faster if its first letter is rare.
+	name := []byte(`h_reason":`) // A byte search is faster if the pattern's first letter is rare.
 	_, reason, found := bytes.Cut(e[s.offset:], name)
 	if !found {
 		_, reason, _ = bytes.Cut(e[:s.offset], name)
 	}
-	return stringSize(reason) > 0 // Some servers send an empty reason with each token, in the place of null.
+	return stringSize(reason) > 0 // Some servers send an empty finish reason with each token, instead of null.
 }
 
-// readLine reads the member with the text of a line of Ollama's stream. SGLang reports no counts in these streams.
+// readLine counts the generated text in one line of an Ollama stream, given the value of the field that contains the
+// text. This is needed because SGLang does not report token counts in these streams.
 func (s *events) readLine(value gjson.Result) {
 	size := len(value.Str)
 	if value.IsObject() {
@@ -162,20 +174,23 @@ func (s *events) readLine(value gjson.Result) {
 	}
 }
 
-// add counts output that has at least some tokens, and a size in bytes.
+// add records generated output that consists of at least the given number of tokens and is size bytes long.
 func (s *events) add(tokens int64, size int) {
 	s.count, s.size, s.total = s.count+tokens, s.size+int64(size), s.total+tokens
 }
 
-// unreported estimates the output that the server has not reported. An event can have several tokens.
+// unreported estimates the output tokens that the server has streamed but not reported. It also considers the text's
+// size, because an event can contain several tokens.
 func (s *events) unreported() int64 { return max(s.count, s.size/(bytesPerToken+1)) }
 
-// hasCounts looks for names such as prompt_tokens and prompt_per_token_ms.
+// hasCounts reports whether p may contain token counts. It looks for names such as prompt_tokens and
+// prompt_per_token_ms.
 func hasCounts(p []byte) bool { return bytes.Contains(p, []byte("_token")) }
 
-// text returns the size of the generated text in an event, and the part of it that can have counts.
+// text returns the size of the generated text in an event, and the part of the event that must still be searched for
+// token counts.
 func (s *events) text(e sse.Event) (size int, unseen []byte) {
-	// The events of a stream mostly differ only from their text on.
+	// The events of a stream are usually identical up to their text, so try the previous event's offset first.
 	if s.offset < len(e) && bytes.HasSuffix(e[:s.offset], textKeys[s.key]) {
 		size = stringSize(e[s.offset:])
 		if size > 0 {
@@ -199,7 +214,8 @@ func (s *events) text(e sse.Event) (size int, unseen []byte) {
 	return 0, e
 }
 
-// repeatsText reports whether an event is one of the Responses API that sums up earlier ones.
+// repeatsText reports whether e is a Responses API event other than a delta. These events repeat the text of earlier
+// events, which must not be counted twice.
 func repeatsText(e sse.Event) bool {
 	if !bytes.Contains(e, []byte(`"response.`)) {
 		return false
@@ -208,7 +224,8 @@ func repeatsText(e sse.Event) bool {
 	return strings.HasPrefix(kind, "response.") && !strings.HasSuffix(kind, ".delta")
 }
 
-// stringSize returns the size in UTF-8 of the JSON string with which p begins, or 0.
+// stringSize returns the decoded UTF-8 size of the JSON string at the start of p, or 0 if p does not start with a
+// string.
 func stringSize(p []byte) (size int) {
 	p = bytes.TrimPrefix(p, []byte(" "))
 	if len(p) == 0 || p[0] != '"' {

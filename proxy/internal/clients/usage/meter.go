@@ -11,49 +11,53 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// Result is what a Meter has seen of a response.
+// Result holds the token counts and other facts that Meter has collected from a response.
 type Result struct {
 	Tokens
-	// HasInput says that the server has reported Input. HasOutput says that it has reported Output, or that the
-	// events with text were counted.
+	// HasInput is true if the server reported the input tokens. HasOutput is true if the server reported the output
+	// tokens, or if events with text were counted instead.
 	HasInput, HasOutput bool
-	// Stream says that the response consists of events, and Complete that it has reached its end.
+	// Stream is true if the response was streamed, and Complete is true if the response reached its end.
 	Stream, Complete bool
-	// Size is the number of its bytes, and Events that of its events with text.
+	// Size is the number of bytes read from the response, and Events is the number of events that contained text.
 	Size, Events int64
-	// Final says that the server has reported the usage of the whole request, also if the response was cut after that.
+	// Final is true if the server reported the usage of the whole request, even if the response was cut off afterwards.
 	Final bool
-	// LikelyCached is the share of the input that stands in for Cached if the response was cut before that. The caller sets it.
+	// LikelyCached is the fraction of the input that is assumed to be cached if the response was cut off before the
+	// server reported Cached. The caller sets it.
 	LikelyCached float64
-	// Stored is nil unless the Options ask for it.
+	// Stored holds the ID and status of a Responses API response. It is nil unless Options.Stored is set.
 	Stored *Stored
-	// hasCached says that the server has reported Cached, and counted that Output includes text that it has not reported.
+	// hasCached is true if the server reported the cached tokens. hasEstimatedOutput is true if Output includes an
+	// estimate for text that the server did not report.
 	hasCached, counted bool
-	// cachedOfOne says that Cached covers only one prompt if a completion has a list of them.
+	// cachedCoversOnePrompt is true if, for a request with a list of prompts, Cached covers only one prompt. vLLM
+	// reports cached tokens that way.
 	cachedOfOne bool
-	// seconds is the duration of a sound, or 0.
+	// seconds is the duration of the transcribed audio as the server reported it, or 0.
 	seconds float64
-	// escapeOverhead is the part of Size that plain UTF-8 would not have needed.
+	// escapeOverhead is the number of bytes in Size that are due to JSON escapes, compared with plain UTF-8.
 	escapeOverhead int64
-	// onlyFirst says that Input is that of the first prompt of a batch.
+	// onlyFirst is true if Input covers only the first prompt of a batch.
 	onlyFirst bool
-	// listed is the number of its objects if it is a list, in which each has its own counts.
+	// listed is the number of objects in a response that is a JSON array, in which each object has its own token
+	// counts.
 	listed int64
 }
 
-// Observer is told about a response before the client gets the bytes in question.
+// Observer receives the token counts of a response. Each call happens before the client gets the bytes that caused it.
 type Observer interface {
-	// Generated is called while a stream has text, with its tokens so far.
+	// Generated is called after each read once a stream has contained text, with the number of output tokens so far.
 	Generated(output int64)
-	// Ended is called once.
+	// Ended is called once, when the response is complete or its body is closed.
 	Ended(Result)
 }
 
-// meter is the body of a response.
+// meter wraps a response body and counts tokens as the body is read.
 type meter struct {
 	source   io.ReadCloser
 	observer Observer
-	// length is negative if it is not known.
+	// length is the response's Content-Length, or negative if that is unknown. size is the number of bytes read so far.
 	length, size  int64
 	stream, ended bool
 
@@ -62,28 +66,30 @@ type meter struct {
 	splitter sse.Splitter
 	events   events
 
-	// Unless nothing is hidden, the client reads from out, and gets err after it.
+	// hidden is the usage to remove from the stream. Unless it is HideNothing, the client reads the filtered events
+	// from out, and gets err after them.
 	hidden Hidden
 	out    *bytes.Buffer
 	err    error
-	// finish is the last chunk of a choice. It waits for the next event, which can have some of its members. unfinished counts the
-	// choices that have had no such chunk.
+	// unfinished counts the choices that have not had a finish reason yet. finish is the event that finished a choice.
+	// It is buffered until the next event arrives, because fields of that event may have to be moved into finish.
 	unfinished int64
 	finish     sse.Event
-	// backlog says that the last read of the source filled its buffer.
+	// backlog is true if the last read from the source filled the whole buffer, which suggests that more data is
+	// waiting.
 	backlog bool
 }
 
-// Options say what a Meter does besides counting.
+// Options configures what Meter does besides counting tokens.
 type Options struct {
-	// Hidden is removed from a stream, which has so many Choices.
+	// Hidden is the usage to remove from a stream, and Choices is the number of choices in that stream.
 	Hidden  Hidden
 	Choices int64
-	// Stored asks for Result.Stored.
+	// Stored makes Meter fill in Result.Stored.
 	Stored bool
 }
 
-// Meter replaces the body of a response with one that counts its tokens.
+// Meter wraps the body of r, so that reading the body counts the response's tokens and reports them to o.
 func Meter(r *http.Response, options Options, o Observer) {
 	m := &meter{source: r.Body, observer: o, length: r.ContentLength, stream: sse.Is(r.Header)}
 	if options.Stored {
@@ -106,8 +112,8 @@ func (m *meter) Read(p []byte) (int, error) {
 	if m.hidden == HideNothing || len(p) == 0 {
 		return m.read(p)
 	}
-	// The rest of an event that did not fit into the buffer is on its way. Without it, the caller would never get a full
-	// buffer, and forward a backlog in small parts.
+	// Keep reading if the last read filled the buffer in the middle of an event, because the remainder is on its way.
+	// Otherwise the caller would never get a full buffer, and would forward a backlog in small writes.
 	for m.err == nil && (m.out == nil || m.out.Len() < len(p) && m.backlog && len(m.splitter.Rest()) > 0) {
 		var n int
 		n, m.err = m.read(p)
@@ -127,7 +133,7 @@ func (m *meter) Read(p []byte) (int, error) {
 	return n, m.err
 }
 
-// A stream has none of these buffers while it waits for its next event.
+// buffers pools the output buffers, so that a stream does not keep a buffer while it waits for its next event.
 var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 const maxPooled = 256 << 10
@@ -155,8 +161,8 @@ func (m *meter) split(p []byte, last bool) {
 		return nil
 	})
 	if err != nil || last || m.hidden != HideNothing && sse.OnlyComments(m.splitter.Rest()) {
-		// An event that is too large passes in parts. The last one can lack its blank line, as can a comment that keeps the
-		// connection open.
+		// Flush the incomplete event. An oversized event is forwarded in pieces. The last event can lack its blank
+		// line, and so can a keep-alive comment.
 		m.event(m.splitter.Rest())
 		m.splitter = sse.Splitter{}
 	}
@@ -165,9 +171,10 @@ func (m *meter) split(p []byte, last bool) {
 	}
 }
 
-// outputSoFar includes the text since the server's last count.
+// outputSoFar returns the output tokens that the server has reported, plus an estimate for the text streamed since that
+// report.
 func (m *meter) outputSoFar() int64 {
-	if m.document.lines != nil && m.report.hasOutput { // Ollama counts once, in its last line.
+	if m.document.lines != nil && m.report.hasOutput { // Ollama reports the count only once, in its last line.
 		return m.report.total().Output
 	}
 	return m.report.total().Output + m.events.unreported()
@@ -193,14 +200,15 @@ func (m *meter) event(e sse.Event) {
 		m.pass(m.takeFinish(false))
 		m.pass(e)
 		return
-	case m.finish != nil && e.Data() != nil: // A comment overtakes the finish.
+	case m.finish != nil && e.Data() != nil: // An SSE comment has no data, and is forwarded ahead of the buffered finish event.
 		m.pass(m.takeFinish(m.events.done))
 	}
 	finishes := m.events.finishesChoice(e)
 	if finishes {
 		m.unfinished--
 	}
-	// Of a completion, only the last choice waits. With a list of prompts, the event after any other choice can be far off.
+	// Buffer each finish event of a chat, but only the last one of a text completion. With a list of prompts, the event
+	// that follows any other choice can take a long time.
 	if finishes && (m.unfinished <= 0 || bytes.Contains(e, []byte(`"delta":`))) {
 		m.finish = bytes.Clone(e)
 	} else {
@@ -208,7 +216,8 @@ func (m *meter) event(e sse.Event) {
 	}
 }
 
-// takeFinish returns what the client gets of the finish that waits, or nil. If a finish ends the stream, its usage is the final one.
+// takeFinish removes the buffered finish event and returns it as the client should see it, or nil if there is none. If
+// that event ends the stream, its usage is the final usage, which stays unless HideFinal is set.
 func (m *meter) takeFinish(endsStream bool) sse.Event {
 	finish := m.finish
 	m.finish = nil
@@ -218,7 +227,7 @@ func (m *meter) takeFinish(endsStream bool) sse.Event {
 	return m.hidden.fromChoice(finish)
 }
 
-// pass gives an event to the client.
+// pass queues an event for the client to read.
 func (m *meter) pass(e sse.Event) {
 	if len(e) == 0 {
 		return

@@ -13,16 +13,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// maxOptions is the size of the largest stream_options that are kept.
+// maxOptions is the size in bytes of the largest stream_options value that is preserved when the proxy adds an option.
+// A larger value is replaced.
 const maxOptions = 4 << 10
 
-// The members of stream_options that ask for the usage at the end of a stream, and in each of its events.
+// finalOption and runningOption are the fields of stream_options that request the usage at the end of a stream and in
+// each event, respectively.
 const finalOption, runningOption = "include_usage", "continuous_usage_stats"
 
-// AskForUsage returns a request whose stream will end with the usage, and what its client must not see of the answer. The request is
-// nil if it needs no change.
+// AskForUsage returns a copy of a streaming request that asks for the usage at the end of the stream, and the usage
+// that must then be hidden from the client. The returned request is nil if no change is needed.
 func AskForUsage(o *inference.Operation, p *payload.Request) (*payload.Request, Hidden) {
-	// The other APIs always report it, and refuse the option.
+	// The other APIs always report their usage, and reject the option.
 	if p.Form || !o.UsageOnRequest || !p.Bool(payload.Stream) {
 		return nil, HideNothing
 	}
@@ -32,8 +34,9 @@ func AskForUsage(o *inference.Operation, p *payload.Request) (*payload.Request, 
 	return withOption(p, finalOption), HideFinal
 }
 
-// AskForRunningUsage is AskForUsage for the usage in each event, which tells the cached tokens of a stream that its client stops.
-// vLLM reports those early only in a chat, and only if the request asks for the final usage too.
+// AskForRunningUsage is like AskForUsage, but asks for the usage in every event. That reveals the cached tokens even if
+// the client cancels the stream. vLLM reports cached tokens early only in a chat completion, and only if the request
+// also asks for the final usage.
 func AskForRunningUsage(o *inference.Operation, p *payload.Request) (*payload.Request, Hidden) {
 	if p.Form || o.Name != inference.Chat || !p.Bool(payload.Stream) || !hasOption(p, finalOption) || hasOption(p, runningOption) {
 		return nil, HideNothing
@@ -45,7 +48,8 @@ func hasOption(p *payload.Request, name string) bool {
 	return payload.Inner(gjson.ParseBytes(p.Raw(payload.StreamOptions)), name).Bool()
 }
 
-// withOption returns nil if the request has the option already.
+// withOption returns a copy of the request with the named field of stream_options set to true, or nil if the field is
+// already true.
 func withOption(p *payload.Request, name string) *payload.Request {
 	value := []byte(`{"` + name + `":true}`)
 	var options map[string]json.RawMessage
@@ -54,33 +58,37 @@ func withOption(p *payload.Request, name string) *payload.Request {
 			return nil
 		}
 		options[name] = json.RawMessage("true")
-		value, _ = json.Marshal(options) // They were just parsed.
+		value, _ = json.Marshal(options) // This cannot fail, because the values were just parsed as JSON.
 	}
 	return p.With(payload.Edit{Field: payload.StreamOptions, Value: value})
 }
 
-// Hidden is the set of usages that a stream has only because the data plane has asked for them.
+// Hidden is a set of flags for the usage that must be removed from a stream, because the server sends it only as a
+// result of an option that the proxy added.
 type Hidden uint8
 
 const (
-	// HideFinal is for the event that ends the stream.
+	// HideFinal hides the usage event at the end of the stream.
 	HideFinal Hidden = 1 << iota
-	// HideRunning is for the usage in each event.
+	// HideRunning hides the running usage in each event.
 	HideRunning
-	// hideUnlocked is for a client that has asked only for the running usage, which vLLM sends only together with the final one.
+	// hideUnlocked hides the running usage that the proxy's option enables as a side effect. It applies if the client
+	// asked only for the running usage, which vLLM sends only if the final usage is requested too.
 	hideUnlocked
 
-	// HideNothing is for a request that was sent as it came.
+	// HideNothing forwards the stream unchanged. It applies if the proxy did not modify the request.
 	HideNothing Hidden = 0
 )
 
-// fromChoice returns what a client gets of an event other than the final usage.
+// fromChoice returns an event as the client should see it, with the running usage removed if that is hidden. The event
+// must not be the final usage event.
 func (h Hidden) fromChoice(e sse.Event) sse.Event {
 	if h&(HideRunning|hideUnlocked) == 0 || !hasCounts(e) {
 		return e
 	}
 	event := gjson.ParseBytes(e.Data())
-	// SGLang, whose choices have matched_stop, obeys the client's option alone. llama.cpp, which has timings, needs no option.
+	// Keep a usage that the server would have sent anyway. SGLang, recognized by matched_stop, honors the client's
+	// option on its own. llama.cpp, recognized by timings, does not need an option.
 	sentAnyway := h&hideUnlocked != 0 && event.Get("choices.0.matched_stop").Exists() || event.Get("timings").Exists()
 	if sentAnyway || !event.Get("usage").IsObject() {
 		return e
@@ -88,12 +96,13 @@ func (h Hidden) fromChoice(e sse.Event) sse.Event {
 	return without(event, "usage")
 }
 
-// withoutUsage returns what a client gets of the event that AskForUsage has added, and of the finish before it, which can be nil.
-// Without the option there is no such event. llama.cpp then has its timings in the finish, and vLLM its fingerprint, so the
-// members that the finish lacks go back there. vLLM sends its metrics only because of the option.
+// withoutUsage returns what the client gets instead of the final usage event that AskForUsage caused (added) and the
+// finish event before it, which can be nil. Without the option, there would be no added event: llama.cpp would put its
+// timings in the finish event, and vLLM its fingerprint. So the fields that the finish event lacks are moved back
+// there. vLLM's metrics are dropped, because vLLM sends them only as a result of the option.
 //
-// No choice is made up for them: OpenAI's SDK for Go takes the finish reason from the last choice, and other clients act on
-// each one that has a reason.
+// The moved fields are not sent with a made-up choice, because OpenAI's Go SDK takes the finish reason from the last
+// choice, and other clients act on every choice that has a reason.
 func withoutUsage(finish, added sse.Event) sse.Event {
 	event := gjson.ParseBytes(added.Data())
 	if finish == nil && event.Get("timings").Exists() {
@@ -116,7 +125,7 @@ func withoutUsage(finish, added sse.Event) sse.Event {
 	return finish
 }
 
-// without returns an event without one of its members.
+// without returns an SSE event with the JSON object in event, minus the named top-level field.
 func without(event gjson.Result, member string) sse.Event {
 	data := []byte("{")
 	for name, value := range event.ForEach {
@@ -127,7 +136,7 @@ func without(event gjson.Result, member string) sse.Event {
 	return eventWith(append(bytes.TrimSuffix(data, []byte(",")), '}'))
 }
 
-// eventWith returns an event with JSON in one line.
+// eventWith returns an SSE event that carries the JSON in data on a single line.
 func eventWith(data []byte) sse.Event {
 	return fmt.Appendf(nil, "data: %s\n\n", bytes.ReplaceAll(data, []byte("\n"), nil))
 }

@@ -2,25 +2,27 @@ package usage
 
 import "github.com/tidwall/gjson"
 
-// vllmFingerprint is how the value of system_fingerprint begins in vLLM's answers, unless a flag changes it.
+// vllmFingerprint is the prefix of the system_fingerprint value in vLLM's responses, unless a flag changes it.
 const vllmFingerprint = `"vllm-`
 
-// sharedPrefix measures the beginning that all prompts of a completion have in common.
+// sharedPrefix measures the prefix that all prompts in a completion request have in common.
 //
-// For such a list, vLLM adds up the input, but reports the cached tokens of only one prompt. A job that puts the same
-// instructions before 100 questions would pay the full price for 99 copies that vLLM has not computed.
+// For a list of prompts, vLLM adds up the input tokens, but reports the cached tokens of only one prompt. Without a
+// correction, a job that puts the same instructions before 100 questions would pay the full price for 99 copies that
+// vLLM did not compute.
 type sharedPrefix struct {
-	// prompts is their number, and total their size. Each of them begins with the same common bytes.
+	// prompts is the number of prompts, total is their combined size, and common is the size of their common prefix.
+	// Sizes are in bytes.
 	prompts, total, common int64
 }
 
-// sharedPrefixOf takes a list of texts, or of lists of tokens.
+// sharedPrefixOf measures the common prefix of a JSON array of prompts, which are strings or arrays of token IDs.
 func sharedPrefixOf(list gjson.Result) (s sharedPrefix) {
 	var prefix string
 	for _, prompt := range list.ForEach {
 		text := prompt.Str
 		if prompt.IsArray() {
-			text = prompt.Get("@ugly").Raw // Spaces between the numbers mean nothing.
+			text = prompt.Get("@ugly").Raw // Remove the whitespace between token IDs, which must not affect the comparison.
 		}
 		if s.prompts == 0 {
 			prefix = text
@@ -35,8 +37,9 @@ func sharedPrefixOf(list gjson.Result) (s sharedPrefix) {
 	return s
 }
 
-// cached estimates the cached tokens of the list. What one prompt has found of the prefix in the cache, the others have too. The
-// reported tokens are the sum of so many reports, one for each part of the list.
+// cached estimates the cached tokens of the whole prompt list. It assumes that as much of the common prefix was cached
+// for every prompt as for the prompt that the server reported on. reported is the sum of the server's reports, and
+// reports is their number: one for each part of the list.
 func (s sharedPrefix) cached(reported Tokens, reports int64) int64 {
 	ofPrefix := reported.Input * s.common / max(1, s.total)
 	return max(reported.Cached, s.prompts*min(reported.Cached/reports, ofPrefix))

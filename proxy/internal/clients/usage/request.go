@@ -10,45 +10,52 @@ import (
 )
 
 const (
-	// bytesPerToken is usual for English text.
+	// bytesPerToken is the typical size of a token in English text.
 	bytesPerToken = 4
-	// templateTokens is for what the chat template adds to a prompt.
+	// templateTokens is the allowance for the tokens that a chat template adds to a prompt.
 	templateTokens = 64
-	// mediaTokens is for an image, a sound, a video or a file, and mediaSize is a text of as many tokens.
+	// mediaTokens is the assumed cost of one image, audio clip, video or file. mediaSize is the size in bytes of a text
+	// with that many tokens.
 	mediaTokens = 1500
 	mediaSize   = mediaTokens * bytesPerToken
-	// tokensPerSecond is assumed for an answer that was never seen.
+	// tokensPerSecond is the generation speed that is assumed if the proxy never saw the response.
 	tokensPerSecond = 50
-	// maxGuess limits the output of a response without counts, which can be an image.
+	// maxGuess caps the estimated output tokens of a response without token counts, if the request sets no limit. Size
+	// alone can mislead, because the response can be an image.
 	maxGuess = 4096
-	// maxBackground limits what an answer in the background costs. Servers accept limits that no model reaches.
+	// maxBackground caps the estimated output tokens of a background response, because servers accept token limits that
+	// no model reaches.
 	maxBackground = 128 << 10
 )
 
-// Estimate is what a request says about its tokens.
+// Estimate holds what can be derived from a request alone about the tokens that it will use.
 type Estimate struct {
-	// text is the size of the prompt, with mediaSize for each of its media.
+	// text is the size of the prompt in bytes, where each media item counts as mediaSize.
 	text int64
-	// choices is the number of answers, and output the limit for each, or 0 if there is none.
+	// choices is the number of completions to generate. output is the token limit for each completion, or 0 if there is
+	// no limit.
 	choices, output int64
-	// prompts has the sizes of a batch that gets answers. documents is the number of inputs of a request that gets none.
+	// prompts holds the prompt sizes of a batch that generates text. documents is the number of inputs of a request
+	// that does not generate text, such as an embedding or rerank request.
 	prompts   texts
 	documents int64
 	prefix    sharedPrefix
-	// parts is the number of requests in which a list was sent, or 0.
+	// parts is the number of requests that were sent for a split list of prompts, or 0 if the request was not split.
 	parts int64
-	// background says that the server goes on after its response, and the client fetches the answer later.
+	// background is true if the server continues to generate after it responds, and the client fetches the result
+	// later.
 	background bool
-	// seconds is the likely duration of a sound to transcribe, and 0 for all other requests.
+	// seconds is the estimated duration of the audio to transcribe or translate, or 0 for other requests.
 	seconds float64
 }
 
-// OfSize returns the Estimate for a body that cannot be read. Its server may understand it.
+// OfSize returns an Estimate based only on the size of a request body. It is used if the proxy cannot read the body,
+// because the server may still understand it.
 func OfSize(o *inference.Operation, size int64) Estimate {
 	return Estimate{text: max(0, size), choices: 1, seconds: likelySeconds(o, size, nil)}
 }
 
-// OfRequest returns the Estimate for a request.
+// OfRequest returns an Estimate based on the prompts and token limits in a parsed request body.
 func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	if p.Form {
 		return Estimate{text: mediaSize, choices: 1, seconds: likelySeconds(o, int64(len(p.Data)), p.Data[p.File.Start:p.File.End])}
@@ -56,12 +63,13 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
 	e.text = int64(p.WeightedSize(mediaSize))
 	if o.Dialect == inference.Ollama {
-		// For SGLang's streams the estimate is final, so it leaves out what is no prompt.
+		// SGLang reports no counts in Ollama streams, so this estimate is what the client pays. Exclude the fields that
+		// are not part of the prompt.
 		e.text -= int64(p.WeightedSizeOf(p.Span(payload.Options), mediaSize) + payload.TextSize(p.Raw(payload.Model)))
 		e.text = max(0, e.text)
 	}
 	if o.Work != inference.Generates {
-		// A reranker reads its query with each document.
+		// A reranker processes the query once for each document.
 		e.documents = max(1, o.Sequences(p))
 		query := int64(p.WeightedSizeOf(p.Span(payload.Query), mediaSize))
 		e.text += min(query*(e.documents-1), maxCount)
@@ -79,11 +87,12 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	}
 	for _, place := range o.Limits {
 		limit, ok := place.Int(p)
-		if ok && limit <= 0 { // For llama.cpp, -1 is no limit.
+		if ok && limit <= 0 { // For llama.cpp, -1 means that there is no limit.
 			e.output = 0
 			break
 		}
-		// Only llama.cpp obeys this one, so on the paths that other servers have too, it promises no short answer.
+		// Only llama.cpp honors n_predict. On API paths that other servers also offer, this field alone does not
+		// guarantee a short response.
 		if mayBeIgnored := place.Field == payload.NPredict && (o.AtProviders || o.UsageOnRequest); !mayBeIgnored || e.output > 0 {
 			e.output = max(e.output, limit)
 		}
@@ -91,7 +100,8 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	return e
 }
 
-// promptSize measures one prompt of a batch, which is a text, a list, or an object with media.
+// promptSize returns the size in bytes of one prompt in a batch. The prompt can be a string, an array, or an object
+// with media, each of which counts as mediaSize.
 func promptSize(p *payload.Request, batch payload.Field, prompt gjson.Result) int64 {
 	if prompt.Type == gjson.String {
 		return int64(len(prompt.Str))
@@ -100,8 +110,9 @@ func promptSize(p *payload.Request, batch payload.Field, prompt gjson.Result) in
 	return int64(p.WeightedSizeOf(payload.Span{Start: start, End: start + len(prompt.Raw)}, mediaSize))
 }
 
-// Likely returns what to reserve. output is for each answer that has no lower limit: agents allow answers far longer than
-// they get, and would lock themselves out.
+// Likely returns the number of tokens to reserve for the request. output is the reservation for each choice, unless the
+// request sets a lower limit. A higher limit is ignored, except for background requests, because agents allow far
+// longer responses than they get and would lock themselves out.
 func (e Estimate) Likely(output int64) int64 {
 	if e.background {
 		output = e.backgroundOutput()
@@ -111,10 +122,11 @@ func (e Estimate) Likely(output int64) int64 {
 	return e.Prompt() + e.choices*output
 }
 
-// Prompt returns the part of Likely that is for the input.
+// Prompt returns the estimated input tokens, including the chat template. They are part of the result of Likely.
 func (e Estimate) Prompt() int64 { return e.input() + templateTokens }
 
 func (e Estimate) input() int64 { return (e.text + bytesPerToken - 1) / bytesPerToken }
 
-// backgroundOutput is the cost of an answer that the data plane does not see.
+// backgroundOutput returns the output tokens to charge for a background response, whose generation the proxy does not
+// see.
 func (e Estimate) backgroundOutput() int64 { return min(cmp.Or(e.output, maxGuess), maxBackground) }

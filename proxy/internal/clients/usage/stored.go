@@ -6,19 +6,20 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Stored is what a response of the Responses API says about itself.
+// Stored holds the ID and status of a response from the Responses API, which the server can store for later retrieval.
 type Stored struct {
-	// ID is the server's own.
+	// ID is the response ID as the server sent it.
 	ID     string
 	status string
-	// inForeground says that its creation had the usage. Not every server tells.
+	// inForeground is true if the response has "background": false, so its usage was already reported when it was
+	// created. Not every server sends that field.
 	inForeground bool
 }
 
 func (s *Stored) member(name string, value gjson.Result) {
 	switch name {
 	case "id":
-		s.ID = strings.Clone(value.Str) // A stream must not keep the whole event.
+		s.ID = strings.Clone(value.Str) // Copy the string, so that a long stream does not keep the whole event in memory.
 	case "status":
 		s.status = strings.Clone(value.Str)
 	case "background":
@@ -26,8 +27,8 @@ func (s *Stored) member(name string, value gjson.Result) {
 	}
 }
 
-// EndsBackground reports whether the Tokens are all that a response in the background costs. A response that has failed without a
-// usage costs nothing, as other errors of a server do. It requires Options.Stored.
+// EndsBackground reports whether r describes a finished background response, so that Tokens is its final cost. A
+// response that failed without a usage costs nothing, like other server errors. EndsBackground requires Options.Stored.
 func (r Result) EndsBackground() bool {
 	isRunning := r.Stored.status == "queued" || r.Stored.status == "in_progress"
 	hasFailed := r.Stored.status == "failed" && r.Complete

@@ -1,10 +1,11 @@
 package usage
 
-// minSample is the size of the shortest text that says how long the tokens of its model are.
+// minSample is the minimum size in bytes of a text from which the model's bytes per token are derived.
 const minSample = 16
 
-// texts has the sizes of the prompts or of the answers of a request. If llama.cpp puts several answers into one response, it
-// reports only the tokens of the first, and the sizes tell those of the others.
+// texts holds the number of a request's prompts or choices, the size of the first, and the combined size of the others.
+// If llama.cpp returns several choices in one response, it reports the tokens of only the first, so the tokens of the
+// others are estimated from these sizes.
 type texts struct{ count, first, others int64 }
 
 func (t *texts) add(size int64) {
@@ -12,7 +13,7 @@ func (t *texts) add(size int64) {
 	t.grow(size)
 }
 
-// grow makes the last text longer.
+// grow adds size bytes to the most recently added text.
 func (t *texts) grow(size int64) {
 	if t.count <= 1 {
 		t.first += size
@@ -21,8 +22,8 @@ func (t *texts) grow(size int64) {
 	}
 }
 
-// tokensAfterFirst estimates the tokens of the other texts from those of the first. A client chooses the first, so its tokens
-// count as at most a little longer than usual.
+// tokensAfterFirst estimates the tokens of the other texts from the token count of the first text. The client controls
+// the first text, so a token is assumed to be at most one byte longer than usual.
 func (t texts) tokensAfterFirst(ofFirst int64) int64 {
 	perToken := float64(bytesPerToken)
 	if t.first >= minSample && ofFirst > 0 {

@@ -1,5 +1,6 @@
-// Package usage finds out how many tokens a request to a model takes: an estimate before it is sent, and the server's
-// own count while the response passes.
+// Package usage determines how many tokens an inference request uses, for rate limits, budgets and metrics. It
+// estimates the tokens before the request is sent, and reads the server's own counts while the response passes through
+// the proxy.
 package usage
 
 import (
@@ -9,50 +10,55 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Tokens are those of one request. The store has them under these names.
+// Tokens holds the token counts of one request. Valkey stores the counts under these JSON names.
 type Tokens struct {
 	Input  int64 `json:"input"`
 	Output int64 `json:"output"`
-	// Cached is the part of Input that the server did not have to compute, and CacheWrite the part that it has added to its cache.
+	// Cached is the part of Input that the server found in its prompt cache, and CacheWrite is the part that the server
+	// added to that cache.
 	Cached     int64 `json:"cached"`
 	CacheWrite int64 `json:"cacheWrite"`
 }
 
-// Total returns what counts against a limit.
+// Total returns the sum of the input and output tokens, which is what counts against a limit.
 func (t Tokens) Total() int64 { return t.Input + t.Output }
 
-// maxCount keeps sums and products of the numbers in requests and responses from overflowing.
+// maxCount caps the numbers read from requests and responses, so that their sums and products cannot overflow.
 const maxCount = 1 << 30
 
-// report collects what a server says about a request. Later numbers replace earlier ones.
+// report collects the token counts that a server reports in one response. Later counts replace earlier counts.
 type report struct {
-	// Tokens are those of the answer with the index. A batch has several, each with its own counts.
+	// Tokens holds the counts of the current completion, which index identifies. The response to a batch contains
+	// several completions, each with its own counts.
 	Tokens
 	index int64
-	// others has the other answers, as far as they can come again, and rest the sum of all of them.
+	// others holds the counts of up to maxCompletions other completions, by index, in case the stream returns to them.
+	// othersTotal is the sum over all other completions, including any that did not fit into the map.
 	others map[int64]Tokens
 	rest   Tokens
 
-	// cacheRead and cacheWritten are Anthropic's. The last event of a stream can repeat the input without them.
+	// cacheRead and cacheWritten are the cache counts in Anthropic's format. They are remembered because the last event
+	// of a stream can repeat the input tokens without them.
 	cacheRead, cacheWritten int64
 
-	// seconds is the duration of a sound that the server has transcribed.
+	// seconds is the duration of the audio that the server transcribed.
 	seconds float64
-	// stored is nil unless the Options ask for it.
+	// stored collects the ID and status of a Responses API response. It is nil unless Options.Stored is set.
 	stored *Stored
 
 	hasInput, hasOutput, hasCached bool
-	// official says that there was a usage, which has priority over other members.
+	// hasUsageObject is true if the counts came from a usage object, which takes precedence over engine-specific fields
+	// such as timings.
 	official bool
-	// hasTimings says that the server is llama.cpp.
+	// hasTimings is true if the response contains a timings field, which identifies the server as llama.cpp.
 	hasTimings bool
 	isVLLM     bool
 }
 
-// maxAnswers is the number of answers in one stream whose counts are told apart.
+// maxCompletions is the maximum number of completions in one stream whose token counts are tracked separately.
 const maxAnswers = 1024
 
-// turnTo makes the next members count for another answer.
+// switchTo selects the completion of a batch to which the following token counts apply.
 func (r *report) turnTo(index int64) {
 	if index == r.index {
 		return
@@ -74,22 +80,22 @@ func (t Tokens) plus(other Tokens, factor int64) Tokens {
 	return Tokens{t.Input + factor*other.Input, t.Output + factor*other.Output, t.Cached + factor*other.Cached, t.CacheWrite + factor*other.CacheWrite}
 }
 
-// member reads a member of the top level of a response or an event.
+// readField extracts usage information from one top-level JSON field of a response or a stream event.
 func (r *report) member(name string, value gjson.Result) {
 	switch {
-	case name == "usage", name == "meta_info": // The second is that of SGLang's /generate.
+	case name == "usage", name == "meta_info": // SGLang's /generate reports its usage in meta_info.
 		r.usage(value)
-	case name == "response", name == "message", name == "delta": // Events of /v1/responses, /v1/messages and Cohere's chat.
+	case name == "response", name == "message", name == "delta": // The events of /v1/responses, /v1/messages and Cohere's chat API nest their usage in these fields.
 		if value.IsObject() {
 			r.usage(value.Get("usage"))
 		}
-	case name == "duration": // A transcription in the format verbose_json
+	case name == "duration": // A transcription in the verbose_json format reports the audio's duration here.
 		r.seconds = cmp.Or(r.seconds, value.Float())
 	case name == "system_fingerprint":
 		r.isVLLM = strings.HasPrefix(value.Raw, vllmFingerprint)
-	case name == "meta": // Cohere's /v2/embed
+	case name == "meta": // Cohere's /v2/embed reports its usage here.
 		r.usage(value.Get("billed_units"))
-	case name == "timings": // llama.cpp
+	case name == "timings": // llama.cpp reports its token counts here.
 		r.hasTimings = true
 		r.setCached(value.Get("cache_n"))
 		if prompt := value.Get("prompt_n"); !r.official && isCount(prompt) {
@@ -98,7 +104,7 @@ func (r *report) member(name string, value gjson.Result) {
 			r.hasInput, r.hasOutput = true, set(&r.Output, value.Get("predicted_n"))
 		}
 	case r.official:
-	case name == "prompt_eval_count": // Ollama
+	case name == "prompt_eval_count": // Ollama reports its token counts in this field and the next.
 		r.hasInput = set(&r.Input, value)
 	case name == "eval_count":
 		r.hasOutput = set(&r.Output, value)
@@ -106,7 +112,7 @@ func (r *report) member(name string, value gjson.Result) {
 }
 
 func (r *report) usage(u gjson.Result) {
-	if tokens := u.Get("tokens"); tokens.IsObject() { // Cohere's chat
+	if tokens := u.Get("tokens"); tokens.IsObject() { // Cohere's chat API nests the counts in a tokens object.
 		r.setCached(u.Get("cached_tokens"))
 		u = tokens
 	}
@@ -122,7 +128,7 @@ func (r *report) usage(u gjson.Result) {
 		case "total_tokens":
 			set(&total, value)
 		case "completion_tokens", "output_tokens":
-			// Some servers have both, and one is 0.
+			// Some servers send both fields and set one of them to 0, so use the larger value.
 			n := absent
 			set(&n, value)
 			output = max(output, n)
@@ -141,22 +147,22 @@ func (r *report) usage(u gjson.Result) {
 		case "prompt_tokens_details", "input_tokens_details":
 			r.setCached(value.Get("cached_tokens"))
 			set(&r.CacheWrite, value.Get("cache_write_tokens"))
-			set(&r.CacheWrite, value.Get("created_cache_tokens")) // vLLM's chats
+			set(&r.CacheWrite, value.Get("created_cache_tokens")) // vLLM uses this name in chat completions.
 		}
 		return true
 	})
 	switch {
 	case prompt != absent:
-	case input != absent: // Anthropic's API counts the cache besides the input.
+	case input != absent: // In Anthropic's API, input_tokens excludes the tokens that were read from or written to the cache.
 		prompt = input + r.cacheRead + r.cacheWritten
-	case output == absent: // Rerankers have only a total.
+	case output == absent: // Rerankers report only total_tokens, which is all input.
 		prompt = total
 	}
 	if prompt != absent {
 		r.Input, r.hasInput, r.official = prompt, true, true
 	}
 	if prompt != absent && total > prompt {
-		output = max(output, total-prompt) // Some providers leave reasoning out of the completion.
+		output = max(output, total-prompt) // Some providers include reasoning tokens in the total, but not in the completion tokens.
 	}
 	if output != absent {
 		r.Output, r.hasOutput, r.official = output, true, true
@@ -168,7 +174,8 @@ func (r *report) usage(u gjson.Result) {
 
 func (r *report) setCached(value gjson.Result) { r.hasCached = set(&r.Cached, value) || r.hasCached }
 
-// sumOf adds the times that Anthropic has run a model for a request. Its totals leave some out, such as a compaction.
+// sumOf adds up the tokens in Anthropic's usage.iterations, which lists each model run for a request. Anthropic's own
+// totals omit some runs, such as a compaction.
 func sumOf(iterations gjson.Result) (sum Tokens) {
 	iterations.ForEach(func(_, u gjson.Result) bool {
 		count := func(name string) (n int64) {
@@ -182,7 +189,8 @@ func sumOf(iterations gjson.Result) (sum Tokens) {
 	return sum
 }
 
-// set stores a value if it is a count, and reports whether it is.
+// set stores value in count, capped at maxCount, if value is a non-negative number. It reports whether it stored the
+// value.
 func set(count *int64, value gjson.Result) bool {
 	ok := isCount(value)
 	if ok {

@@ -11,13 +11,14 @@ import (
 )
 
 const (
-	// A reading answers all requests for the same client or user for keepStored, or for keepLocal if it has needed no store.
+	// keepStored is how long the result of a ledger read is cached for the same client or user. keepLocal applies
+	// instead if the read succeeded without Valkey.
 	keepStored, keepLocal = 5 * time.Second, time.Second
-	// readTimeout is how long a client waits for a store that hangs, or for the readings of other clients.
+	// readTimeout limits how long a ledger read waits for an unresponsive Valkey, or for the reads of other clients.
 	readTimeout = 3 * time.Second
 )
 
-// Ledger is what a Reader needs of a ledger.Ledger.
+// Ledger is the subset of ledger.Ledger that a Reader uses.
 type Ledger interface {
 	Read(context.Context, spending.Query) (spending.Report, error)
 	Spent(at time.Time, policy string, per spending.Period, c ledger.Client) spending.Totals
@@ -25,35 +26,37 @@ type Ledger interface {
 	ValkeyState() valkeyerror.Usage
 }
 
-// Reader makes the Statements of a data plane. No limit of a policy applies to them, so the Reader itself protects the store: it
-// reads for one client at a time, and keeps each result for some seconds.
+// Reader builds the usage Statements in one proxy Pod. Policy limits do not apply to these requests, so the Reader
+// itself protects Valkey: it reads for one client at a time, and caches each result for a few seconds.
 type Reader struct {
 	ledger Ledger
-	// turn is full while the ledger is read.
+	// readLock is a semaphore with one slot, which is taken while the ledger is read.
 	turn chan struct{}
-	// doors has a channel like turn for each recent client. A reading must pass its client's door before it waits for the turn, so
-	// a key that names many users cannot fill the line in front of other clients.
+	// clientLocks holds a semaphore like readLock for each recent client. A read takes its client's lock before it
+	// waits for readLock, so an API key that names many users cannot fill the queue ahead of other clients.
 	doors sync.Map
-	// readings has a *reading for each recent spending.Query.
+	// readings caches a *reading for each recent spending.Query.
 	readings sync.Map
 }
 
-// reading has its result when done is closed.
+// reading is one read from the ledger, which requests with the same query share. report and err are valid once done is
+// closed.
 type reading struct {
 	done   chan struct{}
 	report spending.Report
 	err    error
 }
 
-// NewReader returns a Reader of a ledger.
+// NewReader returns a Reader that takes its usage data from l.
 func NewReader(l Ledger) *Reader { return &Reader{ledger: l, turn: make(chan struct{}, 1)} }
 
-// read returns a report that the caller must not change.
+// read returns the report for a query, from the cache if possible. The report is shared, so the caller must not modify
+// it.
 func (r *Reader) read(ctx context.Context, q spending.Query) (spending.Report, error) {
 	found, isRecent := r.readings.LoadOrStore(q, &reading{done: make(chan struct{})})
 	result := found.(*reading)
 	if !isRecent {
-		// A client that leaves must not fail the reading for the other users of its key.
+		// The read is shared, so a caller that disconnects must not cancel it for other callers with the same API key.
 		go r.fill(context.WithoutCancel(ctx), result, q)
 	}
 	select {
@@ -97,7 +100,7 @@ func (r *Reader) doorOf(c ledger.Client) chan struct{} {
 	return door.(chan struct{})
 }
 
-// enter fills the one place of a channel, unless the context ends first.
+// acquire takes the only slot of a semaphore channel. It returns false if ctx ends first.
 func enter(ctx context.Context, place chan<- struct{}) bool {
 	select {
 	case place <- struct{}{}:

@@ -11,11 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
 )
 
-// Coverage says what counts against a budget or limits.
+// Coverage describes which requests count against a budget or a set of limits.
 type Coverage struct {
-	// Models are the names on this host. A model that takes any name has none.
+	// Models lists the names of the covered models on this host. A model that accepts any name is not listed.
 	Models []string `json:"models,omitempty"`
-	// Shared says that the requests of other clients count too, or for a user's budget the requests of other users.
+	// Shared is true if the requests of other clients count too or, for a user's budget, the requests of other users.
 	Shared bool `json:"shared,omitempty"`
 }
 
@@ -23,14 +23,15 @@ type Coverage struct {
 type Budget struct {
 	Coverage
 	spending.Limit
-	// Spent is nil for a shared budget.
+	// Spent is the amount used in the current period. It is nil for a shared budget, where it would reveal the usage of
+	// others.
 	Spent  *spending.Totals `json:"spent,omitempty"`
 	UsedUp bool             `json:"usedUp"`
 	Resets time.Time        `json:"resets"`
 }
 
-// Limits are the client's limits under one policy. What remains of them changes by the second, and is in the headers of each
-// response of a model.
+// Limits are the client's rate and concurrency limits under one policy. The remaining amounts are omitted, because they
+// change by the second. The headers of each model response report them.
 type Limits struct {
 	Coverage
 	tokenpolicy.Rates
@@ -40,13 +41,13 @@ type Limits struct {
 	OnLimit         string  `json:"onLimit,omitempty"`
 }
 
-// terms is an account, and the names of the models whose routes have it.
+// terms is a client's account under one policy, with the names of the models whose routes use that account.
 type terms struct {
 	account.Account
 	models map[string]bool
 }
 
-// termsOf returns each account of the routes once.
+// termsOf returns the distinct accounts on the routes, each with the models that it covers.
 func termsOf(routes []Access) (all []terms) {
 	type key struct {
 		policy string
@@ -68,13 +69,14 @@ func termsOf(routes []Access) (all []terms) {
 	return all
 }
 
-// coverage is shared under a policy that comes before any keys, since that policy counts all clients as one.
+// coverage returns the account's Coverage. It is shared if the policy runs before any API key has identified the
+// client, because that policy counts all clients together.
 func (t terms) coverage() Coverage {
 	return Coverage{Models: slices.Sorted(maps.Keys(t.models)), Shared: t.Client == ""}
 }
 
-// budgetAt returns the state of a client's or a user's budget. It uses the sum against which this data plane checks requests,
-// and so needs no store.
+// budgetAt returns the state of a client's or a user's budget. It uses the same total against which this proxy Pod
+// checks requests, so it does not need to query Valkey.
 func (t terms) budgetAt(now time.Time, l Ledger, limit *spending.Limit, holder ledger.Client) Budget {
 	spent := l.Spent(now, t.Name, limit.Per, holder)
 	b := Budget{Coverage: t.coverage(), Limit: *limit, UsedUp: limit.CostIsSpent(spent) || limit.TokensAreSpent(spent), Resets: limit.Per.End(now)}

@@ -1,6 +1,7 @@
-// Package usageapi tells a client its own usage, budgets and limits.
+// Package usageapi implements the endpoint at which a client can read its own usage, budgets and limits.
 //
-// A Statement has nothing of other clients or users: no counter that they share, and no name of a policy, which often names a model.
+// A Statement reveals nothing about other clients or users. It omits the counters that they share, and also policy
+// names, which often contain a model's name.
 package usageapi
 
 import (
@@ -13,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
 )
 
-// The Problems of a Statement. The details of a store are for its operator, who finds them in the status of the policy.
+// These are the messages for Statement.Problems. They omit the details of a Valkey failure, which the operator finds in
+// the policy's status.
 const (
 	notKept     = "usage is not tracked; ask your administrator to set usage or prices in the TokenPolicy"
 	noStore     = "the Gateway does not use Valkey, so these numbers come from only one of its proxy Pods"
@@ -23,45 +25,47 @@ const (
 	onlyOfModel = "the Gateway does not track usage for this user, because only a model's TokenPolicy identifies the user"
 )
 
-// Statement is the answer to a client. Programs read it, so the names in JSON never change.
+// Statement is the response of the usage endpoint: one client's usage, budgets and limits. Programs parse it, so the
+// JSON names must not change.
 type Statement struct {
 	Client string `json:"client"`
-	// Usage is nil if it is not known.
+	// Usage is the client's usage in the current month, or nil if that is unknown.
 	Usage    *Usage   `json:"usage"`
 	Budgets  []Budget `json:"budgets"`
 	Limits   []Limits `json:"limits"`
 	Problems []string `json:"problems,omitempty"`
-	// User is nil for a request without a user.
+	// User describes the end user who made the request. It is nil if the request does not identify a user.
 	User *User `json:"user,omitempty"`
 }
 
-// User is the caller's own part of the client.
+// User holds the usage and budgets of the calling end user, who is one of the client's users.
 type User struct {
 	Name string `json:"name"`
-	// Usage is nil if it is not known.
+	// Usage is the user's usage in the current month, or nil if that is unknown.
 	Usage   *Usage   `json:"usage"`
 	Budgets []Budget `json:"budgets"`
 }
 
-// Usage is what the client or the user has used of the whole Gateway in the current month.
+// Usage is a client's or a user's usage across the whole Gateway in the current month.
 type Usage struct {
 	Month string `json:"month"`
-	// Row has the sums of the Models.
+	// Row holds the totals over all Models.
 	spending.Row
 	Models []spending.Row `json:"models"`
-	// Stored and Since are as in a spending.Report.
+	// Stored and Since have the same meaning as in spending.Report. Stored is true if the numbers come from Valkey.
 	Stored bool      `json:"stored"`
 	Since  time.Time `json:"since,omitzero"`
 }
 
-// Access is a route on which the client has accounts.
+// Access describes a route that the client can use, with the client's accounts under the route's TokenPolicies.
 type Access struct {
-	// Model is the name by which the client asks for the route, or "".
+	// Model is the model name with which the client selects the route, or "" if there is no such name.
 	Model    string
 	Accounts account.Accounts
 }
 
-// Of returns the Statement of a client, whom a policy of at least one of the routes has found.
+// Of returns the Statement for the calling client. A policy on at least one of the routes must have identified the
+// client.
 func (r *Reader) Of(ctx context.Context, routes []Access) Statement {
 	clients, users := payersOf(routes)
 	s, now := Statement{Client: clients[0].Name, Budgets: []Budget{}, Limits: []Limits{}}, time.Now()
@@ -102,7 +106,8 @@ func (r *Reader) Of(ctx context.Context, routes []Access) Statement {
 	return s
 }
 
-// payersOf can return several clients and users, since the policies of two routes can know the same key, each as a client of its own.
+// payersOf returns the ledger identities of the caller, as clients and as users. There can be several, because the
+// policies of two routes can each know the same API key as a separate client.
 func payersOf(routes []Access) (clients, users []ledger.Client) {
 	for _, route := range routes {
 		payer := route.Accounts.Verified().InLedger()
@@ -128,7 +133,8 @@ func (r *Reader) problemsOf(u *Usage) []string {
 	return nil
 }
 
-// usage returns nil if the ledger cannot be read. The ledger has logged why.
+// usage returns the combined usage of payers in the current month. It returns nil if the ledger cannot be read, in
+// which case the ledger has logged the reason.
 func (r *Reader) usage(ctx context.Context, now time.Time, gateway string, payers []ledger.Client) *Usage {
 	var reports []spending.Report
 	for _, payer := range payers {

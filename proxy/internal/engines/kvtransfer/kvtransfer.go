@@ -1,5 +1,5 @@
-// Package kvtransfer removes from a request the parameters by which engines hand a prompt's cache to each other. They make an
-// engine connect to whatever address they name.
+// Package kvtransfer removes KV cache transfer parameters from a client's request. Engines use these parameters to pass
+// a prompt's cache to each other. A client must not set them, because an engine connects to whatever address they name.
 package kvtransfer
 
 import (
@@ -16,30 +16,34 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/dataparallel"
 )
 
-// ErrForm says that a form has such parameters. No router sends them so, and they can hide in the text of a field.
+// ErrForm is returned for a multipart form that is malformed, or has a field that can carry transfer parameters. The
+// form is rejected rather than edited, because routers do not send the parameters that way, and they can hide in a
+// field's text.
 var ErrForm = errors.New("the request's form data contains a field that can carry transfer parameters, such as kv_transfer_params or vllm_xargs; remove it")
 
-// Request is what Remove needs of a request.
+// Request gives Remove access to a request's headers and body.
 type Request interface {
 	Header() http.Header
-	// Payload returns nil for a request without a body.
+	// Payload returns the parsed body, or nil if the request has no body.
 	Payload() (*payload.Request, error)
 	SetPayload(*payload.Request) error
 }
 
-// Remove leaves all other bytes of the body as they are. It fails for a body that it cannot read, because an engine may: those
-// in Python take UTF-16 and NaN for JSON.
+// Remove deletes the KV cache transfer parameters from a request's headers and body, and leaves all other bytes of the
+// body unchanged. It fails if it cannot parse the body, because an engine might still parse it: engines written in
+// Python accept UTF-16 and NaN in JSON.
 func Remove(r Request) error { return remove(r, isParam) }
 
-// RemoveWithRank is Remove for a request that the data plane itself sends to prefill and decode. It also removes the choice of a
-// data-parallel rank: the two servers can have different ranks, and SGLang hangs if that of prefill contradicts its room.
+// RemoveWithRank is like Remove, but also deletes the client's choice of a data-parallel rank. It is used when the
+// proxy itself sends the request to a prefill and a decode server. The two servers can have different ranks, and SGLang
+// hangs if the prefill rank does not match the request's bootstrap_room.
 func RemoveWithRank(r Request) error {
 	maps.DeleteFunc(r.Header(), func(name string, _ []string) bool { return dataparallel.IsHeader(name) })
 	return remove(r, func(name string) bool { return isParam(name) || dataparallel.IsField(name) })
 }
 
 func remove(r Request, isUnwanted func(member string) bool) error {
-	// SGLang can be set to take its parameters from headers.
+	// SGLang can be configured to read its transfer parameters from headers.
 	maps.DeleteFunc(r.Header(), func(name string, _ []string) bool {
 		return strings.HasPrefix(name, "X-Override-Bootstrap-") || name == "X-Override-Disagg-Prefill-Dp-Rank"
 	})
@@ -57,7 +61,7 @@ func remove(r Request, isUnwanted func(member string) bool) error {
 }
 
 func checkForm(data []byte, contentType string) error {
-	_, parameters, _ := mime.ParseMediaType(contentType) // Without a boundary, the reader fails.
+	_, parameters, _ := mime.ParseMediaType(contentType) // If the boundary is missing, the multipart reader fails below.
 	for form := multipart.NewReader(bytes.NewReader(data), parameters["boundary"]); ; {
 		part, err := form.NextRawPart()
 		if err == io.EOF { //nolint:errorlint // A form that is cut short has a wrapped one.
@@ -69,13 +73,14 @@ func checkForm(data []byte, contentType string) error {
 	}
 }
 
-// isParam includes the rank of the prefill server, which SGLang's decode server believes without a check.
+// isParam reports whether the named field is a transfer parameter. That includes the prefill server's rank, which
+// SGLang's decode server trusts without validation.
 func isParam(name string) bool {
 	return name == "kv_transfer_params" || name == "ec_transfer_params" || name == "disagg_prefill_dp_rank" || strings.HasPrefix(name, "bootstrap_")
 }
 
-// holdsParams names the objects in which engines look for the parameters too: vLLM in vllm_xargs and in
-// sampling_params.extra_args, and SGLang in the parameters of /vertex_generate.
+// canContainParams reports whether the named field is an object in which engines also look for transfer parameters.
+// vLLM looks in vllm_xargs and sampling_params.extra_args, and SGLang in the parameters field of /vertex_generate.
 func holdsParams(name string) bool {
 	return name == "vllm_xargs" || name == "sampling_params" || name == "extra_args" || name == "parameters"
 }

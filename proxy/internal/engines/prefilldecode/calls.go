@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// background has the goroutines of one request.
+// background tracks the goroutines that one request has started.
 type background struct {
 	start   func(func())
 	running atomic.Int32
@@ -31,7 +31,7 @@ func (b *background) run(f func()) {
 	})
 }
 
-// after calls f when none is left. No other may begin later.
+// after calls f once all goroutines have ended. No further goroutine may be started afterwards.
 func (b *background) after(f func()) {
 	if b.running.Load() == 0 {
 		f()
@@ -43,18 +43,18 @@ func (b *background) after(f func()) {
 	}()
 }
 
-// cancelAfter ends a call that is still open after some time.
+// cancelAfter calls cancel after limit, unless ctx has ended by then.
 func cancelAfter(ctx context.Context, limit time.Duration, cancel context.CancelCauseFunc) {
 	timer := time.AfterFunc(limit, func() { cancel(nil) })
 	context.AfterFunc(ctx, func() { timer.Stop() })
 }
 
-// detach returns the context of a call that can outlive the request.
+// detach returns a context that is not canceled with ctx, for a call that can outlive the client's request.
 func detach(ctx context.Context) (context.Context, context.CancelCauseFunc) {
 	return context.WithCancelCause(context.WithoutCancel(ctx))
 }
 
-// withBody returns a copy of a request.
+// withBody returns a shallow copy of r with the given context and body.
 func withBody(ctx context.Context, r *http.Request, content *body.Body) *http.Request {
 	r = r.WithContext(ctx)
 	data, _ := content.Borrow()
@@ -62,7 +62,8 @@ func withBody(ctx context.Context, r *http.Request, content *body.Body) *http.Re
 	return r
 }
 
-// keep ends the response of a call that has failed, and returns a copy in memory.
+// bufferFailure closes the error response of a prefill call, and returns a Result with an in-memory copy. If the body
+// cannot be buffered, the Result contains an error instead.
 func keep(r *http.Response) Result {
 	status := r.StatusCode
 	r = responsewatch.Keep(r)
@@ -74,7 +75,7 @@ func keep(r *http.Response) Result {
 
 func succeeded(r *http.Response, err error) bool { return err == nil && r.StatusCode/100 == 2 }
 
-// closer is a body that does something else for Close.
+// closer is a response body with a custom Close function.
 type closer struct {
 	io.Reader
 	close func() error

@@ -22,40 +22,46 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// maxAnswer is enough for the ids of the blocks of several million tokens.
+// maxPrefillResponse limits the size of a prefill response. It is large enough for the KV cache block IDs of several
+// million tokens.
 const maxAnswer = 4 << 20
 
 const (
-	// orphanTime limits a call that no client waits for.
+	// orphanTime is the timeout for a call that no client is waiting for.
 	orphanTime = 2 * time.Minute
-	// streamGrace is how long decode has for its first token after the client has left.
+	// streamGrace is how long a decode server gets to send its first token after the client has disconnected.
 	streamGrace = 30 * time.Second
-	// answerGrace is how long decode is assumed to need for a hand-over. An answer without a stream does not show it.
+	// nonStreamGrace is how long a decode server is assumed to need for reading the KV cache. It applies to
+	// non-streaming responses, which do not show when the transfer is done.
 	answerGrace = 5 * time.Second
 )
 
-// handOver is the blocks that a prefill server of vLLM keeps for one attempt, until a decode engine has read them.
+// handOver manages one KV cache transfer in vLLM. The prefill server keeps the cache blocks of an attempt until a
+// decode engine has read them.
 //
-// Neither call is aborted while they may be kept. An abort that meets the last step of prefill leaves the blocks to a timeout,
-// and crashes vLLM 0.10. One that reaches decode before its engine has the request leaves them too.
+// The proxy avoids aborting either call while the blocks may be allocated. An abort that coincides with the last
+// prefill step strands the blocks until a timeout, and crashes vLLM 0.10. An abort that reaches the decode server
+// before its engine has the request also strands them.
 type handOver struct {
 	to        Pair
 	request   *http.Request
 	operation inference.Operation
-	// content holds the memory of payload.
+	// payload is the client's parsed request body, and content owns its memory.
 	payload *payload.Request
 	content *body.Body
 	budget  *body.Budget
 	series  *Series
 	calls   *background
 
-	// params is empty unless prefill has handed something over. Then done lets its Pod go.
+	// params is the kv_transfer_params value from the prefill response, or empty if prefill offered no blocks. If
+	// params is set, calling done allows the prefill Pod to be deleted again.
 	params string
 	done   func()
 	usage  prefillUsage
 }
 
-// prefill makes the first call. It returns nil if the server has answered, whatever it has said.
+// prefill sends the prefill call, and stores any transfer parameters from the response. It returns nil after a 2xx
+// response, whatever the body contains, and otherwise the failure.
 func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 	content := body.ConcatAnyway(h.budget, oneToken(&h.operation, h.payload, askForHandOver)...)
 	response, err := h.to.Prefill(&responsewatch.Call{Operation: h.operation}, withBody(ctx, h.request, content))
@@ -77,7 +83,8 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 	return nil
 }
 
-// load reads the answer of prefill, unless that is too long or no JSON. Its errors are those of the connection.
+// load reads and parses the prefill response. readable is false if the body is too long or is not JSON. Only connection
+// failures are returned as errors.
 func (h *handOver) load(response *http.Response) (readable bool, _ error) {
 	if response.ContentLength > maxAnswer {
 		return false, nil
@@ -99,7 +106,8 @@ func (h *handOver) load(response *http.Response) (readable bool, _ error) {
 	return readable, nil
 }
 
-// isJSON prefers gjson, which is several times as fast for the ids of blocks, but has no limit for its recursion.
+// isJSON reports whether data is valid JSON. It prefers gjson, which is several times faster for lists of block IDs.
+// gjson does not limit its recursion, so data that may be deeply nested goes to encoding/json.
 func isJSON(data []byte) bool {
 	if shallow := bytes.Count(data, []byte("["))+bytes.Count(data, []byte("{")) <= payload.MaxDepth; shallow {
 		return gjson.ValidBytes(data)
@@ -107,24 +115,25 @@ func isJSON(data []byte) bool {
 	return json.Valid(data)
 }
 
-// read takes what it needs from the answer of prefill.
+// read extracts the transfer parameters and the usage from the prefill response.
 func (h *handOver) read(answer []byte) {
 	params := gjson.GetBytes(answer, "kv_transfer_params")
 	blocks := params.Get("remote_block_ids")
-	// An empty list would crash decode's engine. Later versions have one list for each kind of layer.
+	// An empty block list would crash the decode engine. Newer vLLM versions send a nested list for each kind of layer.
 	noBlocks := blocks.IsArray() && strings.Trim(blocks.Raw, "[], \t\r\n") == ""
 	if params.IsObject() && strings.Contains(params.Raw, ":") && !noBlocks {
 		h.params, h.done, h.usage = params.Raw, sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(answer, "usage"))
 	}
 }
 
-// end frees the body of the client, after which no further call can be made.
+// end frees the client's request body. No further call can be made afterwards.
 func (h *handOver) end() {
 	h.content.Close()
 	h.payload, h.request, h.params = nil, nil, ""
 }
 
-// release frees the blocks that no client needs any more. vLLM has no request for that, so decode reads them for one token.
+// release frees the prefill server's KV cache blocks when no client needs them any more. vLLM has no API for that, so
+// release makes a decode server read the blocks and generate one token.
 func (h *handOver) release() {
 	defer h.end()
 	if h.params == "" {
@@ -141,16 +150,17 @@ func (h *handOver) release() {
 		h.series.stranded.Inc()
 	}
 	if err == nil {
-		_, _ = io.CopyN(io.Discard, response.Body, maxAnswer) // Only then can the connection be used again.
+		_, _ = io.CopyN(io.Discard, response.Body, maxAnswer) // Drain the body, so that the connection can be reused.
 		_ = response.Body.Close()
 	}
 }
 
-// decode makes the second call, and ends the hand-over.
+// decode sends the client's request with the transfer parameters to the decode server, and cleans up after the
+// transfer.
 func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 	client := h.request.Context()
 	ctx, cancel := detach(client)
-	// over is closed when an abort can do no more harm. Until then, decode can still refuse the request.
+	// over is closed once an abort can no longer do harm. Until then, the decode server can still reject the request.
 	over := make(chan struct{})
 	closeOver := sync.OnceFunc(func() { close(over) })
 	wasRead := func() { closeOver(); h.done() }
@@ -202,19 +212,20 @@ func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 				wasNotRead(call.Failure)
 			case !errors.Is(err, io.EOF):
 				wasNotRead(noAnswer())
-			default: // The answer is empty.
+			default: // The stream ended normally, without any tokens.
 				wasRead()
 			}
 		})
 	}
 	if client.Err() != nil {
-		_ = response.Body.Close() // Nobody reads it.
+		_ = response.Body.Close() // The client is gone, so the response is discarded.
 		return nil, context.Cause(client)
 	}
 	return h.usage.insert(response)
 }
 
-// failureOf returns the response that takes the place of r, and nil unless the call has failed, with its status or with an event.
+// failureOf returns the failure of a call, whether it shows as an error, a status or a stream event, or nil if the call
+// succeeded. It can read from r's body, so the caller must use the returned response instead of r.
 func failureOf(call *responsewatch.Call, r *http.Response, err error) (*http.Response, *inference.Failure) {
 	switch {
 	case err != nil:
@@ -228,14 +239,17 @@ func failureOf(call *responsewatch.Call, r *http.Response, err error) (*http.Res
 
 func noAnswer() *inference.Failure { return &inference.Failure{Status: http.StatusBadGateway} }
 
-// isRefusal reports whether decode works, and has not run the request. Then its hand-over is released. From 0.21 on, vLLM frees
-// the blocks itself if its handler refuses a request, but not if the validation before or the engine's client after it does, and
-// the answer does not show which it was. A second release only makes prefill log an error.
+// isRejection reports whether a working decode server rejected the request without running it. The proxy then releases
+// the prefill server's blocks. Since 0.21, vLLM frees the blocks itself if its handler rejects a request, but not if
+// the earlier validation or the later engine client does, and the response does not show which step it was. A second
+// release only makes the prefill server log an error.
 //
-// Other failures are counted instead: the request may have crashed decode, and its release would crash the next.
+// Other failures are only counted as stranded transfers. The request may have crashed the decode server, and the
+// release call would crash the next server.
 func isRefusal(f *inference.Failure) bool { return f.ByClient() || f.Full() }
 
-// cancelLate ends the second call after the context of its client. A timeout ends it at once, since that client still waits.
+// cancelLate cancels the decode call after the client's context ends. If the client disconnected, the call gets a grace
+// period to finish the KV cache transfer. A timeout cancels the call immediately, because the client is still waiting.
 func (h *handOver) cancelLate(client context.Context, call *responsewatch.Call, over <-chan struct{}, cancel context.CancelCauseFunc) {
 	servers, start, streams, tracked := h.to.Servers, time.Now(), call.Streams, call.Quarantine
 	context.AfterFunc(client, func() {
@@ -246,7 +260,7 @@ func (h *handOver) cancelLate(client context.Context, call *responsewatch.Call, 
 		servers.GiveUp(client, balancing.Decode)
 		grace := answerGrace - time.Since(start)
 		switch {
-		case tracked.IsPartOfFailedList(): // The part may be about to crash this engine too, which is worse than stranded blocks.
+		case tracked.IsPartOfFailedList(): // This part of a failed prompt list may be about to crash this engine too, which is worse than stranded blocks.
 			grace = 0
 		case streams:
 			grace = streamGrace
@@ -259,8 +273,8 @@ func (h *handOver) cancelLate(client context.Context, call *responsewatch.Call, 
 	})
 }
 
-// closeLate returns the body of a stream that is read up to its first token before it is closed. If it ends without one, noToken
-// has to close over.
+// closeLate wraps a stream so that Close first reads up to the first token, which shows that the KV cache transfer is
+// done. If the stream ends without a token, noToken is called and must close over.
 func closeLate(stream io.ReadCloser, over <-chan struct{}, cancel context.CancelCauseFunc, noToken func(error)) io.ReadCloser {
 	return &closer{stream, func() error {
 		if !isClosed(over) {

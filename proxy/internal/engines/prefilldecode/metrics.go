@@ -15,14 +15,14 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// Metrics are those of all models with the roles prefill and decode.
+// Metrics holds the Prometheus metrics for all models with prefill and decode roles.
 type Metrics struct {
 	open               *prometheus.GaugeVec
 	duration           *prometheus.HistogramVec
 	outcomes, stranded *prometheus.CounterVec
 }
 
-// NewMetrics registers the metrics.
+// NewMetrics creates the prefill/decode metrics and registers them through factory.
 func NewMetrics(factory promauto.Factory) *Metrics {
 	return &Metrics{
 		open: factory.NewGaugeVec(prometheus.GaugeOpts{
@@ -44,12 +44,12 @@ func NewMetrics(factory promauto.Factory) *Metrics {
 	}
 }
 
-// Vectors returns all metrics. Each has the labels model and route.
+// Vectors returns all metric vectors. Each vector has the labels model and route.
 func (m *Metrics) Vectors() []*prometheus.MetricVec {
 	return []*prometheus.MetricVec{m.open.MetricVec, m.duration.MetricVec, m.outcomes.MetricVec, m.stranded.MetricVec}
 }
 
-// Series are the metrics of one model on one route.
+// Series holds the prefill/decode metrics of one model on one route.
 type Series struct {
 	open     map[string]prometheus.Gauge
 	duration prometheus.ObserverVec
@@ -57,7 +57,8 @@ type Series struct {
 	stranded prometheus.Counter
 }
 
-// Series begins the counters at 0, so that a rate shows their first request.
+// Series returns the metrics for one model and route. It initializes the counters to 0, so that rate queries include
+// the first request.
 func (m *Metrics) Series(model, route string) *Series {
 	labels := prometheus.Labels{"model": model, "route": route}
 	s := &Series{
@@ -73,7 +74,8 @@ func (m *Metrics) Series(model, route string) *Series {
 	return s
 }
 
-// Measure counts a call to a server of a role, until it fails or its response is closed.
+// Measure calls send, and records the call in the open-request and duration metrics of the given role. The call counts
+// as open until it fails or its response body is closed.
 func (s *Series) Measure(ctx context.Context, call *responsewatch.Call, role string, send func() (*http.Response, error)) (*http.Response, error) {
 	start := time.Now()
 	s.open[role].Inc()

@@ -9,11 +9,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// Mirror sends the copy of a request for another backend, which has passed none of the links for this model.
-// send makes its attempts, with the same call.
+// Mirror sends this model a mirrored copy of a request that was routed to another backend. The copy has not passed
+// through this model's middleware, so Mirror removes the transfer parameters and plans the request itself. send makes
+// the attempts, and must use the same call.
 func (m Model) Mirror(call *responsewatch.Call, r *http.Request, send func(*Request, *http.Request) (*http.Response, error)) (*http.Response, error) {
 	r = new(*r)
-	defer func() { _ = r.Body.Close() }() // It can be a new one.
+	defer func() { _ = r.Body.Close() }() // SetPayload may have replaced the body by then.
 	c := &mirrored{r: r, budget: m.Budget}
 	if err := kvtransfer.RemoveWithRank(c); err != nil {
 		return nil, err
@@ -26,7 +27,7 @@ func (m Model) Mirror(call *responsewatch.Call, r *http.Request, send func(*Requ
 	return send(x, r)
 }
 
-// mirrored implements kvtransfer.Request for a copy, whose body is in memory.
+// mirrored implements kvtransfer.Request for a mirrored request, whose body is already in memory.
 type mirrored struct {
 	r       *http.Request
 	budget  *body.Budget

@@ -25,12 +25,14 @@ import (
 
 const (
 	defaultBootstrapPort = 8998
-	// maxRooms limits what a small request can make the data plane write.
+	// maxBootstrapRooms limits the prompts in one request. Each prompt gets its own bootstrap fields, so a small
+	// request could otherwise make the proxy write a huge body.
 	maxRooms = 4096
 )
 
-// sgLang sends both servers the request at once, with a room in which they meet. Each waits for the other, for minutes.
-// Decode gets the first token and the count of cached tokens from prefill, so its answer needs no edit.
+// sgLang implements SGLang's prefill/decode protocol. Both servers get the request at the same time, with a
+// bootstrap_room ID by which they find each other. Each server waits minutes for the other. The decode server gets the
+// first token and the cached-token count from the prefill server, so its response does not need editing.
 type sgLang struct{}
 
 func (sgLang) plan(x *Request) (Outcome, error) {
@@ -39,14 +41,14 @@ func (sgLang) plan(x *Request) (Outcome, error) {
 	case o.Prompt == nil:
 		return Unsuited, nil
 	case o.HasChoices(p):
-		// Whatever rooms it gets, SGLang sends all choices to the first. Version 1.0 refuses that itself; in older
-		// ones they hang there, or crash both schedulers.
+		// SGLang uses the first bootstrap_room for all choices, whichever IDs it gets. Version 1.0 rejects these
+		// requests itself. In older versions, they hang or crash both schedulers.
 		return "", refuse("unsupported_value", "n is greater than 1, but this model returns only one completion per prompt; send a separate request for each completion")
 	case prompts > maxRooms:
 		return "", refuse("too_many_prompts", fmt.Sprintf(
 			"the request has %d prompts, but this model accepts at most %d; send several requests", prompts, maxRooms))
 	case o.Stores && p.Text(payload.PreviousResponseID) != "":
-		// After this code, some clients do so by themselves.
+		// Some clients resend the whole conversation automatically when they get this error code.
 		return "", refuse("previous_response_not_found",
 			"previous_response_id is set, but this model's prefill servers do not store responses; send the whole conversation as the input")
 	}
@@ -60,11 +62,11 @@ func refuse(code, message string) error {
 func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	content := body.ConcatAnyway(x.Budget, x.payload.Replace(nil, bootstrapMembers(&x.call.Operation, x.payload, to))...)
 	defer content.Close()
-	ctx, cancelDecode := context.WithCancelCause(r.Context()) // It ends with the request.
+	ctx, cancelDecode := context.WithCancelCause(r.Context()) // The context ends with the request, so cancelDecode does not have to be called.
 	ofPrefill := &responsewatch.Call{Operation: x.call.Operation, Background: x.call.Background}
 	prefillCtx, cancelPrefill := detach(r.Context())
 
-	// transferred says that decode has generated something, and needs prefill no more.
+	// transferred is true once the decode server has generated output, and so no longer needs the prefill server.
 	var transferred atomic.Bool
 	var prefillResult Result
 	ended, toPrefill := make(chan struct{}), withBody(prefillCtx, r, content.Clone())
@@ -82,11 +84,12 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	if responsewatch.Interrupted(ctx) != nil {
 		<-ended
 		if err == nil {
-			_ = response.Body.Close() // Nobody reads it.
+			_ = response.Body.Close() // The response is discarded.
 		}
 		return prefillResult
 	}
-	// If the client has left or the time is up, prefill is judged like decode: nothing shows which of them is to blame.
+	// If the client disconnected or a timeout expired, cancel the prefill call with the same cause. That affects the
+	// health of both servers alike, because nothing shows which server is to blame.
 	stopPrefill := func() {
 		if errors.Is(err, context.DeadlineExceeded) {
 			cancelPrefill(err)
@@ -104,7 +107,7 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	answer := response.Body
 	response.Body = &closer{answer, func() error {
 		if transferred.Load() {
-			cancelAfter(prefillCtx, orphanTime, cancelPrefill) // An abort could end the transfers of further prompts.
+			cancelAfter(prefillCtx, orphanTime, cancelPrefill) // Do not abort prefill yet, because that could end the transfers for the request's other prompts.
 		} else {
 			stopPrefill()
 		}
@@ -113,8 +116,8 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	return Result{response, nil, balancing.Decode}
 }
 
-// readPrefill makes the call to prefill and reads its answer to the end. If it fails, the result is for a client that has nothing
-// yet, and the Failure for a stream that has begun.
+// readPrefill sends the prefill call and reads its response to the end. If the call fails, the Result is the error for
+// a client that has not received anything yet, and the Failure is the error for a stream that has already begun.
 func readPrefill(r *http.Request, to Pair, call *responsewatch.Call) (Result, *inference.Failure) {
 	response, err := to.Prefill(call, r)
 	_ = r.Body.Close()
@@ -141,11 +144,12 @@ func prefillFailed(status int) *inference.Failure {
 	return &inference.Failure{Status: max(status, http.StatusBadRequest), Code: "prefill_failed", Message: "the request failed on the prefill server"}
 }
 
-// bootstrapMembers returns the members that name new rooms. A batch has lists.
+// bootstrapFields returns the JSON fields that tell SGLang the prefill server's address and a new bootstrap_room ID.
+// For a batch, each field is an array with one element per prompt.
 func bootstrapMembers(o *inference.Operation, p *payload.Request, to Pair) []byte {
-	host, _, _ := net.SplitHostPort(to.PrefillAddress) // The addresses of servers are valid.
+	host, _, _ := net.SplitHostPort(to.PrefillAddress) // Server addresses are always valid, so this cannot fail.
 	if strings.Contains(host, ":") {
-		host = "[" + host + "]" // SGLang appends the port.
+		host = "[" + host + "]" // An IPv6 address needs brackets, because SGLang appends the port.
 	}
 	prompts := o.Prompts(p)
 	each := func(value func() string) string {
@@ -164,7 +168,8 @@ func bootstrapMembers(o *inference.Operation, p *payload.Request, to Pair) []byt
 		each(func() string { return strconv.FormatInt(newRoom(to), 10) }))
 }
 
-// newRoom returns a random one for the rank of prefill. Decode looks for the cache at the room modulo the number of ranks.
+// newBootstrapRoom returns a random bootstrap_room ID that maps to the prefill server's rank. The decode server looks
+// for the KV cache at the rank given by the ID modulo the number of ranks.
 func newRoom(to Pair) int64 {
 	ranks := int64(max(1, to.PrefillRanks))
 	return rand.Int64N(math.MaxInt64/ranks)*ranks + int64(to.PrefillRank)

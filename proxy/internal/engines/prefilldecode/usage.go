@@ -14,14 +14,17 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// prefillUsage is what prefill has found in its cache, and written to it. For vLLM's decode server, all that it has read from
-// there is cached, and so it has written nothing.
+// prefillUsage holds the tokens that the prefill server read from and wrote to its prefix cache. These counts replace
+// the decode server's counts, because vLLM's decode server reports all transferred tokens as cached, and none as
+// written.
 type prefillUsage struct {
-	// cached is also Anthropic's count of what was read. Its input and written are the other parts of the prompt.
+	// cached and written are the tokens that were read from and written to the cache. input is the API's input_tokens,
+	// which in Anthropic's API is the remainder of the prompt.
 	cached, input, written int64
 }
 
-// cacheCounts has the places of the counts in a usage of OpenAI's APIs. sign is a member that tells these apart.
+// cacheCounts lists the JSON paths of the cache counts in the usage formats of OpenAI's APIs. sign is a field whose
+// presence identifies the format.
 var cacheCounts = []struct{ sign, cached, written string }{
 	{"prompt_tokens", "prompt_tokens_details.cached_tokens", "prompt_tokens_details.created_cache_tokens"},
 	{"input_tokens_details", "input_tokens_details.cached_tokens", "input_tokens_details.cache_write_tokens"},
@@ -37,7 +40,8 @@ func usageOf(usage gjson.Result) prefillUsage {
 	return u
 }
 
-// insert puts the counts into each usage of a response. A short one keeps a length, and so reaches the client in one write.
+// insert writes the prefill server's cache counts into each usage object of a response. A short response is buffered so
+// that it keeps a Content-Length, and reaches the client in one write.
 func (u prefillUsage) insert(r *http.Response) (*http.Response, error) {
 	short := r.ContentLength > 0 && r.ContentLength <= body.Small && !sse.Compressed(r.Header)
 	jsonrewrite.Response(r, u)
@@ -54,7 +58,8 @@ func (u prefillUsage) insert(r *http.Response) (*http.Response, error) {
 	return r, nil
 }
 
-// Field implements jsonrewrite.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
+// Field implements jsonrewrite.Editor. It selects the usage field, which stream events nest under "response" in the
+// Responses API, and under "message" in Anthropic's API.
 func (prefillUsage) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
 	switch {
 	case string(name) == "usage":
@@ -65,13 +70,14 @@ func (prefillUsage) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
 	return jsonrewrite.Other
 }
 
-// hints leave out the running usage beside each token, which has no counts of the cache. The final usage of a chat has empty choices.
+// hints are byte patterns that mark the events whose usage may need editing. They do not match the running usage that
+// accompanies each token, which has no cache counts. "[]" matches the empty choices in a chat's final usage event.
 var hints = [][]byte{[]byte(`d_tokens"`), []byte(`put_tokens"`), []byte(`[]`)}
 
 // Hints implements jsonrewrite.Editor.
 func (prefillUsage) Hints() [][]byte { return hints }
 
-// Edit implements jsonrewrite.Editor.
+// Edit implements jsonrewrite.Editor. It replaces the cache counts in a usage object with the prefill server's counts.
 func (u prefillUsage) Edit(_ jsonrewrite.Role, members string) string {
 	usage := "{" + members + "}"
 	has := func(path string) bool { return gjson.Get(usage, path).Exists() }
@@ -84,7 +90,7 @@ func (u prefillUsage) Edit(_ jsonrewrite.Role, members string) string {
 		if has(at.cached) || has(at.sign) && u.cached > 0 {
 			set(at.cached, u.cached)
 		}
-		// vLLM has null there for completions.
+		// In text completions, vLLM sets this field to null.
 		if gjson.Get(usage, at.written).Type == gjson.Number || has(at.sign) && u.written > 0 {
 			set(at.written, u.written)
 		}

@@ -18,18 +18,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 )
 
-// askForHandOver has the empty members too, because some connectors read them without a check.
+// askForHandOver is the kv_transfer_params value that asks a vLLM prefill server to keep its KV cache for a decode
+// server. It includes the null fields, because some connectors read them without checking that they exist.
 const askForHandOver = `{"do_remote_decode":true,"do_remote_prefill":false,"remote_engine_id":null,"remote_block_ids":null,"remote_host":null,"remote_port":null}`
 
-// vLLM asks prefill for one token. Its answer has a hand-over, which decode gets together with the request of the client.
+// vLLM implements vLLM's prefill/decode protocol. It first asks the prefill server for one token. That response
+// contains KV cache transfer parameters, which the decode server then gets with the client's request.
 type vLLM struct{}
 
 func (vLLM) plan(x *Request) (Outcome, error) {
 	o, p := &x.call.Operation, x.payload
 	bestOf, _ := p.Int(payload.BestOf)
-	// The first of several sequences would free the blocks.
+	// With several sequences, the first sequence would free the KV cache blocks that the others still need.
 	several := o.Prompts(p) > 1 || o.HasChoices(p) || bestOf > 1 || p.Bool(payload.UseBeamSearch) || p.Has(payload.PromptEmbeds)
-	// Only the server that computes a prompt has its probabilities.
+	// Only the server that computes a prompt can return the prompt's log probabilities.
 	scoresPrompt := p.Has(payload.PromptLogprobs) || p.Bool(payload.Echo)
 	switch {
 	case !o.SupportsKVTransfer, several, scoresPrompt, promptsCanDiffer(o, p), forcesTool(p), x.call.Background:
@@ -40,19 +42,21 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 	return "", nil
 }
 
-// promptsCanDiffer reports whether the two servers can make different tokens of one request. If decode has more blocks than were
-// handed over, its engine crashes. If it has others, the answer is wrong, and so is its cache for later requests.
+// promptsCanDiffer reports whether the prefill and decode servers might turn the request into different tokens. If the
+// decode server expects more blocks than were transferred, its engine crashes. If it expects different blocks, the
+// response is wrong, and so is the server's cache for later requests.
 func promptsCanDiffer(o *inference.Operation, p *payload.Request) bool {
-	// How much is cut can depend on the limit for the answer.
+	// How much of the prompt is truncated can depend on the output token limit, which differs between the two calls.
 	truncates := p.Has(payload.TruncatePromptTokens) || p.Text(payload.Truncation) == "auto"
-	// A template can use the time and random numbers.
+	// A chat template from the client can use the current time and random numbers.
 	hasTemplate := p.Has(payload.ChatTemplate) || payload.Inner(gjson.ParseBytes(p.Raw(payload.ChatTemplateKwargs)), "chat_template").Exists()
-	// Only decode has the earlier responses. After a call of one of its own tools, it uses the hand-over again for a longer prompt.
+	// Only the decode server has the stored earlier responses. And after it calls one of its built-in tools, it reuses
+	// the transfer parameters for a longer prompt.
 	return truncates || hasTemplate || p.ReferencesMedia || o.Stores && inference.EffectsOf(p) != inference.NoEffects
 }
 
-// forcesTool reports whether the answer must be the call of a tool. Prefill would take its one token for that, and fail with the
-// blocks still kept.
+// forcesTool reports whether the request requires the response to be a tool call. The prefill server would treat its
+// single token as that tool call, and fail without freeing the KV cache blocks.
 func forcesTool(p *payload.Request) bool {
 	choice := gjson.ParseBytes(p.Raw(payload.ToolChoice))
 	kind := cmp.Or(choice.Str, payload.Inner(choice, "type").Str)
@@ -86,7 +90,8 @@ func (vLLM) send(x *Request, r *http.Request, to Pair) Result {
 	return *result
 }
 
-// awaitPrefill returns nil if the second call should follow. Otherwise it sees to the end of the hand-over.
+// awaitPrefill runs the prefill call, and returns nil if the decode call should follow. Otherwise it returns the
+// failure, and arranges for any KV cache blocks to be released in the background.
 func awaitPrefill(h *handOver, streams bool) *Result {
 	waiting := h.request.Context()
 	if limit := h.to.FirstToken; streams && limit > 0 {
@@ -119,14 +124,16 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 	}
 }
 
-// field is a top-level field of a body, with its value as JSON.
+// field is a top-level field of a JSON request body. value is encoded as JSON.
 type field struct{ name, value string }
 
-// releaseMembers returns those with which decode reads a hand-over only to free it.
+// releaseFields returns the extra fields for a decode call that reads the KV cache blocks only to free them.
 func releaseMembers(o *inference.Operation, p *payload.Request) []field {
-	// Should the blocks be gone, whatever is read in their place must not enter decode's cache as that of this prompt.
+	// Use a random cache salt. If the blocks are already gone, the data that is read instead must not enter the decode
+	// server's cache under this prompt.
 	members := []field{{"cache_salt", strconv.Quote(cryptorand.Text())}}
-	// Decode refuses a budget for thinking that is not below max_tokens. Without a budget, the prompt is the same.
+	// The decode server rejects a thinking budget that is not below max_tokens. Adaptive thinking has no budget, and
+	// results in the same prompt.
 	thinking := gjson.ParseBytes(p.Raw(payload.Thinking))
 	if o.Dialect == inference.Anthropic && payload.Inner(thinking, "type").Str == "enabled" {
 		members = append(members, field{payload.Thinking.String(), `{"type":"adaptive"}`})
@@ -134,14 +141,15 @@ func releaseMembers(o *inference.Operation, p *payload.Request) []field {
 	return members
 }
 
-// oneToken returns the parts of a request for one token, with the transfer parameters and further members.
+// oneToken returns the request body, in pieces, changed to ask for a single token without streaming. It adds the
+// transfer parameters and any further fields.
 func oneToken(o *inference.Operation, p *payload.Request, params string, further ...field) [][]byte {
 	members, unwanted := transferMember(params), []string{"stream", "stream_options", "min_tokens"}
 	set := func(name, value string) {
 		members, unwanted = fmt.Appendf(members, ",%q:%s", name, value), append(unwanted, name)
 	}
 	for i, limit := range o.Limits {
-		if i == 0 || p.Raw(limit.Field) != nil { // vLLM logs a warning for each member that it does not know.
+		if i == 0 || p.Raw(limit.Field) != nil { // Set the other limits only if the client did, because vLLM logs a warning for each unknown field.
 			set(limit.Field.String(), "1")
 		}
 	}

@@ -5,15 +5,18 @@ import (
 	"sync/atomic"
 )
 
-// An answer that its engine has aborted reaches the client unchanged, and costs what it has used. It only counts as a failure.
+// A response that the engine has aborted reaches the client unchanged, and is charged for the tokens that it used. The
+// only difference is that the proxy records it as a failure.
 
-// The statuses under which it counts. That of a client is the same as if it had left.
+// These are the statuses under which an aborted response is recorded. An abort that a client requested gets the same
+// status as a client disconnect.
 const (
 	AbortedByClient = 499
 	AbortedByServer = http.StatusInternalServerError
 )
 
-// AbortStatus is 0 unless the engine has aborted the answer, or that to a part of its list. The Call can be nil.
+// AbortStatus returns AbortedByClient or AbortedByServer if the engine aborted the response, or the response to any
+// part of a split prompt list. Otherwise it returns 0. c can be nil.
 func (c *Call) AbortStatus() int {
 	if c == nil {
 		return 0
@@ -21,8 +24,8 @@ func (c *Call) AbortStatus() int {
 	return int(atomic.LoadInt32(&c.abortStatus))
 }
 
-// FailureStatus returns the status under which an answer with a successful one counts, or 0 if it has not failed. The Call can
-// be nil.
+// FailureStatus returns the status to record for a response that failed or was aborted despite a successful HTTP
+// status, or 0 if it did not fail. c can be nil.
 func (c *Call) FailureStatus() int {
 	if c != nil && c.Failure != nil {
 		return c.Failure.Status
@@ -39,7 +42,7 @@ func (a *Response) noteAbort() {
 	if a.observer != nil && a.observer.Aborted() {
 		status = AbortedByClient
 	}
-	// The parts of a list run on several goroutines.
+	// Write the status atomically, because the parts of a split prompt list run on several goroutines.
 	for c := a.call; c != nil; c = c.Whole {
 		atomic.StoreInt32(&c.abortStatus, status)
 	}

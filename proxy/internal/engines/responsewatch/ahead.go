@@ -9,23 +9,26 @@ import (
 )
 
 const (
-	// holdTime is how long headers wait for what follows them. Clients and load balancers have timeouts for them.
+	// maxHeaderDelay is how long response headers are delayed while the proxy waits for the start of the body. It is
+	// short because clients and load balancers have header timeouts.
 	holdTime = 2 * time.Second
-	// maxHeld limits the bytes that are kept meanwhile.
+	// maxBuffered limits the bytes of the body that are buffered while the headers are delayed.
 	maxHeld = 256 << 10
-	// maxRefusal is enough for the text of an error.
+	// maxErrorText is the number of bytes of an error response that is enough to get its message.
 	maxRefusal = 4 << 10
 )
 
-// ahead is a body whose start can be looked at for a limited time, and is then read again.
+// readAheadBody wraps a response body so that its start can be inspected, with a time limit. Read later returns the
+// inspected bytes again.
 type ahead struct {
 	io.ReadCloser
-	// held has not been read yet, and err comes after it.
+	// buffered holds the bytes that were read ahead and that Read has not returned yet. Read returns err after them.
 	held []byte
 	err  error
-	// pending has the result of a read that is under way, or is nil.
+	// pending delivers the result of the read in progress. It is nil if no read is in progress.
 	pending chan part
-	// The transport sets the trailers of original during a read. Others see them in response, and only after that read.
+	// original is the transport's response, and response is the copy that callers use. The transport sets the trailers
+	// of original during a read, so they are copied to response only after that read.
 	original, response *http.Response
 }
 
@@ -34,15 +37,16 @@ type part struct {
 	err  error
 }
 
-// readAhead returns a body for r, and the response that takes the place of r.
+// readAhead wraps r's body for reading ahead. The caller must use the result's response field instead of r.
 func readAhead(r *http.Response) *ahead {
 	a := &ahead{ReadCloser: r.Body, original: r, response: new(*r)}
 	a.response.Body, a.response.Trailer = a, r.Trailer.Clone()
-	r.Header, r.Request = nil, nil // A stream would keep them for long.
+	r.Header, r.Request = nil, nil // Drop these references, which would otherwise stay in memory for as long as the stream lasts.
 	return a
 }
 
-// more holds the next bytes and returns them. ok is false if the time is up, which a nil channel never is.
+// more reads the next bytes into the buffer and returns them. ok is false if timeUp fires first. A nil timeUp means no
+// time limit.
 func (a *ahead) more(timeUp <-chan time.Time) (data []byte, ok bool) {
 	if a.pending == nil {
 		a.pending = make(chan part, 1)
@@ -79,13 +83,15 @@ func (a *ahead) Read(p []byte) (n int, err error) {
 	return n, err
 }
 
-// Refusal returns the start of the body of an error, and the response that takes the place of r, with the whole body.
+// Refusal returns the start of an error response's body as text. The caller must use the returned response, which still
+// has the whole body, instead of r.
 func Refusal(r *http.Response) (text string, _ *http.Response) {
 	a := readUpTo(r, maxRefusal)
 	return string(a.held), a.response
 }
 
-// Keep closes the response of an error and returns a copy in memory, or nil if its body is too long, slow or incomplete.
+// Keep closes an error response and returns an in-memory copy. It returns nil if the body is too long, too slow or
+// incomplete.
 func Keep(r *http.Response) *http.Response {
 	a := readUpTo(r, maxHeld)
 	_ = a.Close()

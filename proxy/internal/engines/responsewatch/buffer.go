@@ -13,8 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
-// are held can a fallback take over.
+// bufferUntilOutput delays the response headers until the stream has begun, and turns a server failure before that into
+// an error response. It waits for at most maxHeaderDelay, unless the client gets keep-alives or a first-token timeout
+// is set. That timeout applies instead, because a fallback can take over only while the headers are delayed.
 func (a *Response) hold(r *http.Response) (*http.Response, error) {
 	c := a.call
 	paused := c.HeaderTimer != nil && c.HeaderTimer.Stop()
@@ -34,7 +35,7 @@ func (a *Response) hold(r *http.Response) (*http.Response, error) {
 		a.source, a.call.Begun, r.Body = a.held, a.opened, a
 		return r, nil
 	}
-	_ = a.held.Close() // Nobody reads the rest.
+	_ = a.held.Close() // The remainder of the stream is discarded.
 	if err != nil {
 		return nil, err
 	}
@@ -45,8 +46,8 @@ func (a *Response) hold(r *http.Response) (*http.Response, error) {
 	return r, nil
 }
 
-// await holds the stream until the client is due something, an event reports a failure, or the time is up. It returns an error
-// if the stream ends before that. look reads the bytes that arrive.
+// await buffers the stream until it has data that must go to the client, an event reports a failure, or timeUp fires.
+// It returns an error if the stream ends before that. inspect is called with the bytes as they arrive.
 func (a *Response) await(timeUp <-chan time.Time, look func(p []byte, last bool)) error {
 	body := a.held
 	for inTime := true; inTime && !a.isDecided() && body.err == nil; {
@@ -58,7 +59,7 @@ func (a *Response) await(timeUp <-chan time.Time, look func(p []byte, last bool)
 		a.due = a.due || len(body.held) > maxHeld
 	}
 	a.seen = len(body.held)
-	// An answer can be empty: then nothing but its opening comes before the end.
+	// A response can be empty. Its stream then ends right after the opening events.
 	a.due = a.due || a.opened && errors.Is(body.err, io.EOF)
 	if a.isDecided() || body.err == nil {
 		return nil
@@ -66,11 +67,13 @@ func (a *Response) await(timeUp <-chan time.Time, look func(p []byte, last bool)
 	return cmp.Or(context.Cause(a.ctx), fmt.Errorf("%w: %w", ErrNoEvent, body.err))
 }
 
-// isDecided reports whether the held bytes show what the client gets: the stream, or an error in its place.
+// isDecided reports whether the buffered bytes determine what the client gets: the stream, or an error response
+// instead.
 func (a *Response) isDecided() bool { return a.due || a.failure != nil }
 
-// Pending reports whether the stream of another server could still take the place of this one, although its headers have been
-// released. That holds while the client is due nothing but keep-alives, and only if each Read comes after Await.
+// Pending reports whether another server's stream could still replace this stream, although its headers have been
+// released. That is possible while the client has been sent nothing but keep-alives, and only if the caller calls Await
+// before each Read.
 func (a *Response) Pending() bool {
 	if a.held == nil || !a.events || a.call.Failure != nil {
 		return false
@@ -79,8 +82,8 @@ func (a *Response) Pending() bool {
 	return !a.due || onlyKeepAlives
 }
 
-// Await returns when a Pending stream can be read without waiting. If it has failed instead, the result is an error, or the
-// Failure of the Call is set. Read then tells the client of that.
+// Await blocks until a Pending stream can be read without waiting. If the stream fails instead, Await returns an error
+// or sets Call.Failure, and Read then passes the failure on to the client.
 func (a *Response) Await() error {
 	if a.due && len(a.held.held) > 0 {
 		return nil

@@ -1,9 +1,10 @@
-// Package responsewatch follows the answer of one server to a call of a model, where the status is not the whole truth.
+// Package responsewatch inspects one server's response to an inference request, to detect failures that the HTTP status
+// does not show.
 //
-// An engine sends the status 200 of a stream before it has looked at the prompt, and reports a failure as an event. So a
-// stream has begun only with its first output. Until then its headers are held for a moment, and a failure becomes a
-// response with the status that it stands for. Retries, fallback, the health of servers and the clients' own retries then
-// treat it as any other. A later failure passes unchanged, and is noted in the Call.
+// An engine sends status 200 for a stream before it has processed the prompt, and reports a failure as an event. So a
+// stream counts as begun only at its first output. Until then, its headers are delayed briefly, and a failure is turned
+// into a response with the matching error status. Retries, fallback, server health and the clients' own retries then
+// treat it like any other error response. A later failure is forwarded unchanged, and recorded in the Call.
 package responsewatch
 
 import (
@@ -15,45 +16,51 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
-// Call is a request to a model, as the links of the data plane share it with those that send it.
+// Call holds the state of one inference request that the proxy's middleware shares with the code that sends the request
+// to servers.
 type Call struct {
 	inference.Operation
-	// Streams says that the request asks for a stream, and Background that the server goes on without its client. They are
-	// known only where they make a difference.
+	// Streams is true if the request asks for a stream. Background is true if the server continues the work without a
+	// connected client. Both are set by ReadBody, which is called only where they matter.
 	Streams, Background bool
-	// MaxTokens is the limit for the answer, or 0 if none is known.
+	// MaxTokens is the request's limit on output tokens, or 0 if no limit is known.
 	MaxTokens int64
-	// BuffersUntilOutput says that the client gets keep-alives, so the headers of a stream can be held for as long as it takes.
+	// BuffersUntilOutput is true if the proxy sends the client keep-alives, so a stream's headers can be delayed for as
+	// long as necessary.
 	BuffersUntilOutput bool
-	// HasFallback says that another backend gets the request if this backend fails it before any output.
+	// HasFallback is true if another backend gets the request when this backend fails before any output.
 	HasFallback bool
-	// Client tells its sender from others.
+	// Client is an identifier that distinguishes the request's sender from other clients.
 	Client string
-	// Quarantine has the servers that have failed the request, also in earlier tries of its client.
+	// Quarantine tracks the servers that have failed this request, including in the client's earlier attempts.
 	Quarantine requestquarantine.Request
 
-	// Failure is the one that the last Response has reported in an event, or nil.
+	// Failure is the error that the latest Response reported in a stream event, or nil.
 	Failure *inference.Failure
-	// Begun says that an event of the last Response can be read without waiting.
+	// Begun is true if an event of the latest Response can be read without waiting.
 	Begun bool
-	// MayHaveActed says that a server failed the request after it may have caused side effects, so it must not go to a fallback.
+	// MayHaveActed is true if a server failed after the request may have caused side effects. The request must not go
+	// to a fallback then.
 	MayHaveActed bool
-	// Whole is the Call of the list of which this one is a part, or nil.
+	// Whole is the Call for the whole prompt list if this Call is for one part of a split list. Otherwise it is nil.
 	Whole       *Call
 	abortStatus int32
-	// facts has a bit for each Fact that was noted.
+	// facts is the bit set of the Facts that Note has recorded.
 	facts uint32
 
-	// HasAddedOption says that the data plane has added an option for usage, and will take it out if the server refuses it.
+	// HasAddedOption is true if the proxy has added a usage option to stream_options, and will resend the request
+	// without it if the server rejects it.
 	HasAddedOption bool
-	// Corrected says that the request goes back to its last server, which has refused only its form.
+	// Corrected is true if the request is being resent in a corrected form. It goes back to the last server, which
+	// rejected only the request's form.
 	Corrected bool
-	// HeaderTimer limits the time until the headers of a response to HeaderTimeout. It rests while they are held. Optional.
+	// HeaderTimer, if set, enforces HeaderTimeout, the time limit for response headers. It is stopped while the proxy
+	// itself delays the headers.
 	HeaderTimer   *time.Timer
 	HeaderTimeout time.Duration
 }
 
-// ReadBody sets Streams, Background and MaxTokens.
+// ReadBody sets Streams, Background and MaxTokens from the request body.
 func (c *Call) ReadBody(p *payload.Request) {
 	c.Streams, c.Background = p.Bool(payload.Stream), c.Stores && p.Bool(payload.Background)
 	c.MaxTokens = 0
@@ -63,10 +70,11 @@ func (c *Call) ReadBody(p *payload.Request) {
 	}
 }
 
-// AwaitsEngine is false if the API server answers alone, as it does for a job that it only queues.
+// AwaitsEngine reports whether the response depends on the engine running the model. It is false if the engine's HTTP
+// server responds by itself, as it does when it only queues a background job.
 func (c *Call) AwaitsEngine() bool { return c.Work != inference.NoWork && (!c.Background || c.Streams) }
 
-// ErrorType returns the label of metrics for a status, which is empty for a success.
+// ErrorType returns the error_type metric label for an HTTP status, or "" for a success.
 func ErrorType(status int) string {
 	switch {
 	case status == http.StatusTooManyRequests:

@@ -11,13 +11,13 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// ReadsEvents reports whether a response is a stream in which a Response looks for tokens and failures. The Call can be nil.
+// ReadsEvents reports whether r is an event stream that a Response inspects for tokens and failures. c can be nil.
 func (c *Call) ReadsEvents(r *http.Response) bool {
 	return c != nil && c.Work != inference.NoWork && r.StatusCode/100 == 2 && sse.Announced(r.Header)
 }
 
-// Decompress turns a response with gzip or deflate into a plain one. It is called where the response arrives from a server or a
-// provider, so that nothing further up has to think of compression.
+// Decompress decodes a gzip or deflate response in place. It is called as soon as a response arrives from a server or a
+// provider, so that later code does not have to handle compression.
 func Decompress(r *http.Response) {
 	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
 		return
@@ -36,7 +36,8 @@ func Decompress(r *http.Response) {
 	sse.DropLength(r)
 }
 
-// decompressor opens its source at the first read, because that waits for the first bytes.
+// decompressor is a response body that decompresses its source. It creates the decoder in the first Read, because
+// creating it blocks until the first bytes arrive.
 type decompressor struct {
 	io.ReadCloser
 	open  func(io.Reader) (io.ReadCloser, error)

@@ -8,41 +8,45 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
-// When one data-parallel rank of vLLM dies, the others end their answers like complete ones: with status 200, the usage and
-// [DONE]. Only the reason differs, which few clients read. So the data plane makes such an answer a failure.
+// When one data-parallel rank of vLLM crashes, the other ranks end their responses as if they were complete: with
+// status 200, the usage and [DONE]. Only the finish reason differs, and few clients check it. So the proxy turns these
+// truncated responses into failures.
 
-// maxWholeAnswer limits an answer without a stream that is read before its client gets the status.
+// maxWholeResponse is the size of the largest non-streaming response that is checked for truncation before the client
+// gets the status.
 const maxWholeAnswer = 1 << 20
 
 var cutFailure = inference.Failure{
 	Status: http.StatusBadGateway, Code: "answer_cut", Message: "the engine stopped before the response was complete; send the request again",
 }
 
-// FailIfCut must precede Follow. hasDied is called if the engine aborts the answer, and reports whether its death is the cause.
+// FailIfCut turns a response that an engine crash has truncated into a failure. It must be called before Follow.
+// hasCrashed is called if the engine aborts the response, and reports whether a crash is the cause.
 func (a *Response) FailIfCut(hasDied func() bool) {
 	if a.call.Work == inference.Generates && !a.call.Background {
 		a.hasDied = hasDied
 	}
 }
 
-// mayShowCut is for events that show no abort otherwise.
+// mayShowCut reports whether events may end a truncated response without an explicit abort. In Anthropic's API, vLLM
+// shows an abort only as a missing stop reason.
 func (a *Response) mayShowCut(events []byte) bool {
 	return a.hasDied != nil && a.call.LacksStopReason(events)
 }
 
-// isCutBy reports whether an event ends the answer because its engine has died.
+// isCutBy reports whether an event ends the response early because the engine has crashed.
 func (a *Response) isCutBy(data []byte) bool {
 	return a.hasDied != nil && (a.call.ShowsAbort(data) || a.call.LacksStopReason(data)) && a.hasDied()
 }
 
-// readWhole reads an answer without a stream, and puts an error in its place if it was cut.
+// readWhole buffers a non-streaming response, and replaces it with an error response if an engine crash truncated it.
 func (a *Response) readWhole(r *http.Response) error {
 	if a.hasDied == nil || a.events || r.ContentLength <= 0 || r.ContentLength > maxWholeAnswer {
 		return nil
 	}
 	whole := make([]byte, r.ContentLength)
 	_, err := io.ReadFull(a.source, whole)
-	_ = a.source.Close() // It has been read.
+	_ = a.source.Close() // The body has already been read, so an error does not matter.
 	if err != nil {
 		return err
 	}

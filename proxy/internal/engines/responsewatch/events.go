@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// look reads the next bytes of the response. last says that no others follow.
+// inspect examines the next bytes of the response for output, failures and aborts. last is true if no more bytes
+// follow.
 func (a *Response) look(p []byte, last bool) {
 	if a.events && !a.started {
 		failed := a.start(p)
@@ -36,14 +37,15 @@ func (a *Response) look(p []byte, last bool) {
 	}
 }
 
-// lookOnBorrowedStack is for first events that come after the headers. Unlike later tokens they are parsed, which would double the
-// stack of the stream's goroutine.
+// inspectOnBorrowedStack runs inspect on another goroutine's stack. It is used for a stream's first events, if they
+// arrive after the headers were released. Unlike later tokens, these events are parsed, which would double the stack of
+// the stream's goroutine.
 func (a *Response) lookOnBorrowedStack(p []byte, last bool) {
 	smallstack.Borrow(func() { a.look(p, last) })
 }
 
-// start reads the first bytes of a stream, and reports whether they are a bare error. Servers that people write themselves
-// also send that, plain text or lines of JSON as a stream of events.
+// start checks whether the first bytes of a stream are really server-sent events, and reports whether they are a bare
+// JSON error instead. Custom servers sometimes label such an error, plain text or JSON lines as an event stream.
 func (a *Response) start(p []byte) (failed bool) {
 	p = bytes.TrimLeft(p, "\ufeff \t\r\n")
 	a.started = len(p) > 0
@@ -56,10 +58,11 @@ func (a *Response) start(p []byte) (failed bool) {
 	return failed
 }
 
-// maxPing is more than the size of an event that keeps a connection open.
+// maxPing is an upper bound for the size in bytes of a keep-alive event.
 const maxPing = 100
 
-// onlyTokens reports whether a text is whole events that need no closer look. Nearly every read of a stream is.
+// onlyTokens reports whether p consists of complete events with ordinary output, which do not need to be parsed. That
+// is true for nearly every read of a stream.
 func (a *Response) onlyTokens(p []byte) bool {
 	whole := len(a.splitter.Rest()) == 0 && bytes.HasSuffix(p, []byte("\n\n"))
 	isGenerating := a.output && a.call.Failure == nil
@@ -67,14 +70,14 @@ func (a *Response) onlyTokens(p []byte) bool {
 	return isGenerating && whole && !mayBeKeepAlive && !inference.MayFail(p) && !a.call.MayShowAbort(p) && !a.mayShowCut(p)
 }
 
-// split reads the events that p completes, and reports whether one of them is output.
+// split processes the events that p completes, and reports whether any of them contains output.
 func (a *Response) split(p []byte, last bool) (output bool) {
 	each := func(e sse.Event) error {
 		output = a.onlyTokens(e) || a.event(e) == inference.Output || output
 		return nil
 	}
 	tooLarge := a.splitter.Split(p, each) != nil
-	// The last event can lack its blank line, as can a comment that keeps the connection open.
+	// The last event can lack its blank line, and so can a keep-alive comment.
 	rest := a.splitter.Rest()
 	isLastEvent := last && gjson.ValidBytes(sse.Event(rest).Data())
 	if tooLarge || isLastEvent || sse.OnlyComments(rest) {
@@ -85,20 +88,21 @@ func (a *Response) split(p []byte, last bool) (output bool) {
 }
 
 func (a *Response) event(e sse.Event) inference.EventKind {
-	if old := e.Field("error"); old != nil { // Older versions of llama.cpp have a field of their own.
+	if old := e.Field("error"); old != nil { // Older versions of llama.cpp report errors in a nonstandard SSE field named error.
 		return a.note("error", old)
 	}
 	return a.note(e.Name(), e.Data())
 }
 
-// mayBeRefusal reports whether a failure can be that of a bad request, although it is called one of the server. SGLang ends a
-// stream of /v1/responses with the code server_error whatever the reason. The status 500 would make clients retry it. That
-// doubt must not keep the request from another backend that can answer it.
+// mayBeClientError reports whether a failure that is labeled as a server error may be caused by a bad request. SGLang
+// ends a /v1/responses stream with the code server_error whatever the reason, and turning that into status 500 would
+// make clients retry. The result is false if there is a fallback, so that this uncertainty does not keep the request
+// from a backend that can serve it.
 func (a *Response) mayBeRefusal(f *inference.Failure) bool {
 	return !a.call.HasFallback && a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
 }
 
-// note records what an event shows of the engine.
+// note classifies a stream event, and records the output, failure or abort that the event shows.
 func (a *Response) note(name string, data []byte) inference.EventKind {
 	c := a.call
 	if c.Failure != nil {
@@ -124,7 +128,8 @@ func (a *Response) note(name string, data []byte) inference.EventKind {
 		}
 	case kind == inference.KeepAlive && c.BuffersUntilOutput:
 	default:
-		// The client of a job in the background needs the ID in its opening at once, to be able to cancel it.
+		// Forward the opening event of a background job immediately, because the client needs the ID in that event to
+		// cancel the job.
 		a.due = kind != inference.Opening || c.Background
 	}
 	a.opened = a.opened || kind != inference.KeepAlive

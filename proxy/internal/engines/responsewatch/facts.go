@@ -5,10 +5,11 @@ import (
 	"sync/atomic"
 )
 
-// Fact is something that counts once for a request, however many parts and tries the request has.
+// Fact is a bit flag for something that must be counted only once per request, however many parts and attempts the
+// request has.
 type Fact uint32
 
-// The facts for the comparison of versions in a rollout.
+// These facts are used to compare the errors of the old and new revisions during a rollout.
 const (
 	MetOldVersion Fact = 1 << iota
 	MetNewVersion
@@ -17,7 +18,7 @@ const (
 	FailedAtBothVersions
 )
 
-// Note records a Fact, and reports whether it is new.
+// Note records a Fact for the whole request, and reports whether this is the first time.
 func (c *Call) Note(f Fact) (isFirst bool) {
 	return atomic.OrUint32(&cmp.Or(c.Whole, c).facts, uint32(f))&uint32(f) == 0
 }

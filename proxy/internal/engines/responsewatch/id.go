@@ -6,7 +6,7 @@ import (
 	"math/rand/v2"
 )
 
-// UniqueID appends a hyphen and 16 random hexadecimal digits to an ID that a client has chosen.
+// UniqueID makes a request ID unique by appending a hyphen and 16 random hexadecimal digits.
 func UniqueID(id string) string {
 	var random [8]byte
 	var digits [16]byte

@@ -12,17 +12,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// ErrNoEvent says that a stream has ended before it began.
+// ErrNoEvent is returned if a stream ends before its first event.
 var ErrNoEvent = errors.New("the stream ended before its first event")
 
-// StreamError is the error of a body whose stream the data plane has ended itself. The client gets the Failure as an error event.
+// StreamError is the error that a response body returns when the proxy itself has ended the stream. The client gets the
+// Failure as an error event.
 type StreamError struct{ Failure inference.Failure }
 
 func (e *StreamError) Error() string { return e.Failure.Message }
 
-// Interruption is the cause with which the data plane ends a call that says nothing about the health of its server.
+// Interruption is the context cause with which the proxy cancels a call for a reason that is unrelated to the server's
+// health.
 type Interruption struct {
-	// Failure ends a stream that has begun. It is nil if nobody waits for that.
+	// Failure is the error with which to end a stream that has begun. It is nil if no client is waiting for that
+	// stream.
 	Failure *inference.Failure
 }
 
@@ -30,69 +33,78 @@ func (*Interruption) Error() string { return "the proxy canceled the call" }
 
 func (*Interruption) Unwrap() error { return context.Canceled }
 
-// Interrupted returns the Interruption that has ended a context, or nil.
+// Interrupted returns the Interruption that canceled ctx, or nil.
 func Interrupted(ctx context.Context) *Interruption {
 	i, _ := errors.AsType[*Interruption](context.Cause(ctx))
 	return i
 }
 
-// Observer is told what a response shows of its server.
+// Observer receives the signals about a server's health that its response contains.
 type Observer interface {
-	// Worked is called for bytes that the engine has made, unlike those that its API server can send alone.
+	// Worked is called when bytes arrive that the engine has generated, as opposed to bytes that its HTTP server can
+	// send by itself.
 	Worked()
-	// Failed is called for the first event with an error.
+	// Failed is called for the first event that reports an error.
 	Failed(*inference.Failure)
-	// Aborted is called once if the engine has aborted the answer. It reports whether a client may have asked for that.
+	// Aborted is called once if the engine aborts the response. It reports whether a client may have requested the
+	// abort.
 	Aborted() (byClient bool)
 	// Stalled is called if a timeout ends a stream that has begun.
 	Stalled()
 }
 
-// Response follows what one server answers to a Call. After Follow it is the body of that response.
+// Response inspects one server's response to a Call for output, failures and timeouts. Follow installs it as the body
+// of that HTTP response.
 type Response struct {
 	call *Call
 	ctx  context.Context
-	// observer can be nil.
+	// observer receives the health signals from the response. It can be nil.
 	observer Observer
 	clock    clock
-	// first and between are the limits for tokens, or nil.
+	// first is the first-token timeout, and between is the timeout between tokens. Each is nil if it is not set.
 	first, between *TimeoutError
 
 	source io.ReadCloser
-	// ending is the result of each Read once the data plane has ended the stream, or nil.
+	// ending is the error that every Read returns once the proxy has ended the stream. It is nil until then.
 	ending error
-	// events says that the response is a stream that can be read.
+	// events is true if the response is a stream of server-sent events that the proxy can parse.
 	events   bool
 	splitter sse.Splitter
-	// seen is the number of bytes that were looked at while the headers were held, and have not been read since.
+	// seen is the number of buffered bytes that were already inspected, but that Read has not returned yet.
 	seen int
-	// held has the start of a stream that was looked at before its headers were released, or is nil.
+	// readAhead buffers the start of a stream that was inspected before its headers were released. It is nil if the
+	// headers were not delayed.
 	held *ahead
-	// due says that the client is entitled to what is held. failure is the body for an error that came before that.
+	// mustForward is true once the buffered bytes must go to the client. failure is the body of the error response, if
+	// an error arrived before that.
 	due     bool
 	failure []byte
-	// awaited says that the stream is a failure if it ends now, because it has had no event.
+	// awaitsFirstEvent is true while the stream has had no event other than keep-alives, so that ending now would be a
+	// failure.
 	awaited bool
-	// started says that its first bytes have come, opened that an event other than a keep-alive has, and output that its first
-	// token has.
+	// started is true once the stream's first bytes have arrived, opened after the first event other than a keep-alive,
+	// and output after the first token.
 	started, opened, output bool
-	// aborted says that the engine has aborted it. finder looks for that in an answer without events.
+	// aborted is true if the engine has aborted the response. finder detects an abort in a non-streaming response.
 	aborted bool
 	finder  inference.AbortFinder
-	// hasDied is that of FailIfCut, or nil. isCut says that the next bytes for the client would end an answer that was cut.
+	// hasCrashed is the callback that was passed to FailIfCut, or nil. isCut is true if the next bytes would end a
+	// truncated response as if it were complete.
 	hasDied func() bool
 	isCut   bool
 }
 
-// Begin is called for each server that gets the request. The caller sends the request that it returns, and passes the result to Follow.
+// Begin prepares to inspect one server's response, and is called for each server that gets the request. The caller
+// sends the returned request, and passes the result to Follow.
 func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (*Response, *http.Request) {
 	c.Failure, c.Begun = nil, false
 	a := &Response{call: c, ctx: r.Context(), observer: o}
-	// A timeout would not end work in the background, and take from its client the ID with which to cancel it.
+	// Background jobs get no timeouts. A timeout would not stop the job, and the client would lose the ID that it needs
+	// to cancel the job.
 	if timeouts == (balancing.Timeouts{}) || c.Work == inference.NoWork || c.Background {
 		return a, r
 	}
-	// The context ends with that of the request.
+	// This context ends with the request's context, so it does not have to be canceled.
 	a.ctx, a.clock.cancel = context.WithCancelCause(a.ctx)
 	if timeouts.FirstToken > 0 {
 		a.first = NoFirstToken(timeouts.FirstToken)
@@ -100,7 +112,8 @@ func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (
 	if timeouts.BetweenTokens > 0 {
 		a.between = &TimeoutError{"betweenTokens", timeouts.BetweenTokens}
 	}
-	// Without a stream, a long answer looks like a server that hangs.
+	// Start the first-token timeout only for streams. Without streaming, a long response is indistinguishable from a
+	// hung server.
 	if c.Streams {
 		a.clock.set(a.first)
 		a.clock.start()
@@ -108,7 +121,8 @@ func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (
 	return a, r.WithContext(a.ctx)
 }
 
-// Follow returns the result that takes the place of r and err. With hold, it waits a moment for a stream to begin.
+// Follow takes the result of sending the request, and returns the response and error that the caller must use instead.
+// If delayHeaders is true, Follow waits for a stream to begin, so that an early failure can become an error response.
 func (a *Response) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
 	a.clock.stop()
 	if err != nil {
@@ -133,7 +147,7 @@ func (a *Response) Follow(r *http.Response, err error, hold bool) (*http.Respons
 	a.awaited = a.events && hold && a.call.Known()
 	canTimeOut := a.events && a.clock.cancel != nil
 	if a.awaited || canTimeOut {
-		sse.DropLength(r) // A failure can add an event.
+		sse.DropLength(r) // Drop Content-Length, because the proxy may append an error event.
 	}
 	if a.awaited {
 		return a.hold(r)
@@ -142,7 +156,7 @@ func (a *Response) Follow(r *http.Response, err error, hold bool) (*http.Respons
 	return r, nil
 }
 
-// HasOutput reports whether an event has had output of the engine. The Response can be nil.
+// HasOutput reports whether a stream event has contained output from the engine. The Response can be nil.
 func (a *Response) HasOutput() bool { return a != nil && a.output }
 
 // HasOpened reports whether the server has sent a stream event other than a keep-alive. The Response can be nil.
@@ -151,7 +165,8 @@ func (a *Response) HasOpened() bool { return a != nil && a.opened }
 // IsStream reports whether the server has responded with a stream of events. The Response can be nil.
 func (a *Response) IsStream() bool { return a != nil && a.events }
 
-// Context returns that of the request to the server, whose cause is a timeout that has expired.
+// Context returns the context of the request to the server. If a token timeout expires, that timeout is the context's
+// cause.
 func (a *Response) Context() context.Context { return a.ctx }
 
 func (a *Response) Read(p []byte) (int, error) {
@@ -199,7 +214,8 @@ func (a *Response) stall(timeout *TimeoutError) {
 	a.end(inference.Failure{Status: http.StatusGatewayTimeout, Code: timeout.field + "_timeout", Message: timeout.Error()})
 }
 
-// end ends the stream with a failure, unless the server has sent an error event before.
+// end ends the stream with the failure f. If the server has already sent an error event, the stream ends with io.EOF
+// instead.
 func (a *Response) end(f inference.Failure) {
 	if a.call.Failure != nil {
 		a.endWith(io.EOF)
@@ -210,10 +226,10 @@ func (a *Response) end(f inference.Failure) {
 }
 
 func (a *Response) endWith(err error) {
-	_ = a.source.Close() // Nothing more comes of it.
+	_ = a.source.Close() // Nothing more is read from the server.
 	a.source, a.ending = http.NoBody, err
 	a.clock.set(nil)
 }
 
-// Close implements io.Closer.
+// Close closes the body of the server's response.
 func (a *Response) Close() error { return a.source.Close() }

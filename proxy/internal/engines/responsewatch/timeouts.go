@@ -6,16 +6,17 @@ import (
 	"time"
 )
 
-// TimeoutError says that a server has sent no token for too long.
+// TimeoutError is the error for a server that has not sent a token for too long.
 type TimeoutError struct {
 	field string
 	limit time.Duration
 }
 
-// ErrFrozen ends a call whose engine is known to be frozen. It has no limit, since no field of a policy sets it.
+// ErrFrozen ends a call whose engine is known to be frozen. Its limit is zero, because it does not come from a policy's
+// timeout.
 var ErrFrozen = &TimeoutError{field: "engine"}
 
-// NoFirstToken returns the error for timeouts.firstToken.
+// NoFirstToken returns the error for an expired timeouts.firstToken.
 func NoFirstToken(limit time.Duration) *TimeoutError { return &TimeoutError{"firstToken", limit} }
 
 func (e *TimeoutError) Error() string {
@@ -27,18 +28,19 @@ func (e *TimeoutError) Error() string {
 
 func (*TimeoutError) Unwrap() error { return context.DeadlineExceeded }
 
-// clock ends a Response whose server takes too long. It runs only while the server is awaited, so a slow client uses
-// none of the time. Its zero value has no limit.
+// clock cancels a Response whose server exceeds a token timeout. It runs only while the proxy waits for the server, so
+// a slow client does not use up the time. The zero value has no limit.
 type clock struct {
 	cancel context.CancelCauseFunc
-	// limit is nil if there is none at present.
+	// limit is the timeout that currently applies, or nil.
 	limit *TimeoutError
 	left  time.Duration
 	since time.Time
 	timer *time.Timer
 }
 
-// set gives the server the whole time of a limit, which can be nil. The clock must be stopped.
+// set selects the timeout that applies, which can be nil, and resets the remaining time to its full length. The clock
+// must be stopped.
 func (c *clock) set(limit *TimeoutError) {
 	if limit != c.limit {
 		c.limit, c.timer = limit, nil

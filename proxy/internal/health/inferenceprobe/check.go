@@ -1,14 +1,15 @@
-// Package inferenceprobe checks that an engine works, by asking it for one token.
+// Package inferenceprobe checks that an inference engine works, by asking it to generate one token.
 //
-// The hard part is that a full engine answers as late as a frozen one: its slots can be taken by the requests of other data
-// planes, by answers that are not streamed, or by long prompts. So a late answer only raises the question, and any of these
-// settles it for the engine:
+// The hard part is that a full engine responds as late as a frozen engine. Its slots can be occupied by requests from
+// other proxy Pods, by non-streaming requests, or by long prompts. So a late response is not conclusive, and any of the
+// following shows that the engine works:
 //
-//   - It produces something for a request of this data plane. Then it is not even asked.
-//   - It answers an earlier check. The oldest one stays open, and so keeps its place in the engine's queue.
-//   - Its own counters have moved (progress.go).
+//   - It produces output for a client of this proxy Pod. The check is then skipped.
+//   - It responds to an earlier check. The oldest check stays open, and so keeps its position in the engine's queue.
+//   - Its own counters have changed (progress.go).
 //
-// An engine without such counters is not called hung while a request that may occupy it is open, or while it says that it is full.
+// An engine without these counters is not reported as hung while a request that may occupy it is open, or while it
+// reports that it is full.
 package inferenceprobe
 
 import (
@@ -22,89 +23,97 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// Result is what the checks have shown of a server.
+// Result is a server's state according to the token checks.
 type Result string
 
-// The results are values of a metric's label.
+// These results are also used as values of a metric label.
 const (
-	// Working servers produce tokens. New ones count as such.
+	// Working servers produce tokens. A new server is assumed to be Working.
 	Working Result = "working"
-	// Busy servers work, and have no room for the check.
+	// Busy servers work, but have no free capacity for the check.
 	Busy Result = "busy"
-	// Refused says that the check does not suit the server, as with a wrong API key. It shows nothing.
+	// Refused means that the server rejected the check, for example because of a wrong API key. It says nothing about
+	// the engine's health.
 	Refused Result = "refused"
-	// Unavailable servers cannot be reached, or say that they do not serve now, as a proxy in front of one does too.
+	// Unavailable servers cannot be reached, or respond that they cannot serve now. That response can also come from a
+	// proxy in front of the server.
 	Unavailable Result = "unavailable"
-	// Silent servers accept the check, and produce no token.
+	// Silent servers accept the check, but do not produce a token.
 	Silent Result = "silent"
 	// Hung servers have been silent for healthCheck.replaceAfter.
 	Hung Result = "hung"
 )
 
-// IsFailure reports whether a server should get no requests.
+// IsFailure reports whether a server with this result should be avoided.
 func (r Result) IsFailure() bool { return r == Unavailable || r == Silent || r == Hung }
 
-// IsWorseThan reports whether a Result says more against a server than another. Any is worse than none.
+// IsWorseThan reports whether r is more severe than other. Every Result is worse than the empty Result.
 func (r Result) IsWorseThan(other Result) bool {
 	order := []Result{Working, Busy, Refused, Unavailable, Silent, Hung}
 	return slices.Index(order, r) > slices.Index(order, other)
 }
 
-// ResultWithStatus is a Result with the status of the response that it rests on, or 0.
+// ResultWithStatus is a Result together with the status of the error response that it is based on, or 0 if there is no
+// such response.
 type ResultWithStatus struct {
 	Result Result
 	Status int
 }
 
-// isUnreachedByProxy reports whether a proxy, such as the sidecar of a mesh, has got no connection to the server. It accepts
-// all connections itself, and can need longer than the timeout to give up.
+// isUnreachedByProxy reports whether an intermediate proxy, such as a service mesh sidecar, could not connect to the
+// server. That proxy accepts all connections itself, and can take longer than the check's timeout to give up.
 func (v ResultWithStatus) isUnreachedByProxy() bool {
 	return v.Result == Unavailable && (v.Status == http.StatusBadGateway || v.Status == http.StatusServiceUnavailable)
 }
 
-// threshold is the number of checks in a row that must fail. The first late one only reads the counters.
+// threshold is the number of consecutive checks that must fail before a failure is reported. The first late check only
+// takes a baseline reading of the engine's counters.
 const threshold = 2
 
-// Server is what a check needs of a server. It must be safe for concurrent use.
+// Server gives a Check access to the server under test. It must be safe for concurrent use.
 type Server interface {
-	// Send sends a request, whose URL has only a path. It counts as no load.
+	// Send sends a request whose URL contains only a path. The request does not count as load.
 	Send(*http.Request) (*http.Response, error)
 	// Accepts reports whether a new connection can be opened.
 	Accepts(context.Context) bool
-	// HeardSince reports whether the engine has produced something for a client since then.
+	// HeardSince reports whether the engine has produced output for any client since the given time.
 	HeardSince(time.Time) bool
-	// HasRequestWithoutOutput reports whether a request that began before a time is open, and has had no output.
+	// HasRequestWithoutOutput reports whether a request that began before the given time is still open and has had no
+	// output.
 	HasRequestWithoutOutput(before time.Time) bool
 }
 
-// Check checks one server.
+// Check tests whether one server's engine can produce a token, and keeps the state between successive tests.
 type Check struct {
 	Settings balancing.HealthCheck
 	Server   Server
 	// Rank is nil unless the server shares its port with other data-parallel ranks.
 	Rank *Rank
-	// Proven is shared by the checks of a backend. It says that some server has answered their request, so that an error
-	// is not due to its form.
+	// Proven is shared by all checks of a backend. It is true once some server has served the check's request, which
+	// shows that later errors are not due to the request's form.
 	Proven *atomic.Bool
 
-	// form is the index of the one that was answered last.
+	// form is the index in forms of the request that last succeeded.
 	form atomic.Int32
-	// judgesItself says that the engine passes its check whenever it works, also for others.
+	// passesWhenBusy is true if the engine passes the check whenever it produces output for any request, as SGLang
+	// does. A late response then means that the engine is silent.
 	judgesItself atomic.Bool
 
 	verdict ResultWithStatus
-	// decided is the time of the last verdict.
+	// decided is when the last check finished.
 	decided time.Time
-	// oldest is the late request that stays open, or nil.
+	// oldest is the oldest check request that timed out and is being kept open, or nil.
 	oldest *request
-	// counters is their last reading since the engine has answered, or empty.
+	// counters is the last reading of the engine's progress counters. It is empty if they have not been read since the
+	// engine was last found Working.
 	counters string
-	// failures counts the failed checks in a row. silentSince is zero unless the last failures show that the engine is silent.
+	// failures counts the consecutive failed checks. silentSince is when the checks began to show that the engine is
+	// silent, or zero if the last check did not show that.
 	failures    int
 	silentSince time.Time
 }
 
-// Next checks the server once. The request that it may leave open ends with ctx.
+// Next checks the server once, and returns its current state. A request that times out may be left open until ctx ends.
 func (c *Check) Next(ctx context.Context) ResultWithStatus {
 	if c.decided.IsZero() {
 		c.verdict, c.decided = ResultWithStatus{Result: Working}, time.Now().Add(-c.Settings.Interval)
@@ -120,7 +129,8 @@ func (c *Check) Next(ctx context.Context) ResultWithStatus {
 	return c.verdict
 }
 
-// finding is the result of one check. mayBeFull says that a full engine would explain it.
+// finding is the result of one check. mayBeFull is true if a full engine, rather than a frozen engine, could explain
+// the result.
 type finding struct {
 	ResultWithStatus
 	mayBeFull bool
@@ -153,23 +163,24 @@ func (c *Check) examine(ctx context.Context) finding {
 	return silent
 }
 
-// standsStill reports whether the engine has counters, and they are the same as at their last reading. The API server of vLLM
-// says by itself that the queue is full, and the queue of a frozen engine soon is. A 429 proves less: it can be a rate limit in
-// front of an idle engine.
+// countersAreUnchanged reports whether the engine has progress counters, and they are the same as at the last reading.
+// It is used after a 503, because vLLM's HTTP server reports a full queue by itself, and a frozen engine's queue soon
+// fills up. A 429 proves less: it can come from a rate limiter in front of an idle engine.
 func (c *Check) standsStill(ctx context.Context) bool {
 	before := c.counters
 	c.counters = c.readProgress(ctx).counters
 	return before != "" && before == c.counters
 }
 
-// request is one for a token.
+// request is one in-flight request for a token.
 type request struct {
 	sent   time.Time
 	cancel context.CancelFunc
 	answer chan ResultWithStatus
 }
 
-// ask waits for a token until the timeout. If it is late, c.oldest is set.
+// ask requests a token, and waits up to the timeout for this request or the oldest open request to finish. If the
+// timeout expires, late is true and c.oldest is not nil.
 func (c *Check) ask(ctx context.Context) (v ResultWithStatus, late bool) {
 	ctx, cancel := context.WithCancel(ctx)
 	r := &request{time.Now(), cancel, make(chan ResultWithStatus, 1)}

@@ -5,27 +5,27 @@ import (
 	"time"
 )
 
-// Activity is what one examination has shown of an engine that is silent.
+// Activity is the result of examining an engine that has been silent.
 type Activity int
 
 const (
-	// Unknown: the engine has given no token, and either has no counters or has refused the check. It may be full, or be reading a
-	// long prompt.
+	// Unknown means that the engine did not return a token, and either lacks usable counters or rejected the check. It
+	// may be full, or be processing a long prompt.
 	Unknown Activity = iota
-	// Responds: it has given a token.
+	// Responds means that the engine returned a token.
 	Responds
-	// Progresses: its counters have moved.
+	// Progresses means that the engine did not return a token, but its counters changed.
 	Progresses
-	// Frozen: it has failed the check, and its counters stand still.
+	// Frozen means that the engine failed the check, and its counters did not change.
 	Frozen
 )
 
-// Examine asks for one token, and compares the engine's counters before and after. Unless the token comes, it takes at least the
-// timeout of the Settings. A Check is used either with Next or with Examine.
+// Examine asks for one token, and compares the engine's counters before and after. Unless the token arrives or ctx
+// ends, it takes at least Settings.Timeout. Use a Check with either Next or Examine, not both.
 func (c *Check) Examine(ctx context.Context) Activity {
 	timeUp := time.NewTimer(c.Settings.Timeout)
 	defer timeUp.Stop()
-	// The API server can hang too, so the first reading must not delay the request for a token.
+	// The engine's HTTP server can hang too, so the first reading must not delay the request for a token.
 	firstReading := make(chan progress, 1)
 	go func() { firstReading <- c.readAnyProgress(ctx) }()
 	v, _ := c.ask(ctx)
@@ -58,7 +58,8 @@ func (c *Check) Examine(ctx context.Context) Activity {
 	return Frozen
 }
 
-// readAnyProgress also reads the counters of an SGLang without ranks, which Next does not need.
+// readAnyProgress is like readProgress, but also reads the counters of an SGLang engine without data-parallel ranks,
+// which Next does not need.
 func (c *Check) readAnyProgress(ctx context.Context) progress {
 	ctx, cancel := context.WithTimeout(ctx, c.Settings.Timeout)
 	defer cancel()
@@ -66,6 +67,6 @@ func (c *Check) readAnyProgress(ctx context.Context) progress {
 	if p.counters != "" || c.Rank != nil {
 		return p
 	}
-	counters, _ := c.sglangCounters(ctx) // An engine without them has shown nothing.
+	counters, _ := c.sglangCounters(ctx) // After an error, the counters are empty, which is treated as inconclusive.
 	return progress{counters: counters}
 }

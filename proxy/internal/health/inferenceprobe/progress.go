@@ -12,15 +12,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// counter matches the metrics that only a step of the engine changes. vLLM counts the tokens of a prompt at its end, but
-// takes memory for each of its chunks.
+// counter matches the metrics that change only when the engine runs a step. It includes KV cache usage, because vLLM
+// counts a prompt's tokens only at the end, but allocates memory for each chunk.
 var counter = regexp.MustCompile(`^(vllm:(generation_tokens_total|prompt_tokens_total|(kv|gpu)_cache_usage_perc)|llamacpp:n_decode_total)[ {]`)
 
 // progress is one reading of an engine's counters.
 type progress struct {
-	// counters is a text that changes while the engine works. It is empty for an engine that does not show that.
+	// counters is an opaque string that changes while the engine works. It is empty if the engine does not expose
+	// counters.
 	counters string
-	// incomplete says that the engine may be doing work which the counters leave out.
+	// incomplete is true if the engine may be doing work that the counters do not show.
 	incomplete bool
 }
 
@@ -45,7 +46,7 @@ func (c *Check) readProgress(ctx context.Context) progress {
 	if len(counters) > 0 {
 		return progress{counters: string(counters)}
 	}
-	// llama.cpp has no metrics by default.
+	// llama.cpp does not expose metrics by default, so try its /slots endpoint.
 	status, slots, err := c.exchange(ctx, "/slots", nil)
 	if err != nil || status != http.StatusOK {
 		return progress{incomplete: true}
@@ -53,8 +54,8 @@ func (c *Check) readProgress(ctx context.Context) progress {
 	return progressOfSlots(gjson.ParseBytes(slots))
 }
 
-// progressOfSlots returns the task and the token counts of each slot of llama.cpp. The answer itself is no progress, because
-// newer versions also give it while a step of the model hangs.
+// progressOfSlots derives progress counters from llama.cpp's /slots response: each slot's task ID and token counts.
+// Getting a response is not itself a sign of progress, because newer versions also respond while a model step hangs.
 func progressOfSlots(slots gjson.Result) progress {
 	if !slots.Get("0.is_processing").Exists() {
 		return progress{incomplete: true}
@@ -65,8 +66,8 @@ func progressOfSlots(slots gjson.Result) progress {
 	}
 }
 
-// readsPromptUncounted reports whether a slot is in a prompt, in an older version that counts only generated tokens. Until the
-// prompt is read, next_token still describes the end of the slot's last answer.
+// readsPromptUncounted reports whether a slot is processing a prompt in an older llama.cpp version, which counts only
+// generated tokens. Until the prompt is processed, next_token still describes the end of the slot's previous response.
 func readsPromptUncounted(slot gjson.Result) bool {
 	if !slot.Get("is_processing").Bool() || slot.Get("n_prompt_tokens_processed").Exists() {
 		return false

@@ -12,17 +12,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/loadmetrics"
 )
 
-// One data-parallel rank can freeze while the others behind its port work. So its check names it, and reads only its counters.
+// One data-parallel rank can freeze while the other ranks behind its port work. So a rank's check selects that rank in
+// the request, and reads only that rank's counters.
 
-// Rank is one of several behind a port.
+// Rank identifies one of several data-parallel ranks behind a port.
 type Rank struct {
-	// Engine is that of balancing.PortRanks.
+	// Engine is the kind of engine, as in balancing.PortRanks.Engine.
 	Engine string
-	// Local is its number in a request, and Global that in the engine's counters.
+	// Local is the number that selects the rank in a request, and Global is the rank's number in the engine's counters.
 	Local, Global int
 }
 
-// ownMetrics returns all of vLLM's metrics if they do not show the rank apart. The Rank can be nil.
+// ownMetrics returns the vLLM metrics that belong to this rank. It returns all metrics if r is nil, or if they do not
+// list the rank separately.
 func (r *Rank) ownMetrics(all []byte) []byte {
 	if r == nil {
 		return all
@@ -33,12 +35,14 @@ func (r *Rank) ownMetrics(all []byte) []byte {
 	return all
 }
 
-// sglangRankCheck has the host by which SGLang's own checks tell a prefill or decode server to expect no partner.
+// sglangRankCheck is the format of a one-token request to a single SGLang rank. Its bootstrap_host is the fake host
+// with which SGLang's own health checks tell a prefill or decode server not to wait for a partner.
 const sglangRankCheck = `{"input_ids":[0],"sampling_params":{"max_new_tokens":1,"temperature":0},"log_metrics":false,` +
 	`"routed_dp_rank":%[1]d,"bootstrap_host":"2.2.2.2","bootstrap_room":%[1]d}`
 
-// askSGLangRank takes the place of /health_generate, which passes if any rank has output. It cannot tell for a model that does not
-// generate, nor for a version without counters, in which a full rank would seem frozen.
+// askSGLangRank requests a token from one SGLang rank. It replaces /health_generate, which passes if any rank has
+// output. canTell is false for a model that does not generate text, and for an SGLang version without counters, in
+// which a full rank would appear frozen.
 func (c *Check) askSGLangRank(ctx context.Context) (v ResultWithStatus, canTell bool) {
 	counters, err := c.sglangCounters(ctx)
 	if err != nil {
@@ -51,7 +55,8 @@ func (c *Check) askSGLangRank(ctx context.Context) (v ResultWithStatus, canTell 
 	return v, v.Result != Refused
 }
 
-// sglangCounters returns a text that changes while the engine or its rank works, or "".
+// sglangCounters returns a string that changes while the SGLang engine, or the checked rank, works. It returns "" if
+// the engine does not report counters.
 func (c *Check) sglangCounters(ctx context.Context) (string, error) {
 	_, loads, err := c.exchange(ctx, loadmetrics.SGLang.Path, nil)
 	if c.Rank != nil {
@@ -64,11 +69,11 @@ func (c *Check) sglangCounters(ctx context.Context) (string, error) {
 	return fmt.Sprint(r.Input, r.Output, r.Cache), err
 }
 
-// IgnoresRanks reports whether an engine with a number of ranks answers a request for one more. One that reads the rank refuses
-// that, without any work. model can be empty.
+// IgnoresRanks reports whether an engine with the given number of ranks serves a request for a rank that does not
+// exist. An engine that honors the rank rejects that request without doing any work. model can be empty.
 func IgnoresRanks(ctx context.Context, server Server, model string, ranks int) bool {
 	c := &Check{Server: server, Rank: &Rank{Local: ranks}, Proven: new(atomic.Bool)}
-	_, models, _ := c.exchange(ctx, "/v1/models", nil) // The next request fails too.
+	_, models, _ := c.exchange(ctx, "/v1/models", nil) // If this request fails, the next request fails too.
 	model = cmp.Or(model, gjson.GetBytes(models, "data.0.id").Str)
 	for index := range forms {
 		if v := c.tryForm(ctx, index, model); v.Status != http.StatusNotFound {

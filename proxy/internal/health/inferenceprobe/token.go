@@ -17,14 +17,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// maxBody is how much of a response is read. The metrics of an engine with many ranks are the largest.
+// maxBody is the maximum number of bytes that are read from a response. The largest responses are the metrics of an
+// engine with many ranks.
 const maxBody = 4 << 20
 
-// sglangWait tells the two meanings of SGLang's 503 apart. It comes at once during the warm-up, which can take many minutes,
-// and by default after 20 s if the scheduler does not answer.
+// sglangWait is the response time that separates the two meanings of SGLang's 503. SGLang returns 503 immediately
+// during its warm-up, which can take many minutes, and by default after 20 s if its scheduler does not respond.
 const sglangWait = time.Second
 
-// forms are the smallest requests that run a model. A server answers only those that suit its model.
+// forms are the smallest requests that run a model, one for each API. A server accepts only the APIs that its model
+// supports.
 var forms = []struct {
 	path string
 	body map[string]any
@@ -35,13 +37,14 @@ var forms = []struct {
 	{"/v1/rerank", map[string]any{"query": "Hi", "documents": []string{"Hi"}}},
 }
 
-// requestToken has no time limit.
+// requestToken asks the engine for one token in the way that suits the engine, and classifies the response. It has no
+// timeout of its own.
 func (c *Check) requestToken(ctx context.Context) ResultWithStatus {
 	status, models, err := c.exchange(ctx, "/v1/models", nil)
 	if err != nil {
 		return ResultWithStatus{Result: Unavailable}
 	}
-	// vLLM lists its adapters after the model.
+	// The first entry is the base model, because vLLM lists its adapters after the model.
 	first := gjson.GetBytes(models, "data.0")
 	isSGLang := first.Get("owned_by").Str == "sglang"
 	if isSGLang && c.Rank != nil {
@@ -60,7 +63,8 @@ func (c *Check) requestToken(ctx context.Context) ResultWithStatus {
 	return c.tryForms(ctx, cmp.Or(c.Settings.Model, first.Get("id").Str))
 }
 
-// askSGLang lets SGLang generate the token itself. Its prefill and decode servers answer no ordinary request alone.
+// askSGLang uses /health_generate, which makes SGLang generate a token itself. SGLang's prefill and decode servers
+// cannot serve an ordinary request alone.
 func (c *Check) askSGLang(ctx context.Context) ResultWithStatus {
 	sent := time.Now()
 	status, body, err := c.exchange(ctx, "/health_generate", nil)
@@ -70,7 +74,8 @@ func (c *Check) askSGLang(ctx context.Context) ResultWithStatus {
 	return c.judge(status, body, err)
 }
 
-// tryForms begins with the one that was answered last.
+// tryForms sends the requests in forms until the server serves a request, or turns out to be busy or unavailable. It
+// starts with the form that last succeeded.
 func (c *Check) tryForms(ctx context.Context, model string) (first ResultWithStatus) {
 	start := int(c.form.Load())
 	for i := range forms {
@@ -104,7 +109,7 @@ func (c *Check) judge(status int, body []byte, err error) ResultWithStatus {
 	}
 	f := inference.ReadError(status, string(body))
 	if status/100 == 2 {
-		// vLLM 0.10 refuses an API that its model lacks with status 200.
+		// vLLM 0.10 returns an error with status 200 for an API that its model does not support.
 		_, f = new(inference.Operation).ReadEvent("", body)
 		if f == nil {
 			c.Proven.Store(true)
@@ -123,7 +128,8 @@ func (c *Check) judge(status int, body []byte, err error) ResultWithStatus {
 	}
 }
 
-// exchange sends a POST, or without a body a GET.
+// exchange sends a request to the server, and returns the response's status and body. It uses POST, or GET if body is
+// nil.
 func (c *Check) exchange(ctx context.Context, path string, body []byte) (status int, response []byte, err error) {
 	method, content := http.MethodGet, io.Reader(nil)
 	if body != nil {

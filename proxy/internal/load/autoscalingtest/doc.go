@@ -1,4 +1,5 @@
-// Package autoscalingtest has only tests: the simulation behind make bench-autoscaling. It joins the real counts and reports of two
-// data planes (package load) with the real rule (package autoscale), and compares that with the rules of other autoscalers.
-// Clients, the queue, the servers and the clock are simulated, so that an hour of traffic takes a fraction of a second.
+// Package autoscalingtest contains only tests: the simulation that make bench-autoscaling runs. It connects the real
+// load counting and reporting of two proxy Pods (package load) to the real scaling algorithm (package autoscale), and
+// compares the result with the algorithms of other autoscalers. Clients, the queue, the servers and the clock are
+// simulated, so an hour of traffic takes a fraction of a second.
 package autoscalingtest
