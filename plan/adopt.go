@@ -19,7 +19,8 @@ import (
 // adoptSequence is the name of the sequence that adopts objects without a controller.
 const adoptSequence = "adopt"
 
-// adopt returns the stages that adopt the orphans whose names and labels are those that Gangway would give them.
+// adopt returns the writes that make the ModelServing the owner of orphaned objects whose names and labels match what
+// Gangway would give them.
 func adopt(s state.Snapshot) [][]action.Action {
 	all := s.Route.Adoptions()
 	for _, orphan := range s.Orphans {
@@ -35,7 +36,8 @@ func adopt(s state.Snapshot) [][]action.Action {
 	return action.Stages(all)
 }
 
-// expectedLabels returns the labels that follow from the name of an object; false if Gangway does not use the name.
+// expectedLabels returns the labels that Gangway would give an object with obj's name. It returns false if Gangway
+// would never use that name.
 func expectedLabels(modelServing string, obj action.Object) (map[string]string, bool) {
 	switch name := obj.GetName(); obj.(type) {
 	case *appsv1.ControllerRevision:

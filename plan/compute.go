@@ -24,35 +24,35 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// manyCreates is the number of creates that take seconds. Their plan writes its status first, so that users
-// do not see an old one, or none, in the meantime.
+// manyCreates is the number of create calls that takes several seconds. A plan with at least that many writes its
+// status first, so that users do not see an outdated or empty status in the meantime.
 const manyCreates = 100
 
-// Compute returns the writes that bring a ModelServing closer to its spec. It does not change its
-// arguments.
+// Compute returns the writes that bring a ModelServing closer to its spec. It does not change its arguments.
 //
-// A ModelServing that is being deleted is left to the garbage collector. One whose spec is invalid, and
-// passed admission nevertheless, is left unchanged, and its status reports the reason.
+// A ModelServing that is being deleted is left to the garbage collector. If an invalid spec has passed admission, the
+// model's objects are left unchanged, and the status reports the problem.
 func Compute(s state.Snapshot, now time.Time) Plan {
 	p, _ := compute(s, now, nil, nil)
 	return p
 }
 
-// reasons are the results of the stages behind a Plan.
+// reasons holds the intermediate results of the stages that produced a Plan. Explain and Memo read them.
 type reasons struct {
 	outcome *arbiter.Outcome
 	writes  write.Writes
 	status  status.Input
 }
 
-// compute returns no reasons if it ends before the stages. memo and last are nil without a Memo.
+// compute implements Compute, and also returns the intermediate results of its stages. These are nil if it returns
+// early, as it does for a deleted ModelServing or an invalid spec. memo and last are nil unless the caller uses a Memo.
 func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Selection) (Plan, *reasons) {
 	ms := s.ModelServing
 	if ms.DeletionTimestamp != nil {
 		return Plan{Status: *ms.Status.DeepCopy()}, nil
 	}
 	if adoptions := adopt(s); len(adoptions) > 0 {
-		// Other decisions would take these objects for missing.
+		// Adopt the orphans before anything else, because the other decisions would treat them as missing.
 		return Plan{Sequences: []action.Sequence{{Name: adoptSequence, Stages: adoptions}}, Status: *ms.Status.DeepCopy()}, nil
 	}
 	strategy := target.StrategyOf(&ms.Spec)
@@ -65,7 +65,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	if targets.AwaitsLoadQuery() {
 		return askForSurvey(targets), nil
 	}
-	running := findRunning(targets) // An in-place update that starts below would hide them.
+	running := findRunning(targets) // This must run first, because an in-place update that starts below would hide these replicas.
 	outcome := arbiter.Decide(targets, propose.Forced, propose.Chosen)
 	writes := write.Sequences(outcome, last)
 	records, history := write.Record(outcome, &writes), write.Revisions(outcome)
@@ -86,7 +86,8 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	if slices.ContainsFunc(s.Pods, podstate.MayAwaitDevices) {
 		observed.Clock.RequeueAt(now.Add(podstate.DeviceCheckInterval))
 	}
-	// The control plane would count a replica twice if it saw the Pods of a new ordinal while the status still lists the old one.
+	// Some creations need the status first: the control plane would count a replica twice if it saw Pods with a new
+	// ordinal while the status still lists the old ordinal.
 	statusFirst := records.Changed || writes.Creates >= manyCreates || writes.Creates > 0 && report.ChangesWanted(ms.Status.Turn, in.Base.Turn)
 	return Plan{
 		Before: history.Before, Sequences: writes.Sequences, After: history.After,
@@ -96,20 +97,21 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	}, &reasons{outcome, writes, in}
 }
 
-// askForSurvey returns a plan that asks the Gateway about the servers. No Pod is created or deleted in these few seconds,
-// because all budgets depend on which units stay. A group that breaks meanwhile still stops getting requests at once.
+// askForLoadQuery returns a plan that asks the Gateway for the load of each server, so that a scale-down can choose
+// which replicas to remove. No Pod is created or deleted during the few seconds that this takes, because all budgets
+// depend on which replicas stay. A group that breaks in the meantime still stops receiving requests immediately.
 func askForSurvey(targets *target.Model) Plan {
 	unchanged := arbiter.Decide(targets, nil, nil)
 	p := Plan{Sequences: write.RequestLabels(unchanged), Status: *targets.Status.DeepCopy(), RequeueAfter: targets.LoadQuery.Wait}
-	if p.Status.LabelSelector == "" { // This is the first status, and an autoscaler fails without a selector.
+	if p.Status.LabelSelector == "" { // This is the model's first status, and an autoscaler fails if the status has no selector.
 		p.Status.LabelSelector = facts.ScaleSelector(targets.Name, status.CountedRole(targets.ModelServing))
 	}
 	meta.SetStatusCondition(&p.Status.Conditions, targets.LoadQuery.RequestCondition(targets.Generation))
 	return p
 }
 
-// StatusAfter returns the status and the Events after the plan was carried out for s with these faults.
-// Without faults they are those of the plan.
+// StatusAfter returns the status and the Events to report after the plan for s was carried out, given the writes that
+// failed. If faults is empty, it returns the plan's own status and Events.
 func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time) (workloadv1alpha1.ModelServingStatus, []action.Event) {
 	if len(faults) == 0 || s.ModelServing.DeletionTimestamp != nil {
 		return p.Status, p.Events
@@ -118,7 +120,8 @@ func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time
 	planned := write.Withdraw(s.ModelServing, p.Status, p.Sequences, faults)
 	planned.UndrainablePods = write.UndrainablePods(faults)
 	if schedulers.Of(gang.Support(s.Gang)).ForSpec(s.ModelServing).Refusal() != nil {
-		// The status says already why the scheduler's webhook refuses new gangs.
+		// Drop the PodGroup failures, because the status already explains why the scheduler's webhook rejects new
+		// gangs.
 		faults = slices.DeleteFunc(slices.Clone(faults), func(f action.Fault) bool {
 			return f.Kind != action.NameConflict && action.KindOf(f.Action.Object) == "PodGroup"
 		})
@@ -127,7 +130,8 @@ func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time
 	return st, append(slices.Clone(p.Events), events...)
 }
 
-// withFaultsOfDownload returns a plan whose condition WeightsReady says so if the API server has refused the Job.
+// withFaultsOfDownload returns a copy of p whose WeightsReady condition reports a failed write of the download Job. It
+// returns p unchanged if no such write has failed.
 func (p Plan) withFaultsOfDownload(s state.Snapshot, faults []action.Fault, now time.Time) Plan {
 	isOfJob := func(f action.Fault) bool { return action.KindOf(f.Action.Object) == "Job" }
 	if s.ModelServing.Spec.Weights == nil || !slices.ContainsFunc(faults, isOfJob) {

@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Settle was renamed.
+// Settle is the former name of StatusAfter.
 //
 // Deprecated: Use [Plan.StatusAfter].
 func (p Plan) Settle(s state.Snapshot, faults []action.Fault, now time.Time) (workloadv1alpha1.ModelServingStatus, []action.Event) {

@@ -9,24 +9,25 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// EvictionTimeout is how long the records in status.evictions and status.drains count. A PodDisruptionBudget waits
-// as long for an admitted eviction.
+// EvictionTimeout is how long the records in status.evictions and status.drains remain valid. A PodDisruptionBudget
+// waits equally long for an admitted eviction.
 const EvictionTimeout = facts.EvictionTimeout
 
-// EvictionMinimum is what evictions must leave.
+// EvictionMinimum is the capacity that a model must still have after an eviction.
 type EvictionMinimum struct {
-	// Groups is a number of serving ServingGroups.
+	// Groups is the number of ServingGroups that must keep serving.
 	Groups int
-	// Roles maps a role to a number of whole replicas in each ServingGroup.
+	// Roles maps a role to the number of its replicas that must stay available in each ServingGroup.
 	Roles map[string]int
 }
 
-// EvictionVerdict is the answer to an eviction.
+// EvictionVerdict is the decision on a request to evict a Pod.
 type EvictionVerdict struct {
 	Allowed bool
-	// Spends: the eviction is allowed only once it is recorded in status.evictions, at the observed resourceVersion.
+	// Spends is true if the eviction uses up part of the disruption budget. The caller must then record it in
+	// status.evictions, at the observed resourceVersion, before allowing it.
 	Spends bool
-	// Reason is what a refused eviction waits for.
+	// Reason explains why the eviction is rejected, and what it has to wait for.
 	Reason string
 }
 

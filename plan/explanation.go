@@ -10,11 +10,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// Explanation is a Plan with its reasons: the state of each ServingGroup, and why the plan does not do more.
+// Explanation is a Plan together with the reasoning behind it: the state of each ServingGroup, and why the plan does
+// not do more.
 type Explanation struct {
 	Plan
-	// Groups are the ServingGroups that exist or are wanted, by ordinal. There are none if the ModelServing is being
-	// deleted or its spec is invalid.
+	// Groups are the ServingGroups that exist or should exist, sorted by ordinal. The list is empty if the ModelServing
+	// is being deleted or its spec is invalid.
 	Groups []GroupState
 	// MinAvailable is the number of ServingGroups that a rollout keeps serving.
 	MinAvailable int
@@ -23,35 +24,36 @@ type Explanation struct {
 // GroupState is what Compute has decided about a ServingGroup.
 type GroupState struct {
 	*state.Group
-	// Wanted: the spec or a rollout wants the group. Surge: only a rollout does.
+	// Wanted is true if the spec or a rollout requires the group. Surge is true if only a rollout requires it.
 	Wanted, Surge bool
-	// Available: all wanted Pods exist and are Ready. Outdated: some of them are not of the update revision.
+	// Available is true if all of the group's desired Pods exist and are Ready. Outdated is true if some of its Pods do
+	// not have the update revision.
 	Available, Outdated bool
-	// Serving: it can answer requests.
+	// Serving is true if the group can serve requests.
 	Serving bool
-	// RevisionName is the name of the ControllerRevision that the group has; "" for none.
+	// RevisionName is the name of the group's ControllerRevision, or "" if it has none.
 	RevisionName string
-	// Problem is why the group is not available; nil if it is, or is not wanted.
+	// Problem explains why the group is not available. It is nil if the group is available or not wanted.
 	Problem *status.Problem
 	// WantedReplicas are the role replicas that the group should have.
 	WantedReplicas []ReplicaState
-	// Waits are what the plan does later.
+	// Waits lists the actions that the plan postpones for this group, and what each one waits for.
 	Waits []action.Wait
 
 	problemDetails
 }
 
-// problemDetails passes the typed cause of the Problem to package explain.
+// problemDetails carries the typed cause of GroupState.Problem to package explain.
 type problemDetails = podproblem.Carrier
 
-// ReplicaState is a role replica that is wanted.
+// ReplicaState describes a role replica that a ServingGroup should have.
 type ReplicaState struct {
 	ID string
-	// Pods is the number of Pods that it should have.
+	// Pods is the number of Pods that the role replica should have.
 	Pods int
 }
 
-// Explain returns the plan of Compute with its reasons.
+// Explain returns the same plan as Compute, together with the reasoning behind it.
 func Explain(s state.Snapshot, now time.Time) Explanation {
 	p, why := compute(s, now, nil, nil)
 	if why == nil || len(why.outcome.Groups) == 0 {

@@ -8,22 +8,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Memo makes successive plans for a ModelServing cheaper, and does not change them. It remembers the groups at rest, whose
-// objects then need not be read again. It knows objects by their addresses, so none may ever be changed in place.
+// Memo is a cache that makes successive plans for one ModelServing cheaper without changing their results. It remembers
+// the steady groups (those that were healthy and needed no write), so that their objects need not be processed again.
+// It identifies objects by their pointers, so an object must never be modified in place.
 //
 // The zero value is ready for use by one goroutine. A nil Memo remembers nothing.
 type Memo struct {
 	groups facts.Memo
-	// selection is that of the last plan.
+	// selection is the previous plan's choice of the Pods that Services and autoscalers select.
 	selection write.Selection
 }
 
-// Compute returns the same as the function Compute.
+// Compute returns the same plan as the package-level Compute, but skips the work for groups that have not changed.
 func (m *Memo) Compute(s state.Snapshot, now time.Time) Plan {
 	if m == nil {
 		return Compute(s, now)
 	}
-	// An in-place update changes groups, so nothing is kept from a plan that panics or ends early.
+	// Work on a copy, and keep nothing from a plan that panics or ends early, because starting an in-place update
+	// modifies the cached groups.
 	working := *m
 	*m = Memo{}
 	working.groups.Prepare(s)
@@ -38,8 +40,8 @@ func (m *Memo) Compute(s state.Snapshot, now time.Time) Plan {
 	return p
 }
 
-// Unread returns s without the Pods, Services and PodGroups of the groups at rest. Those are not terminating, and s has
-// their revision.
+// Unread returns s without the Pods, Services and PodGroups of the steady groups that the Memo remembers. None of the
+// omitted objects is terminating, and s contains their revision.
 func (m *Memo) Unread(s state.Snapshot) state.Snapshot {
 	if m == nil {
 		return s

@@ -1,22 +1,25 @@
-// Package plan decides what to write for a ModelServing. Compute turns an observed snapshot and the current time into a
-// Plan. It reads no clock, no cluster and no environment; equal inputs give equal Plans, including the order of the writes.
+// Package plan decides what the controller writes for a ModelServing. Compute turns a snapshot of the observed objects
+// and the current time into a Plan. It does not read the clock, the cluster or the environment, so equal inputs give
+// equal Plans, including the order of the writes.
 //
 // # The algorithm
 //
-// A plan takes one step, and remembers nothing: the next one may run in another manager, on a stale cache, after any of
-// its writes. So each plan derives everything again, in stages. Each is a package in internal that reads those before it:
+// A plan takes one step and keeps no state, because the next plan may run in another manager, on a stale cache, after
+// any of this plan's writes. Each plan therefore derives everything again, in stages. A unit is a ServingGroup or a
+// role replica, and the rollout type only decides which of the two is "due" for replacement when it is outdated. Each
+// stage is a package in internal that reads the results of the earlier stages:
 //
-//	facts    what exists, its revision and its health
-//	target   the position, the number and the revision of the units. A unit is a ServingGroup or a role replica; the
-//	         rollout type only decides which of the two is "due" when it is outdated
-//	propose  what to delete, replace or withhold, and why
-//	arbiter  accepts a proposal, or names its wait: the list in its gates.go has every reason
-//	write    the order of drains, deletions and creations, and the records from which another manager can go on
-//	report   the status and the Events
+//	facts    reads which objects exist, their revisions and their health
+//	target   decides the number, the positions and the revisions of the units
+//	propose  proposes what to delete, replace or withhold, and gives the reason
+//	arbiter  accepts a proposal, or says what it waits for; the list in its gates.go has every reason
+//	write    orders the drains, deletions and creations, and records them so that another manager can continue
+//	report   builds the status and the Events
 //
-// propose and arbiter take turns, so that a rollout counts only what scaling and recovery have left. Two things flow back:
-// any stage may ask the clock for the next plan, and a role replica whose in-place update the arbiter starts is from then
-// on read as starting. The logs of the two cases below are testdata/rollouts/worked-*.golden.
+// The propose and arbiter stages alternate, so that a rollout counts only the units that scaling and recovery have
+// left. Information flows backward in two cases: any stage may ask the clock to schedule the next plan, and once the
+// arbiter starts the in-place update of a role replica, that replica is read as starting. The logs of the two examples
+// below are in testdata/rollouts/worked-*.golden.
 //
 // # Where to look
 //
@@ -32,21 +35,26 @@
 //
 // Four groups serve on v1, with maxUnavailable 2. The spec changes to v2, which never starts.
 //
-//  1. target finds all four due, and v2 unproven with the fallback v1. propose asks to replace 3, 2, 1 and 0. The arbiter
-//     accepts 3 and 2; then only two serve, so 1 and 0 wait for the budget.
-//  2. Groups 3 and 2 are empty. The trial has room for two, so target gives them v2, and write creates their Pods.
-//  3. A Pod of group 0 fails. Its recovery asks no budget. The trial is full, so target gives the new Pod v1.
-//  4. The spec changes to v3. Groups 3 and 2 have never served, so they are replaced first, and at no cost to the budget.
+//  1. target finds that all four groups are due, and that v2 is unproven (has not served yet), with v1 as its fallback.
+//     propose asks to replace groups 3, 2, 1 and 0. The arbiter accepts 3 and 2. Only two groups then serve, so 1 and 0
+//     wait for the rollout budget.
+//  2. Groups 3 and 2 are empty. Two groups may have the unproven revision, so target gives them v2, and write creates
+//     their Pods.
+//  3. A Pod of group 0 fails. Its recovery does not need the budget. No further group may have the unproven revision,
+//     so target gives the new Pod v1.
+//  4. The spec changes to v3. Groups 3 and 2 have never served, so they are replaced first, at no cost to the budget.
 //
 // # A rollout of roles
 //
-// Two groups each have two replicas of role a and one of role b. Both templates change, with RoleRollingUpdate.
+// Two groups each have two replicas of role a and one replica of role b. Both templates change, with RoleRollingUpdate.
 //
-//  1. target finds all six replicas due. In each group the arbiter accepts a-1, and a-0 waits for the budget of its role.
-//  2. The budget of b allows b-0 in both groups, but neither serves without it. That of group 1 takes the one group that
-//     maxUnavailable allows, and that of group 0 waits for the budget of groups.
-//  3. Role a gets the requests, so write deletes a-1 first, and b-0 of group 1 only when that has drained.
-//  4. When a-1 is whole again, a-0 follows. When group 1 serves again, b-0 of group 0 does.
+//  1. target finds that all six replicas are due. In each group, the arbiter accepts a-1, and a-0 waits for its role's
+//     budget.
+//  2. Role b's budget allows replacing b-0 in both groups, but neither group can serve without that replica. Replacing
+//     b-0 in group 1 uses the one unavailable group that maxUnavailable allows, so b-0 in group 0 waits for the groups'
+//     budget.
+//  3. Role a receives the requests, so write deletes a-1 first, and deletes b-0 in group 1 only after a-1 has drained.
+//  4. When a-1 is available again, a-0 is replaced. When group 1 serves again, b-0 in group 0 is replaced.
 package plan
 
 import (
@@ -58,20 +66,20 @@ import (
 
 // Plan is what one reconciliation of a ModelServing writes.
 type Plan struct {
-	// Before is written first, in order. When an action fails that is not optional, the sequences do
-	// not start. It contains the ControllerRevision of the update revision.
+	// Before lists the actions that run first, in order, such as writing the update revision's ControllerRevision. If
+	// an action that is not optional fails, the sequences do not start.
 	Before []action.Action
 
-	// StatusFirst: Status is written before the sequences run. It records deletions and recoveries
-	// that the sequences carry out, and another manager may have to finish them; or the sequences
-	// take a while.
+	// StatusFirst is true if Status must be written before the sequences run. That is needed if the status records
+	// deletions and recoveries that the sequences carry out, because another manager may have to finish them, and also
+	// if the sequences take a while.
 	StatusFirst bool
 
-	// Sequences are independent of one another: one for each ServingGroup that needs a write, by
-	// ordinal, and one each for the download of the weights and for the route.
+	// Sequences are lists of writes that do not depend on one another. There is a sequence for each ServingGroup that
+	// needs a write, sorted by ordinal, one for the weights download, and one for the route.
 	Sequences []action.Sequence
 
-	// After is written last, if nothing failed. It deletes old ControllerRevisions.
+	// After lists the actions that run last, and only if nothing has failed. They delete old ControllerRevisions.
 	After []action.Action
 
 	// Status is the complete status once every action has succeeded.
@@ -80,12 +88,14 @@ type Plan struct {
 	// Events report transitions in Status. They are recorded after Status is written.
 	Events []action.Event
 
-	// Running are reported like Events, but each only once.
+	// Running lists the role replicas that have recently become available. They are reported like Events, but each must
+	// be reported only once, although several plans can list it.
 	Running []Running
 
-	// WaitsFor names the budgets that keep this plan from replacing more, for people.
+	// WaitsFor describes, in human-readable form, the budgets and other limits that keep this plan from replacing more
+	// replicas.
 	WaitsFor []string
 
-	// RequeueAfter is when to reconcile again if no event arrives before; 0 for never.
+	// RequeueAfter is how soon to reconcile again if no event arrives earlier. It is 0 if no requeue is needed.
 	RequeueAfter time.Duration
 }

@@ -16,25 +16,28 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Running is a role replica that has recently become whole. No object shows whether that has been reported, so several
-// plans can have it.
+// Running is a role replica whose Pods have recently all become Ready. No object records whether its Event was already
+// emitted, so several plans can list the same replica.
 type Running struct {
-	// Event reports it.
+	// Event reports that the role replica is Ready.
 	Event action.Event
-	// Entry and Since distinguish it from earlier starts under the same name.
+	// Entry is the entry Pod's UID, and Since is when the replica became Ready. They distinguish this startup from
+	// earlier startups under the same name.
 	Entry types.UID
 	Since time.Time
 }
 
 const (
-	// runningWindow is how much later than others a Pod may be observed as Ready, the clocks of the nodes included.
+	// runningWindow is how much later than other Pods a Pod may be observed as Ready, including the clock skew between
+	// nodes.
 	runningWindow = time.Minute
-	// maxRunningEvents is the highest number of replicas for which a role reports each. More Events would take the API
-	// server's time from the Pods.
+	// maxRunningEvents is the largest number of replicas that a role can have and still get an Event for each replica.
+	// More Events would compete with Pod writes for the API server's time.
 	maxRunningEvents = 100
 )
 
-// findRunning returns Plan.Running for the roles that have more whole replicas than the status says.
+// findRunning returns the value of Plan.Running. It covers the roles that have more available replicas than the status
+// reports.
 func findRunning(m *target.Model) (running []Running) {
 	for i := range m.Spec.Template.Roles {
 		role := &m.Spec.Template.Roles[i]
@@ -57,7 +60,8 @@ func findRunning(m *target.Model) (running []Running) {
 	return running
 }
 
-// latestRunning returns the n replicas of a role that became whole last, and those within runningWindow of them.
+// latestRunning returns the n replicas of a role that became available most recently, plus any that became available up
+// to runningWindow before them.
 func latestRunning(v *state.View, role string, n int) []Running {
 	var all []Running
 	for _, g := range v.Groups {

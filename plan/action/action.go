@@ -1,4 +1,5 @@
-// Package action defines the writes that planners request and the faults that they get back.
+// Package action defines the API writes that planners request, and the failures that are reported back to them. With
+// these types, a planner can decide what to do without calling the API server itself.
 package action
 
 import (
@@ -9,13 +10,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Object is any API object.
+// Object is any Kubernetes API object.
 type Object interface {
 	metav1.Object
 	runtime.Object
 }
 
-// KindOf returns the kind of an object. Typed objects that were read from a cache have it only as their Go type.
+// KindOf returns an object's kind. It falls back to the name of the Go type, because typed objects from a cache have an
+// empty TypeMeta.
 func KindOf(o Object) string {
 	if kind := o.GetObjectKind().GroupVersionKind().Kind; kind != "" {
 		return kind
@@ -23,7 +25,7 @@ func KindOf(o Object) string {
 	return reflect.TypeOf(o).Elem().Name()
 }
 
-// Verb is the kind of a write.
+// Verb is the type of an API write, such as Create or Delete.
 type Verb string
 
 const (
@@ -32,61 +34,61 @@ const (
 	Create Verb = "Create"
 	// Update replaces the object at the observed resourceVersion.
 	Update Verb = "Update"
-	// Delete deletes the observed object, with its UID as precondition. NotFound counts as success.
+	// Delete deletes the observed object, with its UID as a precondition. NotFound counts as success.
 	Delete Verb = "Delete"
-	// ForceDelete is Delete with a grace period of 0, for Pods on nodes that no longer exist.
+	// ForceDelete deletes a Pod with a grace period of 0. It is used for Pods on nodes that are lost or no longer
+	// exist.
 	ForceDelete Verb = "ForceDelete"
 )
 
-// Values of Action.Reason that matter outside of the planners.
+// These are the values of Action.Reason that code outside the planners checks for.
 const (
-	// ReasonSelect is an Update of the labels by which Services and autoscalers select running Pods.
+	// ReasonSelect marks an Update of the labels by which Services and autoscalers select running Pods.
 	ReasonSelect = "Select"
-	// ReasonAdopt is an Update that gives an object without a controller its owner.
+	// ReasonAdopt marks an Update that sets the owner of an object that has no controller.
 	ReasonAdopt = "Adopt"
-	// ReasonInPlace is an Update that gives a running Pod the images of another revision.
+	// ReasonInPlace marks an Update that gives a running Pod the images of another revision.
 	ReasonInPlace = "InPlace"
 )
 
-// Action is one write.
+// Action is a single write to the API server.
 type Action struct {
 	Verb Verb
-	// Object is the complete desired object for Create and Update, and the observed one for deletions.
+	// Object is the complete desired object for Create and Update, and the observed object for deletions.
 	Object Object
 	// Reason is a CamelCase word for logs and metrics, such as ScaleDown or Rollout.
 	Reason string
-	// Event is recorded after the write has succeeded; nil for none.
+	// Event, if not nil, is recorded after the write has succeeded.
 	Event *Event
-	// IfUnchanged: the Delete fails with the fault Changed if the object has changed since it was observed.
+	// IfUnchanged makes a Delete fail with the FaultKind Changed if the object has changed since it was observed.
 	IfUnchanged bool
-	// GracePeriodSeconds replaces the grace period of a Pod in a Delete; 0 keeps it.
+	// GracePeriodSeconds overrides a Pod's grace period in a Delete. If it is 0, the Pod's own grace period applies.
 	GracePeriodSeconds int64
-	// Optional: the actions that follow are carried out even when this one fails, unless its object has changed since it
-	// was observed.
+	// Optional is true if the following actions still run when this action fails. They do not run if it fails because
+	// its object has changed since it was observed.
 	Optional bool
 }
 
-// Event is a Kubernetes Event about the object that is planned for.
+// Event is a Kubernetes Event about the object that is being reconciled.
 type Event struct {
 	// Type is corev1.EventTypeNormal or corev1.EventTypeWarning.
 	Type    string
 	Reason  string
 	Message string
-	// Field is the part of the object that the Event is about, as in "spec.template.roles{decode}"; ""
-	// for the object as a whole. Event recorders merge Events of equal reason and field, whatever
-	// their messages are.
+	// Field is the part of the object that the Event is about, such as "spec.template.roles{decode}", or "" for the
+	// whole object. Event recorders merge Events with the same reason and field, regardless of their messages.
 	Field string
 }
 
-// Sequence is a list of stages that depends on no other sequence. The actions of a stage run in any
-// order and in parallel. A stage starts when all actions of the previous one have succeeded.
+// Sequence is a list of stages that does not depend on any other sequence. The actions within a stage run in parallel
+// and in any order. A stage starts when all actions of the previous stage have succeeded.
 type Sequence struct {
 	// Name identifies the sequence, for example by the name of its ServingGroup.
 	Name   string
 	Stages [][]Action
 }
 
-// Stages returns the stages that have actions.
+// Stages returns the given stages, omitting the empty ones.
 func Stages(all ...[]Action) [][]Action {
 	stages := [][]Action{}
 	for _, stage := range all {
@@ -101,24 +103,25 @@ func Stages(all ...[]Action) [][]Action {
 type FaultKind string
 
 const (
-	// NameConflict: an object of another owner has the name. Nothing was changed.
+	// NameConflict means that an object with another owner already has the name. Nothing was changed.
 	NameConflict FaultKind = "NameConflict"
-	// HashCollision: the name contains a hash, and an object of ours with other content has that name.
+	// HashCollision means that the name contains a hash, and that an object with the same owner but different content
+	// already has that name.
 	HashCollision FaultKind = "HashCollision"
-	// QuotaExceeded: a ResourceQuota forbids the object.
+	// QuotaExceeded means that a ResourceQuota forbids the object.
 	QuotaExceeded FaultKind = "QuotaExceeded"
-	// Refused: the API server or an admission plugin rejects the object.
+	// Refused means that the API server or an admission plugin rejected the object.
 	Refused FaultKind = "Refused"
-	// Transient: the same write can succeed later.
+	// Transient means that the same write can succeed later.
 	Transient FaultKind = "Transient"
-	// Changed: the object has changed since it was observed, and was not deleted.
+	// Changed means that the object was not deleted, because it has changed since it was observed.
 	Changed FaultKind = "Changed"
-	// Overwritten: the API server accepted the update, but an admission webhook or policy reverted it.
-	// The same update would be reverted again.
+	// Overwritten means that the API server accepted the update, but an admission webhook or policy reverted it. The
+	// same update would be reverted again.
 	Overwritten FaultKind = "Overwritten"
 )
 
-// Fault is a write that failed.
+// Fault describes a failed write.
 type Fault struct {
 	Action Action
 	Kind   FaultKind
@@ -126,7 +129,7 @@ type Fault struct {
 	Message string
 }
 
-// Retriable returns the faults whose writes are worth a retry: all except Overwritten.
+// Retriable returns the failed writes that are worth retrying, which are all except the Overwritten ones.
 func Retriable(faults []Fault) []Fault {
 	return slices.DeleteFunc(slices.Clone(faults), func(f Fault) bool { return f.Kind == Overwritten })
 }

@@ -1,11 +1,11 @@
 package action
 
-// Lane was renamed.
+// Lane is the former name of Sequence.
 //
 // Deprecated: Use [Sequence].
 type Lane = Sequence
 
-// Overruled was renamed.
+// Overruled is the former name of Overwritten.
 //
 // Deprecated: Use [Overwritten].
 const Overruled = Overwritten

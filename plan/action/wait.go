@@ -2,65 +2,79 @@ package action
 
 import "time"
 
-// WaitReason is why a planner does not do something yet.
+// WaitReason says why a planner postpones an action on a unit, which is a ServingGroup or a role replica.
 type WaitReason string
 
 const (
-	// WaitRollout: the rollout replaces the unit when more of the others serve.
+	// WaitRollout means that the rollout will replace the ServingGroup or role replica once more of its peers are
+	// serving.
 	WaitRollout WaitReason = "Rollout"
-	// WaitGroupBudget: the ServingGroup cannot serve without the role replica, and too few other groups serve.
+	// WaitGroupBudget means that a role replica cannot be replaced yet, because its ServingGroup cannot serve without
+	// it and too few other groups are serving.
 	WaitGroupBudget WaitReason = "GroupBudget"
-	// WaitUnproven: the rollout replaces the unit when another one serves on the update revision.
+	// WaitUnproven means that the rollout will replace the ServingGroup or role replica once one of its peers serves on
+	// the update revision.
 	WaitUnproven WaitReason = "Unproven"
-	// WaitEscalation: the deadline of a recovery is over, and the ServingGroup is recreated when more of the others serve.
+	// WaitEscalation means that a recovery has missed its deadline, and that the ServingGroup will be recreated once
+	// more of the other groups are serving.
 	WaitEscalation WaitReason = "Escalation"
-	// WaitCapacity: the optional role replica is created when ServingGroups that need the nodes more are scheduled.
+	// WaitCapacity means that an optional role replica will be created once the ServingGroups that need the nodes more
+	// urgently are scheduled.
 	WaitCapacity WaitReason = "Capacity"
-	// WaitDrain: Pods are deleted when the open requests that depend on them have had time to finish.
+	// WaitDrain means that Pods will be deleted once the in-flight requests that depend on them have had time to
+	// finish.
 	WaitDrain WaitReason = "Drain"
-	// WaitQueue: the unit is replaced when its queue is open, because its Pods would not come back until then.
+	// WaitQueue means that the ServingGroup or role replica will be replaced once its scheduler queue is open, because
+	// its new Pods could not start before then.
 	WaitQueue WaitReason = "Queue"
-	// WaitImages: like WaitDrain, for Pods that are updated in place.
+	// WaitImages means that Pods will be updated in place once the in-flight requests that depend on them have had time
+	// to finish.
 	WaitImages WaitReason = "Images"
-	// WaitRestart: an in-place update is complete when the containers are Ready with the new images.
+	// WaitRestart means that an in-place update is waiting for the containers to become Ready with their new images.
 	WaitRestart WaitReason = "Restart"
-	// WaitDependency: the role replica gets the new template when the roles that it depends on have a whole replica with it.
+	// WaitDependency means that the role replica will get the new template once each role that it depends on has an
+	// available replica with the new template.
 	WaitDependency WaitReason = "Dependency"
-	// WaitSkew: the role replica is updated when the slowest coordinated role has caught up.
+	// WaitSkew means that the role replica will be updated once the slowest coordinated role has caught up.
 	WaitSkew WaitReason = "Skew"
-	// WaitCallers: the last old replica of a role is updated when the roles that depend on it have no old ones.
+	// WaitCallers means that a role's last old replica will be updated once the roles that depend on it have no old
+	// replicas left.
 	WaitCallers WaitReason = "Callers"
-	// WaitPaused: the rollout is paused.
+	// WaitPaused means that the rollout is paused.
 	WaitPaused WaitReason = "Paused"
-	// WaitPartition: the partition protects the unit from the rollout.
+	// WaitPartition means that the partition protects the ServingGroup or role replica from the rollout.
 	WaitPartition WaitReason = "Partition"
-	// WaitSurge: a rollout has added the unit, and deletes it at its end.
+	// WaitSurge means that a rollout has added the ServingGroup or role replica as a surge, and will delete it when the
+	// rollout ends.
 	WaitSurge WaitReason = "Surge"
-	// WaitGracePeriod: the unit is recreated at the end of the grace period.
+	// WaitGracePeriod means that the failed ServingGroup or role replica will be recreated when
+	// restartGracePeriodSeconds has passed.
 	WaitGracePeriod WaitReason = "GracePeriod"
-	// WaitBackOff: the unit is recreated at the end of the back-off.
+	// WaitBackOff means that the failed ServingGroup or role replica will be recreated when its back-off ends.
 	WaitBackOff WaitReason = "BackOff"
-	// WaitDeadline: the ServingGroup is recreated if a recreated role replica is not whole at the deadline.
+	// WaitDeadline means that the ServingGroup will be recreated if a recreated role replica is not available by the
+	// progress deadline.
 	WaitDeadline WaitReason = "Deadline"
-	// WaitTerminating: new objects need the names of objects that are still terminating.
+	// WaitTerminating means that new objects need the names of objects that are still terminating.
 	WaitTerminating WaitReason = "Terminating"
-	// WaitForceDelete: Pods on a node that does not respond are force deleted.
+	// WaitForceDelete means that Pods on an unresponsive node will be force deleted.
 	WaitForceDelete WaitReason = "ForceDelete"
-	// WaitQuota: because of a ResourceQuota, other Pods are created first.
+	// WaitQuota means that more important Pods are created first, because a ResourceQuota does not allow all of them.
 	WaitQuota WaitReason = "Quota"
-	// WaitRevision: the ControllerRevision of the unit does not exist, so no Pods can be created in it.
+	// WaitRevision means that no Pods can be created in the ServingGroup or role replica, because its
+	// ControllerRevision does not exist.
 	WaitRevision WaitReason = "Revision"
 )
 
-// Wait is something that a planner does later. The unit that waits is a ServingGroup or one of its role replicas.
+// Wait describes an action that a planner has postponed for a ServingGroup or for one of its role replicas.
 type Wait struct {
 	Reason WaitReason
-	// RoleID is the role replica; "" for the ServingGroup.
+	// RoleID identifies the role replica that waits. It is "" if the whole ServingGroup waits.
 	RoleID string
-	// For are the names of the units or objects that it waits for.
+	// For lists the names of the ServingGroups, role replicas or other objects that the action waits for.
 	For []string
-	// Until is when it ends; zero if no time ends it.
+	// Until is when the wait ends. It is zero if the wait has no fixed end.
 	Until time.Time
-	// Cause is the failure that is recovered; "" for none.
+	// Cause describes the failure or node disruption that led to the wait, or is "" if there is none.
 	Cause string
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// OwnerReference has moved.
+// OwnerReference returns the owner reference for the objects that a ModelServing owns.
 //
 // Deprecated: Use [names.OwnerReference].
 func OwnerReference(ms *workloadv1alpha1.ModelServing) metav1.OwnerReference {

@@ -14,13 +14,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// DrainSeconds returns how long open requests have to finish; 0 for a model without a gatewayRef.
+// DrainSeconds returns how long a Pod's in-flight requests have to finish before the Pod stops. It returns 0 for a
+// model without a gatewayRef.
 func DrainSeconds(ms *workloadv1alpha1.ModelServing) int64 {
 	return int64(modelinfo.DrainSeconds(ms.Spec.GatewayRef))
 }
 
-// Drains reports whether the server of a Pod has a preStop hook. The server is the container with the port of the route,
-// or else the first one.
+// Drains reports whether a Pod's server container has a preStop hook. The server container is the container that
+// exposes the route's port, or else the first container.
 func Drains(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	port := route.ForModelServing(ms).Backend.Port
 	if isPrefill(ms, pod.Labels[names.LabelRole]) {
@@ -38,9 +39,11 @@ func isPrefill(ms *workloadv1alpha1.ModelServing, role string) bool {
 
 func hasPreStop(c *corev1.Container) bool { return c.Lifecycle != nil && c.Lifecycle.PreStop != nil }
 
-// addDrainHook delays SIGTERM, after which engines do not complete their streams. Gangway deletes the other Pods of a group after
-// those that get requests, but a node drain evicts them all at once. So with an evictionStrategy, all Pods get the hook.
-// The workers of a prefill server always do: they hold parts of its hand-overs, and a decode engine can crash if these vanish.
+// addDrainHook adds a preStop hook that delays SIGTERM, because engines do not finish their streams after that signal.
+// Normally, only the Pods that receive requests need the hook, because Gangway deletes a group's other Pods after them.
+// A node drain evicts all Pods at once, however, so every Pod gets the hook if the model has an evictionStrategy. A
+// prefill server's Pods, including its workers, always get the hook: they hold parts of its KV cache transfers, and a
+// decode engine can crash if those disappear.
 func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	getsRequests := id.Role == engine.RequestRole(ms) && (id.Index == 0 || engine.Read(&pod.Spec).Ranks().AreOnWorkers())
 	hasEvictionStrategy := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.EvictionStrategy != nil

@@ -8,11 +8,11 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// keepExitLogs makes the kubelet copy the end of the log of a failed container to the status of its Pod. This is not
-// part of the revision, so it restarts no Pod.
+// keepExitLogs makes the kubelet copy the end of a failed container's log into the Pod's status. This setting is not
+// part of the revision, so it does not restart existing Pods.
 //
-// It changes the containers for which the spec leaves the policy open. A revision does not show that, because it
-// drops the value File as a default.
+// It changes only the containers whose terminationMessagePolicy is unset in the spec. It reads the spec because a
+// revision drops the default value File, and so does not show whether the user set it.
 func keepExitLogs(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	roles := ms.Spec.Template.Roles
 	role := slices.IndexFunc(roles, func(r workloadv1alpha1.Role) bool { return r.Name == id.Role })
@@ -21,7 +21,7 @@ func keepExitLogs(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) 
 	}
 	spec := &templateOf(&roles[role], id).Spec
 	if roles[role].WorkerReplicas > 0 && roles[role].WorkerTemplate == nil {
-		spec = &roles[role].EntryTemplate.Spec // A plugin derives the workers from the entry.
+		spec = &roles[role].EntryTemplate.Spec // An engine plugin derives the workers' template from the entry template.
 	}
 	keep := func(containers, specified []corev1.Container) {
 		for i := range containers {

@@ -15,8 +15,8 @@ type Identity struct {
 	Entry bool
 	// Gang is true for a Pod that Volcano schedules. Other Pods need no annotations.
 	Gang bool
-	// Revision is the hash of the revision that the Pod was created from, and RoleHash the hash of the
-	// role in that revision. They are "" if unknown.
+	// Revision is the hash of the revision that the Pod was created from, and RoleHash is the hash of the role in that
+	// revision. They are "" if unknown.
 	Revision, RoleHash string
 }
 
@@ -46,7 +46,7 @@ func (id *Identity) annotations() [2]value {
 // value is the desired value of a label or annotation. A Pod must not have the key if the value is "".
 type value struct {
 	key, value string
-	// known is false if the desired value is unknown. The key is then ignored.
+	// known is false if the desired value is unknown, in which case the key is ignored.
 	known bool
 }
 
@@ -74,7 +74,7 @@ func (v *value) set(in *map[string]string) {
 	}
 }
 
-// Matches reports whether a Pod has the labels and annotations of the identity.
+// Matches reports whether a Pod has the identity's labels and annotations.
 func (id *Identity) Matches(pod *corev1.Pod) bool {
 	for _, l := range id.labels() {
 		if !l.matches(pod.Labels) {
@@ -89,8 +89,7 @@ func (id *Identity) Matches(pod *corev1.Pod) bool {
 	return true
 }
 
-// Restore returns a copy of a Pod with the labels and annotations of the identity. It keeps everything
-// else.
+// Restore returns a copy of pod with the identity's labels and annotations. Everything else is unchanged.
 func (id *Identity) Restore(pod *corev1.Pod) *corev1.Pod {
 	pod = pod.DeepCopy()
 	id.set(pod)

@@ -21,7 +21,7 @@ func applyPlugins(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *c
 		switch {
 		case !plugins.Applies(p, id.Role, id.Index == 0):
 		case p.Name == plugins.PodTweaks:
-			tweaks, _ := plugins.TweaksOf(p) // A template has only valid plugins.
+			tweaks, _ := plugins.TweaksOf(p) // The error can be ignored, because a revision's template contains only valid plugins.
 			tweak(pod, tweaks)
 		case p.Name == plugins.LWSLabels:
 			addLWSLabels(ms, pod, id)
@@ -42,13 +42,15 @@ func tweak(pod *corev1.Pod, t plugins.Tweaks) {
 	}
 	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
 		for i := range containers {
-			// Of two variables with one name the last counts, and it can refer to the first.
+			// Append without removing duplicates: the last variable with a name wins, and it can refer to the earlier
+			// value.
 			containers[i].Env = append(containers[i].Env, t.Env...)
 		}
 	}
 }
 
-// addLWSLabels sets the labels that the Pod would have in a LeaderWorkerSet, unless the template has them.
+// addLWSLabels sets the labels that the Pod would have in a LeaderWorkerSet, except those that the template already
+// sets.
 func addLWSLabels(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	set := ms.Name
 	for _, owner := range ms.OwnerReferences {

@@ -1,4 +1,5 @@
-// Package children builds the Pods and Services of a ModelServing. Equal arguments give equal objects.
+// Package children builds the Pods and Services that a ModelServing owns. It is deterministic, so equal arguments give
+// equal objects.
 package children
 
 import (
@@ -20,7 +21,7 @@ import (
 type PodID struct {
 	// Group is the ordinal of the ServingGroup.
 	Group int
-	// Role is the name of the role, Replica the ordinal of the role replica in its group.
+	// Role is the name of the role, and Replica is the role replica's ordinal within its group.
 	Role    string
 	Replica int
 	// Index is 0 for the entry Pod, and 1 or more for workers.
@@ -32,14 +33,13 @@ func (id PodID) Name(modelServing string) string {
 	return names.Pod(names.Group(modelServing, id.Group), names.RoleReplica(id.Role, id.Replica), id.Index)
 }
 
-// Pod builds a Pod from the template of a revision, which must have the role.
+// Pod builds a Pod from a revision's template, which must contain the role.
 //
-// It sets the schedulerName of the revision and, for Volcano, the annotations of the gang. The Pod
-// webhook sets them as well, for Pods of other clients, but it does not know the scheduler of an older
-// revision, and may not be installed.
+// It sets the revision's schedulerName and, for Volcano, the gang annotations. The Pod webhook also sets them, for Pods
+// that other clients create, but the webhook does not know an older revision's scheduler, and may not be installed.
 //
-// Without a worker template, the spec of a worker is empty and the API server rejects the Pod. The
-// validating webhook rejects such a ModelServing.
+// If the role has no worker template, a worker's spec is empty and the API server rejects the Pod. The validating
+// webhook rejects such a ModelServing.
 func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash string, id PodID) *corev1.Pod {
 	role, _ := t.Role(id.Role)
 	template := templateOf(&role, id)
@@ -103,8 +103,8 @@ func templateOf(role *workloadv1alpha1.Role, id PodID) *workloadv1alpha1.PodTemp
 	return cmp.Or(role.WorkerTemplate, &workloadv1alpha1.PodTemplateSpec{})
 }
 
-// withEnv returns Gangway's variables followed by those of the template, whose values can then refer to
-// them as $(NAME). It omits variables of the template with a reserved name.
+// withEnv returns Gangway's reserved variables followed by the template's variables, which can then refer to the
+// reserved ones as $(NAME). It omits any template variable that has a reserved name.
 func withEnv(reserved, template []corev1.EnvVar) []corev1.EnvVar {
 	env := make([]corev1.EnvVar, 0, len(reserved)+len(template))
 	env = append(env, reserved...)

@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// HeadlessServices reports which Services the replicas of a role have. A role without a workerTemplate has none.
+// HeadlessServices reports whether each replica of a role has an entry Service and a discovery Service. A role without
+// a workerTemplate has neither.
 func HeadlessServices(ms *workloadv1alpha1.ModelServing, t revision.Template, role string) (entry, discovery bool) {
 	if !hasWorkerTemplate(ms, t, role) {
 		return false, false
@@ -24,7 +25,8 @@ func HeadlessServices(ms *workloadv1alpha1.ModelServing, t revision.Template, ro
 	})
 }
 
-// hasWorkerTemplate also asks the spec, because a revision does not store the workerTemplate of a role without workers.
+// hasWorkerTemplate reports whether a role has a workerTemplate. It checks the spec as well as the revision, because a
+// revision does not store the workerTemplate of a role with no workers.
 func hasWorkerTemplate(ms *workloadv1alpha1.ModelServing, t revision.Template, role string) bool {
 	for i := range t.Roles {
 		if r := &t.Roles[i]; r.Name == role && r.WorkerReplicas > 0 {
@@ -47,9 +49,9 @@ func DiscoveryService(ms *workloadv1alpha1.ModelServing, role string, group, rep
 	return service
 }
 
-// EntryService builds the headless Service of a role replica with workers. It selects only the entry
-// Pod, so that the DNS name resolves to it. It publishes the address before the Pod is Ready, because
-// the entry becomes Ready only after its workers have connected. A headless Service needs no ports.
+// EntryService builds the headless Service for a role replica with workers. The Service selects only the entry Pod, so
+// that its DNS name resolves to that Pod. It publishes the address before the Pod is Ready, because the entry Pod
+// becomes Ready only after its workers have connected. A headless Service needs no ports.
 func EntryService(ms *workloadv1alpha1.ModelServing, role string, group, replica int) *corev1.Service {
 	groupName, roleID := names.Group(ms.Name, group), names.RoleReplica(role, replica)
 	labels := map[string]string{

@@ -8,8 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
 
-// addSideChannel tells vLLM's connector the address of its Pod, which it passes on in a hand-over. Its default is localhost.
-// This is not part of the revision, so it restarts no Pod.
+// addSideChannel gives vLLM's KV connector the address of its Pod, which the connector passes on for a KV cache
+// transfer from prefill to decode. The connector's default is localhost. This setting is not part of the revision, so
+// it does not restart existing Pods.
 func addSideChannel(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	settings := prefilldecode.Of(ms)
 	isPrefillOrDecode := id.Role == settings.PrefillRole || id.Role == settings.DecodeRole

@@ -14,24 +14,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// addWeights gives every Pod a claim, which costs nothing. A download is only for the roles that need it.
+// addWeights gives a Pod access to the model's weights, and sets up its compile caches. A PersistentVolumeClaim is
+// mounted in every Pod, because that costs nothing. Weights that each Pod has to download are added only to the roles
+// that need them.
 func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *corev1.Pod, id PodID) {
 	if t.Weights == nil {
 		return
 	}
 	spec := *t.Weights
 	if spec.ClaimName != "" && ms.Spec.Weights != nil {
-		spec.Image = ms.Spec.Weights.Image // With a claim, the image is no part of the revision.
+		spec.Image = ms.Spec.Weights.Image // With a PersistentVolumeClaim, the download image is not part of the revision.
 	}
 	if slices.Contains(initcontainer.RolesWithoutFiles(t.Roles, &spec), id.Role) {
 		if spec.ClaimName == "" {
 			return
 		}
-		spec.Additional = nil // The init container for the links would pull the engine's image onto the node of a router.
+		spec.Additional = nil // Otherwise, the init container that links the additional weights would pull the engine's image onto a router's node.
 	}
 	files := weightsmount.Files{Spec: &spec, Namespace: ms.Namespace, Commit: t.Commit, Format: t.Choice.Found, Additional: t.Choice.Additional}
 	initcontainer.AddWeights(&pod.Spec, files, engine.Read(initcontainer.EnginePod(t.Roles)).Container().Image)
-	// A revision of Gangway 0.4.0 has no Choice, and its Pods stay as they were.
+	// A revision created by Gangway 0.4.0 has no Choice, and its Pods must not change.
 	if t.Choice != (weightsmount.Choice{}) {
 		scripts := initcontainer.Scripts{DownloadImage: spec.Image, UseShell: !t.Choice.WithoutShell}
 		if t.Choice.WithoutShell {

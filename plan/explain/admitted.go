@@ -10,8 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// asWritten returns an object as a planner wants to update it, if the manager has found it ready for the present spec.
-// The difference is then that of a mutating policy, which only the manager can know.
+// withPlannedUpdate returns the planner's updated version of observed if the manager has set the ready condition to
+// True for the current generation. Otherwise it returns observed. If the manager considers the object ready, any
+// remaining difference comes from a mutating admission policy, whose effect only the manager can know.
 func asWritten[T action.Object](observed T, writes []action.Sequence, conditions []metav1.Condition, ready string, generation int64) T {
 	c := meta.FindStatusCondition(conditions, ready)
 	isReadyForThisSpec := c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == generation
@@ -28,8 +29,8 @@ func asWritten[T action.Object](observed T, writes []action.Sequence, conditions
 	return observed
 }
 
-// isOverwritten reports whether the observed condition Ready says that a policy defeats an object. If that object is the
-// route of a ModelServing, the reason is in RouteReady.
+// isOverwritten reports whether the observed Ready condition says that an admission policy reverts Gangway's changes to
+// an object. If that object is a ModelServing's route, the reason is in the RouteReady condition.
 func isOverwritten(ready *metav1.Condition, observed []metav1.Condition) bool {
 	cause := ready
 	if ready != nil && ready.Reason == workloadv1alpha1.ReasonRouteNotReady {

@@ -17,7 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// adviceByCause takes precedence over the advice for a problem's reason.
+// adviceByCause maps a problem's specific cause to advice. It takes precedence over the general advice for the
+// problem's reason.
 var adviceByCause = map[podproblem.Cause]string{
 	podproblem.IgnoredByScheduler:    "install and start that scheduler, or set schedulerName to another one",
 	podproblem.SchedulingGate:        "check the controller that is responsible for the gate, or remove the gate from the Pod template",
@@ -27,12 +28,13 @@ var adviceByCause = map[podproblem.Cause]string{
 	podproblem.KueuePodSetGroupGate:  kueue.PodSetGroupAdvice,
 }
 
-// reasonsQuotingKueue are the reasons whose messages can contain Kueue's own. A download Job can also wait in a queue.
+// reasonsQuotingKueue are the reasons whose messages can quote a message from Kueue. WeightsPending is included because
+// a download Job can also wait in a queue.
 var reasonsQuotingKueue = []string{
 	workloadv1alpha1.ReasonWaitingForQuota, workloadv1alpha1.ReasonKueueUnavailable, workloadv1alpha1.ReasonWeightsPending,
 }
 
-// advice returns what a user can do about a problem, with the names of the Pod and the container.
+// advice returns what a user can do about a problem, with the names of the Pod and the container filled in.
 func advice(p podproblem.Problem) string {
 	text := cmp.Or(adviceByCause[p.Cause], volcano.Advice(p.Obstacle))
 	if text == "" && slices.Contains(reasonsQuotingKueue, p.Reason) {

@@ -28,30 +28,34 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// This file adds the estimate of room to the findings about replicas that wait for nodes.
+// This file adds a capacity estimate to the findings about replicas that are waiting for nodes.
 
-// pendingReplica is a replica of a model, a ServingGroup or a Pod of a VLLMService, for which the scheduler has no nodes.
+// pendingReplica is a replica for which the scheduler has found no nodes. The replica is a ServingGroup or a
+// VLLMService's Pod.
 type pendingReplica struct {
 	finding Finding
-	// pods are those that need nodes together, and fewest are one replica of each of their roles.
+	// pods are the Pods that must be scheduled together. fewest is the subset that makes up one replica of each role.
 	pods, fewest []*corev1.Pod
-	// obstacles are causes beside the nodes, such as a full queue.
+	// obstacles are the causes other than a lack of nodes, such as a full queue.
 	obstacles gang.Obstacles
-	// blamesQueue is true if the first cause in the finding names an obstacle in the queue.
+	// blamesQueue is true if the finding's first cause is a problem with the scheduler queue.
 	blamesQueue bool
-	// replaced are the Pods that a rollout keeps until this further replica serves; nil if it is no such replica.
+	// replaced are the old Pods that a rollout keeps until this surge replica serves. It is nil if this is not a surge
+	// replica.
 	replaced []*corev1.Pod
-	// isModelShort is true if the replicas of the spec lack nodes too. They use up maxUnavailable, so no old replica could stop first.
+	// isModelShort is true if some of the replicas that the spec requires lack nodes too. They use up maxUnavailable,
+	// so the rollout could not stop an old replica first.
 	isModelShort bool
 	// isServing is true for a ServingGroup that lacks only some of its role replicas.
 	isServing bool
-	// standIn is set for a stand-in.
+	// replacementWait says what the replica is waiting for if it is a replacement replica, and is nil otherwise.
 	standIn *action.Wait
-	// ownSelector is the Pod template's own nodeSelector, without what Kueue has added to the first Pod.
+	// ownSelector is the Pod template's own nodeSelector, without the labels that Kueue has added to the first Pod.
 	ownSelector map[string]string
 }
 
-// groupWaiter returns false for a group with another problem than a lack of nodes. shown is the problem that f describes.
+// pendingGroup describes a ServingGroup that is waiting for nodes. It returns false if the group is not waiting, or has
+// a problem other than a lack of nodes. shown is the problem that f describes.
 func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproblem.Problem) (pendingReplica, bool) {
 	isIgnored := problemOfGroup(g).Cause == podproblem.IgnoredByScheduler
 	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnored)
@@ -71,8 +75,8 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproble
 		}
 	}
 	ofPods := ptr.Deref(podproblem.First(w.pods...), podproblem.Problem{})
-	// No scheduler looks at a Pod until its claims exist, so the status can only report that the Pod is not scheduled,
-	// is ignored, or is part of a recovery.
+	// A scheduler ignores a Pod until its ResourceClaims exist, so for such a Pod the status can only report that it is
+	// not scheduled, is ignored, or is part of a recovery.
 	isRecovering := g.Problem != nil && g.Problem.Reason == workloadv1alpha1.ReasonRecovering
 	isUnexplained := g.Problem == nil || isRecovering || hasOtherProblem && (g.Problem.Reason == ofPods.Reason || isIgnored)
 	switch {
@@ -80,7 +84,7 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproble
 		w.finding.Why, w.finding.Next, w.blamesQueue = []string{claimsAreBlocked}, nil, false
 	case len(w.pods) == 0, hasOtherProblem, g.Problem == nil && ofPods.Reason != workloadv1alpha1.ReasonUnschedulable:
 		return pendingReplica{}, false
-	case g.Problem == nil: // The group is available without the further replica of a role.
+	case g.Problem == nil: // The group is available, and only a role's surge replica is waiting.
 		w.finding.Why, w.finding.Advice = append([]string{ofPods.Message}, f.Why...), advice(ofPods)
 	}
 	w.ownSelector = x.nodeSelectorOf(w.pods[0])
@@ -92,14 +96,16 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproble
 	return w, true
 }
 
-// claimsAreBlocked takes the place of the scheduler's reason, until the estimate replaces it with the details.
+// claimsAreBlocked is shown instead of the scheduler's reason, unless the capacity estimate replaces it with the
+// details.
 const claimsAreBlocked = "its ResourceClaims cannot be created or allocated"
 
 func (x *explanation) blocksClaims(pods []*corev1.Pod) bool {
 	return x.Capacity != nil && slices.ContainsFunc(pods, podstate.UsesClaims) && x.Capacity.BlocksClaims(pods)
 }
 
-// isShort reports whether fewer ServingGroups, or fewer replicas of a role, have nodes than the spec wants.
+// isShort reports whether fewer ServingGroups have nodes than the spec requires. With RoleRollingUpdate, it checks the
+// replicas of the given role instead.
 func (x *explanation) isShort(role string) bool {
 	groups, inEachGroup := x.placedSize()
 	if !rollout.IsRoleRollingUpdate(&x.ms.Spec) {
@@ -121,7 +127,8 @@ func firstReplicas(pods []*corev1.Pod) []*corev1.Pod {
 	})
 }
 
-// replacedBy returns the Pods of an old ServingGroup or role replica, if a group or its role waits with a surge.
+// replacedBy returns the Pods of the old ServingGroup or role replica that a rollout will remove once the surge in g
+// serves. It returns nil unless g is a surge group, or its role is rolled out with maxSurge.
 func (x *explanation) replacedBy(g *plan.GroupState, role string) (pods []*corev1.Pod) {
 	hasSurge := func(r workloadv1alpha1.Role) bool { return r.Name == role && isPositive(r.MaxSurge) }
 	switch {
@@ -149,11 +156,12 @@ func (x *explanation) podsWith(label, value string) []*corev1.Pod {
 }
 
 func isPositive(n *intstr.IntOrString) bool {
-	value, _ := intstr.GetScaledValueFromIntOrPercent(n, 100, true) // An absent value is 0.
+	value, _ := intstr.GetScaledValueFromIntOrPercent(n, 100, true) // A nil value returns an error and counts as 0.
 	return value > 0
 }
 
-// podWaiter returns false for a Pod of a VLLMService with another problem than a lack of nodes.
+// pendingPod describes a VLLMService's Pod that is waiting for a node. It returns false if the Pod is not waiting, or
+// has a problem other than a lack of nodes.
 func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (pendingReplica, bool) {
 	var obstacles gang.Obstacles
 	switch {
@@ -180,8 +188,8 @@ func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (pe
 	return w, true
 }
 
-// explainWaiters returns a finding for each set of replicas that wait for the same. They get one estimate together,
-// because advice that makes room for one of them would leave the others waiting.
+// explainPending returns the findings for replicas that are waiting for nodes. Replicas that need the same resources
+// share one capacity estimate, because advice that frees capacity for only one of them would leave the others waiting.
 func (x *explanation) explainWaiters(waiters []pendingReplica, fewer []string) (findings []Finding) {
 	var sets [][]pendingReplica
 	index := map[string]int{}
@@ -205,7 +213,8 @@ func (x *explanation) explainWaiters(waiters []pendingReplica, fewer []string) (
 	return findings
 }
 
-// explainSet explains replicas that wait for the same. fewer is the way to ask only for the replicas that have nodes.
+// explainSet explains replicas that are waiting for the same resources. fewer is the advice to scale the model down to
+// the replicas that have nodes.
 func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding {
 	w := set[0]
 	account := x.Capacity.Explain(w.pods)
@@ -232,7 +241,7 @@ func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding
 	case w.isServing:
 		f.State = "serving, but a role replica is " + f.State
 	}
-	obstacles := w.obstacles.Without(gang.ClusterReserved) // The estimate knows more than this guess.
+	obstacles := w.obstacles.Without(gang.ClusterReserved) // Drop this obstacle, because it is only a guess and the capacity estimate is more precise.
 	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), obstacles.Messages())
 	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, ownWays))
 	if forQueue := volcano.Advice(obstacles.MostSpecific()); forQueue != "" && len(account.Exceeded) == 0 {
@@ -241,8 +250,8 @@ func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding
 	return []Finding{f}
 }
 
-// afterTheScheduler explains replicas for which the estimate finds no shortage of nodes. The scheduler knows more
-// than the estimate, so its reason stands first.
+// deferToScheduler explains replicas for which the capacity estimate finds no shortage of nodes. The scheduler knows
+// more than the estimate, so the scheduler's reason comes first.
 func afterTheScheduler(set []pendingReplica, account capacity.Account, ownWays []string) (findings []Finding) {
 	for _, w := range set {
 		f := w.finding
@@ -250,7 +259,7 @@ func afterTheScheduler(set []pendingReplica, account capacity.Account, ownWays [
 		switch {
 		case len(account.Exceeded) > 0:
 			f.Advice = capacity.Advice(append([]string{f.Advice}, ownWays...))
-		case !account.HasRoom, w.blamesQueue: // The usual advice holds.
+		case !account.HasRoom, w.blamesQueue: // Keep the finding's existing advice.
 		case w.obstacles.Has(gang.TopologyConstraint):
 			f.Advice = "raise highestTierAllowed, use mode: soft, or free up nodes that are close to each other"
 		default:
@@ -261,7 +270,7 @@ func afterTheScheduler(set []pendingReplica, account capacity.Account, ownWays [
 	return findings
 }
 
-// surgeWays advises a rollout without a further replica, if the new replica fits in place of an old one.
+// surgeRemedies suggests a rollout without a surge, if the new replica would fit once an old replica has stopped.
 func (x *explanation) surgeWays(w pendingReplica) []string {
 	isReplaced := func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(w.replaced, func(old *corev1.Pod) bool { return old.Namespace == pod.Namespace && old.Name == pod.Name })
@@ -272,7 +281,8 @@ func (x *explanation) surgeWays(w pendingReplica) []string {
 	return []string{kueue.StopFirstAdvice(x.needsNewQuota)}
 }
 
-// smallerWays advises a smaller model, if that has room. A stand-in is needed at any size.
+// smallerModelRemedies suggests ways to shrink the model so that it fits. A replacement replica is needed whatever the
+// model's size, so the only suggestion for it is to cancel the node drain, if there is one.
 func (x *explanation) smallerWays(w pendingReplica, fewer []string) (ways []string) {
 	if w.standIn != nil && w.standIn.Reason == arbiter.WaitNodeDisruption {
 		return nil
@@ -290,7 +300,7 @@ func (x *explanation) smallerWays(w pendingReplica, fewer []string) (ways []stri
 	return append(ways, fewer...)
 }
 
-// nodeAutoscaler returns what the Cluster Autoscaler or Karpenter has last said of some Pods.
+// nodeAutoscaler returns the latest message from the Cluster Autoscaler or Karpenter about any of the Pods.
 func (x *explanation) nodeAutoscaler(pods []*corev1.Pod) []string {
 	events := selectEvents(x.Events, func(e *corev1.Event) bool {
 		return slices.Contains([]string{"TriggeredScaleUp", "NotTriggerScaleUp", "FailedScaleUp", "Nominated"}, e.Reason) &&

@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// firstTime returns when an Event was first observed. Recorders merge equal Events.
+// firstTime returns when an Event was first observed. That can be earlier than its last occurrence, because recorders
+// merge equal Events.
 func firstTime(e *corev1.Event) time.Time {
 	for _, t := range []time.Time{e.EventTime.Time, e.FirstTimestamp.Time} {
 		if !t.IsZero() {
@@ -36,7 +37,7 @@ func selectEvents(events []corev1.Event, keep func(*corev1.Event) bool) []*corev
 	return out
 }
 
-// podEvents returns the Events about the Pods that have or had a name, oldest first.
+// podEvents returns the Events about all current and past Pods with the given name, oldest first.
 func podEvents(events []corev1.Event, name string) []*corev1.Event {
 	return selectEvents(events, func(e *corev1.Event) bool { return e.InvolvedObject.Kind == "Pod" && e.InvolvedObject.Name == name })
 }
@@ -57,7 +58,7 @@ func entries(events []*corev1.Event) []Entry {
 	return out
 }
 
-// probeFailure returns the message of the last failed probe of a Pod that is not Ready; "" for none.
+// probeFailure returns the message of an unready Pod's latest failed probe, or "" if there is none.
 func probeFailure(events []corev1.Event, pod *corev1.Pod) string {
 	failed := selectEvents(events, func(e *corev1.Event) bool {
 		hasRecovered := func(c corev1.ContainerStatus) bool {

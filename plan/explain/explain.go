@@ -1,8 +1,9 @@
-// Package explain answers why the objects of a model are as they are, what Gangway does next, and what it waits for.
+// Package explain tells users why a model's objects are in their current state, what Gangway will do next, and what it
+// is waiting for.
 //
-// It decides nothing: the answers are those of the planner, for the objects as they are now. What happened before comes
-// from Events and from the records in the status. The API server deletes Events after an hour, so an answer about the
-// past can be incomplete.
+// The package makes no decisions of its own. It runs the planner on the current objects and describes the result. Past
+// actions are taken from Events and from the records in the status. The API server deletes Events after an hour, so an
+// explanation of the past can be incomplete.
 package explain
 
 import (
@@ -15,63 +16,64 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
-// Observed is what the answers use in addition to the input of the planner.
+// Observed holds the data that an explanation needs in addition to the planner's input.
 type Observed struct {
 	Now time.Time
-	// Events are those of the namespace, in any order.
+	// Events are the Events in the model's namespace, in any order.
 	Events []corev1.Event
-	// Leader is the Lease of Gangway's leader; nil for unknown. It is empty if no replica has ever been the leader.
+	// Leader is the manager's leader election Lease, or nil if it is unknown. It is empty if no replica has ever been
+	// the leader.
 	Leader *coordinationv1.Lease
-	// Capacity is what the user may read of the nodes and their Pods; nil if that was not read. With it, an answer says what
-	// Pods without a node lack, and who holds it.
+	// Capacity describes the nodes and their Pods, as far as the user may read them, or is nil if they were not read.
+	// With it, an explanation can say which resources unscheduled Pods lack, and which workloads are using them.
 	Capacity *capacity.View
 }
 
-// Answer says why an object is as it is, and what happens next.
+// Answer explains why an object is in its current state, and what happens next.
 type Answer struct {
-	// Summary is the state of the object, in one sentence.
+	// Summary describes the object's state in one sentence.
 	Summary string `json:"summary"`
-	// Healthy is true if the object is as the spec wants it.
+	// Healthy is true if the object is in the state that the spec requires.
 	Healthy bool `json:"healthy"`
-	// Findings explain the state. The first ones explain the others.
+	// Findings explain the object's state. Causes come before their consequences.
 	Findings []Finding `json:"findings,omitempty"`
-	// History are the Events about a Pod, oldest first.
+	// History lists the Events about a Pod, oldest first.
 	History []Entry `json:"history,omitempty"`
 }
 
 // Finding explains the state of one object, or of several that are in the same state.
 type Finding struct {
-	// Subject is what the objects are, such as "ServingGroup" or "Pod".
+	// Subject is the kind of the objects, such as "ServingGroup" or "Pod".
 	Subject string `json:"subject"`
-	// Names are those of the objects.
+	// Names are the names of the objects.
 	Names []string `json:"names,omitempty"`
-	// State is how they differ from the spec in a few words, such as "not available".
+	// State says in a few words how the objects differ from the spec, such as "not available".
 	State string `json:"state"`
-	// Why are the causes.
+	// Why lists the causes of the state.
 	Why []string `json:"why,omitempty"`
-	// Next are the steps of Gangway that follow.
+	// Next lists the steps that Gangway will take next.
 	Next []Step `json:"next,omitempty"`
-	// Advice is what a user can do; empty if no action is needed.
+	// Advice says what the user can do. It is empty if no action is needed.
 	Advice string `json:"advice,omitempty"`
 }
 
-// Step is something that Gangway does next. It does it now if there is neither a time nor something that it waits for.
+// Step is something that Gangway will do next. If neither At nor WaitsFor is set, Gangway does it immediately.
 type Step struct {
-	// Action is what Gangway does. Empty: it waits for another component, and does nothing itself.
+	// Action says what Gangway will do. It is empty if Gangway only waits for another component.
 	Action string `json:"action,omitempty"`
-	// At is the time of the action.
+	// At is when Gangway will take the action.
 	At *metav1.Time `json:"at,omitempty"`
 	// WaitsFor is what must happen before the action.
 	WaitsFor string `json:"waitsFor,omitempty"`
 }
 
-// Entry is an Event.
+// Entry summarizes one Kubernetes Event in an object's history.
 type Entry struct {
 	// Time is when the Event was last observed.
 	Time metav1.Time `json:"time"`
 	// Object is the kind and name of the object that the Event is about.
 	Object string `json:"object"`
-	// Type, Reason, Message and Count are those of the Event.
+	// Type, Reason, Message and Count are copied from the Event.
 	Type    string `json:"type"`
 	Reason  string `json:"reason"`
 	Message string `json:"message"`

@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// nodesOfReplicas returns all findings about the nodes of some role replicas.
+// nodesOfReplicas returns all findings about the nodes on which the given role replicas run.
 func (x *explanation) nodesOfReplicas(replicas ...*state.Replica) []Finding {
 	findings := x.nodeFindings(podsOf(replicas...))
 	for _, r := range replicas {
@@ -32,7 +32,8 @@ func (x *explanation) nodesOfReplicas(replicas ...*state.Replica) []Finding {
 	return findings
 }
 
-// nodesOfDeployment returns all findings about the nodes of some Pods of a VLLMService. all has every Pod of that model.
+// nodesOfDeployment returns all findings about the nodes on which the given VLLMService Pods run. all must contain
+// every Pod of that model.
 func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 	findings := x.nodeFindings(pods)
 	for _, pod := range sorted(pods) {
@@ -45,7 +46,7 @@ func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 	return findings
 }
 
-// anyHasServed reports whether any Pod is Ready, or has been, that has the same values for some labels as the Pod like.
+// anyHasServed reports whether any of pods is or has been Ready, and has the same values as like for the given labels.
 func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		differs := func(label string) bool { return pod.Labels[label] != like.Labels[label] }
@@ -53,8 +54,9 @@ func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 	})
 }
 
-// failedStarts explains a role replica by its stored record, because the user may not see the nodes that the manager sees.
-// A revision that has never served is left to nodeOfUnproven.
+// failedStarts explains why a role replica fails to start on its node. It relies on the replica's record in
+// status.failedStarts, because the user may not be able to read the nodes that the manager sees. nodeOfUnproven covers
+// a revision that has never served.
 func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	record := x.failedStartsOf(r)
 	findings, failures := x.pastMoves(&record), swapstartup.EngineFailures(r.Pods)
@@ -69,7 +71,7 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 		if blamesNode {
 			f.Advice += "; to have Gangway move the replica automatically, set spec.template.leaveFailingNodes: true"
 		}
-	case len(record.Nodes) == 0: // The manager counts nothing for a role without an engine.
+	case len(record.Nodes) == 0: // The manager does not count failed startups for a role without an engine.
 		return findings
 	case record.State == workloadv1alpha1.ReasonNoOtherNode:
 		f.Next = []Step{{Action: moveIt, WaitsFor: "another Ready node that matches its selectors, tolerations and devices"}}
@@ -91,7 +93,8 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	return append(findings, f)
 }
 
-// swapToOtherNode says when model swapping finds another node for a model that has no serving replica.
+// swapToOtherNode returns a sentence that says when model swapping will find another node for a model with no serving
+// replica. It returns nil if swapping does not apply.
 func (x *explanation) swapToOtherNode(failure swapstartup.EngineFailure) []string {
 	isExhausted := func(r workloadv1alpha1.FailedStartsStatus) bool {
 		return len(badnodemoves.Nodes(r.Moves)) >= modelinfo.MaxMoves
@@ -117,7 +120,8 @@ func (x *explanation) rejectedReplacement() []string {
 	return []string{"a quota rejects the replacement replica, so no pending Pod requests a node from a node autoscaler: " + c.Message}
 }
 
-// adviceForCapacity does not suggest deleting the Pod, because a pending Pod could then take its GPUs.
+// adviceForCapacity returns advice for a failing replica that no other node has capacity for. It does not suggest
+// deleting the Pod, because a pending Pod could then take its GPUs.
 func (x *explanation) adviceForCapacity() string {
 	advice := "free up GPUs on another node, or add a node"
 	if len(x.plan.Status.StandIns) == 0 {
@@ -135,8 +139,9 @@ func (x *explanation) failedStartsOf(r *state.Replica) workloadv1alpha1.FailedSt
 	return workloadv1alpha1.FailedStartsStatus{}
 }
 
-// nodeOfUnproven names the node of the role replicas that do not move because their revision has never served. The revision is
-// the likelier cause, so this finding belongs after the advice to read the logs, and is left out if several nodes fail.
+// nodeOfUnproven returns a finding about the node of role replicas that fail to start, but are not moved because their
+// revision has never served. The revision is the more likely cause, so this finding belongs after the advice to read
+// the logs, and is omitted if the replicas fail on several nodes.
 func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 	var suspects []swapstartup.EngineFailure
 	for _, r := range replicas {
@@ -169,8 +174,8 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 	return []Finding{f}
 }
 
-// isPartlyProven is for a model without moves, whose status does not remember whether a canary has served. It reports whether only
-// the replica's other roles suggest that it has.
+// isPartlyProven reports whether the only sign that an unavailable replica's revision has served is a Pod of another
+// role. It applies to models without leaveFailingNodes, whose status does not record whether a canary has served.
 func (x *explanation) isPartlyProven(r *state.Replica, record *workloadv1alpha1.FailedStartsStatus) bool {
 	return !modelinfo.LeavesFailingNodes(&x.ms.Spec) && !r.Available && len(r.Pods) > 0 && !x.mayBeTheNode(r, record) &&
 		anyHasServed(x.snapshot.Pods, r.Pods[0].Pod, names.LabelRevision, names.LabelEntry)
@@ -196,7 +201,8 @@ func failingNode(failure swapstartup.EngineFailure) Finding {
 	}
 }
 
-// errorOf returns why an engine fails. If a Secret or ConfigMap has gone missing since its last exit, that is the cause now.
+// errorOf returns the error that keeps an engine from starting. If a Secret or ConfigMap has gone missing since the
+// engine's last exit, it returns that error instead of the exit.
 func errorOf(failure swapstartup.EngineFailure) string {
 	for _, c := range failure.Pod.Status.ContainerStatuses {
 		if waiting := c.State.Waiting; waiting != nil && waiting.Reason == "CreateContainerConfigError" {
@@ -208,7 +214,8 @@ func errorOf(failure swapstartup.EngineFailure) string {
 
 func describeError(text string) string { return "the last startup on this node failed with " + text }
 
-// adviceFor returns aboutNode, unless the error shows that the node is not the cause.
+// adviceFor returns the advice aboutNode, unless errorText shows that the node is not the cause. In that case, it
+// advises fixing the error.
 func adviceFor(errorText, aboutNode string) string {
 	if exitlog.IsUnrelatedToNode(errorText) {
 		return "the error points to the model's configuration or to a service that it depends on, not to the node; fix that error if it persists"
@@ -224,7 +231,7 @@ func moveByHand(pod *corev1.Pod) string {
 	return fmt.Sprintf("if the node is the cause, run kubectl cordon %s, and then kubectl delete pod -n %s %s", pod.Spec.NodeName, pod.Namespace, pod.Name)
 }
 
-// pastMoves names the nodes that a replica has left since it last served.
+// pastMoves returns a finding about the nodes that a replica has been moved off since it last served.
 func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []Finding {
 	if len(record.Moves) == 0 {
 		return nil
@@ -249,7 +256,8 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 	return []Finding{f}
 }
 
-// errorsOfMoves returns a sentence for each distinct error. A move that Gangway 0.7.0 recorded has none.
+// errorsOfMoves returns a sentence for each distinct startup error that caused one of the moves. Moves that Gangway
+// 0.7.0 recorded do not include an error.
 func errorsOfMoves(all ...workloadv1alpha1.MoveStatus) (sentences []string) {
 	for _, move := range all {
 		if move.Error != "" {
@@ -259,7 +267,8 @@ func errorsOfMoves(all ...workloadv1alpha1.MoveStatus) (sentences []string) {
 	return slices.Compact(sentences)
 }
 
-// avoidedNodes names the nodes that may still need a repair, although the model serves again or is scaled to zero.
+// avoidedNodes returns findings about the nodes that replicas were moved off. These nodes may still need a repair, even
+// though the model is serving again or is scaled to zero.
 func (x *explanation) avoidedNodes() (findings []Finding) {
 	add := func(move workloadv1alpha1.MoveStatus, consequence string) {
 		why := fmt.Sprintf("a replica was moved off this node %s ago, and %s", duration.HumanDuration(x.Now.Sub(move.Time.Time)), consequence)

@@ -17,10 +17,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// This file advises to ask only for the replicas that have nodes. It advises nothing during a rollout: with fewer replicas,
-// the rollout would stop a replica that runs, and the successor could wait in the same way.
+// This file builds the advice to scale a model down to the replicas that have nodes. It gives no advice during a
+// rollout: with fewer replicas, the rollout would stop a running replica, whose successor could end up pending in the
+// same way.
 
-// fewerGroups returns at most one piece of advice, which has all the edits that a ModelServing needs.
+// fewerGroups returns the advice to scale a ModelServing down to the replicas that have nodes. The result has at most
+// one element, which lists all the necessary edits.
 func (x *explanation) fewerGroups() []string {
 	groups, inEachGroup := x.placedSize()
 	if groups == 0 || slices.ContainsFunc(x.plan.Groups, func(g plan.GroupState) bool { return g.Outdated }) {
@@ -37,15 +39,15 @@ func (x *explanation) fewerGroups() []string {
 			return nil
 		case !isScaled:
 			edits = append(edits, capacity.FixedScaler("role/"+role.Name, wanted).Lower(placed)...)
-		case isShort || hasFewerGroups: // An adapter counts all groups together, and would move its replicas to the groups that stay.
+		case isShort || hasFewerGroups: // A role's scaling adapter counts the replicas in all groups together, and would move them to the remaining groups.
 			edits = append(edits, scaler.Lower(groups*placed)...)
 		}
 	}
 	return asOneWay(edits)
 }
 
-// placedSize returns how many ServingGroups serve or have all their nodes, and how many replicas of each role have nodes in
-// every such group. Stand-ins do not count.
+// placedSize returns how many ServingGroups are serving or fully scheduled, and how many replicas of each role have
+// nodes in every such group. Replacement replicas do not count.
 func (x *explanation) placedSize() (groups int, inEachGroup map[string]int) {
 	inEachGroup = map[string]int{}
 	for i := range x.plan.Groups {
@@ -73,13 +75,14 @@ func (x *explanation) placedSize() (groups int, inEachGroup map[string]int) {
 	return groups, inEachGroup
 }
 
-// fewerPods is fewerGroups for a VLLMService.
+// fewerPods returns the advice to scale a VLLMService down to the Pods that have nodes. The result has at most one
+// element.
 func (x *explanation) fewerPods(s vllm.Snapshot) []string {
 	placed, templates := len(placedPods(s)), sets.New[string]()
 	for _, pod := range activePods(s) {
 		templates.Insert(pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey])
 	}
-	// Only the Deployment tells of a rollout whose new Pods a quota refuses.
+	// If a quota rejects a rollout's new Pods, only the Deployment's status shows that a rollout is in progress.
 	hasOldPods := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas
 	if placed == 0 || templates.Len() > 1 || hasOldPods {
 		return nil
@@ -97,7 +100,8 @@ func placedPods(s vllm.Snapshot) []*corev1.Pod {
 	return slices.DeleteFunc(activePods(s), func(pod *corev1.Pod) bool { return !capacity.IsHolding(pod) })
 }
 
-// lowerReplicas returns the edits that bring a model's spec.replicas down to a number.
+// lowerReplicas returns the edits that reduce a model's spec.replicas to the given number. If an autoscaler controls
+// the replicas, the edits apply to the autoscaler.
 func (x *explanation) lowerReplicas(replicas *int32, to int) []string {
 	edits := capacity.FixedScaler("", ptr.Deref(replicas, 1)).Lower(to)
 	if scaler, isScaled := x.scalers()[""]; isScaled && len(edits) > 0 {

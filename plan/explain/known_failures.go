@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// knownFailure is a flaw of a node or a network that other programs report in their own words.
+// knownFailure is a node or network problem that Gangway recognizes by the error messages of other programs.
 type knownFailure struct {
 	message       *regexp.Regexp
 	cause, advice string
@@ -25,13 +25,14 @@ type knownFailure struct {
 
 func anyOf(patterns ...string) *regexp.Regexp { return regexp.MustCompile(strings.Join(patterns, "|")) }
 
-// faults has the old driver first, since that also makes an engine report that it has no GPU.
+// knownFailures lists the recognized problems, and the first match wins. An outdated driver comes first, because it
+// also makes an engine report that it has no GPU.
 var faults = []knownFailure{
 	{
 		message: anyOf(
-			`unsatisfied condition: cuda ?>=`,                                                       // NVIDIA's container toolkit
-			`NVIDIA driver on your system is too old`,                                               // PyTorch
-			`CUDA driver version is insufficient`, `PTX was compiled with an unsupported toolchain`, // CUDA
+			`unsatisfied condition: cuda ?>=`,                                                       // Reported by NVIDIA's container toolkit.
+			`NVIDIA driver on your system is too old`,                                               // Reported by PyTorch.
+			`CUDA driver version is insufficient`, `PTX was compiled with an unsupported toolchain`, // Reported by CUDA.
 			`forward compatibility was attempted on non supported HW`, `unsupported display driver / cuda driver combination`,
 		),
 		cause: "the NVIDIA driver on the node is too old for the image, or is incompatible with the image's CUDA version",
@@ -43,83 +44,83 @@ var faults = []knownFailure{
 	},
 	{
 		message: anyOf(
-			`nvidia-container-cli: initialization error`, // NVIDIA's container toolkit in its legacy mode
-			// Since version 1.18, the toolkit generates a CDI specification for each container. Up to 1.18.1, it only logs a failure
-			// to do so, and then does not find the device.
+			`nvidia-container-cli: initialization error`, // Reported by NVIDIA's container toolkit in its legacy mode.
+			// Since version 1.18, the toolkit generates a CDI specification for each container. Up to 1.18.1, it only
+			// logs a failure to do so, and then reports that it cannot find the device.
 			`failed to generate CDI spec`, `failed to create the automatic CDI modifier`, `unresolvable CDI devices runtime\.nvidia\.com/`,
 		),
 		cause:  "the NVIDIA driver on the node is not working",
 		advice: "install or repair the driver so that nvidia-smi works on the node; after a driver upgrade, restart the node",
 	},
 	{
-		message: anyOf(`unresolvable CDI devices \S*nvidia\.com/`), // the CDI library in containerd, CRI-O and NVIDIA's container toolkit
+		message: anyOf(`unresolvable CDI devices \S*nvidia\.com/`), // Reported by the CDI library in containerd, CRI-O and NVIDIA's container toolkit.
 		cause:   "the node's CDI specification for its GPUs is missing or out of date",
 		advice:  "check that nvidia-smi works on the node; then restart the NVIDIA device plugin, DRA driver or container toolkit on that node",
 	},
 	{
-		message: anyOf(`is not allowed to use ResourceClaim`), // the kubelet
+		message: anyOf(`is not allowed to use ResourceClaim`), // Reported by the kubelet.
 		cause:   "the Pod got a node although its ResourceClaim is not reserved for it, which happens if its scheduler ignores claims",
 		advice: "for Volcano before version 1.15, set predicate.DynamicResourceAllocationEnable: true in its predicates plugin and delete the Pod; " +
 			"or set schedulerName: default-scheduler",
 	},
 	{
-		message: anyOf(`Failed to prepare dynamic resources`), // the kubelet
+		message: anyOf(`Failed to prepare dynamic resources`), // Reported by the kubelet.
 		cause:   "the DRA driver on the node cannot prepare the Pod's devices",
 		advice:  "check that the DRA driver's Pod is running on the node, and read its logs; to find the node, run kubectl get pods -o wide",
 	},
 	{
-		message: anyOf(`no runtime for "[^"]*" is configured`), // containerd
+		message: anyOf(`no runtime for "[^"]*" is configured`), // Reported by containerd.
 		cause:   "the container runtime for the Pod's RuntimeClass is not configured on the node",
 		advice:  "install that runtime on the node, for example with the NVIDIA Container Toolkit, and restart containerd or k3s; or correct runtimeClassName",
 	},
 	{
 		message: anyOf(
-			`Failed to infer device type`,                          // vLLM
-			`No accelerator \(CUDA`,                                // SGLang
-			`Found no NVIDIA driver`, `No CUDA GPUs are available`, // PyTorch
-			`lib(cuda|nvidia-ml)\.so\.1: cannot open shared object file`, `NVML Shared Library Not Found`, // the dynamic linker and pynvml
+			`Failed to infer device type`,                          // Reported by vLLM.
+			`No accelerator \(CUDA`,                                // Reported by SGLang.
+			`Found no NVIDIA driver`, `No CUDA GPUs are available`, // Reported by PyTorch.
+			`lib(cuda|nvidia-ml)\.so\.1: cannot open shared object file`, `NVML Shared Library Not Found`, // Reported by the dynamic linker and pynvml.
 		),
 		cause: "the container has no GPU or no GPU driver",
 		advice: "request a GPU in resources.limits, and check the node's driver; if the NVIDIA runtime is not the default, as on k3s and Talos, " +
 			"set runtimeClassName: nvidia, or pass --runtime-class=nvidia to serve",
 	},
 	{
-		message: anyOf(`(?i)(pull|unpack|extract).*no space left on device`), // containerd, after the kubelet's words
+		message: anyOf(`(?i)(pull|unpack|extract).*no space left on device`), // Reported by containerd, and quoted in the kubelet's message.
 		cause:   "the node does not have enough disk space for the image",
 		advice:  fmt.Sprintf("use nodes with a larger disk, or free up disk space: a GPU engine image can take %d GB", images.VLLM.DiskBytes/1e9),
 	},
 	{
-		message: anyOf(`low on resource: ephemeral-storage`, `node had condition: \[[^\]]*DiskPressure`), // the kubelet
+		message: anyOf(`low on resource: ephemeral-storage`, `node had condition: \[[^\]]*DiskPressure`), // Reported by the kubelet.
 		cause:   "the node ran out of disk space, so the kubelet evicted the Pod",
 		advice:  "use nodes with enough disk space for both the image and the weights, or store the weights on a volume with weights.claimName",
 	},
 	{
-		message: anyOf(`exceeded its local ephemeral storage limit`, `ephemeral local storage usage exceeds`, `Usage of EmptyDir volume .* exceeds`), // the kubelet
+		message: anyOf(`exceeded its local ephemeral storage limit`, `ephemeral local storage usage exceeds`, `Usage of EmptyDir volume .* exceeds`), // Reported by the kubelet.
 		cause:   "the Pod exceeded its own limit for ephemeral storage or for an emptyDir",
 		advice:  "raise the ephemeral-storage limit or the emptyDir's sizeLimit, or store the weights on a volume with weights.claimName",
 	},
 	{
-		message: anyOf(`mkdir /[^:]*: read-only file system`), // the kubelet and containerd
+		message: anyOf(`mkdir /[^:]*: read-only file system`), // Reported by the kubelet and containerd.
 		cause:   "a hostPath directory is on a read-only file system of the node, such as /mnt on GKE and Talos",
 		advice:  "use a hostPath under /var, such as /var/lib/models, or store the weights on a volume with weights.claimName",
 	},
 	{
-		message: anyOf(`OSError: \[Errno 30\] Read-only file system`), // Python
+		message: anyOf(`OSError: \[Errno 30\] Read-only file system`), // Reported by Python.
 		cause:   "the container tried to write to a read-only path",
 		advice:  "mount a writable volume, such as an emptyDir, at that path, or configure the application to use another path",
 	},
 	{
-		message: anyOf(weightsmount.CachesPath + `/\S+: failed to map segment from shared object`), // the dynamic linker
+		message: anyOf(weightsmount.CachesPath + `/\S+: failed to map segment from shared object`), // Reported by the dynamic linker.
 		cause:   "the engine cannot load the compiled code that it cached alongside the weights, probably because that disk is mounted with noexec, like /var on GKE",
 		advice:  "set VLLM_CACHE_ROOT, TRITON_CACHE_DIR and TORCHINDUCTOR_CACHE_DIR to directories under /tmp, or store the weights on another volume",
 	},
 	{
-		message: anyOf(`EOFError: marshal data too short`, `ValueError: bad marshal data`), // Python
+		message: anyOf(`EOFError: marshal data too short`, `ValueError: bad marshal data`), // Reported by Python.
 		cause:   "a Python bytecode file is damaged, probably because the node's disk was full when the engine cached it",
 		advice:  "free up disk space, and delete NAMESPACE/caches/*/bytecode under weights.hostPath on that node",
 	},
 	{
-		message: anyOf( // OpenSSL, with X509_V_FLAG_X509_STRICT
+		message: anyOf( // Reported by OpenSSL with X509_V_FLAG_X509_STRICT.
 			`CA cert does not include key usage extension`, `Basic Constraints of CA cert not marked critical`, `Missing (Authority|Subject) Key Identifier`,
 		),
 		cause: "a certificate fails the strict validation in Python 3.13 and later, although curl may accept it",
@@ -128,7 +129,8 @@ var faults = []knownFailure{
 	},
 }
 
-// nameFaults adds the known errors and the warning Events of unready Pods to the findings about these Pods and their ServingGroups.
+// addKnownFailures adds the recognized errors and the warning Events of unready Pods to the findings about those Pods
+// and their ServingGroups.
 func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 	type subject struct{ kind, name string }
 	unready := map[subject][]*corev1.Pod{}
@@ -152,7 +154,7 @@ func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 	}
 }
 
-// addFaults extends a finding with the errors in its Pods' statuses and Events.
+// addPodErrors extends a finding with the errors in its Pods' statuses and Events.
 func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[string][]*corev1.Event) {
 	var messages []string
 	past := slices.Clone(f.Why)
@@ -170,14 +172,14 @@ func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[strin
 			messages = append(messages, e.Message)
 		}
 	}
-	if len(messages) == 0 { // A new Pod has not failed yet, so the end of the Pod before it is all that is known.
+	if len(messages) == 0 { // The new Pod has not failed yet, so the only evidence is how its predecessor ended.
 		messages = past
 	}
 	nameFault(f, messages)
 	x.quoteWarnings(f, warnings)
 }
 
-// nameFault adds the cause to a finding and replaces its advice if one of the messages matches a known error.
+// addKnownCause adds the cause to a finding and replaces its advice if one of the messages matches a known failure.
 func nameFault(f *Finding, messages []string) {
 	for _, fault := range faults {
 		i := slices.IndexFunc(messages, fault.message.MatchString)
@@ -193,7 +195,7 @@ func nameFault(f *Finding, messages []string) {
 	}
 }
 
-// failuresOf returns what the status of a Pod says of its failures.
+// failuresOf returns the failure messages in a Pod's status.
 func failuresOf(pod *corev1.Pod) (messages []string) {
 	if pod.Status.Message != "" {
 		messages = append(messages, pod.Status.Message)
@@ -210,8 +212,9 @@ func failuresOf(pod *corev1.Pod) (messages []string) {
 	return messages
 }
 
-// hiddenCause matches lines that name the cause of an exit without being its last error: PyTorch only warns of an old driver, the
-// container runtime quotes NVIDIA's hook below its own error, and the hub's client reports a refused certificate as a lost
-// connection. No other line of a log counts, since engines warn of much that does no harm.
+// hiddenCause matches log lines that give the cause of an exit although they are not its last error. PyTorch only warns
+// about an old driver, the container runtime quotes NVIDIA's hook below its own error, and the Hugging Face Hub client
+// reports a rejected certificate as a lost connection. Other log lines are ignored, because engines print many harmless
+// warnings.
 var hiddenCause = regexp.MustCompile(`(CUDA initialization|nvidia-container-cli|certificate verify failed): .{1,400}|` +
 	`(failed to generate CDI spec|unresolvable CDI devices).{1,400}`)

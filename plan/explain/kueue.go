@@ -22,13 +22,15 @@ const stateOutsideQueue = "running outside its queue"
 const (
 	findQuotaHolders = "; to see who holds the quota, run kubectl get workloads -A"
 	kueueQuotaAdvice = "wait for other workloads to finish, or raise the ClusterQueue's quota" + findQuotaHolders
-	// kueuePriorityAdvice is kueueQuotaAdvice with one more option; see suggestPriority.
+	// kueuePriorityAdvice extends kueueQuotaAdvice with the option to raise the model's priority. suggestPriority
+	// decides when to use it.
 	kueuePriorityAdvice = "wait for other workloads to finish, raise the ClusterQueue's quota, or give the model a higher priority " +
 		"with the label " + kueue.LabelPriorityClass + findQuotaHolders
 )
 
-// suggestPriority adds a higher priority to the advice, unless some of the model's Pods hold quota. Those Pods would keep their
-// lower priority, so Kueue could preempt them for the waiting ones, regardless of maxUnavailable.
+// suggestPriority extends the quota advice with the option to raise the model's priority, unless some of the model's
+// Pods hold quota. Those Pods would keep their lower priority, so Kueue could preempt them for the waiting Pods,
+// regardless of maxUnavailable.
 func suggestPriority(f *Finding, pods []*corev1.Pod) {
 	holdsQuota := func(pod *corev1.Pod) bool {
 		return pod.DeletionTimestamp == nil && kueuepod.IsManaged(pod) && !kueue.HasGate(&pod.Spec)
@@ -50,7 +52,7 @@ func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 		}
 		return
 	}
-	if g.Problem == nil { // The group is available without the extra replica of a role.
+	if g.Problem == nil { // The group is available, and only a role's extra replica is waiting.
 		for scheduler := range set.Quota {
 			if why, _ := scheduler.WhyWaiting(gangs, pods, x.Now); why != nil {
 				f.Why, f.Advice = append(f.Why, why.Message), refusalAdvice(why)
@@ -66,7 +68,7 @@ func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 	}
 }
 
-// addSurgeQuota completes a finding about a replica that a rollout has added, and that has no quota.
+// addSurgeQuota adds a cause and advice to the finding about a rollout's surge replica that is waiting for Kueue quota.
 func (x *explanation) addSurgeQuota(f *Finding) {
 	f.Why = append(f.Why, "the rollout adds a replica before it removes one (maxSurge), so it needs quota for both; the old replicas keep serving")
 	f.Advice = kueue.StopFirstAdvice(x.needsNewQuota) + "; or " + f.Advice

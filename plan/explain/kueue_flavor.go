@@ -32,7 +32,8 @@ func (x *explanation) nodeSelectorOf(pod *corev1.Pod) map[string]string {
 	return pod.Spec.NodeSelector
 }
 
-// withFlavor replaces the advice for Pods that are unschedulable because of the labels that Kueue has added.
+// withFlavor returns f with a different cause and advice if the Pods may be unschedulable because of the ResourceFlavor
+// labels that Kueue added to their nodeSelector.
 func (x *explanation) withFlavor(w pendingReplica, f Finding) Finding {
 	pod := w.pods[0]
 	added := labels.Set(maps.Clone(pod.Spec.NodeSelector))
@@ -50,7 +51,8 @@ func (x *explanation) withFlavor(w pendingReplica, f Finding) Finding {
 	return f
 }
 
-// mayBlameFlavor reports whether no node has a flavor's labels, or the Pods could fit without them.
+// mayBlameFlavor reports whether a ResourceFlavor's labels could be why the Pods are unschedulable: the nodes are
+// unknown, no node has the labels, or the Pods could fit only without them.
 func (x *explanation) mayBlameFlavor(pods []*corev1.Pod, added labels.Set) bool {
 	if x.Capacity == nil || x.Capacity.Cluster == nil {
 		return true

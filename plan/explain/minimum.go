@@ -13,8 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 )
 
-// unreachableMinimums explains a drain that not even a stand-in lets pass, because a minimum of the evictionStrategy is above the
-// replicas. Admission warns of that, but an autoscaler can lower the replicas later, as at the end of working hours.
+// unreachableMinimums explains a node drain that stays blocked even with a replacement replica, because a minimum in
+// the evictionStrategy exceeds the number of replicas. Admission warns about that, but an autoscaler can lower the
+// replicas later, for example at the end of working hours.
 func (x *explanation) unreachableMinimums() []Finding {
 	if !x.holdsUpDrain() {
 		return nil
@@ -25,7 +26,7 @@ func (x *explanation) unreachableMinimums() []Finding {
 			why = append(why, fmt.Sprintf("evictionStrategy.%s is %d, but replicas is only %d", field, required, replicas))
 		}
 	}
-	strategy, _ := evictionstrategy.Parse(x.ms) // The eviction webhook ignores the invalid parts too.
+	strategy, _ := evictionstrategy.Parse(x.ms) // Ignore the error, because the eviction webhook also ignores the invalid parts.
 	check(evictionstrategy.FieldGroups, strategy.Groups, ptr.Deref(x.ms.Spec.Replicas, 1))
 	for _, role := range x.ms.Spec.Template.Roles {
 		check(evictionstrategy.FieldRoles+"."+role.Name, strategy.Roles[role.Name], ptr.Deref(role.Replicas, 1))
@@ -39,7 +40,8 @@ func (x *explanation) unreachableMinimums() []Finding {
 	}}
 }
 
-// holdsUpDrain also looks at the stand-ins, because the record of a refusal expires soon after kubectl drain has given up.
+// blocksNodeDrain reports whether the model is blocking a node drain. It checks for replacement replicas as well as
+// rejected evictions, because the record of a rejection expires soon after kubectl drain gives up.
 func (x *explanation) holdsUpDrain() bool {
 	isRefused := func(d workloadv1alpha1.DrainStatus) bool { return len(d.Refused) > 0 }
 	awaitsEviction := func(g plan.GroupState) bool {

@@ -29,13 +29,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// explanation is the state of one answer about a ModelServing or one of its Pods.
+// explanation holds the inputs for building one Answer about a model or one of its Pods. For a VLLMService, ms,
+// snapshot and plan are not set.
 type explanation struct {
 	Observed
 	ms       *workloadv1alpha1.ModelServing
 	snapshot state.Snapshot
 	plan     plan.Explanation
-	// nodes are set for both kinds of model.
+	// nodes maps names to the observed Nodes. It is set for both a ModelServing and a VLLMService.
 	nodes map[string]*corev1.Node
 	// needsNewQuota is true if a replica that a rollout stops does not pass its Kueue quota to its successor.
 	needsNewQuota bool
@@ -48,7 +49,7 @@ func newExplanation(s state.Snapshot, o Observed) *explanation {
 	return &explanation{Observed: o, ms: ms, snapshot: s, nodes: s.Nodes, plan: p, needsNewQuota: kueue.NeedsNewQuota(p.Status.Conditions)}
 }
 
-// ModelServing answers what is not as the spec wants, why, and what Gangway does next.
+// ModelServing explains how a ModelServing differs from its spec, why it does, and what Gangway will do next.
 func ModelServing(s state.Snapshot, o Observed) Answer {
 	x := newExplanation(s, o)
 	if x.ms.DeletionTimestamp != nil {
@@ -73,7 +74,8 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	return a
 }
 
-// groups explains the ServingGroups, after their nodes. The groups without a problem come last, because they may wait for the others.
+// groups returns the findings about the ServingGroups, preceded by the findings about their nodes. Groups without a
+// problem come last, because they may be waiting for the other groups.
 func (x *explanation) groups() []Finding {
 	var waiters []pendingReplica
 	var troubled, others []Finding
@@ -97,7 +99,8 @@ func (x *explanation) groups() []Finding {
 	return slices.Concat(x.nodesOfReplicas(replicas...), x.explainWaiters(waiters, x.fewerGroups()), troubled, x.nodeOfUnproven(replicas...), others)
 }
 
-// deleting explains an object that is being deleted: the garbage collector deletes its objects.
+// deleting explains a model that is being deleted, and is waiting for the garbage collector to delete the objects that
+// it owns.
 func deleting(kind string, obj metav1.Object, pods int, now time.Time) Answer {
 	f := Finding{
 		Subject: kind, Names: []string{obj.GetName()}, State: "being deleted",
@@ -113,12 +116,14 @@ func deleting(kind string, obj metav1.Object, pods int, now time.Time) Answer {
 	return Answer{Summary: fmt.Sprintf("%s %q is being deleted", kind, obj.GetName()), Findings: []Finding{f}}
 }
 
-// deletedAt returns when an object was deleted. Its deletionTimestamp is the end of its grace period.
+// deletedAt returns when an object's deletion was requested. That is earlier than its deletionTimestamp, which marks
+// the end of the grace period.
 func deletedAt(obj metav1.Object) time.Time {
 	return obj.GetDeletionTimestamp().Add(-time.Duration(ptr.Deref(obj.GetDeletionGracePeriodSeconds(), 0)) * time.Second)
 }
 
-// blocked explains why nothing is planned for a ModelServing: it is being deleted, its spec is invalid, or a scale-down waits.
+// blocked explains why nothing is planned for a ModelServing: it is being deleted, its spec is invalid, or a scale-down
+// is waiting for the Gateway.
 func (x *explanation) blocked() []Finding {
 	if x.ms.DeletionTimestamp != nil {
 		return deleting(workloadv1alpha1.ModelServingKind, x.ms, len(x.snapshot.Pods), x.Now).Findings
@@ -133,7 +138,8 @@ func (x *explanation) blocked() []Finding {
 	}}
 }
 
-// pendingScaleDown explains the seconds in which it is not decided yet which replicas a scale-down removes.
+// pendingScaleDown explains a scale-down that waits a few seconds for the Gateway's load report, in order to choose
+// which replicas to remove.
 func (x *explanation) pendingScaleDown() []Finding {
 	c := meta.FindStatusCondition(x.plan.Status.Conditions, podreport.ConditionScaleDownPending)
 	if c == nil {
@@ -145,16 +151,17 @@ func (x *explanation) pendingScaleDown() []Finding {
 	}}
 }
 
-// isWriteFailure reports whether a condition says that the API server has rejected a write of Gangway. The planner does
-// not know about failed writes: only the observed status does.
+// isWriteFailure reports whether a condition says that the API server rejected one of Gangway's writes. Only the
+// observed status shows this, because the planner does not know about failed writes.
 func isWriteFailure(c *metav1.Condition) bool {
 	return c != nil && (c.Reason == workloadv1alpha1.ReasonCreateFailed || c.Reason == workloadv1alpha1.ReasonNameConflict)
 }
 
-// ready returns the condition Ready of the objects as they are now.
+// ready returns the ModelServing's Ready condition, based on the current state of its objects.
 func (x *explanation) ready() metav1.Condition {
 	c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionReady)
-	// A new plan assumes that its writes succeed. While it still has some, the observed status knows better.
+	// A new plan assumes that its writes succeed. If earlier writes failed and the plan still has writes, the observed
+	// status is more accurate.
 	writesHaveFailed := isWriteFailure(c) || isOverwritten(c, x.ms.Status.Conditions)
 	if writesHaveFailed && len(x.plan.Sequences) > 0 {
 		return *c
@@ -178,10 +185,12 @@ func (x *explanation) failedWrites() []Finding {
 	return []Finding{f}
 }
 
-// leaderTimeout is how old the Lease of a leader that runs can be.
+// leaderTimeout is how long the leader election Lease can go without renewal before the manager is reported as not
+// running.
 const leaderTimeout = time.Minute
 
-// operator reports that no leader runs, or that it has not processed the spec yet.
+// managerFindings returns a finding if no manager is running as the leader, or if the manager has not processed obj's
+// latest spec yet.
 func operator(o Observed, obj metav1.Object, observedGeneration int64) []Finding {
 	f := Finding{Subject: "Gangway", Advice: "check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway"}
 	hasHadLeader := o.Leader != nil && o.Leader.Spec.RenewTime != nil
@@ -208,7 +217,7 @@ func operator(o Observed, obj metav1.Object, observedGeneration int64) []Finding
 	return []Finding{f}
 }
 
-// group explains a ServingGroup; nil if it is as the spec wants.
+// group explains a ServingGroup. It returns nil if the group is in its desired state.
 func (x *explanation) group(g *plan.GroupState) *Finding {
 	f := &Finding{Subject: "ServingGroup", Names: []string{g.Name}, Next: x.writesOf(g.Name)}
 	switch {
@@ -263,7 +272,8 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	return f
 }
 
-// standInWait returns what a stand-in waits for, or nil if the role replica is no stand-in. An empty roleID asks about the whole group.
+// replacementWait returns what a replacement replica is waiting for, or nil if the role replica is not a replacement.
+// An empty roleID refers to the whole group.
 func standInWait(g *plan.GroupState, roleID string) *action.Wait {
 	for i, w := range g.Waits {
 		if (w.Reason == arbiter.WaitEviction || w.Reason == arbiter.WaitNodeDisruption) && w.RoleID == roleID {
@@ -273,7 +283,7 @@ func standInWait(g *plan.GroupState, roleID string) *action.Wait {
 	return nil
 }
 
-// describeStandIn returns the state of a stand-in that serves, and why it was added.
+// describeReplacement returns the state to show for a serving replacement replica, and the reason why it was added.
 func describeStandIn(w *action.Wait) (state string, why []string) {
 	if w.Reason == arbiter.WaitEviction {
 		return "added for a drain", []string{"an eviction was rejected to keep the minimum available, and the model sets maxSurge"}
@@ -281,7 +291,8 @@ func describeStandIn(w *action.Wait) (state string, why []string) {
 	return "added as a replacement", []string{w.Cause + ", and the model sets maxSurge"}
 }
 
-// isUnreached reports whether a group has all of its Pods and still does not serve, for which its port is the only cause.
+// hasPortMismatch reports whether a group is available but does not serve. The only possible cause is that its Pods use
+// a different port than the Service.
 func isUnreached(g plan.GroupState) bool { return g.Available && g.ActivePods > 0 && !g.Serving }
 
 func (x *explanation) whyUnwanted(g *plan.GroupState) string {
@@ -312,18 +323,18 @@ func podNames(g *plan.GroupState, keep func(*state.Pod) bool) []string {
 	return out
 }
 
-// problem returns why a group is not available. For Pods that start, the status contains no times and no probes, because
-// they change constantly.
+// problem returns why a group is not available. For Pods that are starting, it adds the elapsed time and the last
+// failed probe, which the status omits because they change constantly.
 func (x *explanation) problem(g *plan.GroupState) string {
 	switch g.Problem.Reason {
 	case workloadv1alpha1.ReasonPodsNotReady:
 	case workloadv1alpha1.ReasonWeightsPending, workloadv1alpha1.ReasonWeightsFailed:
 		if !meta.IsStatusConditionTrue(x.plan.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
-			return "the weights are not on their volume yet" // Another finding has the cause.
+			return "the weights are not on their volume yet" // Another finding gives the cause.
 		}
 		return g.Problem.Message
 	case workloadv1alpha1.ReasonGroupsCreating:
-		return "some of its Pods do not exist yet" // The message names the group.
+		return "some of its Pods do not exist yet" // The problem's own message would repeat the group's name.
 	default:
 		return g.Problem.Message
 	}
@@ -350,7 +361,7 @@ func (x *explanation) problem(g *plan.GroupState) string {
 	return message
 }
 
-// notReady explains a Pod that is not Ready, with the time and the last failed probe.
+// notReady explains why a Pod is not Ready, for how long, and which probe failed last.
 func (x *explanation) notReady(pod *corev1.Pod) string {
 	_, message, _ := status.DiagnosePods([]*corev1.Pod{pod})
 	since := pod.CreationTimestamp.Time
@@ -364,7 +375,7 @@ func (x *explanation) notReady(pod *corev1.Pod) string {
 	return message
 }
 
-// recoveries returns the records of the recoveries of a group.
+// recoveries returns a sentence for each of a group's recoveries in status.recoveries.
 func (x *explanation) recoveries(g *plan.GroupState) []string {
 	var out []string
 	for _, r := range x.plan.Status.Recoveries {
@@ -386,7 +397,8 @@ func (x *explanation) recoveries(g *plan.GroupState) []string {
 	return out
 }
 
-// unit returns the name of a role replica in a text about its ServingGroup.
+// describeUnit returns how a message about a ServingGroup refers to one of its role replicas or, if roleID is "", to
+// the group itself.
 func unit(roleID string) string {
 	if roleID == "" {
 		return "the ServingGroup"
@@ -394,7 +406,8 @@ func unit(roleID string) string {
 	return "role replica " + roleID
 }
 
-// conditions explains the route and the gangs, which do not belong to a ServingGroup.
+// conditions returns the findings about the model as a whole rather than about one ServingGroup, such as problems with
+// its rollout, its route or gang scheduling.
 func (x *explanation) conditions() []Finding {
 	out := slices.Concat(x.blocked(), x.heldRollout(), x.stuckPods(), x.unusedPrefill(), x.outsideQueue(),
 		quotaAtRisk("ModelServing", x.ms.Name, x.plan.Status.Conditions),
@@ -407,7 +420,7 @@ func (x *explanation) conditions() []Finding {
 	case c == nil:
 	case c.Reason == workloadv1alpha1.ReasonRolloutStalled:
 		add(Finding{State: "rollout is not progressing", Why: []string{c.Message}, Advice: problems[c.Reason].advice})
-	case c.Reason == workloadv1alpha1.ReasonScaledToZero && x.whyAsleep() == "": // A sleeping model goes on with its rollout when it wakes.
+	case c.Reason == workloadv1alpha1.ReasonScaledToZero && x.whyAsleep() == "": // A model that was scaled to zero for being idle needs no finding, because its rollout continues after the next cold start.
 		add(Finding{State: "rollout suspended at zero replicas", Why: []string{c.Message}, Advice: "scale up, or change the template again to end this rollout"})
 	}
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil &&
@@ -417,7 +430,7 @@ func (x *explanation) conditions() []Finding {
 	if refusal := schedulers.Of(gang.Support(x.snapshot.Gang)).ForSpec(x.ms).Refusal(); refusal != nil {
 		add(Finding{State: "new Pods cannot be scheduled", Why: []string{refusal.Message}})
 	}
-	// The observed condition, because few users may read the configuration of the scheduler.
+	// Use the observed condition, because few users are allowed to read the scheduler's configuration.
 	if c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionSchedulingSupported); c != nil {
 		add(Finding{State: "the scheduler ignores part of the spec", Why: []string{c.Message}})
 	}
@@ -479,7 +492,7 @@ func routeFinding(c *metav1.Condition, next []Step) Finding {
 	return f
 }
 
-// merge joins Findings that differ only in their objects, in the order of the first ones.
+// merge combines findings that differ only in their Names. The result keeps the order of first occurrence.
 func merge(all []Finding) []Finding {
 	var out []Finding
 	for _, f := range all {
@@ -501,7 +514,8 @@ func equalSteps(a, b Step) bool {
 	return a.Action == b.Action && a.WaitsFor == b.WaitsFor && a.At.Equal(b.At)
 }
 
-// writesOf returns the writes that the planner requests now for a ServingGroup or the route.
+// writesOf describes the writes that the current plan requests in the named sequence, which belongs to a ServingGroup
+// or to the route.
 func (x *explanation) writesOf(sequence string) []Step {
 	return describeSequence(x.plan.Sequences, sequence)
 }

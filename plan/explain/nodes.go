@@ -22,7 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// nodeFindings names the nodes of some Pods that are down, go away, or have an unhealthy device.
+// nodeFindings returns a finding for each of the Pods' nodes that is down, is about to be terminated, or has a problem
+// with its devices.
 func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 	byNode := map[string][]*corev1.Pod{}
 	for _, pod := range sorted(pods) {
@@ -52,7 +53,8 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 	return findings
 }
 
-// adviceForStandby names only Pods on the terminating node, because their deletion makes the replacement take over the whole unit.
+// adviceForStandby returns advice on how to free a terminating node that hosts standby Pods. It names only the Pods on
+// that node, because deleting them makes the replacement take over the whole ServingGroup or role replica.
 func (x *explanation) adviceForStandby(onNode, all []*corev1.Pod) string {
 	var podNames []string
 	for i, pod := range onNode {
@@ -64,7 +66,8 @@ func (x *explanation) adviceForStandby(onNode, all []*corev1.Pod) string {
 		onNode[0].Namespace, strings.Join(podNames, " "))
 }
 
-// standbyPods returns the names of the standby Pods that belong to the same unit as one of the Pods in onNode.
+// standbyPods returns the names of the standby Pods that belong to the same replaced ServingGroup or role replica as
+// one of the Pods in onNode. A standby Pod still runs, but its replacement receives the new requests.
 func (x *explanation) standbyPods(onNode, all []*corev1.Pod) (podNames []string) {
 	for _, pod := range sorted(all) {
 		sharesUnit := func(other *corev1.Pod) bool {
@@ -79,14 +82,15 @@ func (x *explanation) standbyPods(onNode, all []*corev1.Pod) (podNames []string)
 	return podNames
 }
 
-// node returns a Node with only a name if it does not exist, or the user may not read it.
+// node returns the Node with the given name. If the Node does not exist or the user may not read it, the result has
+// only its name set.
 func (x *explanation) node(name string) *corev1.Node {
 	unknown := &corev1.Node{}
 	unknown.Name = name
 	return cmp.Or(x.nodes[name], unknown)
 }
 
-// downNode explains a node that is not Ready, and returns nil for any other.
+// downNode explains a node that is not Ready. It returns nil if there is no sign that the node is down.
 func (x *explanation) downNode(node *corev1.Node, pods []*corev1.Pod) *Finding {
 	describe := "kubectl describe node " + node.Name
 	switch ready := nodestate.ReadyCondition(node); {
@@ -111,7 +115,7 @@ func (x *explanation) lostNode(node *corev1.Node, ready *corev1.NodeCondition) *
 		State: "lost", Why: []string{"it has been unreachable for " + duration.HumanDuration(x.Now.Sub(ready.LastTransitionTime.Time))},
 		Advice: "if the machine is permanently off, release its Pods with kubectl delete node " + node.Name,
 	}
-	// Only the snapshot of a ModelServing has all nodes of the cluster.
+	// This check needs all of the cluster's nodes, which only a ModelServing's snapshot contains.
 	if x.ms != nil && nodestate.AreMostUnreachable(x.nodes) {
 		f.Why = append(f.Why, "most nodes are unreachable, which suggests a network failure, so Gangway does not start replacement replicas")
 		f.Advice = "check the network between the nodes and the API server; to list the affected nodes, run kubectl get nodes"
@@ -119,7 +123,8 @@ func (x *explanation) lostNode(node *corev1.Node, ready *corev1.NodeCondition) *
 	return f
 }
 
-// isMarkedForItsNode reports whether the node controller has taken the readiness from a Pod. A kubelet would give a reason.
+// isMarkedForItsNode reports whether the node controller has marked a Pod as not Ready. The Ready condition then has no
+// reason, whereas a kubelet would set one.
 func isMarkedForItsNode(pod *corev1.Pod) bool {
 	p := state.Pod{Pod: pod}
 	ready, containers := p.Condition(corev1.PodReady), p.Condition(corev1.ContainersReady)
@@ -166,7 +171,7 @@ func (x *explanation) contestedGPUs(node *corev1.Node, pods []*corev1.Pod) *Find
 	}
 }
 
-// dra returns nil if the cluster's DRA devices were not read.
+// dra returns the cluster's DRA devices, or nil if they were not read.
 func (x *explanation) dra() *capacity.DRA {
 	if x.Capacity == nil {
 		return nil
@@ -174,7 +179,8 @@ func (x *explanation) dra() *capacity.DRA {
 	return x.Capacity.DRA
 }
 
-// waitFor returns what resolves a problem of some Pods without the user. No Pod loads or restarts on a node that is down.
+// waitFor returns the step that will resolve the Pods' problem without any action by the user. If one of their nodes is
+// down, the step waits for that node, because no Pod can load or restart there.
 func (x *explanation) waitFor(reason string, pods ...*corev1.Pod) []Step {
 	for _, pod := range pods {
 		if name := pod.Spec.NodeName; name != "" && x.downNode(x.node(name), []*corev1.Pod{pod}) != nil {

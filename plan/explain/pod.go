@@ -22,13 +22,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// position is the place of a Pod in a ModelServing, which its name contains.
+// position identifies a Pod's group, role replica and index within a ModelServing, as parsed from the Pod's name.
 type position struct {
 	pod, group, roleID, role string
 	ordinal, replica, index  int
 }
 
-// Pod answers why a Pod of a ModelServing is as it is, and what happened to earlier Pods of that name. known is false if
+// Pod explains the state of a ModelServing's Pod, and what happened to earlier Pods with that name. known is false if
 // the Pod does not exist, the spec does not require it, and there are no Events about it.
 func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) {
 	x := newExplanation(s, o)
@@ -109,7 +109,8 @@ func (x *explanation) isWanted(p position) bool {
 	return g != nil && g.Wanted && slices.ContainsFunc(g.WantedReplicas, includesPod)
 }
 
-// whyNotWanted returns which field of the spec excludes a Pod.
+// whyNotWanted returns a sentence that says why the spec does not require a Pod, usually by naming the responsible
+// field.
 func (x *explanation) whyNotWanted(p position) string {
 	roles := x.ms.Spec.Template.Roles
 	i := slices.IndexFunc(roles, func(r workloadv1alpha1.Role) bool { return r.Name == p.role })
@@ -127,7 +128,7 @@ func (x *explanation) whyNotWanted(p position) string {
 	}
 }
 
-// missingPod explains a Pod that does not exist. existed: there are Events about it.
+// missingPod explains a Pod that does not exist. existed is true if Events show that it once did.
 func (x *explanation) missingPod(p position, existed bool) Answer {
 	f := Finding{Subject: "Pod", Names: []string{p.pod}, State: "does not exist"}
 	g := x.groupOf(p)
@@ -150,7 +151,8 @@ func (x *explanation) missingPod(p position, existed bool) Answer {
 	return Answer{Summary: fmt.Sprintf("Pod %q does not exist, but the spec requires it", p.pod), Findings: []Finding{f}}
 }
 
-// failureOf returns the failure whose recovery is not due yet; "" for none.
+// failureOf returns the failure of a Pod's role replica or group whose recovery is still waiting to start, or "" if
+// there is none.
 func failureOf(g *plan.GroupState, p position) string {
 	if g == nil {
 		return ""
@@ -163,12 +165,12 @@ func failureOf(g *plan.GroupState, p position) string {
 	return ""
 }
 
-// waitsFor returns the waits of a group that concern one of its role replicas.
+// waitsFor returns the waits of g that apply to the whole group or to the role replica of the Pod at p.
 func waitsFor(g *plan.GroupState, p position) []action.Wait {
 	return slices.DeleteFunc(slices.Clone(g.Waits), func(w action.Wait) bool { return w.RoleID != "" && w.RoleID != p.roleID })
 }
 
-// writesTo returns the writes to a Pod that the planner requests now.
+// writesTo describes the writes that the current plan requests for a Pod.
 func (x *explanation) writesTo(p position) []Step {
 	var own []action.Action
 	for _, sequence := range x.plan.Sequences {
@@ -215,7 +217,8 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 		f.State, f.Why = "not Ready", []string{x.notReady(pod.Pod)}
 		if pod.Spec.NodeName == "" {
 			f.State = "Pending"
-			// The scheduler reports why a gang does not fit for the group.
+			// The scheduler reports why a gang does not fit on the gang rather than on the Pod, so use the group's
+			// problem.
 			if g.Problem != nil && slices.Contains(gangReasons, g.Problem.Reason) {
 				problem = problemOfGroup(g)
 				f.Why = []string{problem.Message}
@@ -235,7 +238,7 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 	return a
 }
 
-// whyTerminating returns who deleted a Pod that still exists.
+// whyTerminating returns a sentence that says what deleted a terminating Pod and, if known, why.
 func (x *explanation) whyTerminating(p position, pod *state.Pod) string {
 	if facts.HasLostQuota(pod) {
 		return "Kueue evicted it, which does not count as a failure"
@@ -252,10 +255,11 @@ func (x *explanation) whyTerminating(p position, pod *state.Pod) string {
 	return "Gangway is deleting it"
 }
 
-// unknownCause is the cause of a deletion that Gangway has not reported.
+// unknownCause is shown for a deleted Pod if Gangway has not reported deleting it.
 const unknownCause = "no Event shows what deleted it; it was probably something other than Gangway, such as kubectl or a node drain"
 
-// recreated explains why a Pod has replaced an earlier one of that name; nil if it probably has not.
+// recreated explains why a Pod has replaced an earlier Pod with the same name. It returns nil if there is no sign of an
+// earlier Pod.
 func (x *explanation) recreated(p position, pod *state.Pod, past []*corev1.Event) *Finding {
 	created := pod.CreationTimestamp.Time
 	cause := x.deletionCause(p, created)
@@ -272,14 +276,16 @@ func (x *explanation) recreated(p position, pod *state.Pod, past []*corev1.Event
 }
 
 const (
-	// slack is how much later than a Pod the Event about the deletion of the earlier one can be.
+	// eventSlack is how long after a Pod's creation the Event about its predecessor's deletion can still be recorded.
 	slack = 5 * time.Second
-	// replaceTime is how long it takes at most to replace a Pod: its containers must stop first.
+	// replaceTime is the longest time that replacing a Pod is assumed to take, including the time for its containers to
+	// stop.
 	replaceTime = 15 * time.Minute
 )
 
-// deletionCause returns why Gangway last deleted a Pod before a time; "" for unknown. The Event about a recovery names
-// its role replica or ServingGroup. The one about rollouts and scaling names only the role, so it must be recent.
+// deletionCause returns why Gangway last deleted a Pod before until, or "" if that is unknown. An Event about a
+// recovery identifies the role replica or ServingGroup. An Event about a rollout or scaling identifies only the role,
+// so it counts only if it is recent.
 func (x *explanation) deletionCause(p position, until time.Time) string {
 	recovered := x.recoveryEvent(p.group, p.roleID, until)
 	if e := x.recoveryEvent(p.group, "", until); e != nil && (recovered == nil || podstate.LastSeen(e).After(podstate.LastSeen(recovered))) {
@@ -304,7 +310,8 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 	return "Gangway deleted it because " + strings.Join(reasons, " or ")
 }
 
-// recordedRecovery is deletionCause for a recovery whose Event does not exist any more.
+// recordedRecovery returns the cause of a Pod's deletion according to status.recoveries, or "". It covers recoveries
+// whose Event has expired.
 func (x *explanation) recordedRecovery(p position, until time.Time) string {
 	for _, r := range x.ms.Status.Recoveries {
 		includesPod := r.Group == p.group && (r.RoleID == p.roleID || r.RoleID == "")
@@ -316,7 +323,8 @@ func (x *explanation) recordedRecovery(p position, until time.Time) string {
 	return ""
 }
 
-// recoveryEvent returns the last Event about recoveries of a unit before a time; zero for now.
+// recoveryEvent returns the latest Event before until about the recovery of a role replica or, if roleID is "", of the
+// group. A zero until means the current time.
 func (x *explanation) recoveryEvent(group, roleID string, until time.Time) *corev1.Event {
 	if until.IsZero() {
 		until = x.Now
@@ -325,7 +333,8 @@ func (x *explanation) recoveryEvent(group, roleID string, until time.Time) *core
 		workloadv1alpha1.EventRoleRecreating, workloadv1alpha1.EventGroupRecreating, workloadv1alpha1.EventRecoveryEscalated)
 }
 
-// lastEvent returns the last Event about a field of the ModelServing with one of the reasons; nil for none.
+// lastEvent returns the latest Event before until that is about a field of the ModelServing and has one of the reasons.
+// It returns nil if there is none.
 func (x *explanation) lastEvent(field string, until time.Time, reasons ...string) *corev1.Event {
 	found := selectEvents(x.Events, func(e *corev1.Event) bool {
 		isAboutField := x.isAboutModelServing(e) && e.InvolvedObject.FieldPath == field
@@ -342,7 +351,7 @@ func (x *explanation) isAboutModelServing(e *corev1.Event) bool {
 	return e.InvolvedObject.Kind == workloadv1alpha1.ModelServingKind && e.InvolvedObject.UID == x.ms.UID
 }
 
-// history returns the Events about a Pod, and those about its role replica, ServingGroup and role, oldest first.
+// history returns the Events about a Pod and about its role replica, ServingGroup and role, oldest first.
 func (x *explanation) history(p position) []*corev1.Event {
 	fields := []string{names.RoleField(p.role), names.RecoveryField(p.group, p.roleID), names.RecoveryField(p.group, "")}
 	updates := []string{names.UnitField(p.group, p.roleID), names.UnitField(p.group, "")}
@@ -353,7 +362,8 @@ func (x *explanation) history(p position) []*corev1.Event {
 			isAboutUpdate := slices.Contains(updates, field) && e.Reason != workloadv1alpha1.EventRoleRunning
 			return slices.Contains(fields, field) || isAboutUpdate
 		case e.InvolvedObject.Kind == "PodGroup":
-			// Volcano also reports "0/6 tasks in gang unschedulable" while it places the Pods.
+			// Skip messages such as "0/6 tasks in gang unschedulable", which Volcano also reports while it is
+			// scheduling the Pods normally.
 			name := e.InvolvedObject.Name
 			isItsGang := name == p.group || name == podmeta.ReplicaGang(p.group, p.roleID)
 			return isItsGang && !strings.HasPrefix(e.Message, "0/")

@@ -13,9 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// This file explains Pods that a quota refuses. They do not exist, so no scheduler has anything to say of them.
+// This file explains Pods that a ResourceQuota rejects. These Pods are never created, so no scheduler reports anything
+// about them.
 
-// addQuotaOfGroups adds who holds the quota, and the advice, to a finding about a ModelServing.
+// addQuotaOfGroups extends a finding about a ModelServing's rejected Pods with the workloads that are using the quota,
+// and with advice.
 func (x *explanation) addQuotaOfGroups(f *Finding) {
 	var refused []*corev1.Pod
 	for _, sequence := range x.plan.Sequences {
@@ -30,12 +32,13 @@ func (x *explanation) addQuotaOfGroups(f *Finding) {
 		return slices.ContainsFunc(g.Waits, func(w action.Wait) bool { return w.Reason == action.WaitQuota })
 	}
 	if slices.ContainsFunc(x.plan.Groups, isHeldBack) {
-		account.Ways = []string{capacity.RaiseQuota} // Another way might free only enough for the next Pods.
+		account.Ways = []string{capacity.RaiseQuota} // Any other remedy might free only enough quota for the next few Pods.
 	}
 	f.Why, f.Advice = append(f.Why, account.Why...), capacity.Advice(slices.Concat(account.Ways, x.fewerGroups()))
 }
 
-// addQuotaOfPods is addQuotaOfGroups for a VLLMService.
+// addQuotaOfPods extends a finding about a VLLMService's rejected Pods with the workloads that are using the quota, and
+// with advice.
 func (x *explanation) addQuotaOfPods(f *Finding, s vllm.Snapshot) {
 	var refused []*corev1.Pod
 	if d := s.Deployment; d != nil {
@@ -48,7 +51,8 @@ func (x *explanation) addQuotaOfPods(f *Finding, s vllm.Snapshot) {
 	f.Why, f.Advice = append(f.Why, account.Why...), capacity.Advice(slices.Concat(account.Ways, x.fewerPods(s)))
 }
 
-// quotaAccount advises to raise the quota even if the user may not read it, or if the refused object is not a Pod.
+// quotaAccount explains which quota the rejected Pods exceed. It advises raising the quota even if the user may not
+// read the quota, or if the rejected object is not a Pod.
 func (x *explanation) quotaAccount(refused []*corev1.Pod) capacity.Account {
 	account := ptr.Deref(x.Capacity, capacity.View{}).ExplainLimits(refused)
 	if len(account.Exceeded) == 0 || account.Exceeded[0].Kind != capacity.KindQuota {

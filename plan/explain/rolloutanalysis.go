@@ -36,7 +36,8 @@ func (x *explanation) heldRollout() []Finding {
 	}}
 }
 
-// onlyNewPod points out that the evidence cannot distinguish a bad revision from a faulty node if there is only one new Pod.
+// onlyNewPod returns a caveat if the held rollout has only one new Pod, because the evidence then cannot distinguish a
+// bad revision from a faulty node.
 func (x *explanation) onlyNewPod() []string {
 	st := &x.plan.Status
 	isNew := podreport.PodsOf(slices.DeleteFunc(slices.Clone(st.JudgedRevisions), func(e rolloutanalysis.Entry) bool { return e.Revision != st.UpdateRevision })...)

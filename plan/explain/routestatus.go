@@ -7,8 +7,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
-// otherModels reports a gatewayRef.fallback that nothing answers, and an alias whose models have different guards. The model is
-// Ready all the same, so the summary shows neither. The messages of the Gateway have the way out.
+// fallbackAndAliasFindings reports a gatewayRef.fallback that no model serves, and an alias whose models have different
+// access policies. The model is still Ready in both cases, so the summary mentions neither. The findings need no
+// advice, because the Gateway's messages include the fix.
 func otherModels(kind, name string, observed []metav1.Condition) (findings []Finding) {
 	add := func(conditionType string, problem metav1.ConditionStatus, state string) {
 		if c := meta.FindStatusCondition(observed, conditionType); c != nil && c.Status == problem {

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// whyAwake returns the end of the summary of a model that could sleep. For one that does, Ready says so.
+// whyNotScaledToZero returns a suffix for the summary that says why a model that can scale to zero is still running. It
+// returns "" for a model that is scaled to zero, because the Ready condition already says so.
 func whyAwake(conditions []metav1.Condition) string {
 	switch c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep); {
 	case c == nil || c.Status != metav1.ConditionFalse:
@@ -20,7 +21,8 @@ func whyAwake(conditions []metav1.Condition) string {
 	}
 }
 
-// whyAsleep is empty for a ModelServing that is awake.
+// whyScaledToZero returns why the ModelServing is scaled to zero, according to its Asleep condition. It returns "" if
+// that condition is not True.
 func (x *explanation) whyAsleep() string {
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionAsleep); c != nil && c.Status == metav1.ConditionTrue {
 		return c.Message

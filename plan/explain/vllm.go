@@ -21,15 +21,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// sequenceOf is the sequence of the planner that resolves a condition which is not True.
+// sequenceOf maps a VLLMService's condition type to the name of the plan sequence whose writes make that condition
+// True.
 var sequenceOf = map[string]string{
 	aiinfrav1alpha1.ConditionDeploymentReady: "workload",
 	aiinfrav1alpha1.ConditionRouteReady:      "route",
 	aiinfrav1alpha1.ConditionMonitoringReady: "monitoring",
 }
 
-// VLLMService answers what is not as the spec wants, why, and what Gangway does next. The Deployment controller of
-// Kubernetes creates and replaces the Pods.
+// VLLMService explains how a VLLMService differs from its spec, why it does, and what Gangway will do next. Its Pods
+// are created and replaced by Kubernetes' Deployment controller.
 func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	v := s.VLLMService
 	if v.DeletionTimestamp != nil {
@@ -70,7 +71,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 			a.Findings = append(a.Findings, quotaAtRisk("VLLMService", v.Name, p.Status.Conditions)...)
 			continue
 		}
-		// Ready and Available repeat the others or the problems of the Pods.
+		// Skip Ready and Available, which only repeat the other conditions or the Pods' problems.
 		isSummary := c.Type == aiinfrav1alpha1.ConditionReady || c.Type == aiinfrav1alpha1.ConditionAvailable
 		if c.Status == metav1.ConditionTrue || isSummary || seen[c.Message] {
 			continue
@@ -80,7 +81,8 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 			Subject: "VLLMService", Names: []string{v.Name}, State: c.Type + " is False", Why: []string{c.Message},
 			Next: describeSequence(p.Sequences, sequenceOf[c.Type]),
 		}
-		// The condition of a Deployment has the same reason for any Pod that the API server refuses.
+		// Check the message, because a Deployment's condition has the same reason for every Pod that the API server
+		// rejects.
 		if capacity.IsQuotaRefusal(c.Message) {
 			x.addQuotaOfPods(&f, s)
 		}
@@ -97,7 +99,8 @@ func newVLLMExplanation(s vllm.Snapshot, o Observed) *explanation {
 	return &explanation{Observed: o, nodes: s.Nodes, needsNewQuota: kueue.ManagesAny(s.Pods)}
 }
 
-// keepFailedWrites copies the conditions about rejected writes into a plan that still has writes, because a plan assumes that they succeed.
+// keepFailedWrites copies the observed conditions about rejected writes into a plan that still has writes, because a
+// plan assumes that its writes succeed.
 func keepFailedWrites(p *vllm.Plan, v *aiinfrav1alpha1.VLLMService) {
 	for _, c := range v.Status.Conditions {
 		if c.Reason != aiinfrav1alpha1.ReasonCreateFailed || c.ObservedGeneration != v.Generation || len(p.Sequences) == 0 {
@@ -110,7 +113,8 @@ func keepFailedWrites(p *vllm.Plan, v *aiinfrav1alpha1.VLLMService) {
 	}
 }
 
-// deploymentPods explains the Pods of a VLLMService that are not Ready. cleanup is what happens to those that have ended.
+// deploymentPods explains a VLLMService's Pods that are not Ready. cleanup describes what Gangway will do with the
+// terminated Pods.
 func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings []Finding) {
 	var finished []*corev1.Pod
 	var waiters []pendingReplica
@@ -132,7 +136,8 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 	return slices.Concat(x.gatedPods(s, s.Pods), x.explainWaiters(waiters, x.fewerPods(s)), findings)
 }
 
-// finishedPodsFinding describes all Pods that nodes have rejected or evicted together, by the newest of them.
+// finishedPodsFinding returns a single finding for all Pods that their nodes have rejected or evicted. It takes the
+// cause from the newest Pod.
 func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 	newest := slices.MaxFunc(pods, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	f := Finding{Subject: "Pod", State: "terminated, and no longer counted as a replica", Next: next}
@@ -148,7 +153,7 @@ func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 	return f
 }
 
-// VLLMServicePod answers why a Pod of a VLLMService is as it is. known is false if it does not exist and there are no
+// VLLMServicePod explains the state of a VLLMService's Pod. known is false if the Pod does not exist and there are no
 // Events about it.
 func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, known bool) {
 	events := podEvents(o.Events, name)
@@ -188,7 +193,7 @@ func (x *explanation) unplannedPod(pods []*corev1.Pod, name string) (answer Answ
 	return answer, true
 }
 
-// podFinding explains a Pod by its status alone.
+// podFinding explains a Pod from its observed state, without consulting the plan.
 func (x *explanation) podFinding(pod *corev1.Pod) (f Finding, ready bool) {
 	f = Finding{Subject: "Pod", Names: []string{pod.Name}, State: "Ready"}
 	if pod.DeletionTimestamp != nil {

@@ -20,10 +20,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// isInQueue reports whether gatedPods explains a Pod.
+// isInQueue reports whether a Pod is waiting for Kueue to admit it. gatedPods explains such Pods.
 func isInQueue(s vllm.Snapshot, pod *corev1.Pod) bool { return s.Kueue.Enabled && kueue.IsGated(pod) }
 
-// gatedPods explains the Pods of a VLLMService that Kueue has not admitted. They are alike, so the first reason stands for all.
+// gatedPods explains a VLLMService's Pods that Kueue has not admitted. The Pods are alike, so the first reason found is
+// reported for all of them.
 func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
 	gated := slices.DeleteFunc(sorted(pods), func(pod *corev1.Pod) bool { return !isInQueue(s, pod) })
 	if len(gated) == 0 {
@@ -48,7 +49,8 @@ func (x *explanation) gatedPods(s vllm.Snapshot, pods []*corev1.Pod) []Finding {
 	return []Finding{f}
 }
 
-// isSurge reports whether a Pod waits only because the rollout keeps an old Pod, and its quota, until the new one is Ready.
+// isSurge reports whether a Pod is waiting only because the rollout keeps an old Pod, and that Pod's quota, until the
+// new Pod is Ready.
 func isSurge(s vllm.Snapshot, pod *corev1.Pod) bool {
 	d := s.Deployment
 	if d == nil || d.Spec.Strategy.RollingUpdate == nil || !isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge) {
@@ -61,7 +63,8 @@ func isSurge(s vllm.Snapshot, pod *corev1.Pod) bool {
 	})
 }
 
-// queueOfVLLMService explains the condition GangSchedulingReady, unless the findings about the Pods cover it.
+// queueOfVLLMService explains a VLLMService's GangSchedulingReady condition, unless the findings about the Pods already
+// cover it.
 func queueOfVLLMService(s vllm.Snapshot, c *metav1.Condition) []Finding {
 	f := Finding{Subject: "VLLMService", Names: []string{s.VLLMService.Name}, Why: []string{c.Message}}
 	switch {
@@ -96,7 +99,7 @@ func (x *explanation) pastTimeout(s vllm.Snapshot) []Finding {
 	return []Finding{{Subject: "VLLMService", Names: []string{s.VLLMService.Name}, State: "evicted while loading", Why: []string{why}, Advice: kueue.TimeoutAdvice}}
 }
 
-// addEviction says in the finding about a terminating Pod that Kueue has deleted it.
+// addEviction extends the finding about a terminating Pod with the cause and advice if Kueue has evicted the Pod.
 func addEviction(f *Finding, pod *corev1.Pod) {
 	if eviction := kueuepod.Eviction(pod); eviction != "" {
 		f.Why, f.Advice = append(f.Why, eviction, "an eviction does not count as a failure"), kueue.EvictionAdvice(pod)

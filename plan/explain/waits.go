@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// steps returns what Gangway does at the end of the waits of a group.
+// steps describes what Gangway will do when each of a group's waits ends. Waits that differ only in their role replica
+// share one step.
 func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 	var out []Step
 	for i, w := range waits {
@@ -55,7 +56,8 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 	return out
 }
 
-// openRequests names the requests that the Gateway reports on some Pods; "" for none.
+// openRequests describes the in-flight requests that the Gateway reports on the given Pods. It returns "" if there are
+// none.
 func (x *explanation) openRequests(pods []string) string {
 	var all []string
 	var last time.Time
@@ -87,7 +89,8 @@ func (x *explanation) recoveryCount(group, roleID string) int32 {
 	return 0
 }
 
-// rolloutWaitsFor names the budget that a step waits for, and the units that have used it up.
+// rolloutWaitsFor describes the budget that a rollout step is waiting for, and the ServingGroups or role replicas that
+// have used it up.
 func (x *explanation) rolloutWaitsFor(w action.Wait) string {
 	isServing := func(g plan.GroupState) bool { return g.Serving && !g.Outdated && slices.Contains(w.For, g.Name) }
 	until, lasting := "to serve", ""

@@ -27,7 +27,7 @@ func runsEngine(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == name && c.State.Running != nil })
 }
 
-// startupWarnings returns the warnings about those Pods whose engine is not running, beginning with the latest.
+// startupWarnings returns the warning Events of the Pods whose engine is not running, newest first.
 func startupWarnings(pods []*corev1.Pod, events map[string][]*corev1.Event) (warnings []podstate.Warning) {
 	for _, pod := range pods {
 		if len(events[pod.Name]) > 0 && pod.DeletionTimestamp == nil && !runsEngine(pod) {

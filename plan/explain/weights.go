@@ -13,7 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 )
 
-// missingWeights explains a download that runs or has failed. The message of the condition has the progress or the way out.
+// missingWeights explains a weights download that is in progress or has failed. The WeightsReady condition's message
+// contains the progress or the fix.
 func (x *explanation) missingWeights(kind, name string, conditions []metav1.Condition, observed weightsjob.Observed) []Finding {
 	c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionWeightsReady)
 	if c == nil || c.Status == metav1.ConditionTrue {

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 )
 
-// writeReasons says why a planner requests a write. The keys are the values of action.Action.Reason.
+// writeReasons maps each value of action.Action.Reason to a phrase that explains why a planner requests the write.
 var writeReasons = map[string]string{
 	"Create":           "the spec requires it",
 	"ScaleDown":        "the spec requires fewer replicas",
@@ -42,8 +42,8 @@ var writeReasons = map[string]string{
 	"RouteWithdrawn":   "the gatewayRef was removed, or the Gateway cannot serve it",
 }
 
-// waitWords says what Gangway does at the end of a wait, and what it waits for. UNIT is what waits, and OBJECTS are what
-// it waits for.
+// waitWords maps each wait reason to phrases for what Gangway does when the wait ends, and for what it waits for. UNIT
+// is a placeholder for the ServingGroup or role replica that waits, and OBJECTS for the things that it waits for.
 var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	action.WaitRollout:         {"replaces UNIT", "OBJECTS"},
 	action.WaitGroupBudget:     {"replaces UNIT, without which the ServingGroup cannot serve", "OBJECTS"},
@@ -83,11 +83,11 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	action.WaitRevision:        {"can create Pods in the ServingGroup again", "the deleted ControllerRevision OBJECTS to be restored, or for a rollout that is allowed to replace the ServingGroup (partition, paused)"},
 }
 
-// help is who resolves a problem: waitsFor is the component that does it without the user, and advice is what the user
-// can do.
+// problemHelp describes how a problem gets resolved. waitsFor is what resolves it without the user, and advice is what
+// the user can do.
 type help struct{ waitsFor, advice string }
 
-// problems has the reasons of the conditions, as docs/status.md explains them.
+// problems maps each condition reason to its help text. docs/status.md explains the same reasons.
 var problems = map[string]help{
 	workloadv1alpha1.ReasonInvalidSpec:          {advice: "correct the field shown in the message"},
 	workloadv1alpha1.ReasonNameConflict:         {advice: "delete or rename one of the two objects"},
@@ -123,19 +123,20 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonScaledToZero:         {},
 }
 
-// gangReasons are the problems of a ServingGroup that explain why its Pods have no node.
+// gangReasons are the ServingGroup problems that come from the gang or its queue, and that explain why the group's Pods
+// have no node.
 var gangReasons = []string{
 	workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen,
 	workloadv1alpha1.ReasonWaitingForQuota, workloadv1alpha1.ReasonKueueUnavailable,
 }
 
-// noNodeReasons are the problems of a ServingGroup for which the scheduler has found no nodes.
+// noNodeReasons are the ServingGroup problems that mean that the scheduler has found no nodes.
 var noNodeReasons = []string{workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable}
 
-// maxNames is the number of names in a list. The others are counted.
+// maxNames is the number of names that a shortened list shows. The remaining names are only counted.
 const maxNames = 3
 
-// list joins names: "a", "a and b", "a, b and c", "a, b, c and 4 more".
+// list joins names for a message, as in "a", "a and b", "a, b and c" or "a, b, c and 4 more".
 func list(names []string) string {
 	if len(names) > maxNames+1 {
 		return words.Abridge(names, maxNames)

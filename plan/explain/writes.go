@@ -12,7 +12,7 @@ var verbs = map[action.Verb]string{
 	action.Create: "creates", action.Update: "updates", action.Delete: "deletes", action.ForceDelete: "force deletes",
 }
 
-// describeSequence describes the writes that a planner requests now in one of its sequences.
+// describeSequence describes the writes that the current plan requests in the named sequence.
 func describeSequence(sequences []action.Sequence, name string) []Step {
 	var all []action.Action
 	for _, sequence := range sequences {
@@ -26,7 +26,7 @@ func describeSequence(sequences []action.Sequence, name string) []Step {
 	return describe(all)
 }
 
-// describe joins writes that have the same verb and reason.
+// describe returns one Step for each set of writes that have the same verb and reason.
 func describe(writes []action.Action) []Step {
 	type group struct {
 		verb   action.Verb
@@ -48,7 +48,7 @@ func describe(writes []action.Action) []Step {
 	return out
 }
 
-// countKinds returns "1 PodGroup and 2 Pods", for example.
+// countKinds counts how often each kind occurs, and returns a phrase such as "1 PodGroup and 2 Pods".
 func countKinds(kinds []string) string {
 	var parts, seen []string
 	for _, kind := range kinds {

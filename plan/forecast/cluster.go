@@ -26,10 +26,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// stepTime is the time between two plans. Some decisions compare times with the precision of a second.
+// stepTime is the simulated time between two plans. It is longer than a second, because some decisions compare times
+// with one-second precision.
 const stepTime = 5 * time.Second
 
-// cluster is the simulated cluster. Objects of the input are copied before they are changed.
+// cluster is the simulated cluster. It copies the input's objects before it changes them.
 type cluster struct {
 	observed     state.Snapshot
 	now          time.Time
@@ -37,13 +38,14 @@ type cluster struct {
 	revisions    objects[*appsv1.ControllerRevision]
 	pods         objects[*corev1.Pod]
 	services     objects[*corev1.Service]
-	// gangs are those of each scheduler, whose names can be the same.
+	// gangs holds the gangs separately for each scheduler, because gangs of different schedulers can have the same
+	// name.
 	gangs map[gang.API]*objects[gang.Object]
 	route route.Input
 
 	lastUID int
 	kubelet kubelet
-	// temporary are the names of Pods that did not exist at the beginning.
+	// temporary contains the names of the Pods that the simulation has created and that did not exist initially.
 	temporary map[string]bool
 }
 
@@ -64,9 +66,9 @@ func newCluster(in Input) *cluster {
 	return c
 }
 
-// snapshot returns what the controllers observe now.
+// snapshot returns what the controllers would observe at the current simulated time.
 func (c *cluster) snapshot() state.Snapshot {
-	c.route.Tenure = route.ForModelServing(c.modelServing).Tenure // It follows the status.
+	c.route.Tenure = route.ForModelServing(c.modelServing).Tenure // Recompute Tenure, because it depends on the status.
 	s := state.Snapshot{
 		ModelServing: c.modelServing,
 		Revisions:    c.revisions.list, Pods: c.pods.list, Services: c.services.list,
@@ -81,7 +83,7 @@ func (c *cluster) snapshot() state.Snapshot {
 	return s
 }
 
-// objects holds the objects of a kind.
+// objects holds the simulated objects of one kind, indexed by name.
 type objects[T action.Object] struct {
 	list  []T
 	index map[string]int
@@ -128,7 +130,8 @@ func (o *objects[T]) remove(name string) {
 	delete(o.index, name)
 }
 
-// carryOut does the writes of a plan in the order of controllers/apply. A sequence ends at a write that fails.
+// carryOut applies a plan's writes in the same order as controllers/apply. A sequence stops after a stage in which a
+// required write fails.
 func (c *cluster) carryOut(p plan.Plan) (writes []action.Action, faults []action.Fault) {
 	do := func(stage []action.Action) (done bool) {
 		done = true
@@ -162,10 +165,11 @@ func (c *cluster) carryOut(p plan.Plan) (writes []action.Action, faults []action
 	return writes, faults
 }
 
-// write does what the API server does. Objects in creates and updates belong to the plan, and are not used otherwise.
+// write applies an action to the simulated cluster, as the API server would. It does not copy the object of a create or
+// update, because that object belongs to the plan and is not used elsewhere.
 func (c *cluster) write(a action.Action) *action.Fault {
 	if a.Reason == action.ReasonAdopt {
-		c.observed.Orphans = nil // One plan adopts all that can be.
+		c.observed.Orphans = nil // A single plan adopts every orphan that can be adopted.
 		if pod, ok := a.Object.(*corev1.Pod); ok {
 			c.kubelet.initial[pod.Name] = pod
 		}
@@ -204,7 +208,8 @@ func (c *cluster) write(a action.Action) *action.Fault {
 	return nil
 }
 
-// writeLike does a write that was planned for an equal object. An updated Pod keeps its identity and its status.
+// writeLike applies a write that was planned for another, equivalent object. An updated Pod keeps its own identity and
+// status.
 func (c *cluster) writeLike(a action.Action) {
 	if like, isPod := a.Object.(*corev1.Pod); isPod && a.Verb == action.Update {
 		old, ok := c.pods.get(like.Name)
@@ -234,7 +239,7 @@ func write[T action.Object](c *cluster, in *objects[T], a action.Action, obj T) 
 	return nil
 }
 
-// setMetadata sets what the API server sets in a new object.
+// setMetadata sets the UID, creation time and generation of a new object, as the API server would.
 func (c *cluster) setMetadata(obj metav1.Object) {
 	c.lastUID++
 	obj.SetUID(types.UID(fmt.Sprintf("forecast-%d-%d", c.now.Unix(), c.lastUID)))
@@ -242,11 +247,11 @@ func (c *cluster) setMetadata(obj metav1.Object) {
 	obj.SetGeneration(1)
 }
 
-// timestamp is the current time with the precision of the API.
+// timestamp returns the simulated time, truncated to seconds like all API timestamps.
 func (c *cluster) timestamp() metav1.Time { return metav1.NewTime(c.now.Truncate(time.Second)) }
 
-// writeRoute writes the HTTPRoute, which the Gateway controller then accepts. Without a GatewayClass there is no
-// controller.
+// writeRoute applies a write to the HTTPRoute, and marks the route as accepted, as a Gateway controller would. Without
+// a GatewayClass there is no controller, so the route gets no status.
 func (c *cluster) writeRoute(verb action.Verb, r *gatewayv1.HTTPRoute) {
 	if verb == action.Delete {
 		c.route.HTTPRoute = nil
@@ -270,7 +275,7 @@ func (c *cluster) writeRoute(verb action.Verb, r *gatewayv1.HTTPRoute) {
 				Type: string(t), Status: metav1.ConditionTrue, Reason: string(t), ObservedGeneration: r.Generation, LastTransitionTime: c.timestamp(),
 			})
 		}
-		// A model that sleeps on this listener stays asleep.
+		// Keep the Idle condition, so that a model that is scaled to zero on this listener stays that way.
 		for _, p := range before {
 			if idle := meta.FindStatusCondition(p.Conditions, names.ConditionIdle); idle != nil && reflect.DeepEqual(p.ParentRef, ref) {
 				parent.Conditions = append(parent.Conditions, *idle)

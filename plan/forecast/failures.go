@@ -9,11 +9,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// failures are problems that new Pods will have, too, because all existing Pods with the same image or template have them.
+// failures holds the problems that new Pods are predicted to have, because all existing Pods with the same image or
+// template have them.
 type failures struct {
-	// images maps images that cannot be pulled to the state of a container that waits for it.
+	// images maps each image that cannot be pulled to the state of a container that is waiting for it.
 	images map[string]corev1.ContainerState
-	// templates maps templates to a Pod that fails.
+	// templates maps each failing template to one of its failing Pods.
 	templates map[template]*corev1.Pod
 }
 
@@ -60,7 +61,7 @@ func findFailures(pods []*corev1.Pod) failures {
 	return f
 }
 
-// of returns the state of the containers of a new Pod that will fail. ok is false for one that becomes Ready.
+// of returns the container statuses of a new Pod that is predicted to fail. ok is false if the Pod will become Ready.
 func (f failures) of(p *corev1.Pod) (status corev1.PodStatus, ok bool) {
 	if like := f.templates[templateOf(p)]; like != nil {
 		return corev1.PodStatus{InitContainerStatuses: like.Status.InitContainerStatuses, ContainerStatuses: like.Status.ContainerStatuses}, true
@@ -77,7 +78,7 @@ func (f failures) of(p *corev1.Pod) (status corev1.PodStatus, ok bool) {
 	return status, len(status.InitContainerStatuses)+len(status.ContainerStatuses) > 0
 }
 
-// eachContainer calls f for each container that has a status, with the image in the spec.
+// eachContainer calls f for each container that has a status, passing the image from the container's spec.
 func eachContainer(p *corev1.Pod, f func(image string, c *corev1.ContainerStatus)) {
 	visit := func(containers []corev1.Container, statuses []corev1.ContainerStatus) {
 		for i := range statuses {

@@ -1,19 +1,19 @@
-// Package forecast predicts what the controllers do after a change of a ModelServing, until nothing changes any
-// more. It runs the planner against a simulated cluster.
+// Package forecast predicts what the controllers will do after a change to a ModelServing, until the model converges.
+// It runs the real planner against a simulated cluster.
 //
-// The simulated cluster follows these assumptions:
+// The simulation makes these assumptions:
 //
-//   - Nobody else changes anything: no Pod fails, is deleted or evicted, and the spec does not change again.
-//   - New Pods fit on the nodes and in the quotas, and become Ready. The exception are new Pods with a template whose
-//     existing Pods all fail, for example because their image does not exist: they fail in the same way.
+//   - Nothing else changes: no Pod fails, is deleted or is evicted, and the spec does not change again.
+//   - New Pods fit on the nodes and within the quotas, and become Ready. The exception is a template whose existing
+//     Pods all fail, for example because their image does not exist. New Pods with that template fail in the same way.
 //   - Pods that are starting become Ready. Pods that have a problem, or that have not become Ready within
-//     progressDeadlineSeconds, stay as they are until the planner deletes them. So do Pods that have been Ready and
-//     now fail their probes: the forecast lets their grace time pass.
-//   - A queue that is closed or missing stays so, and its new Pods get no nodes.
-//   - The download of the weights succeeds, also if it has failed so far.
+//     progressDeadlineSeconds, stay as they are until the planner deletes them. So do Pods that have been Ready but are
+//     failing their probes, and the forecast lets their grace period expire.
+//   - A queue that is closed or missing stays that way, and its new Pods are not scheduled.
+//   - The weights download succeeds, even if it has failed so far.
 //   - Gateway controllers accept the HTTPRoute.
-//   - Requests end within gatewayRef.drainSeconds.
-//   - All servers answer, and are equally busy. A rollout that is held stays so, and no other rollout is held.
+//   - Requests finish within gatewayRef.drainSeconds.
+//   - All servers respond, and are equally busy. A held rollout stays held, and no other rollout is held.
 package forecast
 
 import (
@@ -36,65 +36,67 @@ import (
 
 // Input is the state from which a forecast starts.
 type Input struct {
-	// Snapshot is what was observed. Its ModelServing has the new spec and the observed status.
+	// Snapshot holds the observed objects. Its ModelServing has the new spec and the observed status.
 	Snapshot state.Snapshot
 	Now      time.Time
 }
 
-// Forecast is what the controllers do with a ModelServing until nothing changes any more.
+// Forecast describes what the controllers will do with a ModelServing until it converges.
 type Forecast struct {
-	// Download describes the download for which the Pods of the new spec wait; "" for none.
+	// Download describes the weights download that the new spec's Pods have to wait for. It is "" if there is none.
 	Download string `json:"download,omitempty"`
-	// Steps are in order. Each one starts when the Pods of the previous one are Ready or no longer exist.
+	// Steps are the predicted steps, in order. Each step starts when the previous step's Pods are Ready or no longer
+	// exist.
 	Steps []Step `json:"steps"`
 
-	// Created, Recreated, Deleted and Kept are the names of Pods, sorted. They compare the state at the end with that at
-	// the beginning. A recreated Pod keeps its name.
+	// Created, Recreated, Deleted and Kept are sorted lists of Pod names, which compare the final state with the
+	// initial state. A recreated Pod keeps its name.
 	Created   []string `json:"created"`
 	Recreated []string `json:"recreated"`
 	Deleted   []string `json:"deleted"`
 	Kept      []string `json:"kept"`
-	// Restarted are those of the kept Pods that get new images in place.
+	// Restarted lists the kept Pods whose images are updated in place.
 	Restarted []string `json:"restarted,omitempty"`
-	// Fallback says why Pods are recreated although the updateMethod is InPlace; "" if none are.
+	// Fallback says why Pods are recreated although the updateMethod is InPlace. It is "" if that does not happen.
 	Fallback string `json:"fallback,omitempty"`
-	// Temporary are the names of the Pods that exist neither at the beginning nor at the end, such as those of surge
+	// Temporary lists the Pods that are created and then deleted again during the change, such as the Pods of surge
 	// groups.
 	Temporary []string `json:"temporary"`
-	// NotReady are the Pods that are not Ready at the end.
+	// NotReady lists the Pods that are not Ready in the final state.
 	NotReady []Problem `json:"notReady"`
 
 	// MinAvailable is the lowest number of available ServingGroups at any time. Desired is spec.replicas.
 	MinAvailable int `json:"minAvailable"`
 	Desired      int `json:"desired"`
-	// MinServing is the lowest number of serving ServingGroups, and MinReady that of the Ready replicas of each role.
+	// MinServing is the lowest number of serving ServingGroups at any time. MinReady maps each role to its lowest
+	// number of Ready replicas.
 	MinServing int            `json:"minServing"`
 	MinReady   map[string]int `json:"minReady"`
-	// WaitsFor are the budgets for which the rollout still waits at the end.
+	// WaitsFor lists the budgets that the rollout is still waiting for in the final state.
 	WaitsFor []string `json:"waitsFor,omitempty"`
 
-	// Final is the status at the end. If the end is not what the spec wants, its conditions say why.
+	// Final is the ModelServing's final status. If the final state does not match the spec, its conditions say why.
 	Final workloadv1alpha1.ModelServingStatus `json:"final"`
-	// End is the simulated state at the end. Another forecast can start from it at a later time.
+	// End is the final simulated state. Another forecast can start from it at a later time.
 	End state.Snapshot `json:"-"`
 }
 
-// Step holds the writes of one plan, and the deletions that follow when its Pods have drained. It leaves out the labels
-// that send requests to Pods.
+// Step holds the writes of one plan, together with the deletions that follow once its Pods have drained. It omits the
+// label updates that route requests to Pods.
 type Step struct {
-	// Writes are in order.
+	// Writes are the step's writes, in order.
 	Writes []Write `json:"writes"`
-	// Groups are the names of the ServingGroups whose Pods are created, deleted or updated in place, by ordinal.
+	// Groups are the names of the ServingGroups whose Pods are created, deleted or updated in place, sorted by ordinal.
 	Groups []string `json:"groups"`
-	// Available is the number of available ServingGroups after the writes, including those of a surge.
+	// Available is the number of available ServingGroups after the writes, including surge groups.
 	Available int `json:"available"`
-	// Serving is like Available.
+	// Serving is the number of serving ServingGroups after the writes, including surge groups.
 	Serving int `json:"serving"`
-	// WaitsFor are the budgets for which its deletions had to wait.
+	// WaitsFor lists the budgets that the step's deletions had to wait for.
 	WaitsFor []string `json:"waitsFor,omitempty"`
 }
 
-// Write is one write of the controllers.
+// Write describes one API write that the controllers will make.
 type Write struct {
 	Verb action.Verb `json:"verb"`
 	Kind string      `json:"kind"`
@@ -103,27 +105,27 @@ type Write struct {
 	Reason string `json:"reason"`
 }
 
-// Problem is why a Pod is not Ready.
+// Problem explains why a Pod is not Ready.
 type Problem struct {
 	Pod string `json:"pod"`
-	// Reason is one of the reasons of the condition Ready, such as ImagePullFailed.
+	// Reason is one of the Ready condition's reasons, such as ImagePullFailed.
 	Reason string `json:"reason"`
-	// Message contains the message of the scheduler or the kubelet.
+	// Message includes the scheduler's or the kubelet's message.
 	Message string `json:"message"`
 }
 
-// patience is how long the forecast waits for a decision that depends on time, in addition to progressDeadlineSeconds.
-// The longest timers of the planner are those of recoveries, with 10 minutes.
+// extraWait is how long the simulation waits, in addition to progressDeadlineSeconds, for a decision that depends on
+// time. It exceeds the planner's longest timers, which are the 10-minute timers for recoveries.
 const patience = 15 * time.Minute
 
-// Run returns the forecast for a change. It does not change its input. It returns an error if the controllers would
-// never stop to change objects.
+// Run returns the forecast for a change, without modifying its input. It returns an error if the controllers would
+// never stop changing objects.
 func Run(in Input) (Forecast, error) {
 	return run(in, maxPlans(in.Snapshot), true)
 }
 
-// maxPlans returns the number of plans after which a forecast ends with an error. A rollout needs several plans for each
-// ServingGroup or, with RoleRollingUpdate, for each role replica of a group.
+// maxPlans returns the number of plans after which a forecast gives up with an error. A rollout needs several plans for
+// each ServingGroup or, with RoleRollingUpdate, for each role replica of a group.
 func maxPlans(s state.Snapshot) int {
 	units := map[string]bool{}
 	for _, p := range s.Pods {
@@ -137,18 +139,20 @@ func maxPlans(s state.Snapshot) int {
 	return 100 + 15*(len(units)+wanted)
 }
 
-// simulation runs the planner against a cluster.
+// simulation runs the planner repeatedly against a simulated cluster, and records the resulting steps.
 type simulation struct {
 	cluster
 	history
-	// plans is how many more plans it may compute.
+	// plans is the number of plans that the simulation may still compute.
 	plans      int
 	lastChange time.Time
-	// nextAttempt is the number of rounds before which it does not try to repeat any, and backoff the last such pause.
+	// nextAttempt is the number of rounds at which repeat next looks for a pattern, and backoff is the length in rounds
+	// of the latest such pause.
 	nextAttempt, backoff int
 }
 
-// run computes at most so many plans. With repeat, it does not compute those that repeat earlier ones.
+// run simulates a change with at most limit plans. If repeat is true, it replays recurring patterns instead of
+// computing each of their plans.
 func run(in Input, limit int, repeat bool) (Forecast, error) {
 	ms := in.Snapshot.ModelServing
 	s := &simulation{cluster: *newCluster(in), plans: limit, lastChange: in.Now}
@@ -170,14 +174,14 @@ func run(in Input, limit int, repeat bool) (Forecast, error) {
 	return s.withSteps(), fmt.Errorf("the controllers would never stop changing ModelServing %q: it has not converged after %d plans; %s", ms.Name, limit, last)
 }
 
-// plan carries out one plan, and lets the time pass until the next. recorded is true if the plan has added to the steps,
-// and done if no later plan would change anything.
+// plan computes and applies one plan, and advances the clock to the next plan. recorded is true if the plan has added
+// to the steps, and done is true if no later plan would change anything.
 func (s *simulation) plan() (recorded, done bool) {
 	s.plans--
 	snapshot := s.snapshot()
 	p := plan.Compute(withoutNewWaits(snapshot), s.now)
 	if asksGateway := !podreport.LoadQueryTime(p.Status.Conditions).IsZero() && p.RequeueAfter > 0; asksGateway {
-		// Nobody answers here, so the scale-down goes on after its timeout.
+		// The simulation has no Gateway to respond to the load query, so the scale-down continues after its timeout.
 		s.setStatus(p.Status)
 		s.now = s.now.Add(p.RequeueAfter)
 		return false, false
@@ -202,7 +206,8 @@ func (s *simulation) plan() (recorded, done bool) {
 	case p.RequeueAfter == 0 || s.now.Sub(s.lastChange) > wait:
 		return recorded, true
 	case p.RequeueAfter < stepTime && p.RequeueAfter == route.Decide(snapshot.Route).RequeueAfter:
-		// The model waits for the HTTPRoute of another one, which nobody writes here. Looking that often would use up the plans.
+		// The model is waiting for another model's HTTPRoute, which the simulation never writes. Checking at the
+		// requested interval would exhaust the plan limit.
 		s.now = s.now.Add(max(time.Minute, s.now.Sub(s.lastChange)/4))
 	default:
 		s.now = s.now.Add(p.RequeueAfter)
@@ -218,14 +223,16 @@ func addsRole(ms *workloadv1alpha1.ModelServing) bool {
 	})
 }
 
-// recordServingDuringStartup counts the groups that serve while the new Pods are not Ready yet. A group needs a role as soon as it has
-// Pods of that role. The next plan would miss that gap, because simulated Pods start at once.
+// recordServingDuringStartup lowers MinServing to the number of groups that serve while the new Pods are not Ready yet.
+// A group needs a role as soon as it has Pods of that role. The next plan would miss that gap, because simulated Pods
+// start immediately.
 func (s *simulation) recordServingDuringStartup() {
 	s.MinServing = min(s.MinServing, int(plan.Compute(s.snapshot(), s.now).Status.ServingReplicas))
 }
 
-// withoutNewWaits keeps drains from waiting for reports of open requests, which nobody writes here. Waits that were observed
-// end when their report is old.
+// withoutNewWaits returns a snapshot in which Pod drains do not wait for the Gateway's reports of in-flight requests,
+// because the simulation produces no such reports. Waits that are already in the observed status end when their report
+// expires.
 func withoutNewWaits(s state.Snapshot) state.Snapshot {
 	if ms := *s.ModelServing; ms.Spec.GatewayRef != nil && len(ms.Status.OpenRequests) == 0 {
 		ms.Spec.GatewayRef = new(*ms.Spec.GatewayRef)

@@ -11,33 +11,35 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// round is a step with its writes. These include the labels that send requests to Pods, since the round before it.
+// round is a forecast Step together with its full actions. Unlike the Step, it includes the label updates that have
+// routed requests to Pods since the previous round.
 type round struct {
 	step   Step
 	writes []action.Action
-	// time is that of its last plan.
+	// time is when the round's last plan ran.
 	time time.Time
 }
 
 func isSelect(a action.Action) bool { return a.Reason == action.ReasonSelect }
 
-// shown returns the writes that the step has.
+// shown returns the writes that appear in the round's Step, which are all except the label updates that select Pods.
 func (r round) shown() []action.Action { return slices.DeleteFunc(slices.Clone(r.writes), isSelect) }
 
-// history turns plans into the steps of a forecast.
+// history collects the plans that were applied, and groups their writes into the steps of a forecast.
 type history struct {
 	Forecast
 	rounds []round
-	// pending are the writes that are in no round yet.
+	// pending are the writes that have not been assigned to a round yet.
 	pending []action.Action
-	// decided is true if a plan has recorded deletions that are in no step yet. waitedFor is what they had to wait for.
+	// decided is true if a plan has recorded deletions that are not part of a step yet. waitedFor lists the budgets
+	// that those deletions had to wait for.
 	decided   bool
 	waitedFor []string
 }
 
-// record adds a plan for ms that was carried out. It reports whether that changes the steps.
+// record adds an applied plan for ms to the history. It reports whether that changed the steps.
 func (h *history) record(ms *workloadv1alpha1.ModelServing, p plan.Plan, writes []action.Action, st *workloadv1alpha1.ModelServingStatus, now time.Time) bool {
-	// A plan that adopts objects does not count them.
+	// Skip a plan that adopts objects, because its status does not count those objects yet.
 	if len(writes) == 0 || writes[0].Reason != action.ReasonAdopt {
 		h.recordCapacity(st)
 	}
@@ -50,7 +52,8 @@ func (h *history) record(ms *workloadv1alpha1.ModelServing, p plan.Plan, writes 
 		h.decided, h.waitedFor = true, h.WaitsFor
 	}
 	h.WaitsFor = p.WaitsFor
-	// The record of a rollout's progress is no more a step than the status that it repeats.
+	// Drop the writes that record a rollout's progress. They only mirror the status, which is not shown as a step
+	// either.
 	h.pending = slices.DeleteFunc(slices.Concat(h.pending, writes), func(a action.Action) bool { return a.Reason == planwrite.ReasonProgress })
 	r := round{Step{Available: int(st.AvailableReplicas), Serving: int(st.ServingReplicas)}, h.pending, now}
 	shown := r.shown()
@@ -67,7 +70,7 @@ func (h *history) record(ms *workloadv1alpha1.ModelServing, p plan.Plan, writes 
 	return true
 }
 
-// withSteps returns the forecast so far.
+// withSteps returns the forecast with the steps that have been recorded so far.
 func (h *history) withSteps() Forecast {
 	f := h.Forecast
 	f.Steps = make([]Step, len(h.rounds))
@@ -91,7 +94,8 @@ func stopsPod(a action.Action) bool {
 	return deletesPod || a.Reason == action.ReasonInPlace
 }
 
-// isFinishedBy reports whether some writes create nothing, and only concern the groups of a round that stopped Pods.
+// isFinishedBy reports whether writes only complete round r: the round stopped Pods, and the writes create nothing and
+// affect only the round's groups.
 func (r round) isFinishedBy(writes []action.Action) bool {
 	return slices.ContainsFunc(r.writes, stopsPod) && !slices.ContainsFunc(writes, func(a action.Action) bool {
 		return a.Verb == action.Create || !slices.Contains(r.step.Groups, a.Object.GetLabels()[names.LabelGroup])

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// isRestarting reports whether an in-place update has changed a Pod that is on its way to become Ready again.
+// isRestarting reports whether a Pod has been updated in place and is expected to become Ready again.
 func isRestarting(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	if pod.Annotations[names.AnnotationInPlaceUpdate] == "" {
 		return false
@@ -23,7 +23,7 @@ func isRestarting(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	})
 }
 
-// restartCount returns that of a container of a Pod once it runs the image of the spec.
+// restartCount returns the restart count that a Pod's container will have once it runs the image in its spec.
 func restartCount(pod *corev1.Pod, container string) int32 {
 	for _, c := range pod.Status.ContainerStatuses {
 		switch {
@@ -41,7 +41,7 @@ func sameImages(a, b *corev1.Pod) bool {
 	return slices.EqualFunc(a.Spec.Containers, b.Spec.Containers, func(a, b corev1.Container) bool { return a.Image == b.Image })
 }
 
-// startsUpdate reports whether a status records an in-place update that the previous one does not have.
+// startsUpdate reports whether st records an in-place update that is not in the old status.
 func startsUpdate(old, st *workloadv1alpha1.ModelServingStatus) bool {
 	was, is := old.InPlaceUpdates, st.InPlaceUpdates
 	return len(is) > 0 && (len(was) == 0 || is[len(is)-1].Time.After(was[len(was)-1].Time.Time))

@@ -19,11 +19,11 @@ import (
 
 // kubelet simulates the scheduler and the kubelets.
 type kubelet struct {
-	// initial are the Pods at the beginning.
+	// initial maps names to the Pods that existed when the simulation began.
 	initial map[string]*corev1.Pod
-	// starting are the names of the Pods that start as soon as their gang is complete.
+	// starting contains the names of the Pods that will start as soon as their gang has enough members.
 	starting map[string]bool
-	// terminating are the names of the Pods that end before the next plan.
+	// terminating lists the names of the Pods that will disappear before the next plan.
 	terminating []string
 	failures    failures
 }
@@ -53,7 +53,8 @@ func newKubelet(c *cluster) kubelet {
 	return k
 }
 
-// advancePods ends terminating Pods, and starts the Pods of complete gangs. It reports whether there were any.
+// advancePods removes the terminating Pods, and starts the pending Pods whose gangs have enough members. It reports
+// whether any Pod changed.
 func (c *cluster) advancePods() bool {
 	changed := len(c.kubelet.terminating) > 0
 	for _, name := range c.kubelet.terminating {
@@ -77,7 +78,7 @@ func (c *cluster) advancePods() bool {
 			continue
 		}
 		if refused && schedulers.AwaitsQuota(pod) {
-			continue // Its gang does not exist, because the scheduler that would create it is missing.
+			continue // The Pod's gang does not exist, because the scheduler that would create it is missing.
 		}
 		if pg := c.gangOf(pod); pg != nil {
 			lacksMembers := members[pg] < schedulers.StateOf(pg).MinMembers
@@ -93,7 +94,7 @@ func (c *cluster) advancePods() bool {
 	return changed
 }
 
-// gangOf returns nil for a Pod without a gang.
+// gangOf returns the gang that a Pod belongs to, or nil if there is none.
 func (c *cluster) gangOf(pod *corev1.Pod) gang.Object {
 	for _, api := range schedulers.APIs {
 		if pg, ok := c.gangs[api].get(api.GangOf(pod)); ok {
@@ -103,7 +104,8 @@ func (c *cluster) gangOf(pod *corev1.Pod) gang.Object {
 	return nil
 }
 
-// stayingNode returns a name for the node of new Pods. It skips real nodes that go away, where the Pods would get stand-ins.
+// undisruptedNode returns a node name for new Pods. It skips the names of real nodes that are being terminated or are
+// lost, because Pods on those nodes would get replacement replicas.
 func (c *cluster) stayingNode() string {
 	for i := 0; ; i++ {
 		name := "node-" + strconv.Itoa(i)
@@ -113,7 +115,8 @@ func (c *cluster) stayingNode() string {
 	}
 }
 
-// start returns the Pod as it is after its start: Ready, or with the same problem as other Pods.
+// start returns a copy of pod in its state after startup. The copy is Ready, unless it is predicted to fail like
+// existing Pods with the same image or template.
 func (c *cluster) start(pod *corev1.Pod) *corev1.Pod {
 	started := *pod
 	if started.Spec.NodeName == "" {
@@ -133,7 +136,7 @@ func (c *cluster) start(pod *corev1.Pod) *corev1.Pod {
 		}
 		return &started
 	}
-	// The transition after Initialized shows that the Pod has been Ready.
+	// Ready must change later than Initialized, because that is how the planner recognizes a Pod that has been Ready.
 	ready := metav1.NewTime(at.Add(time.Second))
 	containers := make([]corev1.ContainerStatus, len(pod.Spec.Containers))
 	for i := range containers {

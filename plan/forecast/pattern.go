@@ -17,7 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// unit is a ServingGroup or a role replica. The names of its objects begin with its own: llm-3, or llm-0-decode-3.
+// unit identifies a ServingGroup or a role replica by its name prefix and ordinal. The names of its objects begin with
+// the unit's name, such as llm-3 or llm-0-decode-3.
 type unit struct {
 	pool    string
 	ordinal int
@@ -25,7 +26,8 @@ type unit struct {
 
 func (u unit) name() string { return u.pool + "-" + strconv.Itoa(u.ordinal) }
 
-// newUnit returns a group or, without byGroup, one of its role replicas.
+// newUnit returns the unit for a group if byGroup is true, or else for the group's role replica roleID. ok is false if
+// the name does not end in an ordinal.
 func newUnit(group, roleID string, byGroup bool) (u unit, ok bool) {
 	name := group
 	if !byGroup {
@@ -40,20 +42,23 @@ func unitOf(o action.Object, byGroup bool) (u unit, ok bool) {
 	return newUnit(o.GetLabels()[names.LabelGroup], o.GetLabels()[names.LabelRoleID], byGroup)
 }
 
-// pattern is a series of rounds that repeats an earlier one for units with lower ordinals.
+// pattern is a series of rounds that repeats the preceding series, but for ServingGroups or role replicas with lower
+// ordinals. One occurrence of the series is called a period.
 type pattern struct {
 	rounds []round
-	// duration is that of one period.
+	// duration is the simulated time that one period takes.
 	duration time.Duration
-	// byGroup is true if the units are groups, not role replicas.
+	// byGroup is true if the pattern advances through ServingGroups, and false if it advances through role replicas.
 	byGroup bool
 	pools   map[string]window
 }
 
-// window has the ordinals of the units of a pool that a pattern writes, and by how much they are lower than before.
+// ordinalRange holds the lowest and highest ordinals that one period of a pattern writes to in a pool (the groups, or
+// one role's replicas in a group). stride is how much the ordinals decrease with each period.
 type window struct{ lowest, highest, stride int }
 
-// findPattern reports false unless the last rounds repeat the previous ones.
+// findPattern returns the pattern that the last rounds form. ok is false unless they repeat the previous rounds with
+// lower ordinals.
 func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
 	p = pattern{rounds: last, duration: last[len(last)-1].time.Sub(previous[len(last)-1].time), byGroup: byGroup, pools: map[string]window{}}
 	for i := range last {
@@ -66,11 +71,12 @@ func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
 	return p, true
 }
 
-// add reports whether a write repeats an earlier one, at the same distance as the other writes of its pool.
+// add extends the pattern's ordinal range with the write is. It reports whether that write repeats the earlier write
+// was, with the same ordinal stride as the other writes in its pool.
 func (p pattern) add(was, is action.Action) bool {
 	from, known := unitOf(was.Object, p.byGroup)
 	to, _ := unitOf(is.Object, p.byGroup)
-	// A rollout goes from the highest ordinal to the lowest.
+	// A rollout proceeds from the highest ordinal to the lowest.
 	isLaterInRollout := from.pool == to.pool && to.ordinal < from.ordinal
 	if !known || !isLaterInRollout {
 		return false
@@ -85,8 +91,8 @@ func (p pattern) add(was, is action.Action) bool {
 	return expected == NewWrite(is) && w.stride == from.ordinal-to.ordinal
 }
 
-// shift returns the group and the role ID that take the place of these so many periods later. A unit that is not next to the
-// window of the pattern keeps its place.
+// shift returns the group and role ID that correspond to the given ones the given number of periods later. It returns
+// them unchanged if they are not in or next to the pattern's ordinal range.
 func (p pattern) shift(group, roleID string, periods int) (string, string) {
 	u, _ := newUnit(group, roleID, p.byGroup)
 	w, ok := p.pools[u.pool]
@@ -101,7 +107,8 @@ func (p pattern) shift(group, roleID string, periods int) (string, string) {
 	return group, strings.TrimPrefix(u.name(), group+"-")
 }
 
-// shiftWrites leaves out the writes for units that keep their place, which are labels that the planner sets again.
+// shiftWrites returns the writes as they would be the given number of periods later. It omits the writes for replicas
+// that do not shift, because those are label updates that the planner will make again.
 func (p pattern) shiftWrites(writes []action.Action, periods int) (shifted []action.Action) {
 	for _, a := range writes {
 		group, roleID := a.Object.GetLabels()[names.LabelGroup], a.Object.GetLabels()[names.LabelRoleID]
@@ -120,7 +127,8 @@ func (p pattern) shiftWrites(writes []action.Action, periods int) (shifted []act
 	return shifted
 }
 
-// shiftRecords returns the status with the steps in progress so many periods later. Pods that were created before now are old.
+// shiftRecords returns a copy of status in which the rollout steps in progress are shifted by the given number of
+// periods. The shifted removals apply to Pods that were created before now.
 func (p pattern) shiftRecords(status workloadv1alpha1.ModelServingStatus, periods int, now time.Time) workloadv1alpha1.ModelServingStatus {
 	st, later := status.DeepCopy(), time.Duration(periods)*p.duration
 	for i, was := range st.Removals {
@@ -152,7 +160,8 @@ func movedName(name, group, roleID, toGroup, toRoleID string) string {
 	return strings.Replace(strings.Replace(name, group+"-"+roleID, group+"-"+toRoleID, 1), group, toGroup, 1)
 }
 
-// moveObject returns a copy of an object with other values in its labels, its annotations and its selector.
+// moveObject returns a copy of an object in which the values of its labels, annotations and selector are replaced
+// according to values.
 func moveObject(o action.Object, values map[string]string) action.Object {
 	move := func(old map[string]string) map[string]string {
 		updated := maps.Clone(old)

@@ -12,23 +12,27 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A rollout of a thousand units, one after the other, needs thousands of plans, and the time for a plan is proportional to
-// the number of Pods. But the planner treats equal units equally. When a series of rounds has happened twice in a row, with
-// only the ordinals being different, the forecast repeats it for the next equal units without the planner.
+// A rollout that replaces a thousand ServingGroups or role replicas one at a time needs thousands of plans, and the
+// time for each plan is proportional to the number of Pods. However, the planner treats identical replicas identically.
+// When a series of rounds has happened twice in a row, differing only in the ordinals, the forecast replays it for the
+// next identical replicas without running the planner.
 //
-// A partition or maxSkew can end the series. What has stopped a role once keeps stopping it while the roles go on at the same
-// pace, so it is enough that the planner itself does the series again after the repetitions. If it does anything else,
-// they are dropped.
+// A partition or maxSkew can end the series. Whatever has stopped a role once keeps stopping it as long as the roles
+// advance at the same pace, so it is enough to check that the planner itself produces the series again after the
+// replayed periods. If it does anything else, the replayed periods are discarded.
 
-// maxPeriod is the most rounds of a series. Roles of 1,000 and 500 replicas that take turns need five.
+// maxPeriod is the largest number of rounds in a repeating series. For example, two roles with 1,000 and 500 replicas
+// that are updated alternately need five rounds.
 const maxPeriod = 64
 
-// checked is how many periods the planner does after the repetitions. The first may only carry out earlier decisions.
+// verifiedPeriods is how many periods the planner itself must produce after a replay. One is not enough, because the
+// first period may only carry out earlier decisions.
 const checked = 2
 
-// repeat skips the plans that would repeat the last ones.
+// repeat looks for a pattern in the latest rounds, and replays it to skip the plans that would only repeat it.
 func (s *simulation) repeat() {
-	// The ordinals of stand-ins are not their places in the rollout.
+	// Do not look for patterns while replacement replicas exist, because their ordinals do not match their positions in
+	// the rollout.
 	if len(s.rounds) < s.nextAttempt || len(s.modelServing.Status.StandIns) > 0 {
 		return
 	}
@@ -37,13 +41,15 @@ func (s *simulation) repeat() {
 	case s.follow(p):
 		s.backoff = 0
 	default:
-		// Each attempt costs plans, and roles whose sizes have no simple ratio keep changing their pattern.
+		// Back off, because each attempt costs plans, and roles whose sizes have no simple ratio keep changing their
+		// pattern.
 		s.backoff = min(2*s.backoff+1, maxPeriod)
 		s.nextAttempt = len(s.rounds) + s.backoff
 	}
 }
 
-// longestPattern returns the longest series of rounds that has just happened twice. It has no rounds if there is none.
+// longestPattern returns the longest series of rounds that has just happened twice in a row. The result has no rounds
+// if there is no such series.
 func (s *simulation) longestPattern() (longest pattern) {
 	for period := 1; period <= min(maxPeriod, len(s.rounds)/2); period++ {
 		if n := len(longest.rounds); n > 0 && period%n == 0 {
@@ -63,9 +69,10 @@ func (s *simulation) lastPattern(period int, byGroup bool) (p pattern, ok bool) 
 	return findPattern(last[:period], last[period:], byGroup)
 }
 
-// follow repeats a pattern in growing stretches, as long as the planner agrees. It reports whether it did so at all.
+// follow replays a pattern for an increasing number of periods at a time, as long as the planner confirms each replay.
+// It reports whether the simulation advanced at all.
 func (s *simulation) follow(p pattern) (advanced bool) {
-	room := s.room(p) - 1 // A plan can begin the next period.
+	room := s.room(p) - 1 // Subtract one period, because a plan can already begin the next one.
 	for n := 4; room > checked; n *= 4 {
 		n = min(n, room-checked)
 		next := s.fork()
@@ -81,7 +88,8 @@ func (s *simulation) follow(p pattern) (advanced bool) {
 	return advanced
 }
 
-// room returns for how many periods the units that follow a pattern are equal to each other.
+// repeatablePeriods returns how many more periods of a pattern would affect only ServingGroups or role replicas that
+// are identical to each other.
 func (s *simulation) room(p pattern) int {
 	pods := map[unit][]*corev1.Pod{}
 	for _, pod := range s.pods.list {
@@ -101,7 +109,8 @@ func (s *simulation) room(p pattern) int {
 	return periods
 }
 
-// stateOf returns the Pods of a unit with their revisions and images; "" if there is none, or one is not Ready.
+// stateOf returns a string that describes the Pods of a ServingGroup or role replica, with their revisions and images.
+// It returns "" if there are no Pods, or if any Pod is unready or terminating.
 func stateOf(u unit, pods []*corev1.Pod) string {
 	lines := make([]string, len(pods))
 	for i, p := range pods {
@@ -110,14 +119,14 @@ func stateOf(u unit, pods []*corev1.Pod) string {
 		}
 		lines[i] = strings.Join([]string{strings.TrimPrefix(p.Name, u.name()), p.Labels[names.LabelRevision], p.Labels[names.LabelRoleTemplateHash]}, " ")
 		for j := range p.Spec.Containers {
-			lines[i] += " " + p.Spec.Containers[j].Image // A Pod with another image than its template is not updated in place.
+			lines[i] += " " + p.Spec.Containers[j].Image // The image matters, because a Pod whose image differs from its template's is not updated in place.
 		}
 	}
 	slices.Sort(lines)
 	return strings.Join(lines, "\n")
 }
 
-// fork returns a simulation that can go on without changing this one.
+// fork returns a copy of the simulation that can continue without affecting s.
 func (s *simulation) fork() *simulation {
 	fork := *s
 	fork.revisions, fork.pods, fork.services, fork.gangs = s.revisions.clone(), s.pods.clone(), s.services.clone(), maps.Clone(s.gangs)
@@ -128,7 +137,8 @@ func (s *simulation) fork() *simulation {
 	return &fork
 }
 
-// replay does the writes of a pattern for the next n periods. As when it was found, no Pod waits for its gang afterwards.
+// replay applies a pattern's writes for the next n periods. It starts all new Pods immediately, because no Pod was
+// waiting for its gang when the pattern was found either.
 func (s *simulation) replay(p pattern, n int) {
 	s.setStatus(p.shiftRecords(s.modelServing.Status, n, s.now))
 	now, lastChange := s.now, s.lastChange
@@ -152,7 +162,8 @@ func (s *simulation) replay(p pattern, n int) {
 	}
 }
 
-// continues runs the planner for one period, and reports whether it repeats a pattern so many periods later.
+// continues runs the planner for one period, and reports whether the result matches the pattern shifted by the given
+// number of periods.
 func (s *simulation) continues(p pattern, periods int) bool {
 	start := len(s.rounds)
 	matches := func(n int) bool {
@@ -166,7 +177,7 @@ func (s *simulation) continues(p pattern, periods int) bool {
 		if _, done := s.plan(); done {
 			return false
 		}
-		// The next plan can still add to the last round.
+		// A mismatch in the last round is not final, because the next plan can still add to that round.
 		switch n := len(s.rounds) - start; {
 		case n > len(p.rounds), n > 1 && !matches(n-1):
 			return false

@@ -33,12 +33,12 @@ func (s *Step) setWrites(modelServing string, writes []action.Action) {
 	}
 }
 
-// NewWrite describes an action of a planner.
+// NewWrite returns the Write that describes a planner's action.
 func NewWrite(a action.Action) Write {
 	return Write{Verb: a.Verb, Kind: action.KindOf(a.Object), Name: a.Object.GetName(), Reason: a.Reason}
 }
 
-// String returns the writes on one line.
+// String returns the step's writes on one line.
 func (s Step) String() string {
 	all := make([]string, len(s.Writes))
 	for i, w := range s.Writes {
@@ -47,7 +47,7 @@ func (s Step) String() string {
 	return strings.Join(all, ", ")
 }
 
-// report compares the state at the end with that at the beginning.
+// report fills in the parts of f that compare the final state with the initial state.
 func (c *cluster) report(f *Forecast) {
 	f.Created, f.Recreated, f.Deleted, f.Kept, f.Temporary, f.NotReady = []string{}, []string{}, []string{}, []string{}, []string{}, []Problem{}
 	f.Final, f.End = c.modelServing.Status, c.snapshot()
@@ -88,7 +88,7 @@ func (c *cluster) report(f *Forecast) {
 	slices.SortFunc(f.NotReady, func(a, b Problem) int { return c.compareNames(a.Pod, b.Pod) })
 }
 
-// compareNames compares the names of Pods by their ordinals, so that m-2-a-0-0 precedes m-10-a-0-0.
+// compareNames orders Pod names by their numeric ordinals, so that m-2-a-0-0 precedes m-10-a-0-0.
 func (c *cluster) compareNames(a, b string) int {
 	g, role, r, n, _ := names.ParsePod(c.modelServing.Name, a)
 	g2, role2, r2, n2, _ := names.ParsePod(c.modelServing.Name, b)

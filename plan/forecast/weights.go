@@ -10,7 +10,7 @@ import (
 
 func (c *cluster) writeJob(verb action.Verb, job *batchv1.Job) {
 	if job.Name != weightsjob.Name(c.modelServing) {
-		c.observed.Weights.SetNodeJobs(nil) // A forecast assumes that all nodes get the files at once.
+		c.observed.Weights.SetNodeJobs(nil) // A forecast assumes that the per-node download Jobs finish immediately.
 		return
 	}
 	c.observed.Weights.Job = nil
@@ -20,12 +20,13 @@ func (c *cluster) writeJob(verb action.Verb, job *batchv1.Job) {
 	}
 }
 
-// finishDownload changes a planned status as if the download had succeeded, and notes how far it really is.
+// finishDownload changes a planned status as if the weights download had succeeded, and stores the download's real
+// progress in Forecast.Download.
 func (s *simulation) finishDownload(status *workloadv1alpha1.ModelServingStatus) {
 	if status.ObservedGeneration != s.modelServing.Generation {
-		return // The plan has ended before it came to the weights.
+		return // The plan ended early, before it considered the weights.
 	}
-	// The planner would keep asking for the progress of the Jobs.
+	// Remove the download's Pod and the per-node Jobs, or the planner would keep polling their progress.
 	s.observed.Weights.JobPod = nil
 	s.observed.Weights.SetNodeJobs(nil)
 	records, pending := weightsjob.AssumeComplete(status.Weights, status.Conditions)

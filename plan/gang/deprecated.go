@@ -7,14 +7,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Wanted was renamed.
+// Wanted is the former name of Enabled.
 //
 // Deprecated: Use [Enabled].
 func Wanted(ms *workloadv1alpha1.ModelServing, support state.GangSupport) bool {
 	return Enabled(ms, support)
 }
 
-// Like was renamed.
+// Like is the former name of ForGroup.
 //
 // Deprecated: Use [ForGroup].
 func Like(desired *schedulingv1beta1.PodGroup, ms *workloadv1alpha1.ModelServing, group int) *schedulingv1beta1.PodGroup {

@@ -1,4 +1,4 @@
-// Package forecasttest compares forecasts with what happened.
+// Package forecasttest helps tests to check a forecast against what the controllers really did.
 package forecasttest
 
 import (
@@ -16,23 +16,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
 
-// Observed is what happened after a change.
+// Observed describes what really happened after a change to a ModelServing.
 type Observed struct {
-	// Before and After are the Pods before the change and at the end.
+	// Before and After are the Pods before the change and in the final state.
 	Before, After []*corev1.Pod
-	// Statuses are all versions of the status that the controllers wrote for the new spec, in this order.
+	// Statuses are all versions of the status that the controllers wrote for the new spec, oldest first.
 	Statuses []workloadv1alpha1.ModelServingStatus
 }
 
 type summary struct {
 	Created, Recreated, Deleted, Kept []string
 	Ready                             bool
-	// Final has no conditions, no records of groups and no resume time, because they depend on the time.
+	// Final is the final status without its conditions, group records and rollout resume time, which depend on timing.
 	Final workloadv1alpha1.ModelServingStatus
 }
 
-// Compare returns the first difference between a forecast and what happened, with the steps of the forecast; "" for
-// none. More available ServingGroups than forecast are no difference.
+// Compare describes the first difference between a forecast and what happened, followed by the forecast's steps. It
+// returns "" if they agree. Having more available ServingGroups than predicted does not count as a difference.
 func Compare(f forecast.Forecast, o Observed) string {
 	problem := compare(f, o)
 	if problem == "" {
@@ -97,12 +97,14 @@ func isReady(s workloadv1alpha1.ModelServingStatus) bool {
 	return meta.IsStatusConditionTrue(s.Conditions, workloadv1alpha1.ConditionReady)
 }
 
-// compareOrder returns two ServingGroups that lost Pods in another order than in the forecast; "" for none.
+// compareOrder describes two ServingGroups whose Pods were deleted in a different order than the forecast predicts. It
+// returns "" if the order matches.
 func compareOrder(f forecast.Forecast, statuses []workloadv1alpha1.ModelServingStatus) string {
 	step, isTemporary := map[string]int{}, map[string]bool{}
 	for i, s := range f.Steps {
 		for _, w := range s.Writes {
-			// A group that is added on an older revision is replaced sooner if it is still starting.
+			// Skip new Pods, because a group that is added on an older revision is replaced sooner if it is still
+			// starting.
 			isNew := slices.Contains(f.Created, w.Name) || w.Reason == "Rollout" && slices.Contains(f.Temporary, w.Name)
 			if w.Kind != "Pod" || w.Verb != action.Delete || isNew {
 				continue
@@ -114,16 +116,16 @@ func compareOrder(f forecast.Forecast, statuses []workloadv1alpha1.ModelServingS
 			}
 		}
 	}
-	// The status names what the controllers delete before they do so.
+	// The real order comes from status.removals, where the controllers record each deletion before they carry it out.
 	seen, last := map[string]bool{}, ""
 	for i := range statuses {
 		latest := last
 		for _, r := range statuses[i].Removals {
 			if _, known := step[r.Group]; !known || seen[r.Group] || r.Reason == "MakeRoom" {
-				continue // A group without Pods has a PodGroup.
+				continue // A group can be removed although it has no Pods, because it still has a PodGroup.
 			}
 			if r.Reason == "Rollout" && isTemporary[r.Group] {
-				continue // A surge group starts on an older revision if the new one is proven later than in the forecast.
+				continue // A surge group starts on an older revision if the new revision proves itself later than the forecast assumes.
 			}
 			seen[r.Group] = true
 			if last != "" && step[r.Group] < step[last] {

@@ -1,4 +1,5 @@
-// Package apiserverdefaults knows the defaults that the API server sets in a Pod.
+// Package apiserverdefaults removes the default values that the API server sets in a Pod spec, so that specs can be
+// hashed and compared whether or not they were defaulted.
 package apiserverdefaults
 
 import (
@@ -8,7 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Remove clears the fields that have their default. The hashes of stored revisions depend on the result.
+// Remove clears the fields of a Pod spec that have their default values. The hashes of stored revisions depend on the
+// result.
 func Remove(s *corev1.PodSpec) {
 	removeDefault(&s.RestartPolicy, corev1.RestartPolicyAlways)
 	removeDefault(&s.DNSPolicy, corev1.DNSClusterFirst)
@@ -19,7 +21,7 @@ func Remove(s *corev1.PodSpec) {
 		s.ServiceAccountName = s.DeprecatedServiceAccount
 	}
 	s.DeprecatedServiceAccount = ""
-	// Set by the ServiceAccount admission plugin.
+	// The ServiceAccount admission plugin sets this default.
 	removeDefault(&s.ServiceAccountName, "default")
 	for i := range s.InitContainers {
 		canonicalContainer(&s.InitContainers[i], s.HostNetwork)
@@ -64,8 +66,8 @@ func canonicalContainer(c *corev1.Container, hostNetwork bool) {
 	}
 }
 
-// canonicalResources removes requests that equal their limit, and empty lists. It applies to containers
-// only: the defaults of Pod-level requests also depend on the containers.
+// canonicalResources removes requests that equal their limit, and empty lists. It applies only to containers, because
+// the defaults of Pod-level requests also depend on the containers.
 func canonicalResources(r *corev1.ResourceRequirements) {
 	for name, limit := range r.Limits {
 		if request, ok := r.Requests[name]; ok && request.Cmp(limit) == 0 {
@@ -145,7 +147,8 @@ func canonicalDownwardItems(items []corev1.DownwardAPIVolumeFile) {
 	}
 }
 
-// PullPolicy returns Always for the tag latest, and for an image without tag and digest.
+// PullPolicy returns the default pull policy for an image. That is Always if the tag is latest or the image has neither
+// a tag nor a digest, and IfNotPresent otherwise.
 func PullPolicy(image string) corev1.PullPolicy {
 	name, _, hasDigest := strings.Cut(image, "@")
 	_, tag, hasTag := strings.Cut(name[strings.LastIndex(name, "/")+1:], ":")

@@ -13,24 +13,25 @@ import (
 // While another model is swapped in, a model withholds its additional replicas so that they do not take the freed GPUs. This file
 // decides which replicas are additional. The control plane reads the result from status.turn.wanted.
 
-// SchedulingUnit is a set of wanted role replicas that are useful only together: either all that a group needs to start, or a
-// single optional role replica.
+// SchedulingUnit is a set of desired role replicas that are useful only together: either all the replicas that a group
+// needs in order to start, or a single optional role replica.
 type SchedulingUnit struct {
 	Group      *Group
 	Replicas   []*target.Replica
 	IsOptional bool
-	// IsAdditional is true if the unit has no nodes and can be withheld. The first replica, a surge, and the replacement for a unit
-	// that had nodes are urgent instead.
+	// IsAdditional is true if the replicas have no nodes, and can be withheld while another model is swapped in. It is
+	// false for urgent replicas: the model's first replica, a surge, and the replacement for a replica that had nodes.
 	IsAdditional bool
 }
 
-// SchedulingUnits returns the units of all wanted groups. In each group, the optional units come last.
+// SchedulingUnits divides the role replicas of all desired groups into scheduling units. Within each group, the
+// optional replicas come last.
 func (o *Outcome) SchedulingUnits() (units []SchedulingUnit) {
 	groups := slices.DeleteFunc(slices.Clone(o.Groups), func(g *Group) bool { return !g.Wanted })
 	first := o.firstReplica(groups)
 	for _, g := range groups {
 		needed, optional := o.splitReplicas(g)
-		// Withholding deletes Pending Pods, which can be the only record of their revision.
+		// Withholding a replica deletes its Pending Pods, which can be the only record of their revision.
 		keepsPods := o.MayLoseRevision(g.Group)
 		if len(needed) > 0 {
 			isUrgent := g == first || o.isUrgentGroup(g) || g.HasPod(facts.HasNode) || keepsPods && g.HasPods()
@@ -44,7 +45,8 @@ func (o *Outcome) SchedulingUnits() (units []SchedulingUnit) {
 	return units
 }
 
-// firstReplica returns the group that the model needs in order to serve at all, or nil if another rule already keeps a group.
+// firstReplica returns the group that must not be withheld, because the model needs at least one group to serve at all.
+// It returns nil if some group already has a scheduled Pod or is urgent for another reason.
 func (o *Outcome) firstReplica(groups []*Group) *Group {
 	isKept := func(g *Group) bool { return g.HasPod(facts.IsPlaced) || o.isUrgentGroup(g) }
 	if len(groups) == 0 || slices.ContainsFunc(groups, isKept) {
@@ -68,8 +70,9 @@ func (o *Outcome) isUrgentReplica(g *Group, r *target.Replica) bool {
 		slices.ContainsFunc(o.Replacements, func(s workloadv1alpha1.StandInStatus) bool { return s.Group == g.Name && s.RoleID == r.ID })
 }
 
-// splitReplicas separates the role replicas that a group needs from the optional ones. A group that is not serving needs as many as
-// a new group, unless its gang minimum was lowered. Priorities alone would leave a group with only optional roles without any Pods.
+// splitReplicas separates the role replicas that a group needs from the optional ones. A group that is not serving
+// needs as many replicas as a new group, unless its gang minimum was lowered. If only the replicas' priorities counted,
+// a group with only optional roles would get no Pods at all.
 func (o *Outcome) splitReplicas(g *Group) (needed, optional []*target.Replica) {
 	for _, role := range g.Roles {
 		minimum := 0

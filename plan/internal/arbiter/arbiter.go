@@ -1,15 +1,16 @@
-// Package arbiter accepts or postpones proposals. No other package allows a disruption.
+// Package arbiter decides which proposed deletions and replacements may happen now, and which have to wait. No other
+// package allows a disruption. In this package, a unit is a ServingGroup or a role replica.
 //
-//	gates.go     every reason why a step of a rollout, or an escalation, waits
-//	budgets.go   which units maxUnavailable protects, and which ones count toward it
+//	gates.go     every reason why a rollout step or an escalated recovery waits
+//	budgets.go   which units maxUnavailable protects, and which units count toward it
 //	pairs.go     which prefill or decode replicas lose their partner in a step
-//	hangs.go     the limits on recoveries from engines that hang
-//	eviction.go  the answer to an eviction
-//	replace.go   what an accepted step of a rollout does; inplace.go says whether it can keep the Pods
-//	outcome.go   the result, which other packages only read; waits.go names what each unit waits for
+//	hangs.go     the limits on recoveries from hung engines
+//	eviction.go  whether to allow an eviction
+//	replace.go   what an accepted rollout step does; inplace.go decides whether it can keep the Pods
+//	outcome.go   the result, which other packages only read; waits.go reports what each unit waits for
 //
-// disruption_budget.go does the counting for budgets.go and eviction.go.
-// additional.go decides which replicas a model withholds while another model is swapped in.
+// disruption_budget.go does the counting for budgets.go and eviction.go. additional.go decides which replicas a model
+// withholds while another model is swapped in.
 package arbiter
 
 import (
@@ -24,23 +25,25 @@ import (
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
 
-// Verb is what a Proposal asks for.
+// Verb is the action that a Proposal requests.
 type Verb uint8
 
 const (
-	// Keep the unit, and only note the state of its recovery.
+	// Keep leaves the ServingGroup or role replica as it is, and only records the state of its recovery.
 	Keep Verb = iota
-	// Delete the Pods of the unit. If it is wanted, a later plan creates them again.
+	// Delete deletes the Pods of the ServingGroup or role replica. If it is still wanted, a later plan recreates them.
 	Delete
-	// Replace the unit by one of the update revision: in place if possible, or else like Delete.
+	// Replace moves the ServingGroup or role replica to the update revision: in place if possible, and otherwise by
+	// deleting its Pods.
 	Replace
-	// Withhold the missing Pods of the unit.
+	// Withhold postpones creating the missing Pods of the ServingGroup or role replica.
 	Withhold
 	// DeletePod deletes only Proposal.Pod.
 	DeletePod
 )
 
-// Reasons of proposals, and so of deletions. Package propose says when each applies.
+// These are the reasons for proposals, which also become the reasons for the resulting deletions. Package propose
+// describes when each reason applies.
 const (
 	ReasonScaleDown    = facts.ReasonScaleDown
 	ReasonReplacement  = facts.ReasonReplacement
@@ -56,27 +59,31 @@ const (
 	ReasonStuck        = "StuckTerminating"
 )
 
-// Proposal asks for something to be done with a unit.
+// Proposal asks the arbiter for an action on a ServingGroup or role replica, such as deleting or replacing it.
 type Proposal struct {
 	Verb   Verb
 	Reason string
-	// The unit is Replica or, without one, Group. Group is nil for a Pod that belongs to none.
+	// Group and Replica identify what the proposal applies to: Replica if it is set, and otherwise the whole Group.
+	// Group is nil for a Pod that does not belong to any group.
 	Group   *Group
 	Replica *target.Replica
-	// CanWait is true if the proposal must pass the gates.
+	// CanWait is true if the proposal can be postponed, and so must pass the checks in gates.go.
 	CanWait bool
-	// Hung, unless nil, is the role replica whose engine is the reason. The proposal must then pass the limits for hangs.
+	// Hung, if not nil, is the role replica whose hung engine caused the proposal. The proposal is then subject to the
+	// limits in hangs.go.
 	Hung *target.Replica
-	// Pod is the object of DeletePod. A Delete with a Pod holds only while that Pod is unchanged.
+	// Pod is the Pod that DeletePod deletes. For Delete, it is an optional precondition: the deletion applies only
+	// while that Pod is unchanged.
 	Pod *corev1.Pod
-	// Recovery, unless nil, is the new state of the recoveries in the group.
+	// Recovery, if not nil, is the new state of the group's recoveries.
 	Recovery *recovery.Output
-	// Move, unless nil, is the role replica that leaves its node with this deletion.
+	// Move, if not nil, is the role replica that this deletion moves off a node on which it fails to start.
 	Move *badnodemoves.Entry
-	// For are the groups to which a Withhold leaves the nodes.
+	// For lists the groups for which a Withhold keeps the nodes free.
 	For []string
 
-	// isFree is true if the gates have let it pass only because the unit is not in use.
+	// isFree is true if the proposal passed the gates at no cost to a budget, because its ServingGroup or role replica
+	// is not in use.
 	isFree bool
 }
 
@@ -87,11 +94,12 @@ func (p *Proposal) unit() *target.Unit {
 	return &p.Group.Unit
 }
 
-// Proposer makes proposals in view of the rulings on those before it.
+// Proposer returns proposals, based on the Outcome of the proposals that were decided earlier.
 type Proposer func(*Outcome) []Proposal
 
-// Decide rules on the proposals of each proposer in turn. The forced ones come first, so that the budgets count only what
-// scaling and failures have left.
+// Decide runs each proposer in order, and accepts or postpones its proposals. The forced proposers, such as scaling and
+// recovery, run before the chosen ones, so that the budgets count only the replicas that scaling and failures have
+// left.
 func Decide(t *target.Model, forced, chosen []Proposer) *Outcome {
 	o := newOutcome(t)
 	o.rule(forced, func(p *Proposal) bool { return p.Hung == nil || admitHang(o, p) })
@@ -139,7 +147,7 @@ func (o *Outcome) accept(p *Proposal) {
 	}
 }
 
-// delete deletes a role replica or, with nil, the group.
+// delete marks a role replica for deletion, or the whole group if r is nil.
 func (g *Group) delete(r *target.Replica, reason string) {
 	if r != nil {
 		g.deleteReplica(r.Replica, reason)
@@ -151,7 +159,8 @@ func (g *Group) delete(r *target.Replica, reason string) {
 	}
 }
 
-// dropRecoveries forgets the recoveries of a role replica or, with nil, of the group. The rollout takes their place.
+// dropRecoveries discards the recovery records of a role replica, or of the whole group if r is nil, because the
+// rollout replaces those Pods anyway.
 func (g *Group) dropRecoveries(r *target.Replica) {
 	drops := func(roleID string) bool { return r == nil || roleID == r.ID }
 	rest := *g.Recovery

@@ -10,14 +10,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// capacity is what a model has left after scaling, recoveries and admitted evictions.
+// capacity describes which of a model's groups and role replicas are still usable after scaling, recoveries and
+// admitted evictions.
 type capacity struct {
-	// inUse has the groups that serve, have only just failed a probe, or get requests. Their deletion draws on the
-	// budget, and all others are free.
+	// inUse contains the groups that are serving, have only just failed a probe, or receive requests. Deleting such a
+	// group uses up the rollout budget, whereas deleting any other group is free.
 	inUse map[*Group]bool
-	// doomed role replicas are about to be deleted, and uncounted ones cannot be relied on. Neither count toward a budget.
+	// doomed contains the role replicas that are about to be deleted, and uncounted contains the replicas that cannot
+	// be relied on. Neither kind counts toward a budget.
 	doomed, uncounted map[*state.Replica]bool
-	// isDown is true if no group serves, and none has only just stopped.
+	// isDown is true if no group is serving, and no group is within the grace period for a failed probe.
 	isDown bool
 }
 
@@ -26,7 +28,7 @@ func measureCapacity(o *Outcome) capacity {
 	for _, g := range o.Groups {
 		for _, r := range g.Surplus {
 			if g.Gone(r.Replica) {
-				c.doomed[r.Replica] = true // A scale-down removes it, so it does not count as a partner.
+				c.doomed[r.Replica] = true // A scale-down is removing this replica, so it does not count as a prefill or decode partner.
 			}
 		}
 		if o.Serves(g) || o.IsGroupLoaded(g.Observed, g.Gone) {
@@ -34,7 +36,8 @@ func measureCapacity(o *Outcome) capacity {
 		}
 	}
 	c.uncounted, c.isDown = o.UncountedReplicas(c.doomed), len(c.inUse) == 0
-	// If the spec wants no replica that gets requests, no new group would ever take them from an old one.
+	// If the spec has no replicas of the role that receives requests, no new group would ever take over the requests
+	// from an old group. Receiving requests must not protect the old group then.
 	wantsRequests := c.isDown || revision.RoleReplicas(o.ModelServing, o.Update.Template, o.View.RequestRole) > 0
 	for _, r := range o.RequestTargets() {
 		if g := o.Group(r.Group.Ordinal); wantsRequests && !g.HalfReplaced {
@@ -44,22 +47,24 @@ func measureCapacity(o *Outcome) capacity {
 	return c
 }
 
-// isUnreliable reports whether a role replica counts toward no budget, even if it is whole.
+// isUnreliable reports whether a role replica is excluded from all budgets, even if all of its Pods are Ready.
 func (c *capacity) isUnreliable(r *state.Replica) bool { return c.doomed[r] || c.uncounted[r] }
 
-// servesWithout reports whether a group serves with its reliable role replicas, even if it loses one more. lost may be nil.
+// servesWithout reports whether a group's reliable role replicas are enough for it to serve without the replica lost,
+// which may be nil.
 func (c *capacity) servesWithout(o *Outcome, g *Group, lost *state.Replica) bool {
 	return o.View.IsServing(g.Observed, func(r *state.Replica) bool { return r == lost || g.Gone(r) || c.isUnreliable(r) })
 }
 
-// replacementOrder returns the groups that are kept so far, first those whose loss costs least.
+// replacementOrder returns the groups that are not being deleted, in the order in which a rollout replaces them. The
+// groups whose loss costs the least come first.
 func replacementOrder(o *Outcome, c *capacity) []*Group {
 	const (
 		leftOver = iota
 		broken
-		withoutNodes // It frees no nodes, so its replacement may never show whether the revision works.
+		withoutNodes // Replacing such a group frees no nodes, so its successor may never show whether the revision works.
 		failsRequests
-		departing // It has to move anyway, and the rollout may hold the surge that its stand-in would need.
+		departing // Such a group has to move anyway, and the rollout may be using the surge that a replacement replica would need.
 		inUse
 	)
 	cost := make(map[*Group]int, len(o.Groups))
@@ -86,7 +91,8 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 	return kept
 }
 
-// groupBudget keeps replicas - maxUnavailable groups. order is the result of replacementOrder.
+// groupBudget returns the budget that keeps at least replicas - maxUnavailable groups serving. order is the result of
+// replacementOrder.
 func groupBudget(o *Outcome, c *capacity, order []*Group) *budget {
 	var next *Group
 	if i := slices.IndexFunc(order, func(g *Group) bool { return g.Due && c.inUse[g] }); i >= 0 {
@@ -101,9 +107,10 @@ func groupBudget(o *Outcome, c *capacity, order []*Group) *budget {
 	return newBudget(o.Pool.Limits.MinAvailable(o.Pool.Wanted), units)
 }
 
-// roleBudget keeps replicas - maxUnavailable replicas of a role. Its rule differs from groupBudget's, because a replica is either
-// available or not, while a group can serve with only some of its replicas. It also leaves out optional replicas that do not fit,
-// which would otherwise use up the budget forever.
+// roleBudget returns the budget that keeps at least replicas - maxUnavailable of a role's replicas available. Its rule
+// differs from groupBudget's, because a role replica is either available or not, whereas a group can serve with only
+// some of its replicas. It also leaves out optional replicas that do not fit in the cluster, which would otherwise use
+// up the budget forever.
 func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget {
 	var units []budgetUnit
 	for _, r := range role.Replicas {
@@ -117,26 +124,28 @@ func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget {
 	return newBudget(role.Limits.MinAvailable(min(len(units), role.Wanted)), units)
 }
 
-// groupCounts reports whether a group counts toward the minimum of the budget. next is the next group in use that the
-// rollout replaces, or nil.
+// groupCounts reports whether a group counts toward the rollout budget's minimum. next is the next in-use group that
+// the rollout will replace, or nil.
 func groupCounts(o *Outcome, c *capacity, g, next *Group) bool {
 	isNew := next != nil && !g.Outdated
 	switch {
 	case !c.inUse[g]:
-		// A group that wants no Pods is available. It makes up for a serving group only if the spec wants no Pods either.
+		// A group that should have no Pods is trivially available. It makes up for a serving group only if the spec
+		// requires no Pods either.
 		return o.StaysAvailable(g) && o.HasNoReplicas(o.Update)
 	case g.isBlocked():
 		return false
 	case c.isDown:
-		// Old groups that answer in spite of their probes are all that the model has. A new group must do better.
+		// The model has nothing but old groups that respond despite failing their probes. These groups count, but a new
+		// group counts only once it really serves.
 		return !isNew
 	default:
 		return c.servesWithout(o, g, nil) && (!isNew || canTakeOver(o, c, g, next))
 	}
 }
 
-// canTakeOver reports whether a new group that serves is strong enough for the rollout to replace the next one. It need
-// not be available, because optional replicas may never fit.
+// canTakeOver reports whether the new, serving group g has enough available role replicas for the rollout to replace
+// the group next. g need not be fully available, because its optional replicas may never fit.
 func canTakeOver(o *Outcome, c *capacity, g, next *Group) bool {
 	gone := func(r *state.Replica) bool { return g.Gone(r) || c.uncounted[r] }
 	for _, role := range g.Roles {
@@ -148,7 +157,8 @@ func canTakeOver(o *Outcome, c *capacity, g, next *Group) bool {
 		if whole >= min(len(role.Replicas), lost) {
 			continue
 		}
-		// In a full cluster groups differ in size. It is then enough that the group uses all nodes that its predecessor had.
+		// In a full cluster, groups differ in size. It is then enough for the group to use all the nodes that its
+		// predecessor had.
 		usesItsNodes := whole >= role.Scheduled() && whole >= g.Reserved(role.Role)
 		if g.Surge || !usesItsNodes {
 			return false
@@ -157,7 +167,8 @@ func canTakeOver(o *Outcome, c *capacity, g, next *Group) bool {
 	return true
 }
 
-// isBeingRepaired reports whether a group starts anew, or is about to, and has the capacity for that.
+// isBeingRepaired reports whether a group is about to be recreated, or is starting with new Pods and has the capacity
+// that it needs.
 func isBeingRepaired(o *Outcome, g *Group) bool {
 	if !g.IsKept() {
 		return g.Wanted
@@ -166,7 +177,7 @@ func isBeingRepaired(o *Outcome, g *Group) bool {
 	return startsAnew && !o.LacksCapacity(g.Observed, g.Target())
 }
 
-// isStarting reports whether the Pods of a group that are not Ready are all new, and so may still become Ready.
+// isStarting reports whether all of a group's unready Pods are in their first startup, and so may still become Ready.
 func isStarting(o *Outcome, g *Group) bool {
 	for r, p := range g.AllPods() {
 		if p.Ready || p.IsTerminating() || g.Gone(r) {

@@ -1,23 +1,24 @@
 package arbiter
 
-// A budget decides whether a unit may be disrupted now and, if not, what the disruption waits for. A unit is a ServingGroup
-// or a role replica. Rollouts, escalations and evictions all use budgets.
+// A budget decides whether a unit (a ServingGroup or a role replica) may be disrupted now and, if not, what the
+// disruption has to wait for. Rollouts, escalated recoveries and evictions all use budgets.
 //
-// A budget counts what is left, not what is missing: missing and terminating units may be in no list. It has no memory.
-// Each disruption is written to the status of the ModelServing before it starts, with optimistic locking, so the next
-// budget sees it, whoever computes it.
+// A budget counts the units that remain rather than those that are missing, because missing and terminating units may
+// not appear in any list. It keeps no state between plans. Each disruption is written to the ModelServing's status
+// before it starts, with optimistic locking, so the next budget sees it, no matter which process computes that budget.
 
-// budgetUnit is the state of a unit that the spec wants.
+// budgetUnit is the state of a desired ServingGroup or role replica in a budget.
 type budgetUnit struct {
 	name string
-	// inUse: it is loaded or gets requests. Other units are free to disrupt, so that broken ones never block their repair.
+	// inUse is true if the group or role replica has loaded the model or receives requests. Any other can be disrupted
+	// for free, so that a broken replica never blocks its own repair.
 	inUse bool
-	// counts: it counts toward the minimum. A unit in use does not if it fails a probe, is being evicted, or is new
-	// and cannot take over from an old one yet.
+	// counts is true if the group or role replica counts toward the budget's minimum. It can be in use without
+	// counting: if it fails a probe, is being evicted, or is new and cannot take over from an old replica yet.
 	counts bool
 }
 
-// budget keeps a minimum of units.
+// budget limits disruptions so that a minimum number of ServingGroups or role replicas stays available.
 type budget struct {
 	units         []budgetUnit
 	index         map[string]int
@@ -25,7 +26,7 @@ type budget struct {
 	repair        bool
 }
 
-// newBudget returns a budget, which takes ownership of the slice.
+// newBudget returns a budget that keeps at least minimum of the units available. It takes ownership of the slice.
 func newBudget(minimum int, units []budgetUnit) *budget {
 	b := &budget{units: units, index: make(map[string]int, len(units)), minimum: minimum}
 	for i, u := range units {
@@ -37,17 +38,17 @@ func newBudget(minimum int, units []budgetUnit) *budget {
 	return b
 }
 
-// allowRepair lets the next disruption start whatever the minimum is. A model that is down could not be repaired
-// otherwise.
+// allowRepair lets the next disruption start regardless of the minimum. Otherwise, a model that is down could never be
+// repaired.
 func (b *budget) allowRepair() { b.repair = true }
 
-// allows reports whether a unit may be disrupted now.
+// allows reports whether the named ServingGroup or role replica may be disrupted now.
 func (b *budget) allows(name string) bool {
 	i, wanted := b.index[name]
 	return !wanted || !b.units[i].inUse || b.repair || b.leftWithout(i) >= b.minimum
 }
 
-// allowsTogether reports whether several units may be disrupted at once.
+// allowsTogether reports whether all the named ServingGroups or role replicas may be disrupted at the same time.
 func (b *budget) allowsTogether(names []string) bool {
 	left, anyInUse := b.left, false
 	for _, name := range names {
@@ -59,7 +60,8 @@ func (b *budget) allowsTogether(names []string) bool {
 	return !anyInUse || left >= b.minimum
 }
 
-// take is like allows. If the unit may be disrupted, it counts as disrupted from now on.
+// take reports whether the named ServingGroup or role replica may be disrupted now. If so, the budget counts it as
+// disrupted from then on.
 func (b *budget) take(name string) bool {
 	allowed := b.allows(name)
 	if i, wanted := b.index[name]; allowed && wanted {
@@ -76,10 +78,11 @@ func (b *budget) leftWithout(i int) int {
 	return b.left
 }
 
-// countOthers returns the number of other units that count toward the minimum.
+// countOthers returns how many units other than the named one count toward the minimum.
 func (b *budget) countOthers(name string) int { return b.leftWithout(b.index[name]) }
 
-// waitsFor returns the other units that must come back before a unit can be taken.
+// waitsFor returns the other groups or role replicas that do not count toward the minimum. The disruption of the named
+// one is waiting for them to recover.
 func (b *budget) waitsFor(name string) []string {
 	var names []string
 	for _, u := range b.units {

@@ -9,8 +9,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Evict rules on the eviction of a Pod, which must leave minGroups serving, and minRoles whole in its group. spends reports
-// whether it takes a loaded role replica. refusal is what it waits for; "" if it is allowed.
+// Evict decides whether a Pod may be evicted. The eviction must leave minGroups groups serving, and minRoles available
+// replicas of each role in the Pod's group. spends is true if the eviction takes down a role replica that has loaded
+// the model. refusal explains why the eviction has to wait, and is "" if it is allowed.
 func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (spends bool, refusal string) {
 	g, victim := m.FindReplica(pod)
 	if victim == nil || isTerminating(victim) {
@@ -18,7 +19,8 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	}
 	doomed := m.DoomedReplicas()
 	uncounted := uncountedFor(m, victim, doomed)
-	// before and after select the role replicas that are gone without the eviction, and with it.
+	// before selects the role replicas that will be lost even without this eviction, and after selects the replicas
+	// that will be lost with it.
 	before := func(r *state.Replica) bool { return doomed[r] }
 	after := func(r *state.Replica) bool { return doomed[r] || r == victim || m.RecreatesGroups() }
 	counted := func(gone state.Gone) state.Gone {
@@ -54,8 +56,9 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	return len(lost) > 0, ""
 }
 
-// uncountedFor returns the role replicas that count toward no minimum when a victim is evicted. Replicas that fail requests
-// count only if the victim fails requests too. Otherwise the minimum could forbid the eviction of any failing replica.
+// uncountedFor returns the role replicas that do not count toward any minimum when victim is evicted. Replicas that
+// fail requests count only if the victim fails requests too. Without that exception, the minimum could forbid the
+// eviction of every failing replica.
 func uncountedFor(m *facts.Model, victim *state.Replica, doomed map[*state.Replica]bool) map[*state.Replica]bool {
 	uncounted := m.UncountedReplicas(doomed)
 	costsOnlyFailing := m.FailsRequests(victim) && (!m.RecreatesGroups() || m.GroupFailsRequests(victim.Group))
@@ -72,7 +75,8 @@ func uncountedFor(m *facts.Model, victim *state.Replica, doomed map[*state.Repli
 	return uncounted
 }
 
-// strandedBy returns the replicas that lose their last partner in a group that goes on serving. They are lost to their role too.
+// strandedBy returns the prefill or decode replicas that an eviction leaves without a partner, in a group that keeps
+// serving. They cannot work alone, so they count as lost to their role too.
 func strandedBy(m *facts.Model, g *state.Group, before, after state.Gone) []*state.Replica {
 	if !m.View.IsServing(g, after) {
 		return nil
@@ -86,7 +90,8 @@ func orAnyOf(gone state.Gone, others []*state.Replica) state.Gone {
 
 func isTerminating(r *state.Replica) bool { return r.HasPods() && r.ActivePods == 0 }
 
-// standInKeeps reports whether a group has a stand-in with the minimum of each role.
+// replacementMeetsMinimums reports whether a group has a replacement group with the minimum number of available
+// replicas of each role.
 func standInKeeps(m *facts.Model, g *state.Group, minRoles map[string]int, gone state.Gone) bool {
 	standIn, _ := m.FindUnit(m.PendingReplacements()[facts.UnitName{Group: g.Name}])
 	return standIn != nil && !slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return standIn.WholeReplicas(r.Role, gone) < minRoles[r.Role] })

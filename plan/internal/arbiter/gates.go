@@ -55,27 +55,31 @@ var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
 
 // These are the gates' wait reasons that package action does not define.
 const (
-	// WaitHold keeps an old unit while the update revision, or one of its Pods, fails requests.
+	// WaitHold keeps an old ServingGroup or role replica while the update revision, or one of its Pods, fails requests.
 	WaitHold action.WaitReason = "Hold"
-	// WaitWeights keeps an old unit until the update revision's weights are on their volume.
+	// WaitWeights keeps an old ServingGroup or role replica until the update revision's weights are on their volume.
 	WaitWeights action.WaitReason = "Weights"
 	// WaitPartner keeps an old prefill or decode replica until the other role has a replica with the new weights.
 	WaitPartner action.WaitReason = "Partner"
-	// WaitLastPartner keeps the last old replica of a role for the old replicas of the other role.
+	// WaitLastPartner keeps the last old prefill or decode replica while old replicas of the other role still need it
+	// as their partner.
 	WaitLastPartner action.WaitReason = "LastPartner"
-	// WaitNames keeps an outdated unit until it has served for minReadySeconds, if it is the only unit that serves a model name.
+	// WaitNames keeps an outdated ServingGroup or role replica until it has served for minReadySeconds, if no other
+	// serves one of its model names.
 	WaitNames action.WaitReason = "Names"
 	// WaitReadiness keeps an outdated role replica until Kueue has noticed that its Workload is Ready.
 	WaitReadiness action.WaitReason = "Readiness"
 )
 
-// gatekeeper has what the gates need during one plan. It keeps count of what the admitted proposals have used up.
+// gatekeeper holds the state that the gates (the checks that can postpone a replacement) need during one plan. It
+// tracks how much of each budget the admitted proposals have used.
 type gatekeeper struct {
 	outcome *Outcome
 	capacity
 	order   []*Group
 	budgets map[*target.Pool]*budget
-	// isRepairing is true once a group starts anew. A model that is down may exceed its limits for one group at a time.
+	// isRepairing is true once some group is being recreated. A model that is down may exceed its rollout limits for
+	// only one group at a time.
 	isRepairing bool
 }
 
@@ -104,7 +108,8 @@ func newGatekeeper(o *Outcome) *gatekeeper {
 	return k
 }
 
-// admit lets a proposal draw on the budgets if all gates are open. Otherwise its unit waits.
+// admit reports whether a proposal passes all gates. If it does, admit charges it to the budgets. Otherwise, admit
+// records what it is waiting for.
 func (k *gatekeeper) admit(p *Proposal) bool {
 	for _, gate := range gates {
 		if wait := gate(k, p); wait != "" {
@@ -131,29 +136,32 @@ func (k *gatekeeper) admit(p *Proposal) bool {
 	return true
 }
 
-// holdGate replaces nothing for a revision that fails requests.
+// holdGate postpones all rollout steps while the rollout is held because the update revision fails requests.
 func holdGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	return waitIf(p.Reason == ReasonRollout && k.outcome.Held, WaitHold)
 }
 
-// weightsGate replaces nothing for a revision whose Pods could not be created yet. Recoveries do not need that revision.
+// weightsGate postpones all rollout steps until the update revision's weights are downloaded, because the new Pods
+// could not be created yet. Recoveries pass, since they do not need that revision.
 func weightsGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	return waitIf(p.Reason == ReasonRollout && k.outcome.AwaitsWeights(), WaitWeights)
 }
 
-// queueGate deletes nothing that would not come back.
+// queueGate postpones all deletions while the scheduler's queue does not accept new Pods, because the deleted Pods
+// would not come back.
 func queueGate(k *gatekeeper, _ *Proposal) action.WaitReason {
 	return waitIf(k.outcome.Refusal != nil, action.WaitQueue)
 }
 
-// coordinationGate keeps the roles of a group in step. A role that is down is repaired at once.
+// coordinationGate enforces roleCoordination, which keeps the rollouts of a group's roles in step. A role that is down
+// is repaired without waiting, unless its new Pods would get an old revision.
 func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	progress, r := k.outcome.Progress(p.unit().Pool), p.Replica
 	switch {
 	case progress == nil:
 		return ""
 	case len(progress.Missing) > 0 && k.outcome.Unproven.FallbackOf(r.Role) != nil:
-		return action.WaitDependency // It would come back with the fallback.
+		return action.WaitDependency // The replica would be recreated with the fallback revision instead of the update revision.
 	case progress.IsDown:
 		return ""
 	case len(progress.Missing) > 0:
@@ -165,7 +173,8 @@ func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	}
 }
 
-// pairGate keeps prefill and decode in pairs while their weights change. pairs.go contains an example.
+// pairGate ensures that prefill and decode replicas keep a partner with the same weights while a rollout changes the
+// weights. pairs.go contains an example.
 func pairGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	g, r := p.Group, p.Replica
 	if p.Verb != Replace || r == nil || g.Split.Other(r.Pool) == nil {
@@ -179,15 +188,16 @@ func pairGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	case hindrance == target.LastPartner, !k.stopsGroup(p) && k.strandsTooMany(g, r):
 		return WaitLastPartner
 	default:
-		// The budget of the role would name the new replica, which is Ready and only lacks its partner.
+		// Report the missing partner as the reason. The role's budget would blame the new replica, although that
+		// replica is Ready and only lacks its partner.
 		isIdle := func(peer *state.Replica) bool { return peer.Role == r.Role && k.outcome.IsUpdated(peer) }
 		return waitIf(poolGate(k, p) != "" && slices.ContainsFunc(k.outcome.Unpaired(g.Observed, nil), isIdle), WaitPartner)
 	}
 }
 
-// namesGate keeps the only unit that serves a recently added name until it has served for minReadySeconds. Until then the unit does
-// not count as available, so the budget would allow deleting it while an older unit that lacks the name stays. Afterward, the
-// rollout replaces the older unit first anyway.
+// namesGate keeps the only ServingGroup or role replica that serves a recently added model name, until it has served
+// for minReadySeconds. Before then it does not count as available, so the budget would allow deleting it while an older
+// replica that lacks the name stays. Afterward, the rollout replaces the older replica first anyway.
 func namesGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	o, own := k.outcome, p.unit()
 	if p.Reason != ReasonRollout || own.Pool == nil || !k.isInUse(p) {
@@ -202,18 +212,20 @@ func namesGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	return waitIf(len(others) > 0 && !slices.ContainsFunc(others, hasNamesToo), WaitNames)
 }
 
-// poolGate applies the maxUnavailable of the unit's own pool.
+// poolGate enforces the maxUnavailable of the proposal's own pool, which is either the model's groups or one role's
+// replicas in a group.
 func poolGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	b := k.budgets[p.unit().Pool]
 	return waitIf(b != nil && !b.allows(p.unit().Key), action.WaitRollout)
 }
 
-// groupGate applies the maxUnavailable of groups to a role replica without which its group does not serve.
+// groupGate enforces the groups' maxUnavailable for a role replica that its group cannot serve without.
 func groupGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	return waitIf(k.stopsGroup(p) && !k.budgets[k.outcome.Pool].allows(p.Group.Key), action.WaitGroupBudget)
 }
 
-// unprovenGate limits a revision on which nothing serves yet.
+// unprovenGate limits how many ServingGroups or role replicas get an unproven revision, which is a revision that has
+// not served yet.
 func unprovenGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	if p.Verb != Replace {
 		return ""
@@ -223,7 +235,7 @@ func unprovenGate(k *gatekeeper, p *Proposal) action.WaitReason {
 		isInVain := k.outcome.Unproven.WouldBeSpare(p.Replica) || k.outcome.Unproven.FreesNoNodes(p.Replica)
 		return waitIf(!allowed || isInVain, action.WaitUnproven)
 	}
-	// A group without Pods is due only because the trial had no room for it.
+	// A group without Pods is due only because the limit for the unproven revision kept it on an older revision.
 	return waitIf(p.Group.ActivePods == 0 || !allowed && !k.blocksRepair(p.Group), action.WaitUnproven)
 }
 
@@ -243,8 +255,9 @@ func waitIf(closed bool, reason action.WaitReason) action.WaitReason {
 	return ""
 }
 
-// isInUse reports whether the unit of a proposal may be answering requests. Where a group gets requests without serving,
-// its probes do not show which replicas it can spare, so all of them are in use.
+// isInUse reports whether the proposal's ServingGroup or role replica may be serving requests. If a group receives
+// requests although its probes say that it is not serving, the probes do not show which replicas it can spare, so all
+// of them count as in use.
 func (k *gatekeeper) isInUse(p *Proposal) bool {
 	if p.Replica == nil {
 		return k.inUse[p.Group]
@@ -253,7 +266,8 @@ func (k *gatekeeper) isInUse(p *Proposal) bool {
 	return isOfUse || k.isDown && k.inUse[p.Group]
 }
 
-// stopsGroup reports whether the deletion of a role replica draws on the budget of groups.
+// stopsGroup reports whether deleting the proposal's role replica disrupts its whole group, and must therefore be
+// charged to the groups' budget.
 func (k *gatekeeper) stopsGroup(p *Proposal) bool {
 	if p.Replica == nil || !k.inUse[p.Group] {
 		return false
@@ -261,8 +275,9 @@ func (k *gatekeeper) stopsGroup(p *Proposal) bool {
 	return k.isInUse(p) && (!k.servesWithout(k.outcome, p.Group, p.Replica.Replica) || k.isOnlyWayOn(p.Group, p.Replica))
 }
 
-// blocksRepair reports whether a broken group may hold the nodes or the quota that a model which is down needs to try the
-// update revision. A group that broke after the revision was created has until the progress deadline to come back.
+// blocksRepair reports whether a broken group may be occupying the nodes or quota that the model needs in order to try
+// the update revision. It is true only while the model is down. A group that broke after the revision was created has
+// until the progress deadline to recover.
 func (k *gatekeeper) blocksRepair(g *Group) bool {
 	needsRepair := k.isDown && k.outcome.Unproven.NothingServes() && !k.isRepairing
 	holdsRoom := g.HoldsNodes() || k.outcome.QuotaExceeded
@@ -274,7 +289,7 @@ func (k *gatekeeper) blocksRepair(g *Group) bool {
 		switch p := r.UnreadyPod(); {
 		case r.IsSpare():
 		case !r.Complete || g.Gone(r.Replica):
-			return false // It is being recovered.
+			return false // The group is already being recovered.
 		case p != nil:
 			broke = append(broke, cmp.Or(p.ReadySince(), p.CreationTimestamp.Time))
 		}
@@ -291,7 +306,8 @@ func (k *gatekeeper) replicasOf(p *Proposal) []*state.Replica {
 	return p.Group.Replicas
 }
 
-// settledUnits returns the units in a proposal's pool that have served for minReadySeconds, except those that the partition protects.
+// settledUnits returns the proposal's peers (the groups, or the replicas of the same role) that have served for
+// minReadySeconds, except those that the partition protects.
 func (k *gatekeeper) settledUnits(p *Proposal) (units []*target.Unit) {
 	o := k.outcome
 	if p.Replica == nil {

@@ -15,20 +15,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
 
-// A unit that hangs serves nobody, so its deletion costs no capacity. But unlike a container that has ended, a hang is a
-// judgement, and a wrong one must not take a whole model at once. So maxUnavailable limits the recoveries from hangs that
-// are under way. Units that are down for other reasons, such as a lack of nodes, do not count: they may never come back.
+// A replica with a hung engine serves no requests, so deleting it costs no capacity. But unlike a container's exit, a
+// hang is inferred, and a wrong diagnosis must not take down a whole model at once. maxUnavailable therefore limits how
+// many recoveries from hangs can be in progress. Replicas that are down for other reasons, such as a lack of nodes, do
+// not count toward that limit, because they may never come back.
 
-// WaitHangs holds back the recovery from a hang until earlier ones are complete.
+// WaitHangs postpones the recovery of a hung engine until earlier recoveries from hangs are complete.
 const WaitHangs action.WaitReason = "Hangs"
 
-// admitHang records the recovery if the back-off and the budget allow it. Otherwise its unit waits.
+// admitHang reports whether the back-off and maxUnavailable allow the recovery of a hung engine now. It records either
+// the recovery or what the recovery waits for, unless the hang is already being handled.
 func admitHang(o *Outcome, p *Proposal) bool {
 	g, unit := p.Group, ""
 	if p.Replica != nil {
 		unit = p.Replica.ID
 	}
-	// Several engines of a group can hang, and each of them proposes to recreate the group.
+	// Several engines in a group can hang, and each of them leads to a proposal to recreate the group. Record the wait
+	// only once.
 	waitsAlready := p.Replica == nil && g.hasPostponedHang
 	if g.Gone(p.Hung.Replica) || slices.Contains(g.Recovery.Pods, p.Hung.Entry()) || waitsAlready {
 		return false
@@ -70,7 +73,8 @@ func recordHang(o *Outcome, p *Proposal, records backoff.Records, cause string) 
 	out.Records, out.Events = records.List(), append(slices.Clip(out.Events), event)
 }
 
-// awaitedHangs returns the units that have used up the budget of a proposal, or nil if it has room.
+// awaitedHangs returns the groups or role replicas whose recoveries from hangs have used up maxUnavailable, so that p
+// has to wait. It returns nil if p can proceed.
 func awaitedHangs(o *Outcome, p *Proposal) []string {
 	isFull := func(pool *target.Pool, units []string) bool { return len(units) >= max(1, pool.Limits.MaxUnavailable) }
 	var groups, replicas []string
@@ -95,15 +99,17 @@ func awaitedHangs(o *Outcome, p *Proposal) []string {
 	return nil
 }
 
-// isRecoveringFromHang reports whether a unit was recreated after a hang and is not back yet. That ends at the progress
-// deadline, so that a replacement without nodes does not hold up the others for ever.
+// isRecoveringFromHang reports whether a group or role replica was recreated after a hang and has not come back yet. It
+// is false after the progress deadline, so that a recreated replica without nodes does not block other recoveries
+// forever.
 func isRecoveringFromHang(o *Outcome, g *Group, record *workloadv1alpha1.RecoveryStatus) bool {
 	isBack := record.RoleID == "" && o.IsSettled(g)
 	for r := range g.WantedReplicas() {
 		if slices.Contains(g.Recovery.Pods, r.Entry()) {
 			continue
 		}
-		// A replacement that hangs too has come back, even if it now fails its probe. Otherwise it would wait for itself.
+		// A recreated replica that hangs again counts as having come back, even if it fails its probe. Otherwise, its
+		// recovery would wait for itself.
 		hangsAgain := o.IsHung(r.Replica) && !g.Gone(r.Replica) && !r.Entry().Removing
 		switch record.RoleID {
 		case r.ID:

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// groupObstacle returns why a group cannot be updated in place; "" if it can.
+// groupObstacle returns why a group cannot be updated in place, or "" if it can.
 func groupObstacle(revisions *state.Revisions, g *Group) (first string) {
 	switch {
 	case g.Target() == nil:
@@ -43,7 +43,7 @@ func templateObstacle(revisions *state.Revisions, from *state.Revision, role str
 	return fmt.Sprintf("the change to role %s affects more than container images", role)
 }
 
-// replicaObstacle is like groupObstacle.
+// replicaObstacle returns why a role replica cannot be updated in place, or "" if it can.
 func replicaObstacle(revisions *state.Revisions, g *Group, r *state.Replica) string {
 	own := revisions.Get(r.Revision)
 	switch {
@@ -59,7 +59,8 @@ func replicaObstacle(revisions *state.Revisions, g *Group, r *state.Replica) str
 	return why
 }
 
-// podObstacle is like groupObstacle. images are those of the Pod's template.
+// podObstacle returns why a Pod cannot be updated in place, or "" if it can. images maps container names to the images
+// in the Pod's template.
 func podObstacle(p *state.Pod, images map[string]string) string {
 	restarts, unchanged := cmp.Or(p.Spec.RestartPolicy, corev1.RestartPolicyAlways) == corev1.RestartPolicyAlways, 0
 	for i := range p.Spec.Containers {
@@ -75,7 +76,8 @@ func podObstacle(p *state.Pod, images map[string]string) string {
 	case !restarts:
 		return fmt.Sprintf("Pod %q has a restartPolicy other than Always", p.Name)
 	case stopping:
-		// The kubelet may restart it for both changes, for one, or not at all.
+		// After a second image change, the kubelet might restart the container for both changes, for only one, or not
+		// at all.
 		return fmt.Sprintf("Pod %q has not restarted for the previous update yet", p.Name)
 	case unchanged < len(images) && !p.AwaitsImages:
 		return fmt.Sprintf("a webhook or another client changed the images of Pod %q", p.Name)

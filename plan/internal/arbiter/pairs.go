@@ -7,22 +7,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// In a split group (see target/pairs.go), the replacement of the last old replica of a role also takes its partners out of
-// service, so it draws on the budget of their role too. With two prefill and four decode replicas that may lose one each:
+// In a split group, whose prefill and decode replicas have different weights (see target/pairs.go), replacing a role's
+// last old replica also takes its partners out of service. That step therefore uses the partner role's budget too. For
+// example, with two prefill and four decode replicas, and a maxUnavailable of 1 for each role:
 //
-//  1. prefill-1 and decode-3 are replaced. Neither counts toward its budget before both are whole.
-//  2. prefill-0 would strand three decode replicas, so it waits. decode-2 is replaced, and then decode-1.
+//  1. prefill-1 and decode-3 are replaced. Neither counts toward its budget until both are available.
+//  2. Replacing prefill-0 would strand three decode replicas without a partner, so it waits. decode-2 is replaced, and
+//     then decode-1.
 //  3. prefill-0 and decode-0 are replaced together.
 //
-// A role with a single replica and no surge cannot be replaced while its group serves. That step draws on the budget of
-// groups instead, and the replicas that it strands are replaced with it. So does the step that isOnlyWayOn finds.
+// A role with a single replica and no surge cannot be replaced while its group serves. That step uses the groups'
+// budget instead, and the replicas that it strands are replaced with it. The same applies to the step that
+// breaksDeadlock finds.
 
 // isReplaced reports whether this plan gives a role replica the update revision.
 func (g *Group) isReplaced(r *target.Replica) bool {
 	return g.Reason(r.Replica) == ReasonRollout || g.NewUpdate != nil && r.Update == g.NewUpdate
 }
 
-// strands returns the keys of the replicas whose last reliable partner is r.
+// strands returns the keys of the prefill or decode replicas whose last reliable partner is r, and that replacing r
+// would therefore leave unable to work.
 func (k *gatekeeper) strands(g *Group, r *target.Replica) (keys []string) {
 	o := k.outcome
 	if !o.StaysLoaded(g, r.Replica) {
@@ -39,11 +43,13 @@ func (k *gatekeeper) strands(g *Group, r *target.Replica) (keys []string) {
 	return keys
 }
 
-// strandsTooMany reports whether the budget of the other role cannot spare the replicas whose last partner is r.
+// strandsTooMany reports whether replacing r would leave more replicas of the other role without a partner than that
+// role's budget allows.
 func (k *gatekeeper) strandsTooMany(g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
 	others := k.budgets[&other.Pool]
-	// A role with nothing left to replace has no budget. Waiting helps its replicas only if they are about to get another partner.
+	// A role with nothing left to replace has no budget. Waiting helps its replicas only if they are about to get
+	// another partner, so compute a budget only in that case.
 	isNewPartner := func(peer *target.Replica) bool { return k.getsUpdate(g, peer) && !peer.AwaitsDependency }
 	if others == nil && slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isNewPartner) {
 		others = roleBudget(k.outcome, &k.capacity, g, other)
@@ -51,12 +57,13 @@ func (k *gatekeeper) strandsTooMany(g *Group, r *target.Replica) bool {
 	return others != nil && !others.allowsTogether(k.strands(g, r))
 }
 
-// getsUpdate reports whether a replica has or gets the update revision, and can expect to get nodes.
+// getsUpdate reports whether a replica has or is about to get the update revision, and can expect to be scheduled.
 func (k *gatekeeper) getsUpdate(g *Group, r *target.Replica) bool {
 	return (r.Target() == k.outcome.Update || g.isReplaced(r)) && !r.IsSpare()
 }
 
-// takeStranded lets an admitted proposal draw on the budget of the other role.
+// takeStranded charges the prefill or decode replicas that an admitted proposal leaves without a partner to their own
+// role's budget.
 func (k *gatekeeper) takeStranded(p *Proposal) {
 	if p.Replica == nil || p.Group.Split.Other(p.Replica.Pool) == nil {
 		return
@@ -68,10 +75,11 @@ func (k *gatekeeper) takeStranded(p *Proposal) {
 	}
 }
 
-// isOnlyWayOn reports whether a replica must strand too many, because the roles would otherwise wait for each other. That
-// happens if the weights change again during a rollout: the other role has spent its budget on a new replica, or depends on this
-// role, and each replica that could become its partner is still the last partner of some older replicas. The replica that strands
-// the fewest is replaced.
+// breaksDeadlock reports whether r must be replaced even though that leaves too many replicas without a partner,
+// because the prefill and decode roles would otherwise wait for each other. This happens if the weights change again
+// during a rollout: the other role has spent its budget on a new replica or depends on r's role, and every replica that
+// could become its partner is still the last partner of some older replicas. The replica that strands the fewest
+// partners is replaced.
 func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
 	if other == nil || !k.strandsTooMany(g, r) {
@@ -97,13 +105,15 @@ func (k *gatekeeper) waitsForPartner(g *Group, role *target.Role, partner string
 	return onlyAwaitsDependency || slices.ContainsFunc(role.Replicas, isIdle)
 }
 
-// waitsForRole reports whether roleCoordination keeps a role from starting until another role has a new replica.
+// waitsForRole reports whether roleCoordination keeps a role from starting its rollout until the other role has a new
+// replica.
 func waitsForRole(role *target.Role, other string) bool {
 	return role.Progress != nil && slices.Contains(role.Progress.Missing, other)
 }
 
-// isStranded reports whether an old replica has lost its last partner, and will not get a new one. It is of no use
-// then, so no budget protects it. In a model that is down, decode servers get requests even without a partner.
+// isStranded reports whether an old prefill or decode replica has lost its last partner and will not get a new one.
+// Such a replica is useless, so no budget protects it. It is false while the model is down, because decode servers then
+// receive requests even without a partner.
 func (c *capacity) isStranded(o *Outcome, g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
 	if other == nil || c.isDown {

@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// replace takes an admitted step of the rollout.
+// replace carries out an admitted rollout step, either by starting an in-place update or by marking the Pods for
+// deletion.
 func (o *Outcome) replace(p *Proposal) {
 	g, r := p.Group, p.Replica
 	o.recordReplacement(g)
@@ -23,7 +24,8 @@ func (o *Outcome) replace(p *Proposal) {
 	if keepsPods {
 		return
 	}
-	// The cache may be stale. A unit that costs no budget is therefore deleted only if its Pods are still not Ready.
+	// The cache may be stale. If a group or role replica is deleted at no cost to the budget, the deletion therefore
+	// requires that its unready Pods are unchanged.
 	switch {
 	case p.isFree && r == nil:
 		g.preconditions = fewestUnreadyPods(o.View, g)
@@ -33,14 +35,15 @@ func (o *Outcome) replace(p *Proposal) {
 	g.delete(r, ReasonRollout)
 }
 
-// recordReplacement records the capacity that a group has before the steps of this plan.
+// recordReplacement records how many replicas of each role had nodes before this plan's rollout steps, so that their
+// capacity is reserved for the group's new Pods.
 func (o *Outcome) recordReplacement(g *Group) {
 	if g.Replacement != g.Record.Replacement {
 		return
 	}
 	g.Replacement = &workloadv1alpha1.ReplacementStatus{Revision: o.Update.Name, Time: o.timestamp(), ScheduledReplicas: map[string]int32{}}
 	for _, role := range g.Roles {
-		// If the last replacement never got its nodes, they are for this one.
+		// If the previous step's Pods were never scheduled, their reserved nodes carry over to this step.
 		if n := max(role.Scheduled(), g.Reserved(role.Role)); n > 0 {
 			g.Replacement.ScheduledReplicas[role.Role] = int32(n)
 		}
@@ -49,7 +52,8 @@ func (o *Outcome) recordReplacement(g *Group) {
 
 func (o *Outcome) timestamp() metav1.Time { return metav1.NewTime(o.Clock.Now.Truncate(time.Second)) }
 
-// unreadyPods returns a Pod that is not Ready of each role replica that can become whole without new Pods.
+// unreadyPods returns one unready Pod from each of the given role replicas that could become available without new
+// Pods.
 func (g *Group) unreadyPods(replicas ...*state.Replica) (unready []*corev1.Pod) {
 	for _, r := range replicas {
 		if p := r.UnreadyPod(); p != nil && r.Complete && !g.Gone(r) {
@@ -59,7 +63,8 @@ func (g *Group) unreadyPods(replicas ...*state.Replica) (unready []*corev1.Pod) 
 	return unready
 }
 
-// fewestUnreadyPods returns the fewest Pods without which a group cannot serve: those of a role that it needs.
+// fewestUnreadyPods returns a small set of unready Pods that keeps a group from serving. It prefers the Pods of a
+// single required role that has no available replica.
 func fewestUnreadyPods(view *state.View, g *Group) []*corev1.Pod {
 	fewest := g.unreadyPods(g.Replicas...)
 	for _, role := range g.Roles {
@@ -72,14 +77,15 @@ func fewestUnreadyPods(view *state.View, g *Group) []*corev1.Pod {
 	return fewest
 }
 
-// tryInPlace starts an in-place update if that is wanted and possible, and reports whether it did.
+// tryInPlace starts an in-place update if the spec requests that method and the update is possible. It reports whether
+// it started one.
 func (o *Outcome) tryInPlace(p *Proposal) bool {
 	strategy := o.Spec.RolloutStrategy
 	switch {
 	case strategy == nil || strategy.UpdateMethod != workloadv1alpha1.UpdateInPlace:
 		return false
 	case p.unit().Pool.BelowPercentage:
-		return false // The unit comes back with the current revision, and not with the update revision.
+		return false // The replica will be recreated with the current revision rather than the update revision, to satisfy a percentage partition.
 	case p.Replica == nil:
 		return o.updateGroupInPlace(p.Group)
 	default:
@@ -87,8 +93,9 @@ func (o *Outcome) tryInPlace(p *Proposal) bool {
 	}
 }
 
-// updateGroupInPlace reports false if the group has to be recreated. Single role replicas that cannot be updated, such as
-// those that wait for nodes, are recreated within it.
+// updateGroupInPlace starts an in-place update of a whole group, and returns false if the group has to be recreated
+// instead. Individual role replicas that cannot be updated, such as those that are waiting for nodes, are recreated
+// within the group.
 func (o *Outcome) updateGroupInPlace(g *Group) bool {
 	if obstacle := groupObstacle(o.Revisions, g); obstacle != "" {
 		o.Events = append(o.Events, recreationEvent(g, "", obstacle))
@@ -107,12 +114,13 @@ func (o *Outcome) updateGroupInPlace(g *Group) bool {
 	return true
 }
 
-// updateInPlace reports false if the role replica has to be recreated.
+// updateInPlace starts an in-place update of a role replica, and returns false if the replica has to be recreated
+// instead.
 //
-// The update is written to status.inPlaceUpdates first. From then on the replica is read as a new one that is starting: it
-// has the new revision, is not Ready, gets no requests, and its restarts are no failures. So evictions, the Gateway and the
-// rest of the planner need no rules of their own. StartUpdate makes that true for this plan too. It is the only change to
-// the facts after they were read.
+// The update is first written to status.inPlaceUpdates. From then on, the replica is treated as a new replica that is
+// starting: it has the new revision, is not Ready, receives no requests, and its restarts do not count as failures.
+// Evictions, the Gateway and the rest of the planner therefore need no special rules. StartUpdate applies the same
+// treatment within this plan, which is the only change to the facts after they were read.
 func (o *Outcome) updateInPlace(g *Group, r *state.Replica) bool {
 	if obstacle := replicaObstacle(o.Revisions, g, r); obstacle != "" {
 		o.Events = append(o.Events, recreationEvent(g, r.ID, obstacle))

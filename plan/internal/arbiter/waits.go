@@ -9,32 +9,37 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target"
 )
 
-// WaitGang holds back an optional role replica that has a gang of its own until the required ones have nodes.
+// WaitGang postpones an optional role replica that has its own gang until the required replicas have nodes.
 const WaitGang action.WaitReason = "Gang"
 
-// WaitEviction: a stand-in takes over when the unit on a drained node is evicted.
+// WaitEviction means that a replacement replica will take over when the original replica is evicted from its drained
+// node.
 const WaitEviction action.WaitReason = "Eviction"
 
-// WaitNodeDisruption keeps a replacement beside a unit whose node is being terminated or is lost.
+// WaitNodeDisruption means that a replacement replica runs alongside a replica whose node is being terminated or is
+// lost, until it takes over.
 const WaitNodeDisruption action.WaitReason = "Departure"
 
-// WaitEvicting holds back the missing Pods of a role replica while an eviction of their predecessors could hit them.
+// WaitEvicting postpones creating a role replica's missing Pods while a pending eviction of their predecessors could
+// delete them, because they have the same names.
 const WaitEvicting action.WaitReason = "Evicting"
 
-// WaitProbeGrace keeps an outdated unit whose probes have just failed under the protection of the budget.
+// WaitProbeGrace means that the rollout budget still protects an outdated replica, because its probes have only just
+// started to fail.
 const WaitProbeGrace action.WaitReason = "ProbeGrace"
 
-// WaitOwnWeights holds back the Pods of a group that can get no revision whose weights are there.
+// WaitOwnWeights postpones creating a group's Pods because none of the revisions that the group can use has its weights
+// downloaded yet.
 const WaitOwnWeights action.WaitReason = "OwnWeights"
 
-// WaitSwap holds back an additional replica while another model is swapped in.
+// WaitSwap postpones creating an additional replica while another model is swapped in.
 const WaitSwap action.WaitReason = "Turn"
 
-// Drain is what open requests delay in a group.
+// Drain describes which of a group's writes are waiting for in-flight requests to finish.
 type Drain struct {
-	// Deletions are the Pods for whose requests deletions wait.
+	// Deletions lists the Pods whose in-flight requests delay a deletion.
 	Deletions []string
-	// Images maps a role replica to the Pod for whose requests its in-place update waits.
+	// Images maps a role replica's ID to the Pod whose in-flight requests delay the replica's in-place update.
 	Images map[string]string
 }
 
@@ -45,14 +50,14 @@ func (g *Group) hold(u *target.Unit, wait action.Wait) {
 	g.waits[u] = wait
 }
 
-// postpone notes the gate at which a proposal waits.
+// postpone records that a proposal has to wait, and for which reason.
 func (g *Group) postpone(p *Proposal, reason action.WaitReason) {
 	u := p.unit()
 	switch {
 	case p.Reason == ReasonRecovery && reason == action.WaitRollout:
 		reason = action.WaitEscalation
 	case u.Pool == nil:
-		// A replica of a removed role is not shown, so its group waits for it.
+		// Waits are not shown for the replicas of a removed role, so record the wait on the group.
 		u = &g.Unit
 		if reason == action.WaitGroupBudget {
 			reason = action.WaitRollout
@@ -76,13 +81,15 @@ func (o *Outcome) withhold(p *Proposal) {
 	p.Group.hold(p.unit(), wait)
 }
 
-// WaitsForSwap reports whether the whole group is withheld. It then gets no gang either, which would reserve room in its queue.
+// WaitsForSwap reports whether the whole group is withheld while another model is swapped in. The group then gets no
+// gang either, because a gang would reserve capacity in its queue.
 func (g *Group) WaitsForSwap() bool { return g.WaitOf(&g.Unit) == WaitSwap }
 
-// WaitOf returns what holds back the replacement of a unit or its missing Pods; "" for nothing.
+// WaitOf returns why a group's or role replica's replacement, or the creation of its missing Pods, is postponed. It
+// returns "" if nothing is postponed.
 func (g *Group) WaitOf(u *target.Unit) action.WaitReason { return g.waits[u].Reason }
 
-// Awaited returns the names of the units, roles or queue that a unit waits for.
+// Awaited returns the names of the groups, role replicas, roles or queue that u is waiting for.
 func (o *Outcome) Awaited(g *Group, u *target.Unit) []string {
 	switch g.WaitOf(u) {
 	case action.WaitQueue:
@@ -104,7 +111,8 @@ func (o *Outcome) Awaited(g *Group, u *target.Unit) []string {
 	}
 }
 
-// ExhaustedBudgets names, for people, what keeps the plan from replacing more.
+// ExhaustedBudgets returns human-readable names for the budgets and other limits that keep the plan from replacing more
+// replicas.
 func (o *Outcome) ExhaustedBudgets() []string {
 	budgets := map[string]bool{}
 	for _, g := range o.Order {
@@ -140,7 +148,7 @@ func (o *Outcome) ExhaustedBudgets() []string {
 	return slices.Sorted(maps.Keys(budgets))
 }
 
-// Waits returns all that a group and its role replicas wait for.
+// Waits returns everything that a group and its role replicas are waiting for.
 func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	if len(drain.Deletions) > 0 {
 		waits = append(waits, action.Wait{Reason: action.WaitDrain, For: slices.Compact(slices.Sorted(slices.Values(drain.Deletions)))})
@@ -177,7 +185,8 @@ func standInWait(roleID string, d facts.NodeDisruption) action.Wait {
 	return wait
 }
 
-// terminationWaits are for the objects that must no longer exist before a group can be completed or deleted.
+// terminationWaits returns the waits for the terminating Pods and gangs that must disappear before a group can be
+// recreated or fully deleted.
 func (o *Outcome) terminationWaits(g *Group) []action.Wait {
 	terminating, stuck := action.Wait{Reason: action.WaitTerminating}, action.Wait{Reason: action.WaitForceDelete}
 	for _, p := range g.AllPods() {
@@ -224,7 +233,8 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 	return waits
 }
 
-// graceWaits are for the role replicas with failed probes whose replacement, or that of their group, waits for a budget.
+// graceWaits returns a WaitProbeGrace for each role replica that has only just failed a probe, if its replacement or
+// its group's replacement is waiting for a budget.
 func (o *Outcome) graceWaits(g *Group) (waits []action.Wait) {
 	groupWaits := !g.Serving && g.WaitOf(&g.Unit) == action.WaitRollout
 	for r := range g.WantedReplicas() {

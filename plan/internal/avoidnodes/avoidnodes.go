@@ -1,8 +1,9 @@
-// Package avoidnodes keeps a new Pod off some nodes, usually with a preference.
+// Package avoidnodes keeps a new Pod off certain nodes, usually with a preferred node affinity.
 //
-// A scheduler adds up the weights of the preferred terms that a node matches. One more term for the other nodes would only tie
-// with a term for the broken node, which has the model's files or is in the user's favorite zone. So the avoided nodes are taken
-// out of every term, and score nothing. Kubernetes' scheduler scales the best sum to its full score. Volcano does not scale.
+// A scheduler adds up the weights of the preferred terms that a node matches. One extra term for the other nodes would
+// only tie with an existing term that favors the broken node, for example because it has the model's files or is in the
+// user's preferred zone. The avoided nodes are therefore excluded from every term, so that they score nothing. The
+// Kubernetes scheduler scales the best sum to its maximum score, whereas Volcano uses the sum without scaling.
 package avoidnodes
 
 import (
@@ -18,15 +19,18 @@ import (
 )
 
 const (
-	// annotation lists the avoided nodes, and so tells Gangway's requirements from the user's.
+	// annotation lists the nodes that a Pod avoids, which distinguishes Gangway's affinity requirements from the
+	// user's.
 	annotation = "gangway.dev/avoided-nodes"
-	// maxWeight is the API server's limit for one term.
+	// maxWeight is the highest weight that the API server allows for a preferred scheduling term.
 	maxWeight = 100
-	// volcanoTerms give 1,000 points, since Volcano doubles each weight. Its plugin binpack gives at most as many with a weight of 10.
+	// volcanoTerms is the number of preferred terms to add for Volcano. Volcano doubles each weight, so they give 1,000
+	// points. Its binpack plugin gives at most that many points when its weight is 10.
 	volcanoTerms = 5
 )
 
-// Nodes makes a Pod avoid some nodes. It edits the Pod's preferences, so call it last. The nodes of a later call are avoided more.
+// Nodes makes a Pod prefer other nodes over the given ones. It edits the Pod's existing preferred terms, so call it
+// after all other terms were added. Nodes that are passed in a later call are avoided more strongly.
 func Nodes(pod *corev1.Pod, nodes []string) {
 	if len(nodes) == 0 {
 		return
@@ -48,7 +52,8 @@ func Nodes(pod *corev1.Pod, nodes []string) {
 	affinity.PreferredDuringSchedulingIgnoredDuringExecution = terms
 }
 
-// OriginalSpec returns a copy of a Pod's spec without what Nodes and Exclude have added, for a Pod that becomes a template.
+// OriginalSpec returns a copy of a Pod's spec without the affinity that Nodes and Exclude have added. Use it when
+// deriving a template from a Pod.
 func OriginalSpec(pod *corev1.Pod) *corev1.PodSpec {
 	spec, avoided, excluded := pod.Spec.DeepCopy(), listedIn(pod, annotation), listedIn(pod, excludedAnnotation)
 	if len(avoided)+len(excluded) == 0 || spec.Affinity == nil || spec.Affinity.NodeAffinity == nil {
@@ -80,7 +85,7 @@ func OriginalSpec(pod *corev1.Pod) *corev1.PodSpec {
 	return spec
 }
 
-// without removes the requirements that keep a term off some nodes.
+// without returns term without the requirements that exclude the given nodes.
 func without(term corev1.NodeSelectorTerm, nodes []string) corev1.NodeSelectorTerm {
 	term.MatchFields = slices.DeleteFunc(term.MatchFields, func(r corev1.NodeSelectorRequirement) bool {
 		return r.Operator == corev1.NodeSelectorOpNotIn && len(r.Values) == 1 && slices.Contains(nodes, r.Values[0])

@@ -1,4 +1,5 @@
-// Package backoff counts the recoveries of units, and says when the next one may start.
+// Package backoff counts the consecutive recoveries of ServingGroups and role replicas, and computes when the next
+// recovery may start, so that a replica that keeps failing is not recreated in a tight loop.
 package backoff
 
 import (
@@ -16,7 +17,8 @@ const (
 	maxBackOff     = 5 * time.Minute
 )
 
-// Delay returns the delay between the latest of count attempts and the next one.
+// Delay returns how long to wait for the next attempt after count attempts. The delay doubles with each attempt, up to
+// maxBackOff.
 func Delay(count int32) time.Duration {
 	if count <= 0 {
 		return 0
@@ -28,10 +30,10 @@ func Delay(count int32) time.Duration {
 	return min(d, maxBackOff)
 }
 
-// Records are the recovery records of one group, by role replica; "" is the group itself.
+// Records holds one group's recovery records, keyed by role replica ID. The key "" is for the group itself.
 type Records map[string]*workloadv1alpha1.RecoveryStatus
 
-// New copies entries of status.recoveries.
+// New returns Records with copies of the given entries from status.recoveries.
 func New(list []workloadv1alpha1.RecoveryStatus) Records {
 	rs := Records{}
 	for _, r := range list {
@@ -40,7 +42,8 @@ func New(list []workloadv1alpha1.RecoveryStatus) Records {
 	return rs
 }
 
-// NotBefore returns when the back-off of a unit ends.
+// NotBefore returns when the back-off for a role replica, or for the group if unit is "", ends. It returns the zero
+// time if there has been no recovery.
 func (rs Records) NotBefore(unit string) time.Time {
 	r, ok := rs[unit]
 	if !ok || r.Count == 0 {
@@ -49,7 +52,7 @@ func (rs Records) NotBefore(unit string) time.Time {
 	return r.LastRecoveryTime.Add(Delay(r.Count))
 }
 
-// Add records a recovery of a unit.
+// Add counts a new recovery of a role replica, or of the group if unit is "", and returns the updated record.
 func (rs Records) Add(group, unit, revision, exit string, now time.Time) *workloadv1alpha1.RecoveryStatus {
 	r, ok := rs[unit]
 	if !ok {
@@ -65,12 +68,12 @@ func (rs Records) Add(group, unit, revision, exit string, now time.Time) *worklo
 	return r
 }
 
-// ForgetReplicas leaves only the record of the group.
+// ForgetReplicas deletes the role replicas' records, and keeps only the group's own record.
 func (rs Records) ForgetReplicas() {
 	maps.DeleteFunc(rs, func(unit string, _ *workloadv1alpha1.RecoveryStatus) bool { return unit != "" })
 }
 
-// List returns the records, sorted.
+// List returns the records, sorted by role replica ID.
 func (rs Records) List() (list []workloadv1alpha1.RecoveryStatus) {
 	for _, unit := range slices.Sorted(maps.Keys(rs)) {
 		list = append(list, *rs[unit])

@@ -1,16 +1,17 @@
-// Package badnodemoves decides which role replica leaves a node on which its engine fails to start.
+// Package badnodemoves decides when to move a role replica off a node on which its engine fails to start.
 //
-// A Pod does not show whether its node or its model is at fault, so a move is an experiment. It needs a revision that has served
-// somewhere, one replica tries it at a time, and that replica gives up after three moves.
+// A failing Pod does not show whether the node or the model is the cause, so a move is an experiment. It requires a
+// revision that has served somewhere, only one replica moves at a time, and a replica gives up after three moves.
 //
-// The experiment must not cost a replica its GPUs, which a waiting Pod would take. So a replica is deleted only if the manager has
-// confirmed capacity on other nodes. Otherwise it restarts in place, and gets a stand-in if maxSurge allows one.
+// The experiment must not cost a replica its GPUs, which a pending Pod would take. A replica is therefore deleted only
+// if the manager has confirmed capacity on other nodes. Otherwise, it restarts in place, and gets a replacement replica
+// if maxSurge allows one.
 //
-//	count.go         counts the failed starts, and names the node
-//	badnodemoves.go  says whether a replica moves, or why it stays
-//	records.go       says how long a record lasts, and which nodes new Pods avoid
-//	served.go        says whether a revision has served
-//	replacement.go   tracks the replacement of a replica that has no capacity to move
+//	count.go         counts the failed startups, and identifies the suspected node
+//	badnodemoves.go  decides whether a replica moves, or why it stays
+//	records.go       decides how long a record lasts, and which nodes new Pods avoid
+//	served.go        determines whether a revision has served
+//	replacement.go   tracks the replacement for a replica that has no capacity to move to
 package badnodemoves
 
 import (
@@ -34,39 +35,46 @@ import (
 )
 
 const (
-	// nodeCheck is how often a replica without another node looks for one. No watch reports new nodes or free capacity.
+	// nodeCheck is how often to check again for a node that a failing replica could move to. Polling is necessary
+	// because no watch reports new nodes or free capacity.
 	nodeCheck = time.Minute
-	// retryGrace is how long after a failure a move may interrupt the next start. Later, that start may be about to succeed.
+	// retryGrace is how long after a failure a move may still interrupt the engine's next startup. After that, the
+	// startup may be about to succeed.
 	retryGrace = 30 * time.Second
-	// maxErrorBytes limits the error of a move in the status.
+	// maxErrorBytes limits the length of the error message that the status records for a move.
 	maxErrorBytes = 600
 )
 
-// Ledger is what a plan knows of the failed starts of a model.
+// Ledger tracks a model's failed startups and the nodes that the model avoids, for one plan.
 type Ledger struct {
 	Entries []*Entry
-	// Avoided is the new status.avoidedNodes.
+	// Avoided is the new value of status.avoidedNodes.
 	Avoided []workloadv1alpha1.MoveStatus
 }
 
-// Entry is a role replica that has failed to start.
+// Entry tracks a role replica whose engine has failed to start.
 type Entry struct {
 	Record workloadv1alpha1.FailedStartsStatus
-	// Replica is nil while the replica is not wanted, as when the model sleeps.
+	// Replica is the failing role replica. It is nil while the replica is not wanted, for example when the model is
+	// scaled to zero.
 	Replica *target.Replica
-	// Failure is the last failed start on the node that the replica should leave. It is nil below the limit.
+	// Failure is the latest failed startup on the node that the replica should leave. It is nil until the replica has
+	// failed there often enough to move.
 	Failure *swapstartup.EngineFailure
-	// IsDue is true if the replica may move now.
+	// IsDue is true if the replica may be moved to another node now.
 	IsDue bool
 
-	// hasSearched is true if the manager has looked for another node. If the snapshot then has no such node, none exists.
+	// hasSearched is true if the manager has searched for another suitable node. If the snapshot still contains no such
+	// node, none exists.
 	hasSearched bool
-	// hasCheckedCapacity is true if the manager has also checked the capacity of the cluster, provided that it found another node.
+	// hasCheckedCapacity is true if the manager has also checked the cluster's free capacity, which it does only if it
+	// found another node.
 	hasCheckedCapacity bool
 	standIn            replacementUnit
 }
 
-// Analyze continues the records of the status.
+// Analyze updates the records from status.failedStarts with the newly observed failures, and decides which replicas are
+// due to move. It returns an empty Ledger unless leaveFailingNodes is enabled.
 func Analyze(m *target.Model) Ledger {
 	if !modelinfo.LeavesFailingNodes(&m.Spec) {
 		return Ledger{}
@@ -81,8 +89,8 @@ func Analyze(m *target.Model) Ledger {
 	return l
 }
 
-// isUnderWay reports whether the result of a move is still open. That ends at the progress deadline, so that a replica
-// without nodes does not hold up the others for ever.
+// isUnderWay reports whether the replica has moved and the result is not known yet. It is false after the progress
+// deadline, so that a replica without nodes does not block other moves forever.
 func (e *Entry) isUnderWay(m *target.Model) bool {
 	moves := e.Record.Moves
 	if e.Record.State != workloadv1alpha1.ReasonMoving || len(moves) == 0 || e.Replica == nil || e.Failure != nil {
@@ -93,7 +101,8 @@ func (e *Entry) isUnderWay(m *target.Model) bool {
 	return m.Clock.IsBefore(began.Add(m.Deadline)) || slices.ContainsFunc(e.Replica.Pods, mayStillLoad)
 }
 
-// decide sets the state of a replica, and whether its move is due. isBusy says that another replica moves.
+// decide sets the state in the replica's record, and whether its move is due. isBusy is true if another move is in
+// progress.
 func (e *Entry) decide(m *target.Model, isBusy bool) {
 	r := &e.Record
 	switch {
@@ -114,12 +123,13 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 		r.State = workloadv1alpha1.ReasonNoOtherNode
 		m.Clock.RequeueAt(m.Clock.Now.Add(nodeCheck))
 	default:
-		r.State = "" // With this record, the manager searches before the next plan.
+		r.State = "" // This state makes the manager search for another node before the next plan.
 		m.Clock.RequeueAt(m.Clock.Now)
 	}
 }
 
-// decideByCapacity is the rest of decide for a replica that another node matches.
+// decideByCapacity continues decide for a replica that matches another node. The outcome depends on whether the other
+// nodes have capacity for it.
 func (e *Entry) decideByCapacity(m *target.Model) {
 	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, moveroom.Postponed(e.Failure.Pod.Pod, m.View.Nodes)
 	e.Record.State = ""
@@ -128,7 +138,7 @@ func (e *Entry) decideByCapacity(m *target.Model) {
 	case e.losesNodesAnyway(m), moveroom.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.standIn.isInUse:
 		e.IsDue = e.mayInterrupt(m.Clock.Now)
 	case wait > 0:
-		// A replica must not get a replacement yet, which could take the capacity that another model is moving to.
+		// Do not request a replacement replica yet, because it could take the capacity that another model is moving to.
 		if lackedCapacity {
 			e.Record.State = workloadv1alpha1.ReasonNoCapacity
 		}
@@ -137,23 +147,24 @@ func (e *Entry) decideByCapacity(m *target.Model) {
 		e.Record.State = workloadv1alpha1.ReasonNoCapacity
 		m.Clock.RequeueAt(m.Clock.Now.Add(nodeCheck))
 	default:
-		m.Clock.RequeueAt(m.Clock.Now) // With this record, the manager checks the capacity before the next plan.
+		m.Clock.RequeueAt(m.Clock.Now) // The record makes the manager check the capacity before the next plan.
 	}
 }
 
-// losesNodesAnyway reports whether the failed Pod has ended, and its recovery deletes the same Pods as a move.
+// losesNodesAnyway reports whether the failed Pod has terminated, and its recovery would delete the same Pods as a
+// move. A move then needs no capacity check.
 func (e *Entry) losesNodesAnyway(m *target.Model) bool {
 	return e.Failure.Pod.IsFinished() && (len(e.Replica.Pods) == 1 || m.Spec.RecoveryPolicy != workloadv1alpha1.RecoverNone)
 }
 
-// awaitsRoom reports whether a move waits for the surge of a held rollout to go. The scheduler might otherwise find only the
-// node that the replica has left.
+// awaitsSurgeRemoval reports whether a move has to wait until a held rollout's surge has been removed. Otherwise, the
+// only node with free capacity might be the node that the replica has just left.
 func (e *Entry) awaitsRoom(m *target.Model) bool {
 	if !m.Held {
 		return false
 	}
 	if !m.HasAnnouncedMove(e.Replica.Replica) {
-		m.Clock.RequeueAt(m.Clock.Now) // The next plan reads the record, and ends the surge.
+		m.Clock.RequeueAt(m.Clock.Now) // The next plan reads the record and ends the surge.
 		return true
 	}
 	return m.FreesFailingCapacity()
@@ -170,7 +181,8 @@ func (e *Entry) hasOtherNode(m *target.Model) bool {
 	return !isPinned && capacity.OtherNode(nil, pod.Pod, maps.Values(m.View.Nodes)) != nil
 }
 
-// Begin records a move that was due. The counts start anew, also if the replica returns to the same node.
+// Begin records the start of a move that was due. It resets the failure counts, even though the replica may return to
+// the same node.
 func (e *Entry) Begin(now time.Time) {
 	move := newMove(e.Failure.Pod.Spec.NodeName, e.Failure.Exit, now)
 	e.Record.Moves, e.Record.Nodes, e.Record.State = append(e.Record.Moves, move), nil, workloadv1alpha1.ReasonMoving
@@ -183,7 +195,7 @@ func newMove(node, exit string, now time.Time) workloadv1alpha1.MoveStatus {
 	return workloadv1alpha1.MoveStatus{Node: node, Time: metav1.NewTime(now.Truncate(time.Second)), Error: exit}
 }
 
-// Cause describes the Failure.
+// Cause returns a message that names the failing Pod and its node.
 func (e *Entry) Cause() string {
 	return fmt.Sprintf("the engine in Pod %q keeps failing to start on node %q", e.Failure.Pod.Name, e.Failure.Pod.Spec.NodeName)
 }

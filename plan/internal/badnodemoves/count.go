@@ -15,19 +15,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Only the failures that a plan has seen count. The kubelet's count of restarts includes crashes under requests and failures from
-// before an upgrade of Gangway, and it ends with the Pod, as when a model is swapped out. Failed attempts to prepare a Pod's
-// DRA devices are an exception. They all count, because the manager only polls for them, and a move cannot interrupt an engine that
-// has not started.
+// Only the failures that a plan has observed count toward a move. The kubelet's restart count is unsuitable: it
+// includes crashes under load and failures from before a Gangway upgrade, and it is lost with the Pod, for example when
+// a model is swapped out. Failed attempts to prepare a Pod's DRA devices are an exception. They all count, because the
+// manager only polls for them, and a move cannot interrupt an engine that has not started.
 
 const (
-	// noticeTime is how soon a running manager sees a failure. A first failure that is older may be from before an upgrade.
+	// noticeTime is how quickly a running manager observes a failure. If a replica's first failure is older than that,
+	// it does not count, because it may be from before an upgrade.
 	noticeTime = 10 * time.Second
-	// maxEarlierNodes limits the counts for nodes that a replica no longer runs on.
+	// maxEarlierNodes limits how many failure counts a record keeps for nodes that the replica no longer runs on.
 	maxEarlierNodes = 8
 )
 
-// countFailures adds the failed starts that the Pods show, and sets the Failure of each replica that has reached the limit.
+// countFailures counts the failed startups that the Pods show, and sets Entry.Failure for each replica that has reached
+// the limit.
 func (l *Ledger) countFailures(m *target.Model) {
 	for _, g := range m.Groups {
 		for r := range g.WantedReplicas() {
@@ -51,8 +53,8 @@ func (l *Ledger) countFailures(m *target.Model) {
 	}
 }
 
-// failuresOf leaves out the failures that have a cause elsewhere. A router fails while its engines are down, and an entry fails
-// while the node of its worker is lost.
+// failuresOf returns a role replica's failed startups, except those that have a cause elsewhere. For example, a router
+// fails while its engines are down, and an entry Pod fails while its worker's node is lost.
 func failuresOf(m *target.Model, r *target.Replica) []swapstartup.EngineFailure {
 	if !r.Complete {
 		return nil
@@ -72,7 +74,8 @@ func failuresOf(m *target.Model, r *target.Replica) []swapstartup.EngineFailure 
 	return failures
 }
 
-// count adds the failures that began after the last one on their node. So two Pods that fail together on a node count once.
+// count adds the failures that began after the last counted failure on the same node had ended. Two Pods that fail
+// together on one node therefore count once.
 func (e *Entry) count(failures []swapstartup.EngineFailure, countsFrom time.Time) {
 	nodes := e.Record.Nodes
 	for _, f := range failures {
@@ -94,14 +97,15 @@ func (e *Entry) count(failures []swapstartup.EngineFailure, countsFrom time.Time
 	e.Record.Nodes = nodes[max(0, len(nodes)-len(e.Replica.Pods)-maxEarlierNodes):]
 }
 
-// hasReachedLimit reports whether a replica has failed often enough on a node on which it still fails.
+// hasReachedLimit reports whether a replica has failed often enough to move, on a node where it is still failing.
 func (e *Entry) hasReachedLimit(failures []swapstartup.EngineFailure) bool {
 	return slices.ContainsFunc(e.Record.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool {
 		return n.Count >= modelinfo.MaxFailedStarts && indexOn(n.Node, failures) >= 0
 	})
 }
 
-// Suspect returns the failure on the likeliest of the suspected nodes, or else the first failure. There must be a failure.
+// Suspect returns the failure on the node that is most likely the cause, or the first failure if no node is suspected.
+// failures must not be empty.
 func Suspect(nodes []workloadv1alpha1.NodeFailuresStatus, avoided []workloadv1alpha1.MoveStatus, failures []swapstartup.EngineFailure) swapstartup.EngineFailure {
 	for _, node := range modelinfo.SuspectedNodes(nodes, avoided) {
 		if i := indexOn(node, failures); i >= 0 {

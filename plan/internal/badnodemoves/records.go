@@ -19,14 +19,16 @@ import (
 )
 
 const (
-	// avoidTime is how long a model avoids a node that a replica has left. The broken GPU is free then, so the next rollout or
-	// wake-up would get it.
+	// avoidTime is how long a model avoids a node that a replica was moved off. The broken GPU is free after the move,
+	// so the next rollout or cold start would otherwise get it.
 	avoidTime = 24 * time.Hour
-	// maxAvoided limits the size of the status and of a Pod.
+	// maxAvoided is the largest number of past moves whose nodes the model avoids. It limits the size of the status and
+	// of each Pod.
 	maxAvoided = 8
 )
 
-// continueRecords returns the records of the status that still apply, each with its replica.
+// continueRecords returns a Ledger with the records from status.failedStarts that still apply, each linked to its role
+// replica.
 func continueRecords(m *target.Model) Ledger {
 	l := Ledger{Avoided: slices.Clone(m.Status.AvoidedNodes)}
 	for i := range m.Status.FailedStarts {
@@ -69,8 +71,9 @@ func wantedReplica(m *target.Model, record *workloadv1alpha1.FailedStartsStatus)
 	return nil
 }
 
-// passToSuccessor gives a record to a replica that is about to be created. A replica that has lost its Pods comes back with the
-// lowest free ordinal, or with a new ordinal if its Pod cannot stop.
+// passToSuccessor transfers the record of a replica that is no longer wanted to a replica of the same role that is
+// about to be created. This is needed because a replica that has lost its Pods comes back with the lowest free ordinal,
+// or with a new ordinal if its Pod cannot stop.
 func (l *Ledger) passToSuccessor(m *target.Model, e *Entry) {
 	for _, g := range m.Groups {
 		for r := range g.WantedReplicas() {
@@ -98,7 +101,8 @@ func (e *Entry) moveBySwap(m *target.Model) {
 	}
 }
 
-// recordedReplica returns the existing role replica of a record, whether it is wanted or not. It returns nil if there is none.
+// recordedReplica returns the existing role replica that a record refers to, whether or not it is wanted. It returns
+// nil if there is none.
 func recordedReplica(m *target.Model, record *workloadv1alpha1.FailedStartsStatus) *state.Replica {
 	_, replicas := m.FindUnit(facts.UnitName{Group: record.Group, RoleID: record.RoleID})
 	if len(replicas) == 0 {
@@ -119,8 +123,8 @@ func lastExitOn(node string, r *state.Replica) string {
 	return ""
 }
 
-// isOver reports whether a replica has served, has got another revision, or was scaled away. The records of a model at zero
-// replicas stay, because its next startup must avoid the same nodes.
+// isOver reports whether a record is obsolete, because its replica is available, has another revision, or was removed
+// by a scale-down. The records of a model at zero replicas stay, because its next startup must avoid the same nodes.
 func (e *Entry) isOver(m *target.Model) bool {
 	if e.Replica == nil {
 		return m.Pool.Wanted > 0
@@ -129,11 +133,13 @@ func (e *Entry) isOver(m *target.Model) bool {
 	return e.Replica.Available || revision != nil && revision.Name != e.Record.Revision
 }
 
-// rememberNodes keeps avoiding the nodes that a replica has left, unless they have turned out not to be the cause.
+// rememberNodes adds the nodes that a replica was moved off to the model's avoided nodes, unless they have turned out
+// not to be the cause.
 func (l *Ledger) rememberNodes(e *Entry) {
 	isAvailable := e.Replica != nil && e.Replica.Available
 	neverServed := e.Record.State == workloadv1alpha1.ReasonRevisionUnproven && !isAvailable
-	// A replica that has failed on several nodes and then gets a new revision was most likely at fault itself.
+	// If a replica has failed on several nodes and then gets a new revision, its old revision was most likely the
+	// cause.
 	wasEdited := e.Replica != nil && !isAvailable && len(Nodes(e.Record.Moves)) > 1
 	if wasEdited || neverServed || e.Record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
 		return
@@ -157,7 +163,7 @@ func (l *Ledger) entryOf(r *target.Replica) *Entry {
 	return nil
 }
 
-// Records returns the new status.failedStarts.
+// Records returns the new value of status.failedStarts.
 func (l *Ledger) Records() (records []workloadv1alpha1.FailedStartsStatus) {
 	for _, e := range l.Entries {
 		records = append(records, e.Record)
@@ -165,7 +171,8 @@ func (l *Ledger) Records() (records []workloadv1alpha1.FailedStartsStatus) {
 	return records
 }
 
-// AvoidNodes makes a new Pod avoid the nodes that the model has left, and most of all the nodes that its own replica has left.
+// AvoidNodes makes a new Pod avoid the nodes that any of the model's replicas was moved off. The nodes that its own
+// replica r has left are avoided most strongly.
 func (l *Ledger) AvoidNodes(pod *corev1.Pod, r *target.Replica) {
 	var own []workloadv1alpha1.MoveStatus
 	others := slices.Clone(l.Avoided)
@@ -187,7 +194,7 @@ func newest(moves []workloadv1alpha1.MoveStatus) []workloadv1alpha1.MoveStatus {
 	return moves[max(0, len(moves)-maxAvoided):]
 }
 
-// Nodes returns the names of the nodes that some moves have left, each once.
+// Nodes returns the distinct names of the nodes that the given moves have left.
 func Nodes(moves []workloadv1alpha1.MoveStatus) (nodes []string) {
 	for _, move := range moves {
 		if !slices.Contains(nodes, move.Node) {

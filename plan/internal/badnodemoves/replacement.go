@@ -11,15 +11,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// replacementUnit describes the group or role replica that was added because a replica fails to start. It is zero if there is none.
+// replacementUnit describes the group or role replica that was added as a replacement for a replica that fails to
+// start. It is zero if there is no replacement.
 type replacementUnit struct {
 	// node is the node that the failing replica should leave.
 	node string
-	// isScheduled is true if all of its Pods have nodes, and isInUse if any of its role replicas is available.
+	// isScheduled is true if all of the replacement's Pods have nodes. isInUse is true if any of its role replicas is
+	// available.
 	isScheduled, isInUse bool
 }
 
-// standInOf returns the stand-in of a role replica or of its group. r may be nil.
+// replacementOf returns the replacement that was added for a failing role replica or for its group. r may be nil.
 func standInOf(m *target.Model, r *target.Replica) replacementUnit {
 	if r == nil || len(m.Replacements) == 0 {
 		return replacementUnit{}
@@ -50,7 +52,7 @@ func describeStandIn(u *target.Unit, replicas ...*target.Replica) replacementUni
 	}
 }
 
-// moveToStandIn returns the move that a replica has made if its stand-in has just taken over.
+// moveToReplacement returns the move to record if a failing replica's replacement has just taken over.
 func (e *Entry) moveToStandIn(m *target.Model) (move workloadv1alpha1.MoveStatus, hasMoved bool) {
 	if e.Replica != nil || !modelinfo.HasFailedEnough(&e.Record) {
 		return move, false
@@ -68,7 +70,8 @@ func (e *Entry) moveToStandIn(m *target.Model) (move workloadv1alpha1.MoveStatus
 	return newMove(node, lastExitOn(node, r), m.Clock.Now), true
 }
 
-// supersededReplica returns the replica of a record if that replica, or its group, has lost its position. Otherwise it returns nil.
+// supersededReplica returns the role replica that a record refers to if a replacement has taken over that replica's or
+// its group's position. Otherwise it returns nil.
 func supersededReplica(m *target.Model, record *workloadv1alpha1.FailedStartsStatus) *state.Replica {
 	ordinal, _ := names.GroupOrdinal(m.Name, record.Group)
 	i, found := m.Index(ordinal)

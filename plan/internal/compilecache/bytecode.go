@@ -35,7 +35,8 @@ func keepBytecode(pod *corev1.PodSpec, c *corev1.Container, model string) {
 	c.Env = append(slices.Clip(c.Env), corev1.EnvVar{Name: envBytecode, Value: folder})
 
 	linker := initcontainer.ContainerBefore(c, initcontainer.CachesContainer)
-	// Without -B, Python could create __pycache__ directories and change the times by which the script recognizes the image.
+	// Without -B, Python could create __pycache__ directories, and so change the modification times by which the script
+	// recognizes the image.
 	linker.Command = []string{"python3", "-B", "-c", runAndSucceed, linkBytecode, folder}
 	linker.Env, linker.VolumeMounts = []corev1.EnvVar{initcontainer.NoGPUs}, []corev1.VolumeMount{caches}
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{linker})

@@ -1,10 +1,12 @@
-// Package compilecache extends the caches that weightsmount gives an engine, and gives each node its own folder for what engines
-// compile to a claim.
+// Package compilecache configures where engines cache compiled code, so that they start faster. It extends the caches
+// that package weightsmount sets up, and gives each node its own directory if the caches are on a
+// PersistentVolumeClaim.
 //
 // Triton and DeepGEMM replace files that another process may have open. On a network file system, a process on another
-// node then gets "stale file handle" and crashes. So nodes share their kernels by copying them before an engine starts.
+// node then gets "stale file handle" and crashes. Nodes therefore share their kernels by copying them before an engine
+// starts.
 //
-// Pods outlive an upgrade of Gangway, so nothing that this package gives them may change. A golden file pins it.
+// Pods outlive a Gangway upgrade, so nothing that this package adds to a Pod may change. A golden file pins the output.
 package compilecache
 
 import (
@@ -25,8 +27,9 @@ var seed string
 
 const (
 	envNode = "GANGWAY_NODE_NAME"
-	// runAndSucceed runs its first argument as a script. An engine without a cache only starts later, so no failure of the script
-	// may keep it from starting, not even a Python that is too old to read it.
+	// runAndSucceed is a Python program that runs its first argument as a script, and ignores any error. An engine
+	// without a cache merely starts more slowly, so no failure of the script may prevent its startup, not even a Python
+	// version that is too old to parse the script.
 	runAndSucceed = `import sys, traceback
 try:
     exec(sys.argv.pop(1), {"__name__": "__main__"})
@@ -34,7 +37,8 @@ except Exception:
     traceback.print_exc()`
 )
 
-// SeparateNodes moves the caches that weightsmount has given a Pod to the folder of its node, if they are on a claim.
+// SeparateNodes moves the compile caches that package weightsmount has given a Pod into a directory for the Pod's node,
+// if the caches are on a PersistentVolumeClaim.
 func SeparateNodes(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts) {
 	server := engine.Read(pod)
 	for i := range pod.Containers {
@@ -44,7 +48,8 @@ func SeparateNodes(pod *corev1.PodSpec, model string, scripts initcontainer.Scri
 			continue
 		}
 		folder := weightsmount.CacheFolder(pod, c, model)
-		// Another image may have another user, to whose folders the engine could not write. The node then compiles for itself.
+		// An init container with another image may run as another user, and create directories that the engine cannot
+		// write to. In that case, nothing is copied and the node compiles its own kernels.
 		canCopy := c.Name == server.Container().Name && compiles(server) && scripts.ImageFor(c) == c.Image
 		if moveToNode(c, folder) && canCopy {
 			pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{seeder(c, c.VolumeMounts[mount], folder, scripts)})
@@ -52,7 +57,8 @@ func SeparateNodes(pod *corev1.PodSpec, model string, scripts initcontainer.Scri
 	}
 }
 
-// moveToNode reports whether the container had any cache in the folder. The user may have put them all elsewhere.
+// moveToNode points a container's cache variables from folder to the node's own subdirectory. It reports whether it
+// changed any, because the user may have put all caches elsewhere.
 func moveToNode(c *corev1.Container, folder string) (hasMoved bool) {
 	env := append([]corev1.EnvVar{nodeVariable()}, c.Env...)
 	for i := range env {
@@ -72,8 +78,9 @@ func nodeVariable() corev1.EnvVar {
 	}}
 }
 
-// compiles is true for vLLM and SGLang, and for their workers. Any other image may have no Python.
-// Workers are not recognized by their DRA claims, because that would change and restart the Pods of existing models.
+// compiles reports whether a server is vLLM or SGLang, or one of their workers. Any other image might not contain
+// Python. Workers are not recognized by their DRA claims, because that would change and restart the Pods of existing
+// models.
 func compiles(server *engine.Server) bool {
 	return slices.ContainsFunc([]*engine.Engine{engine.VLLM, engine.SGLang}, func(e *engine.Engine) bool {
 		return server.Engine == e || len(engine.Devices(server.Container())) > 0 && e.IsMentionedBy(server.Container())

@@ -35,14 +35,15 @@ func keepFlashInferKernels(pod *corev1.PodSpec, c *corev1.Container, model strin
 	c.Env = append(slices.Clip(c.Env), corev1.EnvVar{Name: envFlashInfer, Value: path.Dir(triton) + workspaceOf(c.Image)})
 }
 
-// workspaceOf returns the end of the path of an image's workspace. Each image has its own, because FlashInfer checks only
-// timestamps, and would reuse kernels that an image with another CUDA version has compiled.
+// workspaceOf returns the image-specific suffix of FlashInfer's workspace path. Each image needs its own workspace,
+// because FlashInfer checks only timestamps, and would reuse kernels that an image with another CUDA version has
+// compiled.
 func workspaceOf(image string) string {
 	sum := sha256.Sum256([]byte(image))
 	return fmt.Sprintf("/flashinfer/%x", sum[:6])
 }
 
-// outlivesPod reports whether a directory of a container, or a part of it, is on a volume other than an emptyDir.
+// outlivesPod reports whether a container's directory, or any part of it, is on a volume other than an emptyDir.
 func outlivesPod(pod *corev1.PodSpec, c *corev1.Container, folder string) bool {
 	return slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool {
 		mounted := path.Clean(m.MountPath) + "/"

@@ -13,28 +13,32 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// An in-place update cannot change the variables of a Pod, but FlashInfer's workspace must change with the image. The kubelet reads
-// the downward API whenever it starts a container, so a Pod that expects such updates takes the path from an annotation.
+// An in-place update cannot change a Pod's environment variables, but FlashInfer's workspace must change with the
+// image. The kubelet reads the downward API whenever it starts a container, so a Pod that expects such updates takes
+// the path from an annotation.
 //
-// The other caches need no change between official images. vLLM, Triton and DeepGEMM hash their compiler into their keys, and
-// Python compares bytecode with the time and size of its source file.
+// The other caches need no change between official images. vLLM, Triton and DeepGEMM include their compiler in their
+// cache keys, and Python checks bytecode against its source file's modification time and size.
 
 const (
-	// annotationWorkspace contains the path of FlashInfer's workspace or, if that path refers to a variable, only its end.
+	// annotationWorkspace is the annotation that holds the path of FlashInfer's workspace. If that path refers to an
+	// environment variable, the annotation holds only the image-specific suffix.
 	annotationWorkspace = "gangway.dev/flashinfer-workspace"
 	workspaceField      = "metadata.annotations['" + annotationWorkspace + "']"
-	// envWorkspaceEnd receives the annotation in the second case, because the kubelet does not expand variables in an annotation.
+	// envWorkspaceEnd receives the annotation's value if the workspace path refers to another variable, because the
+	// kubelet does not expand variables in an annotation.
 	envWorkspaceEnd = "GANGWAY_FLASHINFER_WORKSPACE"
 )
 
 var (
-	// workspaceEnd matches what workspaceOf returns.
+	// workspaceEnd matches the image-specific suffix of a workspace path, as returned by workspaceOf.
 	workspaceEnd = regexp.MustCompile(`/flashinfer/[0-9a-f]{12}$`)
 	// imageVariant captures an official image's name and the suffix of its tag, such as "-cu129".
 	imageVariant = regexp.MustCompile(`/([^/:@]+):v[^-@/]*([^@/]*)(?:@|$)`)
 )
 
-// PrepareForUpdates makes a new Pod read its workspace path, which Extend has set, from an annotation that an in-place update can change.
+// PrepareForUpdates makes a new Pod read the FlashInfer workspace path that Extend has set from an annotation, which an
+// in-place update can change.
 func PrepareForUpdates(pod *corev1.Pod) {
 	for i := range pod.Spec.Containers {
 		c := &pod.Spec.Containers[i]
@@ -59,7 +63,8 @@ func IsPreparedForUpdates(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool { return readsAnnotation(&c) })
 }
 
-// FollowImages sets a prepared Pod's annotation to the workspace for its current image. Write the annotation and the image in one update.
+// FollowImages updates the workspace annotation of a Pod that PrepareForUpdates has changed, so that it matches the
+// Pod's current image. The caller must write the annotation and the image in the same update.
 func FollowImages(pod *corev1.Pod) {
 	workspace, exists := pod.Annotations[annotationWorkspace]
 	for i := range pod.Spec.Containers {
@@ -69,7 +74,8 @@ func FollowImages(pod *corev1.Pod) {
 	}
 }
 
-// UpdateObstacle returns why a Pod's caches are not safe with new images, or "" if they are. images maps containers to their images.
+// UpdateObstacle returns why a Pod's compile caches are not safe to use with new images, or "" if they are safe. images
+// maps container names to their new images.
 func UpdateObstacle(pod *corev1.Pod, images map[string]string) string {
 	for i := range pod.Spec.Containers {
 		c := &pod.Spec.Containers[i]
@@ -106,7 +112,8 @@ func variantOf(image string) string {
 	return image
 }
 
-// fixedWorkspace returns the workspace that Extend has given a container, unless it comes from the annotation.
+// fixedWorkspace returns the FlashInfer workspace path that Extend has set on a container. It returns "" if there is
+// none, or if the path comes from the annotation.
 func fixedWorkspace(c *corev1.Container) string {
 	if value := valueOf(c, envFlashInfer); strings.HasPrefix(value, weightsmount.CachesPath+"/") && workspaceEnd.MatchString(value) {
 		return value

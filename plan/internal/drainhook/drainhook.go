@@ -1,4 +1,4 @@
-// Package drainhook adds the preStop hook that gives a Pod's open requests time to finish.
+// Package drainhook adds the preStop hook that gives a Pod's in-flight requests time to finish.
 package drainhook
 
 import (
@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Add delays SIGTERM by some seconds in each container that has no preStop hook of its own. It does nothing for 0 seconds.
+// Add delays SIGTERM by the given number of seconds in each container that has no preStop hook of its own. It does
+// nothing if seconds is 0.
 func Add(pod *corev1.Pod, seconds int64) {
 	if seconds == 0 {
 		return
@@ -21,7 +22,7 @@ func Add(pod *corev1.Pod, seconds int64) {
 			c.Lifecycle.PreStop = &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: seconds}}
 		}
 	}
-	// The containers keep the time that the template gives them after SIGTERM.
+	// Extend the grace period, so that the containers still get the template's full grace period after SIGTERM.
 	grace := ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
 	pod.Spec.TerminationGracePeriodSeconds = ptr.To(seconds + max(0, grace))
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationDrainHook, "true")

@@ -1,5 +1,6 @@
-// Package exitedcontainers finds containers that the kubelet will not start again. Their Pod never becomes Ready, although it stays
-// in phase Running as long as another container runs. It also says which waits and restarts of containers are failures.
+// Package exitedcontainers finds containers that have exited and that the kubelet will not restart. Their Pod never
+// becomes Ready, although it stays in the Running phase as long as another container runs. The package also defines
+// which waiting reasons and container restarts count as failures.
 package exitedcontainers
 
 import (
@@ -10,10 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Pod reports whether a Pod, or one of its containers, has ended for good.
+// Pod reports whether a Pod has terminated, or has a container that exited and will not be restarted.
 func Pod(p *state.Pod) bool { return p.IsFinished() || Container(p.Pod) != nil }
 
-// Container returns the first container that has ended for good; nil for none. Those of a terminating Pod end on purpose.
+// Container returns the status of the first container that exited and will not be restarted, or nil if there is none.
+// It ignores init containers that succeeded, and terminating Pods, whose containers are expected to exit.
 func Container(pod *corev1.Pod) *corev1.ContainerStatus {
 	if pod.DeletionTimestamp != nil {
 		return nil
@@ -32,7 +34,8 @@ func Container(pod *corev1.Pod) *corev1.ContainerStatus {
 	return nil
 }
 
-// restarts applies the rules of the container, then its policy, then that of the Pod.
+// restarts reports whether the kubelet will restart a terminated container. It checks the container's
+// restartPolicyRules, then the container's restartPolicy, and then the Pod's.
 func restarts(pod *corev1.Pod, containers []corev1.Container, c *corev1.ContainerStatus) bool {
 	restartsAll := func(c corev1.PodCondition) bool {
 		return c.Type == corev1.AllContainersRestarting && c.Status == corev1.ConditionTrue
@@ -43,7 +46,7 @@ func restarts(pod *corev1.Pod, containers []corev1.Container, c *corev1.Containe
 	}
 	for _, rule := range containers[i].RestartPolicyRules {
 		if on := rule.ExitCodes; on != nil && slices.Contains(on.Values, code) == (on.Operator == corev1.ContainerRestartRuleOnExitCodesOpIn) {
-			return true // Every action restarts it.
+			return true // Every action that a rule can have restarts the container.
 		}
 	}
 	policy := pod.Spec.RestartPolicy

@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// schedulingTime is how long a new Pod can be unschedulable although it fits. Volcano reports that until the gang is
-// complete.
+// schedulingTime is how long a new Pod can be marked as unschedulable even though it fits. Volcano marks Pods that way
+// until all Pods of their gang exist.
 const schedulingTime = 10 * time.Second
 
 // HasNode reports whether a Pod is scheduled.
@@ -25,10 +25,11 @@ func IsScheduled(r *state.Replica) bool {
 	return r.Complete && (r.Available || !slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return !HasNode(p) }))
 }
 
-// HoldsNodes reports whether some role replica of the group is scheduled.
+// HoldsNodes reports whether any of the group's role replicas is fully scheduled.
 func (g *Group) HoldsNodes() bool { return slices.ContainsFunc(g.Replicas, IsScheduled) }
 
-// IsUnschedulable reports whether the scheduler has refused a Pod.
+// IsUnschedulable reports whether a Pod has no node, is not terminating, and has a PodScheduled condition that is
+// False.
 func IsUnschedulable(p *state.Pod) bool {
 	if HasNode(p) || p.IsTerminating() {
 		return false
@@ -37,32 +38,32 @@ func IsUnschedulable(p *state.Pod) bool {
 	return c != nil && c.Status == corev1.ConditionFalse
 }
 
-// WaitsForNodes reports whether the scheduler finds no room for a role replica.
+// WaitsForNodes reports whether a role replica has a Pod that is still unschedulable after schedulingTime.
 func (m *Model) WaitsForNodes(r *state.Replica) bool {
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
 		return IsUnschedulable(p) && !m.Clock.IsBefore(p.CreationTimestamp.Add(schedulingTime))
 	})
 }
 
-// WaitsForCapacity reports whether the scheduler finds no node for a Pod, or its queue has no quota for it. Free capacity would not
-// help a Pod that waits for another scheduling gate.
+// WaitsForCapacity reports whether a Pod is waiting because the scheduler finds no node for it, or because its queue
+// lacks quota. It is false for a Pod that waits for another scheduling gate, which free capacity would not help.
 func (m *Model) WaitsForCapacity(p *state.Pod) bool {
 	isRefused := AwaitsQuota(p) || IsUnschedulable(p) && len(p.Spec.SchedulingGates) == 0
 	return isRefused && !m.Clock.IsBefore(p.CreationTimestamp.Add(schedulingTime))
 }
 
-// isShortOfRoom reports whether some Pods of a group may be waiting for nodes or quota.
+// isShortOfCapacity reports whether some of a group's Pods may be waiting for nodes or quota.
 func (m *Model) isShortOfRoom(g *Observed) bool {
 	return g.TerminatingPods == 0 && (m.QuotaExceeded || slices.ContainsFunc(g.Replicas, m.WaitsForNodes))
 }
 
-// LacksOnlyCapacity reports whether the replicas of a group that are not whole all wait for nodes or quota.
+// LacksOnlyCapacity reports whether all of a group's unavailable role replicas are waiting for nodes or quota.
 func (m *Model) LacksOnlyCapacity(g *Observed) bool {
 	isLoading := func(r *state.Replica) bool { return r.Complete && !r.Available && !m.WaitsForNodes(r) }
 	return m.isShortOfRoom(g) && !slices.ContainsFunc(g.Replicas, isLoading)
 }
 
-// LacksCapacity reports whether a group cannot serve on a revision until there are more nodes or quota.
+// LacksCapacity reports whether a group needs more nodes or quota before it can serve with the given revision.
 func (m *Model) LacksCapacity(g *Observed, rev *state.Revision) bool {
 	isMissing := func(r workloadv1alpha1.Role) bool {
 		return m.View.NeedsRole(g, rev, r.Name) && !slices.ContainsFunc(g.OfRole(r.Name), IsScheduled)

@@ -10,12 +10,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ReasonReplacement marks a replaced unit or an unneeded replacement in status.removals. The control plane also reads it, to learn that the
-// unit's capacity will become free.
+// ReasonReplacement is the reason in status.removals for a replica that a replacement has taken over from, or for a
+// replacement that is no longer needed. The control plane also reads it, to learn that the replica's capacity will
+// become free.
 const ReasonReplacement = modelinfo.RemovalReasonReplacement
 
-// isDrained reports whether a Pod must leave a node that is cordoned or deleted: its eviction was refused recently, or
-// status.standIns has recorded the node. The record keeps a stand-in loading when kubectl drain times out.
+// isDrained reports whether a Pod must leave a cordoned or deleted node, because its eviction was rejected recently, or
+// because recorded (the node in status.standIns) is its node. That record lets a replacement replica keep loading after
+// kubectl drain times out.
 func (m *Model) isDrained(p *state.Pod, recorded string) bool {
 	refused := func(d workloadv1alpha1.DrainStatus) bool {
 		return d.Node == p.Spec.NodeName && slices.Contains(d.Refused, p.Name) && m.Clock.Now.Before(d.Time.Add(EvictionTimeout))
@@ -25,14 +27,17 @@ func (m *Model) isDrained(p *state.Pod, recorded string) bool {
 	return mustLeave && (node == nil || nodestate.IsCordoned(node))
 }
 
-// IsDismissed reports whether an earlier plan has begun to delete a unit because another unit has its position.
+// IsDismissed reports whether an earlier plan has begun to delete a group or role replica because another has its
+// position. That happens to the original when its replacement takes over, and to a replacement that is no longer
+// needed.
 func (m *Model) IsDismissed(name UnitName) bool {
 	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		return r.Reason == ReasonReplacement && name == UnitName{r.Group, r.RoleID}
 	})
 }
 
-// PendingReplacements maps each drained unit to the replacement that is waiting to take over from it.
+// PendingReplacements maps each group or role replica that has to leave a node to the replacement that is waiting to
+// take over from it.
 func (m *Model) PendingReplacements() map[UnitName]UnitName {
 	all := map[UnitName]UnitName{}
 	for _, s := range m.Status.StandIns {
@@ -44,7 +49,7 @@ func (m *Model) PendingReplacements() map[UnitName]UnitName {
 			drained = UnitName{s.Group, names.RoleReplica(names.RoleOf(s.RoleID), int(s.Position))}
 		}
 		for _, other := range m.Status.StandIns {
-			// The drained unit may itself be a stand-in from an earlier drain.
+			// The replica that has to leave may itself be a replacement from an earlier node drain.
 			if inSamePool(s, other) && other.Position == s.Position && other.Node == "" && !m.IsDismissed(UnitName{other.Group, other.RoleID}) {
 				drained = UnitName{other.Group, other.RoleID}
 			}
@@ -61,7 +66,8 @@ func inSamePool(a, b workloadv1alpha1.StandInStatus) bool {
 	return a.Group == b.Group && names.RoleOf(a.RoleID) == names.RoleOf(b.RoleID)
 }
 
-// unitServes reports whether a group serves, or a role replica is whole.
+// unitServes reports whether the named group is serving, or the named role replica is available, without the replicas
+// that gone selects.
 func (m *Model) unitServes(name UnitName, gone state.Gone) bool {
 	g, replicas := m.FindUnit(name)
 	switch {
@@ -74,7 +80,8 @@ func (m *Model) unitServes(name UnitName, gone state.Gone) bool {
 	}
 }
 
-// IsReliable reports whether a unit has served for minReadySeconds, and none of its role replicas is new, failing or about to stop.
+// IsReliable reports whether a group or role replica has served for minReadySeconds, and has no role replica that is
+// new, failing or about to stop.
 func (m *Model) IsReliable(name UnitName) bool {
 	_, replicas := m.FindUnit(name)
 	doomed := m.DoomedReplicas()
@@ -83,9 +90,10 @@ func (m *Model) IsReliable(name UnitName) bool {
 	})
 }
 
-// IsFreeingCapacity reports whether a dismissed unit is being deleted, so that its capacity will be free soon. It is still true in the
-// first plan after the Pods are gone, whose waiting Pods have not had a chance to use that capacity. A unit on an unreachable node
-// does not count, because its deletion takes minutes.
+// IsFreeingCapacity reports whether a replaced replica or an unneeded replacement is being deleted, so that its
+// capacity will be free soon. It is still true in the first plan after the Pods are gone, because pending Pods have not
+// had a chance to use that capacity yet. A replica on an unreachable node does not count, because its deletion takes
+// minutes.
 func (m *Model) IsFreeingCapacity() bool {
 	isUnreachable := func(p *state.Pod) bool {
 		node := m.View.Nodes[p.Spec.NodeName]
@@ -97,7 +105,8 @@ func (m *Model) IsFreeingCapacity() bool {
 	})
 }
 
-// FindUnit returns the group of a unit and its role replicas; nil if it has no objects.
+// FindUnit returns the group that name refers to, with all of its role replicas, or only the named replica if name has
+// a RoleID. It returns nil if the group has no objects.
 func (m *Model) FindUnit(name UnitName) (*Observed, []*state.Replica) {
 	ordinal, ok := names.GroupOrdinal(m.Name, name.Group)
 	g := m.View.Group(ordinal)
@@ -107,8 +116,9 @@ func (m *Model) FindUnit(name UnitName) (*Observed, []*state.Replica) {
 	return g, slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return name.RoleID != "" && r.ID != name.RoleID })
 }
 
-// UncountedReplicas returns the role replicas that may serve, but count toward no minimum: fresh ones, those without
-// a partner in a group that works, and those whose stand-in counts instead, because only one of the two will stay.
+// UncountedReplicas returns the role replicas that may be serving, but do not count toward any minimum. These are
+// replicas that have not been available for minReadySeconds yet, prefill or decode replicas without a partner in a
+// working group, and replicas whose replacement counts instead, because only one of the two will stay.
 func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Replica]bool {
 	uncounted := map[*state.Replica]bool{}
 	for _, g := range m.View.Groups {

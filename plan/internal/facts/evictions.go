@@ -12,19 +12,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// EvictionTimeout is how long the records in status.evictions and status.drains count.
+// EvictionTimeout is how long the records in status.evictions and status.drains remain valid.
 const EvictionTimeout = 2 * time.Minute
 
-// evictionDelay is how long the API server may take from the admission of an eviction to the deletion of the Pod. When
-// evictions compete for a PodDisruptionBudget, it tries up to 20 times, half a second apart. The rest covers its jitter,
-// and that the time of a record is rounded down.
+// evictionDelay is how long the API server may take between admitting an eviction and deleting the Pod. When evictions
+// compete for a PodDisruptionBudget, the API server tries up to 20 times, half a second apart. The remaining time
+// covers its jitter, and the rounding down of a record's timestamp.
 const evictionDelay = 12 * time.Second
 
-// reasonEvicted is the reason of the condition DisruptionTarget that the API server gives a Pod when it evicts it.
+// reasonEvicted is the reason in the DisruptionTarget condition that the API server sets on a Pod when it evicts the
+// Pod.
 const reasonEvicted = "EvictionByEvictionAPI"
 
-// IsEvictionInFlight reports whether the API server may still carry out an eviction. It would then delete whichever Pod has that
-// name. A refusal by a PodDisruptionBudget leaves no trace, so after one the whole delay has to pass.
+// IsEvictionInFlight reports whether the API server may still carry out an admitted eviction, which would delete
+// whichever Pod has that name at the time. A rejection by a PodDisruptionBudget leaves no trace, so in that case the
+// eviction counts as in flight for the whole evictionDelay.
 func (m *Model) IsEvictionInFlight(e workloadv1alpha1.AdmittedEviction) bool {
 	if p := m.findPod(e.Pod); p != nil && isEvicted(p) {
 		return false
@@ -32,7 +34,7 @@ func (m *Model) IsEvictionInFlight(e workloadv1alpha1.AdmittedEviction) bool {
 	return m.Clock.IsBefore(e.Time.Add(evictionDelay))
 }
 
-// AwaitsEviction reports whether the eviction of a Pod was admitted, and the Pod is not seen to terminate yet.
+// AwaitsEviction reports whether a Pod's eviction was admitted, but the Pod has not been observed terminating yet.
 func (m *Model) AwaitsEviction(p *state.Pod) bool {
 	return !p.IsTerminating() && slices.ContainsFunc(m.Status.Evictions, func(e workloadv1alpha1.EvictionStatus) bool {
 		return e.UID == p.UID && m.Clock.IsBefore(e.Time.Add(EvictionTimeout))
@@ -44,9 +46,9 @@ func isEvicted(p *state.Pod) bool {
 	return p.DeletionTimestamp != nil && c != nil && c.Reason == reasonEvicted
 }
 
-// ReservedNames returns the missing Pods of a role replica whose replacements an admitted eviction could hit, and when that
-// ends. A Pod that exists does not count: a PodDisruptionBudget may refuse its eviction again and again until the missing
-// ones are back.
+// ReservedNames returns the names of a role replica's missing Pods that must not be recreated yet, because an admitted
+// eviction could still delete a new Pod with that name. until is when that risk ends. Existing Pods are not included,
+// because a PodDisruptionBudget may keep rejecting their eviction until the missing Pods are back.
 func (m *Model) ReservedNames(group int, roleID string) (pods []string, until time.Time) {
 	for _, d := range m.Status.Drains {
 		for _, e := range d.Admitted {
@@ -77,12 +79,13 @@ func (m *Model) findPod(name string) *state.Pod {
 	return nil
 }
 
-// RecreatesGroups reports whether the loss of one Pod costs its whole group.
+// RecreatesGroups reports whether the recovery policy recreates a whole group when one of its Pods is lost.
 func (m *Model) RecreatesGroups() bool {
 	return m.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup
 }
 
-// FindReplica returns the group and the role replica that a Pod's name refers to; nil if they have no objects.
+// FindReplica returns the group and the role replica that a Pod's name refers to. Each result is nil if it has no
+// objects.
 func (m *Model) FindReplica(pod string) (*Observed, *state.Replica) {
 	ordinal, role, replica, _, ok := names.ParsePod(m.Name, pod)
 	g := m.View.Group(ordinal)
@@ -93,8 +96,8 @@ func (m *Model) FindReplica(pod string) (*Observed, *state.Replica) {
 	return g, r
 }
 
-// DoomedReplicas returns the role replicas that may be whole now, but that an admitted eviction, a hang or the recovery of
-// their group is about to delete.
+// DoomedReplicas returns the role replicas that may still be available, but are about to be deleted because of an
+// admitted eviction, a hung engine or their group's recovery.
 func (m *Model) DoomedReplicas() map[*state.Replica]bool {
 	doomed, hit := map[*state.Replica]bool{}, map[*Observed]bool{}
 	for _, e := range m.Status.Evictions {

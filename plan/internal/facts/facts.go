@@ -1,7 +1,8 @@
-// Package facts reads a snapshot: what exists, which revision it has, and how healthy it is. It decides nothing.
+// Package facts is the planner's first stage. It reads a snapshot and determines which objects exist, which revisions
+// they have, and how healthy they are. It makes no decisions.
 //
-// It is the home of every question about the observed objects that needs the clock or the history. Package state only
-// sorts the objects into groups and role replicas, and says which of them serve at this moment.
+// Anything about the observed objects that depends on the current time or on the revision history belongs here. Package
+// state only sorts the objects into groups and role replicas, and says which of them are serving at this moment.
 package facts
 
 import (
@@ -29,67 +30,77 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Model is what was observed of a ModelServing.
+// Model holds the observed facts about a ModelServing and its objects.
 type Model struct {
 	*workloadv1alpha1.ModelServing
 	View  *state.View
 	Clock *Clock
 	Stuck Stuck
-	// GroupsLosingNodes are the names of the groups with a Pod whose node is being terminated or lost, or that has to move.
+	// GroupsLosingNodes are the names of the groups with a Pod whose node is being terminated or is lost, or that has
+	// to move to another node.
 	GroupsLosingNodes []string
 
 	Revisions *state.Revisions
-	// Update is the revision of the spec.
+	// Update is the update revision, which corresponds to the current spec.
 	Update  *state.Revision
 	History History
-	// Download is the state of spec.weights, with the writes that its Job needs.
+	// Download is the state of the download of spec.weights, including the writes that its Job needs.
 	Download weights.Output
-	// Interim is the newest revision that has its weights, while Update lacks its own. It is nil otherwise.
+	// Interim is the newest revision whose weights are downloaded. It is set only while the update revision is still
+	// waiting for its own weights.
 	Interim *state.Revision
-	// Recognized: the revision of some Pods is known only from their content.
+	// Recognized is true if the revision of some Pods was identified from their content, because their labels do not
+	// name a known revision.
 	Recognized bool
 
 	Schedulers schedulers.Set
-	// Refusal, unless nil, is why a deleted Pod would not come back.
+	// Refusal, if not nil, is why the scheduler would not accept new Pods, so that a deleted Pod would not come back.
 	Refusal *gang.Refusal
-	// QuotaExceeded: a quota rejected a Pod in the previous reconciliation.
+	// QuotaExceeded is true if a quota rejected a Pod in the previous reconciliation.
 	QuotaExceeded bool
-	// CreationFails is true if the previous reconciliation failed to create an object, for that or any other reason.
+	// CreationFails is true if the previous reconciliation failed to create an object, because of a quota or for any
+	// other reason.
 	CreationFails bool
 
 	Paused bool
-	// Deadline is progressDeadlineSeconds.
+	// Deadline is spec.template.progressDeadlineSeconds as a duration, with its default applied.
 	Deadline time.Duration
 
-	// Servers is what Gangway's own Gateway reports of the Pods; nil behind any other.
+	// Servers is the report about the model's Pods from Gangway's own Gateway. It is nil with any other Gateway.
 	Servers *podreport.Report
-	// Hung are the Pods whose engines hang, by a recent report.
+	// Hung lists the Pods whose engines are hung, according to a recent report from the Gateway.
 	Hung []*corev1.Pod
-	// LoadQuery is what the Gateway has found out for a scale-down.
+	// LoadQuery holds the per-server load that the Gateway has reported for a scale-down.
 	LoadQuery loadquery.Query
-	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
+	// DrainLimit is how long a Pod drain may wait for the in-flight requests that Servers reports. It is 0 if drains do
+	// not wait for such reports.
 	DrainLimit time.Duration
-	// AnalyzedRevisions is the new status.judgedRevisions. Held is true if it says that the update revision, or one of its Pods, fails requests.
+	// AnalyzedRevisions is the new value of status.judgedRevisions. Held is true if it shows that the update revision,
+	// or one of its Pods, fails requests, so that the rollout is held.
 	AnalyzedRevisions []rolloutanalysis.Entry
 	Held              bool
-	// HasSuspect is true if the hold is due to a single Pod, and the update revision itself works.
+	// HasSuspect is true if the rollout is held because a single Pod fails requests, while the update revision itself
+	// works.
 	HasSuspect bool
 
-	// failing are the Pods of the entries of AnalyzedRevisions that have a failure.
+	// failing selects the Pods of the revisions that AnalyzedRevisions records as failing requests.
 	failing    podreport.AnalyzedPods
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
-	// troubledNodes are the names of the nodes that may go away. suspectsNetwork is true if most nodes are unreachable.
+	// disruptedNodes are the names of the nodes that have a termination notice, are shutting down or are unreachable.
+	// suspectsNetwork is true if most nodes are unreachable, which suggests a network failure.
 	troubledNodes   []string
 	suspectsNetwork bool
-	// busyNodes is nil until hasPodOn needs it.
+	// busyNodes records which nodes run a non-terminating Pod of this model. hasPodOn builds it on first use.
 	busyNodes map[string]bool
-	// pairs and prefill are nil for a model without prefill and decode.
+	// pairs decides which prefill and decode replicas can work together, and prefill is a copy of View that treats the
+	// prefill role as the request role. Both are nil for a model without prefill and decode roles.
 	pairs   *pairing.Rule
 	prefill *state.View
 }
 
-// Read returns an error if the spec is invalid. memo may be nil.
+// Read derives the facts about a ModelServing from a snapshot. It returns an error if the spec is invalid. memo may be
+// nil.
 func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Model, error) {
 	m, err := read(s, now, strategy, memo)
 	if err != nil {
@@ -145,7 +156,8 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 		r.HungPod = hungPodOf(r)
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
 	}
-	// A restored revision would claim the Pods that still have to get the labels of another one.
+	// Restore lost revisions only after all recognized Pods were relabeled. Otherwise, a restored revision would
+	// capture Pods that are about to get another revision's labels.
 	m.Recognized = m.recognizePods(strategy)
 	if !m.Recognized {
 		m.History.Restored = m.restoreRevisions()
@@ -171,7 +183,7 @@ func validate(spec *workloadv1alpha1.ModelServingSpec) error {
 	return malformed
 }
 
-// UpdateDeadline returns when the role replicas of an in-place update must be whole.
+// UpdateDeadline returns the time by which the role replicas in an in-place update must be available again.
 func (m *Model) UpdateDeadline(u *workloadv1alpha1.InPlaceUpdateStatus) time.Time {
 	seconds := int32(1800)
 	if s := m.Spec.RolloutStrategy; s != nil && ptr.Deref(s.ProgressDeadlineSeconds, 0) > 0 {
@@ -179,26 +191,27 @@ func (m *Model) UpdateDeadline(u *workloadv1alpha1.InPlaceUpdateStatus) time.Tim
 	}
 	start := u.Time
 	if IsAwaited(m.Status.OpenRequests, u.Group) && !u.TimedOut {
-		start.Time = m.Clock.Now // It has not begun, and gets a new time when it does.
+		start.Time = m.Clock.Now // The update is still waiting for in-flight requests, and its time is reset when it really begins.
 	}
 	return start.Add(time.Duration(seconds) * time.Second)
 }
 
-// Clock is the time of a plan. It notes the earliest time at which an answer changes, so that no deadline is missed.
+// Clock holds the current time for a plan. It also tracks the earliest future time at which a time-based decision
+// changes, so that the model is reconciled again and no deadline is missed.
 type Clock struct {
 	Now time.Time
-	// RequeueAfter is when to plan again; 0 for never.
+	// RequeueAfter is how soon to compute the next plan. It is 0 if no requeue is needed.
 	RequeueAfter time.Duration
 }
 
-// RequeueAt requests another plan at t; zero for none.
+// RequeueAt requests another plan no later than t. It does nothing if t is zero.
 func (c *Clock) RequeueAt(t time.Time) {
 	if after := max(t.Sub(c.Now), time.Millisecond); !t.IsZero() && (c.RequeueAfter == 0 || after < c.RequeueAfter) {
 		c.RequeueAfter = after
 	}
 }
 
-// IsBefore reports whether t has not come yet, and then requests another plan at t.
+// IsBefore reports whether t is still in the future. If so, it also requests another plan at t.
 func (c *Clock) IsBefore(t time.Time) bool {
 	if !c.Now.Before(t) {
 		return false

@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// failedStartsOf returns the entry of a role replica in status.failedStarts, or nil.
+// failedStartsOf returns a role replica's entry in status.failedStarts, or nil if it has none.
 func (m *Model) failedStartsOf(r *state.Replica) *workloadv1alpha1.FailedStartsStatus {
 	for i := range m.Status.FailedStarts {
 		if record := &m.Status.FailedStarts[i]; record.Group == r.Group.Name && record.RoleID == r.ID {
@@ -26,15 +26,17 @@ func (m *Model) HasAnnouncedMove(r *state.Replica) bool {
 	return record != nil && (record.State == "" || record.State == workloadv1alpha1.ReasonNoCapacity) && modelinfo.HasFailedEnough(record)
 }
 
-// departureAfterFailedStarts requests a replacement if a role replica should move, but no other node can take it. The replica keeps
-// its GPUs while the replacement's pending Pods make a node autoscaler add a node.
+// disruptionAfterFailedStarts returns a NodeDisruption, and so requests a replacement replica, if a role replica that
+// fails to start should move but no other node can take it. The replica keeps its GPUs while the replacement's pending
+// Pods make a node autoscaler add a node.
 func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) NodeDisruption {
 	record := m.failedStartsOf(r)
 	if record == nil || r.Available || !modelinfo.HasFailedEnough(record) || !modelinfo.LeavesFailingNodes(&m.Spec) || m.isPinned(r) {
 		return NodeDisruption{}
 	}
 	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
-	// The state also changes while the replacement starts, or while another replica moves. An existing replacement stays in both cases.
+	// The record's state also changes while the replacement starts, or while another replica moves. Keep an existing
+	// replacement in both cases.
 	hasStandIn := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
 	if !hasStandIn && !m.needsNewReplacement(record) {
 		return NodeDisruption{}
@@ -49,7 +51,8 @@ func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) No
 	return NodeDisruption{}
 }
 
-// needsNewReplacement is false during another model's swap, because the replacement would take the GPUs that are being freed.
+// needsNewReplacement reports whether a failing replica needs a replacement because no other node can take it. It is
+// false during another model's swap, because the replacement would take the GPUs that are being freed.
 func (m *Model) needsNewReplacement(record *workloadv1alpha1.FailedStartsStatus) bool {
 	cannotMove := record.State == workloadv1alpha1.ReasonNoCapacity || record.State == workloadv1alpha1.ReasonNoOtherNode
 	return cannotMove && !MustWithhold(&m.View.Route)

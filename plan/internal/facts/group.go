@@ -16,21 +16,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Observed are the objects of a ServingGroup.
+// Observed holds the observed objects of a ServingGroup.
 type Observed = state.Group
 
-// Group is what is known of a ServingGroup, which need not have any objects.
+// Group holds the facts about a ServingGroup, which may not have any objects yet.
 type Group struct {
 	*Observed
-	// Gangs are the objects of gang schedulers that are deleted whenever the group is. QuotaGangs hold its quota, and stay while
-	// the group is recreated. Gang is the main one of either kind, or nil.
+	// Gangs are the gang scheduler objects that are deleted whenever the group is deleted. QuotaGangs are the gangs
+	// that hold the group's quota, and that stay while the group is recreated. Gang is the group's main gang, of either
+	// kind, or nil.
 	Gangs, QuotaGangs []gang.Object
 	Gang              gang.Object
-	// Hash is that of the revision of its active Pods or, without any, of the Pods that it had; "" for none.
+	// Hash identifies the revision of the group's active Pods or, if it has none, of the Pods that it last had. It is
+	// "" if no revision is known.
 	Hash string
-	// Recoveries are its entries of status.recoveries.
+	// Recoveries are the group's entries in status.recoveries.
 	Recoveries []workloadv1alpha1.RecoveryStatus
-	// Serving: it can answer requests. Remembered: the Memo has it.
+	// Serving is true if the group can serve requests. Remembered is true if the Memo has cached the group.
 	Serving, Remembered bool
 }
 
@@ -66,7 +68,8 @@ func (m *Model) newestHash(g *Observed) string {
 	return newest.Hash
 }
 
-// lastHash looks for the revision of a group in its recoveries, its terminating Pods and its gang.
+// lastHash returns the revision hash of a group without active Pods, based on its recovery records, its terminating
+// Pods and its gang. It returns "" if none of them names a known revision.
 func (m *Model) lastHash(g *Group) string {
 	hashes := []string{""}
 	for _, r := range g.Recoveries {
@@ -85,7 +88,7 @@ func (m *Model) lastHash(g *Group) string {
 	return ""
 }
 
-// GangHash returns the hash of the revision that the main gang names; "" for none.
+// GangHash returns the revision hash in the labels of the group's main gang, or "" if there is none.
 func (g *Group) GangHash() string {
 	if g.Gang == nil {
 		return ""
@@ -93,7 +96,7 @@ func (g *Group) GangHash() string {
 	return g.Gang.GetLabels()[names.LabelRevision]
 }
 
-// UnexpectedGangs returns the gangs whose names belong to no group.
+// UnexpectedGangs returns the gangs whose names do not match any group of the model.
 func (m *Model) UnexpectedGangs() []gang.Object {
 	return append(schedulers.Gangs(m.View.UnexpectedPodGroups, nil), slices.DeleteFunc(slices.Clone(m.Schedulers.Others), func(o gang.Object) bool {
 		_, expected := podmeta.GroupOfGang(m.Name, o.GetName())
@@ -101,7 +104,8 @@ func (m *Model) UnexpectedGangs() []gang.Object {
 	})...)
 }
 
-// IsEnding reports whether a gang of a group is terminating, and does not just wait for its members to end.
+// IsEnding reports whether one of a group's gangs is terminating and about to disappear. It is false for a deleted gang
+// that stays in effect until its remaining Pods are gone.
 func IsEnding(o gang.Object, g *Observed) bool {
 	if o.GetDeletionTimestamp() == nil {
 		return false
@@ -111,7 +115,7 @@ func IsEnding(o gang.Object, g *Observed) bool {
 	return !api.State(o).OutlivesDeletion || !HasPod(g.Replicas, isMember)
 }
 
-// AllPods returns the Pods of the group with their role replicas.
+// AllPods yields each of the group's Pods together with its role replica.
 func (g *Group) AllPods() iter.Seq2[*state.Replica, *state.Pod] {
 	return func(yield func(*state.Replica, *state.Pod) bool) {
 		for _, r := range g.Replicas {
@@ -134,22 +138,22 @@ func Count[T any](items []T, is func(T) bool) (n int) {
 	return n
 }
 
-// CountWhole returns the number of whole replicas of all roles.
+// CountWhole returns the number of available replicas across all roles, excluding the replicas that gone selects.
 func (g *Group) CountWhole(gone state.Gone) int {
 	return Count(g.Replicas, func(r *state.Replica) bool { return r.IsWhole(gone) })
 }
 
-// HasPod reports whether some Pod of the group meets a condition.
+// HasPod reports whether any of the group's Pods meets a condition.
 func (g *Group) HasPod(is func(*state.Pod) bool) bool {
 	return HasPod(g.Replicas, is)
 }
 
-// HasPod reports whether some Pod of some role replicas meets a condition.
+// HasPod reports whether any Pod of the given role replicas meets a condition.
 func HasPod(replicas []*state.Replica, is func(*state.Pod) bool) bool {
 	return slices.ContainsFunc(replicas, func(r *state.Replica) bool { return slices.ContainsFunc(r.Pods, is) })
 }
 
-// HasServed reports whether a Pod of the group has ever been Ready.
+// HasServed reports whether any of the group's current Pods has ever been Ready.
 func (g *Group) HasServed() bool { return g.HasPod((*state.Pod).HasBeenReady) }
 
 // IsUpdating reports whether the group has an unfinished in-place update.
@@ -157,7 +161,8 @@ func (g *Group) IsUpdating() bool {
 	return slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return r.Update != nil })
 }
 
-// IsUntroubled reports whether no Pod of the group has failed or restarted, or is being deleted or updated.
+// IsUntroubled reports whether none of the group's Pods has failed, has restarted, or is being deleted or updated in
+// place.
 func (g *Group) IsUntroubled() bool {
 	hasFailed := func(p *state.Pod) bool {
 		return exitedcontainers.Pod(p) || HasRestarted(p.Status.ContainerStatuses) || HasRestarted(p.Status.InitContainerStatuses)
@@ -175,7 +180,7 @@ func HasRestarted(containers []corev1.ContainerStatus) bool {
 	return false
 }
 
-// DescribeUnit names a role replica or, with roleID "", a group in a message.
+// DescribeUnit returns how a message refers to a role replica, or to a group if roleID is "".
 func DescribeUnit(group, roleID string) string {
 	if roleID == "" {
 		return "ServingGroup " + group
@@ -183,7 +188,8 @@ func DescribeUnit(group, roleID string) string {
 	return "role replica " + group + "/" + roleID
 }
 
-// ScaleSelector selects the entry Pod of the first replica of a role in each group.
+// ScaleSelector returns the label selector for the scale subresource. It matches one Pod in each group: the entry Pod
+// of the role's first replica.
 func ScaleSelector(modelServing, role string) string {
 	return labels.Set{
 		names.LabelModelServing: modelServing,

@@ -13,30 +13,32 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// recheckTime is how long the data planes have to check a server again, and to withdraw their report.
+// recheckTime is how long the proxy Pods are given to check a server again and withdraw their report that it is hung.
 const recheckTime = 2 * time.Minute
 
-// IsHung reports whether the engine of a role replica hangs.
+// IsHung reports whether a role replica's engine is hung, meaning that it accepts requests but produces no tokens.
 func (m *Model) IsHung(r *state.Replica) bool {
 	entry := r.Entry()
 	return entry != nil && slices.Contains(m.Hung, entry.Pod)
 }
 
-// waitsForOthers reports whether a Pod that loads explains why an entry Pod produces no tokens. The data planes cannot see that.
+// waitsForOthers reports whether an entry Pod that seems hung produces no tokens only because a Pod that it depends on
+// is still loading. The proxy Pods, which report hangs, cannot see that.
 func (m *Model) waitsForOthers(pod *corev1.Pod) bool {
 	g, own := m.FindReplica(pod.Name)
 	if own == nil || own.Entry() == nil {
 		return false
 	}
-	// A replica that is being drained ends anyway. Its hang only says that its requests will not.
+	// A replica that is being drained will stop anyway. Its hang only shows that its in-flight requests will never
+	// finish.
 	if isDrained := own.Removing || own.Entry().AwaitsImages; isDrained {
 		return false
 	}
 	return m.isLoading(own) || m.lacksOtherRole(g, own)
 }
 
-// isLoading reports whether a Pod of a role replica starts, or a worker has only just come back. The progress deadline limits
-// that, because most engines never let a worker join again.
+// isLoading reports whether one of a role replica's Pods is starting, or a worker has only just come back. A startup
+// counts only until the progress deadline, because most engines never let a worker rejoin.
 func (m *Model) isLoading(r *state.Replica) bool {
 	entry := r.Entry()
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
@@ -54,21 +56,23 @@ func (m *Model) isLoading(r *state.Replica) bool {
 	})
 }
 
-// hasStartedAgain reports whether a worker has restarted, or has been replaced without its entry.
+// hasStartedAgain reports whether a worker Pod has restarted, or was recreated without its entry Pod.
 func hasStartedAgain(worker, entry *state.Pod) bool {
 	return HasRestarted(worker.Status.ContainerStatuses) || worker.CreationTimestamp.Sub(entry.CreationTimestamp.Time) > recheckTime
 }
 
-// isRecent reports whether the readiness of a Pod has changed so lately that the report may not reflect it.
+// isRecent reports whether a Pod's readiness has changed so recently that the Gateway's report may not reflect the
+// change yet.
 func (m *Model) isRecent(p *state.Pod) bool { return m.Clock.IsBefore(p.ReadySince().Add(recheckTime)) }
 
-// lacksOtherRole reports whether another role explains why a replica produces no tokens. A router is Ready long before the engines
-// behind it, and its recovery could make them load again, for ever. Prefill and decode servers pass their checks alone.
+// lacksOtherRole reports whether a replica produces no tokens because another role that it needs is not ready. For
+// example, a router is Ready long before the engines behind it, and recovering the router could make them reload, over
+// and over. It is false for prefill and decode servers, which pass their health checks on their own.
 func (m *Model) lacksOtherRole(g *Observed, own *state.Replica) bool {
 	if prefilldecode.Of(m.ModelServing).PrefillRole != "" {
 		return false
 	}
-	// The question is whether the group would serve if the replica itself were whole.
+	// Check whether the group would serve if this replica were available.
 	whole, assumed := *own, *g
 	whole.Available = true
 	assumed.Replicas = slices.Clone(g.Replicas)
@@ -77,7 +81,8 @@ func (m *Model) lacksOtherRole(g *Observed, own *state.Replica) bool {
 	return !m.View.IsServing(&assumed, isNew)
 }
 
-// hungPodOf returns the Pod whose hang caused a recovery, or "". Gangway 0.3.0 recorded that Pod only in this sentence.
+// hungPodOf returns the Pod whose hang caused a recovery, or "". It also parses LastExit, because Gangway 0.3.0
+// recorded the Pod only in that message.
 func hungPodOf(r workloadv1alpha1.RecoveryStatus) string {
 	rest, hasPrefix := strings.CutPrefix(r.LastExit, `the engine of Pod "`)
 	pod, hasSuffix := strings.CutSuffix(rest, `" accepts requests, but produces no tokens`)

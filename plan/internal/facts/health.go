@@ -11,28 +11,33 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Readiness at one moment says little. Under load, probes fail for seconds, and a bad version can be Ready for seconds. A
-// model loads for minutes, so acting on either would turn a hiccup into an outage. Hence two questions are kept apart:
+// Readiness at a single moment says little. Under load, probes can fail for a few seconds, and a bad version can be
+// Ready for a few seconds. A model takes minutes to load, so acting on either signal could turn a brief glitch into an
+// outage. The planner therefore distinguishes two properties of a ServingGroup or role replica:
 //
-//   - Is the unit loaded, so that its deletion would cost something? The budgets protect such a unit.
-//   - Is it stable, so that others can rely on it? Only such a unit counts toward a budget, or proves its revision.
+//   - It is loaded if deleting it would lose working capacity. The budgets protect it.
+//   - It is stable if the rollout can rely on it. Only then does it count toward a budget, or prove that its revision
+//     works.
 
-// Health is how well a ServingGroup or role replica works. Higher is better, and all but Down are loaded.
+// Health describes how well a ServingGroup or role replica works. Higher values are better, and every value except Down
+// counts as having the model loaded.
 type Health uint8
 
 const (
-	// Down: it has never served, has crashed, has no nodes, or has failed its probes for longer than ProbeGrace.
+	// Down means that the group or role replica has never served, has crashed, has no nodes, or has failed its probes
+	// for longer than ProbeGrace.
 	Down Health = iota
-	// Unready: it has served and its containers still run, but a probe began to fail less than ProbeGrace ago.
+	// Unready means that the group or role replica has served and its containers are still running, but a probe began
+	// to fail less than ProbeGrace ago.
 	Unready
-	// Fresh: it serves, but has not done so for minReadySeconds yet.
+	// Fresh means that the group or role replica is serving, but has not served for minReadySeconds yet.
 	Fresh
-	// Stable: it has served for minReadySeconds.
+	// Stable means that the group or role replica has been serving for at least minReadySeconds.
 	Stable
 )
 
-// ProbeGrace is how long a Pod may fail its readiness probe before its unit counts as Down. It spans several periods of a
-// probe, and is also the longest that the repair of a model waits for Pods that will not recover.
+// ProbeGrace is how long a Pod may fail its readiness probe before its group or role replica counts as Down. It spans
+// several probe periods. It is also the longest time that a model's repair waits for Pods that will not recover.
 const ProbeGrace = 2 * time.Minute
 
 // ReplicaHealth returns the health of a role replica.
@@ -63,20 +68,22 @@ func (m *Model) GroupHealth(g *Group) Health {
 	}
 }
 
-// IsFresh reports whether a role replica has been whole for less than minReadySeconds.
+// IsFresh reports whether a role replica is available, but has been so for less than minReadySeconds.
 func (m *Model) IsFresh(r *state.Replica) bool {
 	return m.Spec.MinReadySeconds > 0 && r.Available && slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
-		// The time of a condition is rounded down to a second.
+		// Add a second, because a condition's timestamp is rounded down to whole seconds.
 		return m.Clock.IsBefore(p.ReadySince().Add(time.Duration(m.Spec.MinReadySeconds)*time.Second + time.Second))
 	})
 }
 
-// IsLoaded reports whether a role replica is whole, or has only just failed a probe.
+// IsLoaded reports whether a role replica still has its model loaded: it is available, or began to fail a probe less
+// than ProbeGrace ago.
 func (m *Model) IsLoaded(r *state.Replica) bool {
 	return r.Available || m.Clock.IsBefore(m.GraceEnd(r))
 }
 
-// IsGroupLoaded reports whether a group serves without the replicas that are gone, or would if no probe had just failed.
+// IsGroupLoaded reports whether a group serves without the replicas that gone selects, or would serve if probe failures
+// within ProbeGrace were ignored.
 func (m *Model) IsGroupLoaded(g *Observed, gone state.Gone) bool {
 	if m.View.IsServing(g, gone) {
 		return true
@@ -94,8 +101,8 @@ func (m *Model) IsGroupLoaded(g *Observed, gone state.Gone) bool {
 	return m.View.IsServing(&assumed, nil)
 }
 
-// GraceEnd returns when the grace of a role replica with failed probes ends. It is zero for a replica that is whole, and
-// for one that lacks more than passing probes.
+// GraceEnd returns when ProbeGrace ends for a role replica with failing probes. It returns the zero time if the replica
+// is available, or has a problem other than failing probes.
 func (m *Model) GraceEnd(r *state.Replica) (end time.Time) {
 	if !r.Complete || r.Update != nil || m.IsHung(r) {
 		return time.Time{}
@@ -114,9 +121,9 @@ func (m *Model) GraceEnd(r *state.Replica) (end time.Time) {
 	return end
 }
 
-// isMarkedUnready reports whether another client than the kubelet has taken the readiness from a running Pod. The time of
-// the condition is then not from the kubelet's clock, and need not show that the Pod has been Ready. The missing reason
-// does: a kubelet always gives one for a Pod that is not Ready, and none for a Pod that is.
+// isMarkedUnready reports whether a client other than the kubelet has marked a running Pod as not Ready. The
+// condition's timestamp is then not from the kubelet's clock, so it may not show that the Pod has been Ready. The
+// missing reason does show that, because a kubelet always sets a reason for an unready Pod, and never for a Ready one.
 func isMarkedUnready(p *state.Pod) bool {
 	ready := p.Condition(corev1.PodReady)
 	if ready == nil || ready.Reason != "" {
@@ -128,7 +135,8 @@ func isMarkedUnready(p *state.Pod) bool {
 	return p.Status.Phase == corev1.PodRunning && Count(p.Status.ContainerStatuses, runsSinceStart) == len(p.Spec.Containers)
 }
 
-// IsFirstStart reports whether a Pod that is not Ready is new, and so may still become Ready.
+// IsFirstStart reports whether an unready Pod is in its first startup and within the progress deadline, so that it may
+// still become Ready.
 func (m *Model) IsFirstStart(p *state.Pod) bool {
 	hasRun := p.HasBeenReady() || HasRestarted(p.Status.ContainerStatuses)
 	return !hasRun && m.Clock.IsBefore(m.DeadlineFor(p, p.CreationTimestamp.Time))

@@ -13,17 +13,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// History holds the ControllerRevisions.
+// History holds a ModelServing's ControllerRevisions.
 type History struct {
-	// Stored are the observed ones. Objects are the same, with what they inherit from the spec.
+	// Stored are the ControllerRevisions as observed. Objects are the same revisions, completed from the spec with the
+	// fields that Kthena or an earlier Gangway did not store.
 	Stored, Objects []*appsv1.ControllerRevision
-	// Update is the update revision as it should be. IsNew: it does not exist yet.
+	// Update is the desired ControllerRevision for the update revision. IsNew is true if it does not exist yet.
 	Update         *appsv1.ControllerRevision
 	IsNew          bool
 	CollisionCount *int32
-	// Restored are lost ones, rebuilt from their Pods. They count once they are stored.
+	// Restored are lost ControllerRevisions that were rebuilt from their Pods. The planner uses them only once they are
+	// stored.
 	Restored []*appsv1.ControllerRevision
-	// Rescaled are the roles whose replicas have just changed without a change of the template.
+	// Rescaled maps each role whose replica count has just changed, without a template change, to its new count.
 	Rescaled map[string]int32
 }
 
@@ -41,7 +43,8 @@ func readHistory(ms *workloadv1alpha1.ModelServing, stored []*appsv1.ControllerR
 	return h, nil
 }
 
-// IsStored reports whether no revision has anything left to inherit.
+// IsStored reports whether all revisions are stored in full, so that none still needs fields that it inherits from the
+// spec.
 func (h *History) IsStored() bool { return slices.Equal(h.Stored, h.Objects) }
 
 // WasUpdate reports whether the update revision was already the newest revision in the previous reconciliation.
@@ -50,7 +53,7 @@ func (h *History) WasUpdate() bool {
 	return old != nil && old.Revision == h.Update.Revision
 }
 
-// named returns a revision as the previous reconciliation left it; nil if it is new.
+// named returns the ControllerRevision with the given name as the previous reconciliation left it, or nil if it is new.
 func (h *History) named(name string) *appsv1.ControllerRevision {
 	if i := slices.IndexFunc(h.Objects, func(o *appsv1.ControllerRevision) bool { return o.Name == name }); i >= 0 {
 		return h.Objects[i]
@@ -58,7 +61,7 @@ func (h *History) named(name string) *appsv1.ControllerRevision {
 	return nil
 }
 
-// Created returns when a ControllerRevision was created; zero if it does not exist.
+// Created returns when a ControllerRevision was created, or the zero time if it does not exist.
 func (h *History) Created(name string) time.Time {
 	if o := h.named(name); o != nil {
 		return o.CreationTimestamp.Time
@@ -66,7 +69,7 @@ func (h *History) Created(name string) time.Time {
 	return time.Time{}
 }
 
-// PreviousReplicas returns how many replicas of a role the spec had in the previous reconciliation; math.MaxInt when that
+// PreviousReplicas returns a role's replica count from the spec in the previous reconciliation, or math.MaxInt if that
 // is unknown.
 func (h *History) PreviousReplicas(role string) int {
 	if old := h.named(h.Update.Name); old != nil {
@@ -77,12 +80,14 @@ func (h *History) PreviousReplicas(role string) int {
 	return math.MaxInt
 }
 
-// RevisionNamed returns nil if that ControllerRevision does not exist or is invalid.
+// RevisionNamed returns the revision in the named ControllerRevision, or nil if that object does not exist or is
+// invalid.
 func (m *Model) RevisionNamed(name string) *state.Revision {
 	return m.Revisions.Get(m.Revisions.HashOf(name))
 }
 
-// HasNoReplicas reports whether a group of a revision has no Pods.
+// HasNoReplicas reports whether all roles of a revision have zero replicas, so that a group with that revision has no
+// Pods.
 func (m *Model) HasNoReplicas(rev *state.Revision) bool {
 	return !slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {
 		return revision.RoleReplicas(m.ModelServing, rev.Template, r.Name) > 0
@@ -94,7 +99,7 @@ func (m *Model) IsUpdated(r *state.Replica) bool {
 	return m.Update.Matches(r.Role, r.Revision, r.RoleHash)
 }
 
-// Newer returns the later of two revisions, which may be nil.
+// Newer returns the newer of two revisions. Either revision may be nil.
 func Newer(a, b *state.Revision) *state.Revision {
 	if a == nil || b != nil && b.Number > a.Number {
 		return b

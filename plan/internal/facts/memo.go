@@ -15,14 +15,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Memo remembers the groups at rest, whose objects then need not be read again. It knows objects by their addresses.
+// Memo caches the steady groups (those that were healthy and needed no write), so that the next plan need not process
+// their objects again. It identifies objects by their pointers.
 type Memo struct {
 	basis     basis
 	byOrdinal map[int]*restingGroup
 	byObject  map[any]*restingGroup
 }
 
-// basis is what the writes for a group at rest depend on, besides its objects and the selection.
+// basis holds the inputs that a cached group's writes depend on, other than the group's own objects and the choice of
+// Pods that Services and autoscalers select. The Memo is reset when they change.
 type basis struct {
 	ms        *workloadv1alpha1.ModelServing
 	revisions sets.Set[*appsv1.ControllerRevision]
@@ -41,22 +43,23 @@ func withoutGangs(support state.GangSupport) state.GangSupport {
 	return support
 }
 
-// restingGroup is a group that was healthy and needed no write.
+// steadyGroup is a cached group that was healthy and needed no write.
 type restingGroup struct {
 	*state.Group
 	objects []any
-	// found is how many of the objects the last snapshot had.
+	// found is how many of the group's objects were in the latest snapshot.
 	found int
 }
 
-// Prepare forgets everything, unless the spec, the revisions and the scheduler of s are the same as before.
+// Prepare clears the Memo unless the ModelServing's spec, labels, annotations, revisions and gang schedulers in s are
+// unchanged.
 func (m *Memo) Prepare(s state.Snapshot) {
 	if !m.basis.holdsFor(&s) {
 		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), withoutGangs(s.Gang)}, map[int]*restingGroup{}, map[any]*restingGroup{}}
 	}
 }
 
-// Unread returns s without the objects of the groups at rest.
+// Unread returns s without the objects of the groups that the Memo has cached.
 func (m *Memo) Unread(s state.Snapshot) state.Snapshot {
 	if !m.basis.holdsFor(&s) {
 		return s
@@ -64,7 +67,7 @@ func (m *Memo) Unread(s state.Snapshot) state.Snapshot {
 	return m.unread(s)
 }
 
-// unread also sets restingGroup.found.
+// unread returns s without the objects of the cached groups, and counts the removed objects in steadyGroup.found.
 func (m *Memo) unread(s state.Snapshot) state.Snapshot {
 	for _, g := range m.byOrdinal {
 		g.found = 0
@@ -85,7 +88,7 @@ func unknown[T any](m *Memo, objects []T) (others []T) {
 	return others
 }
 
-// view returns the same as state.NewView.
+// view returns the same View as state.NewView, but reuses the cached groups whose objects have not changed.
 func (m *Memo) view(s state.Snapshot, revisions *state.Revisions) *state.View {
 	if m == nil || len(m.byOrdinal) == 0 {
 		return state.NewView(s, revisions)
@@ -98,7 +101,7 @@ func (m *Memo) view(s state.Snapshot, revisions *state.Revisions) *state.View {
 		}
 	}
 	if len(m.byOrdinal) < known {
-		v = state.NewView(m.unread(s), revisions) // With the unchanged objects of the changed groups.
+		v = state.NewView(m.unread(s), revisions) // Rebuild the view, so that it includes the unchanged objects of the groups that have changed.
 	}
 	v.Snapshot, v.Groups = s, slices.Grow(v.Groups, len(m.byOrdinal))
 	for _, g := range m.byOrdinal {
@@ -108,7 +111,8 @@ func (m *Memo) view(s state.Snapshot, revisions *state.Revisions) *state.View {
 	return v
 }
 
-// ForgetRecorded forgets the groups whose view depends on the status.
+// ForgetRecorded drops the cached groups that appear in status.removals or status.inPlaceUpdates, because their state
+// also depends on those records.
 func (m *Memo) ForgetRecorded(ms *workloadv1alpha1.ModelServing) {
 	forget := func(group string) {
 		if ordinal, ok := names.GroupOrdinal(ms.Name, group); ok {
@@ -134,7 +138,8 @@ func (m *Memo) forget(ordinal int) {
 
 func (m *Memo) has(g *state.Group) bool { return m != nil && m.byOrdinal[g.Ordinal] != nil }
 
-// Note remembers a group that rests, and forgets any other.
+// Note caches a group if rests is true, meaning that the group is healthy and needs no write. Otherwise, it drops the
+// group from the cache.
 func (m *Memo) Note(g *Group, rests bool) {
 	if !rests {
 		m.forget(g.Ordinal)

@@ -12,23 +12,27 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// unreachableTime is how long a node must be unreachable before its replicas get stand-ins. It outlasts the restart of a kubelet.
+// unreachableTime is how long a node must be unreachable before its replicas get replacements. It is longer than a
+// kubelet restart takes.
 const unreachableTime = time.Minute
 
-// NodeDisruption says that a unit is losing a node, and so needs a replacement. It is zero for a unit that keeps its nodes.
+// NodeDisruption describes why a group or role replica is losing a node, and therefore needs a replacement. The zero
+// value means that it keeps its nodes.
 type NodeDisruption struct {
 	Node string
-	// IsLost is true once a Pod on the node takes no more requests. Until then, the unit is not given up for its stand-in.
+	// IsLost is true once a Pod on the node no longer accepts requests. Until then, the original replica is kept
+	// alongside its replacement.
 	IsLost bool
-	// IsDrain is true if the node is only cordoned, so that an uncordon would end the departure.
+	// IsDrain is true if the node is only cordoned for a drain, so that uncordoning it would end the disruption.
 	IsDrain bool
 	// FailsToStart is true if the node is not being terminated, but an engine keeps failing to start there and cannot be recreated elsewhere.
 	FailsToStart bool
-	// Cause is a sentence for the user. It is empty for a drain.
+	// Cause describes the disruption for the user. It is empty for a node drain.
 	Cause string
 }
 
-// readDepartures finds the groups that lose a node. It reads no Pod of a model at rest.
+// readNodeDisruptions finds the disrupted nodes, and the groups that are losing a node. It does not read any Pods
+// unless a node is disrupted, a Pod is terminating, or the status records a drain or failed startups.
 func (m *Model) readDepartures() {
 	for name, node := range m.View.Nodes {
 		if nodestate.IsDisrupted(node) {
@@ -44,8 +48,8 @@ func (m *Model) readDepartures() {
 	}
 }
 
-// NodeDisruptionOf returns the most urgent node disruption among some role replicas. recorded is the node for which they already have
-// a replacement, or "".
+// NodeDisruptionOf returns the most urgent node disruption that affects the given role replicas. recorded is the node
+// for which they already have a replacement, or "".
 func (m *Model) NodeDisruptionOf(replicas []*state.Replica, recorded string) (first NodeDisruption) {
 	for _, r := range replicas {
 		for _, p := range r.Pods {
@@ -63,8 +67,8 @@ func (m *Model) NodeDisruptionOf(replicas []*state.Replica, recorded string) (fi
 	return first
 }
 
-// NeedsOtherNode reports whether a role replica has lost a node on which it cannot start again. After an eviction from a node
-// that still takes Pods, the replica gets its own GPUs back.
+// NeedsOtherNode reports whether a role replica has lost a node on which it cannot start again. It is false after an
+// eviction from a node that still accepts Pods, because the replica then gets its own GPUs back.
 func (m *Model) NeedsOtherNode(r *state.Replica) bool {
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
 		node := m.View.Nodes[p.Spec.NodeName]
@@ -102,7 +106,8 @@ func (m *Model) departureOfPod(p *state.Pod, recorded string) NodeDisruption {
 	}
 }
 
-// isNodeLost reports whether a node has been unreachable for long enough. A suspected network fault ends no existing stand-in.
+// isNodeLost reports whether a node has been unreachable for long enough to replace its replicas. A suspected network
+// failure prevents new replacements, but does not cancel an existing replacement for the node recorded.
 func (m *Model) isNodeLost(node *corev1.Node, recorded string) bool {
 	since, isUnreachable := nodestate.UnreachableSince(node)
 	switch {
@@ -111,7 +116,7 @@ func (m *Model) isNodeLost(node *corev1.Node, recorded string) bool {
 	case node.Name == recorded:
 		return true
 	case m.suspectsNetwork:
-		// The return of the other nodes is no event of this model.
+		// Poll, because this model is not reconciled when the other nodes come back.
 		m.Clock.RequeueAt(m.Clock.Now.Add(unreachableTime / 2))
 		return false
 	default:
@@ -119,7 +124,9 @@ func (m *Model) isNodeLost(node *corev1.Node, recorded string) bool {
 	}
 }
 
-// finishesAfterEviction also counts a deletion that follows a notice, since Karpenter and taints with NoExecute delete Pods.
+// finishesAfterEviction reports whether a Pod that has been Ready was evicted and is still shutting down. A plain
+// deletion from a terminating node counts too, because Karpenter and NoExecute taints delete Pods instead of evicting
+// them.
 func finishesAfterEviction(p *state.Pod, node *corev1.Node) bool {
 	isDrivenOut := isEvicted(p) || p.IsDeletedExternally() && announcesEnd(node)
 	return isDrivenOut && p.HasBeenReady() && !p.IsFinished()
@@ -129,8 +136,10 @@ func announcesEnd(node *corev1.Node) bool {
 	return node != nil && (nodestate.IsShuttingDown(node) || nodestate.Notice(node) != nil)
 }
 
-// heedsAnnouncement is false for a new Pod that tolerates the announcement, and so may have come after it. If the kubelet rejects
-// such Pods, each would otherwise get a stand-in in turn, without the back-off of a recovery.
+// isAffectedByTermination reports whether a Pod needs a replacement because its node has a termination notice or is
+// shutting down. It is false for a new Pod that tolerates the taint, and so may have been scheduled after the notice.
+// If the kubelet rejects such Pods, each would otherwise get a replacement, one after another, without a recovery's
+// back-off.
 func heedsAnnouncement(p *state.Pod, node *corev1.Node) bool {
 	return announcesEnd(node) && !p.IsFinished() && (p.HasBeenReady() || Repels(node, p.Pod))
 }
@@ -142,7 +151,8 @@ func describeAnnouncement(node *corev1.Node) string {
 	return fmt.Sprintf("node %s has the taint %s", node.Name, nodestate.Notice(node).Key)
 }
 
-// Repels reports whether a node may go away, and the scheduler keeps a Pod off the node for that reason.
+// Repels reports whether a node is being terminated or is unreachable, and the resulting taint keeps the scheduler from
+// placing pod there.
 func Repels(node *corev1.Node, pod *corev1.Pod) bool {
 	if node == nil {
 		return false
@@ -158,9 +168,10 @@ func Repels(node *corev1.Node, pod *corev1.Pod) bool {
 		!nodestate.IsTolerated(taint, pod.Spec.Tolerations...)
 }
 
-// NodesToAvoid returns the nodes that may go away, and whose taints a new Pod tolerates.
+// NodesToAvoid returns the disrupted nodes that the scheduler could still choose for a new Pod, because their taints do
+// not keep the Pod away.
 func (m *Model) NodesToAvoid(pod *corev1.Pod) (nodes []string) {
-	const most = 16 // This limits the size of a Pod.
+	const most = 16 // The limit keeps the Pod's affinity small.
 	for _, name := range m.troubledNodes {
 		if len(nodes) < most && !Repels(m.View.Nodes[name], pod) {
 			nodes = append(nodes, name)

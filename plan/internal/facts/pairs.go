@@ -10,17 +10,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// With prefill and decode, a replica of either role works only with a partner: a replica of the other role in its group
-// with which it is a pair. Package pairing has that rule. A group is split while some of its replicas are no pair, which
-// takes a rollout of roles that changes weights. In all other groups, nothing in this file has an effect.
+// In a model with prefill and decode roles, a replica of either role works only with a partner, which is a compatible
+// replica of the other role in the same group. Package pairing decides which replicas are compatible, and so form a
+// pair. A group is split while some of its prefill and decode replicas are incompatible, which happens only during a
+// RoleRollingUpdate that changes the weights. Nothing in this file affects any other group.
 
-// readPairs prepares the questions about pairs, if the model has prefill and decode.
+// readPairs sets up the rule that decides which prefill and decode replicas are compatible. It does nothing for a model
+// without those roles.
 func (m *Model) readPairs() {
 	role := prefilldecode.Of(m.ModelServing).PrefillRole
 	if role == "" {
 		return
 	}
-	// This view follows the prefill role through a rollout that renames it, as the other does with the decode role.
+	// This view tracks the prefill role through a rollout that renames it, just as m.View tracks the decode role.
 	m.prefill = new(*m.View)
 	m.prefill.RequestRole = role
 	hashes := []string{m.Update.Hash}
@@ -40,7 +42,8 @@ func (m *Model) IsPrefill(r *state.Replica) bool {
 	return m.prefill != nil && m.prefill.IsFront(r) && !m.View.IsFront(r)
 }
 
-// originOf returns the origin of a role replica once it has a revision or, with nil, as it is.
+// originOf returns the role and template hashes that a role replica would have with revision rev, or its current ones
+// if rev is nil.
 func originOf(r *state.Replica, rev *state.Revision) pairing.Origin {
 	if rev == nil {
 		return pairing.Origin{Role: r.Role, Revision: r.Revision, RoleHash: r.RoleHash}
@@ -48,8 +51,8 @@ func originOf(r *state.Replica, rev *state.Revision) pairing.Origin {
 	return pairing.Origin{Role: r.Role, Revision: rev.Hash, RoleHash: rev.Template.RoleHashes[r.Role]}
 }
 
-// WouldPair reports whether a prefill and a decode replica, in either order, are a pair once they have these revisions. Nil
-// stands for the revision that a replica has.
+// WouldPair reports whether a prefill and a decode replica, given in either order, would be compatible with the
+// revisions ofA and ofB. A nil revision means the replica's current revision.
 func (m *Model) WouldPair(a *state.Replica, ofA *state.Revision, b *state.Replica, ofB *state.Revision) bool {
 	if m.View.IsFront(a) {
 		return m.pairs.Pairs(originOf(b, ofB), originOf(a, ofA))
@@ -57,27 +60,29 @@ func (m *Model) WouldPair(a *state.Replica, ofA *state.Revision, b *state.Replic
 	return m.pairs.Pairs(originOf(a, ofA), originOf(b, ofB))
 }
 
-// areOpposite reports whether one of two role replicas is a prefill server, and the other a decode server.
+// areOpposite reports whether one of two role replicas is a prefill server and the other is a decode server.
 func (m *Model) areOpposite(a, b *state.Replica) bool {
 	return m.View.IsFront(a) && m.IsPrefill(b) || m.View.IsFront(b) && m.IsPrefill(a)
 }
 
-// ArePartners reports whether two role replicas of a group are a pair.
+// ArePartners reports whether two role replicas in a group are a prefill and a decode replica that can work together.
 func (m *Model) ArePartners(a, b *state.Replica) bool {
 	return m.areOpposite(a, b) && m.WouldPair(a, nil, b, nil)
 }
 
-// HasPartner reports whether a role replica has a partner that meets a condition.
+// HasPartner reports whether a prefill or decode replica has a compatible replica of the other role in its group that
+// meets a condition.
 func (m *Model) HasPartner(r *state.Replica, is func(*state.Replica) bool) bool {
 	return slices.ContainsFunc(r.Group.Replicas, func(other *state.Replica) bool { return is(other) && m.ArePartners(r, other) })
 }
 
-// NeedsPairs reports whether a group cannot serve without a replica of both roles.
+// NeedsPairs reports whether a group needs both a prefill and a decode replica in order to serve.
 func (m *Model) NeedsPairs(g *Observed) bool {
 	return m.prefill != nil && m.View.NeedsRole(g, m.Update, m.prefill.RequestRole) && m.View.NeedsRole(g, m.Update, m.View.RequestRole)
 }
 
-// IsSplit reports whether a group needs pairs, and has a prefill and a decode replica that are none.
+// IsSplit reports whether a group needs both prefill and decode, and contains a prefill and a decode replica that
+// cannot work together.
 func (m *Model) IsSplit(g *Observed) bool {
 	if !g.Mixed || !m.NeedsPairs(g) {
 		return false
@@ -90,7 +95,7 @@ func (m *Model) IsSplit(g *Observed) bool {
 	return false
 }
 
-// combinations returns the origins of the prefill replicas of a group with those of its decode replicas.
+// combinations yields every combination of a prefill template and a decode template that a group's active replicas use.
 func (m *Model) combinations(g *Observed) iter.Seq2[pairing.Origin, pairing.Origin] {
 	var prefill, decode []pairing.Origin
 	for _, r := range g.Replicas {
@@ -113,7 +118,8 @@ func (m *Model) combinations(g *Observed) iter.Seq2[pairing.Origin, pairing.Orig
 	}
 }
 
-// Unpaired returns the whole prefill and decode replicas of a split group that have no whole partner without those that are gone.
+// Unpaired returns the available prefill and decode replicas that have no available partner, once the replicas that
+// gone selects are removed. It returns nil unless IsSplit is true for the group.
 func (m *Model) Unpaired(g *Observed, gone state.Gone) (unpaired []*state.Replica) {
 	if !m.IsSplit(g) {
 		return nil
@@ -127,7 +133,8 @@ func (m *Model) Unpaired(g *Observed, gone state.Gone) (unpaired []*state.Replic
 	return unpaired
 }
 
-// PairEvidence returns the hashes of the revisions that show the pairs of a group to be pairs. They need not have Pods.
+// PairEvidence returns the hashes of the revisions that prove a group's prefill and decode replicas to be compatible.
+// These revisions need not have any Pods.
 func (m *Model) PairEvidence(g *Observed) (hashes []string) {
 	if m.pairs == nil || !g.Mixed {
 		return nil

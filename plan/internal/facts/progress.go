@@ -11,26 +11,30 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// A model that is restored from a backup has neither a status nor Pods, which alone say what its rollout leaves. A partition would
-// then protect nothing, and a revision that never started would reach all units. So the update revision repeats these parts of
-// the status until the rollout has ended.
+// A model that is restored from a backup has no status and no Pods, which are otherwise the only record of the
+// revisions that its rollout is replacing. A partition would then protect nothing, and a revision that has never
+// started would reach all replicas. To prevent that, the update revision keeps a copy of those status fields until the
+// rollout ends.
 
-// annotationProgress has a map from the name of a role or, for the groups, from "" to its Progress, as JSON.
+// annotationProgress is the annotation that stores a rollout's progress on the update revision. Its value is a JSON map
+// from role names to Progress, with the key "" for the groups.
 const annotationProgress = "gangway.dev/rollout"
 
-// Progress has the names of ControllerRevisions, as the fields of the status with these names have them.
+// Progress holds a rollout's progress as ControllerRevision names. Its fields mirror the status fields with the same
+// names.
 type Progress struct {
 	CurrentRevision    string `json:"currentRevision,omitempty"`
 	LastServedRevision string `json:"lastServedRevision,omitempty"`
 }
 
-// RecordProgress returns the update revision with the progress of its rollout. It returns a copy if that changes it.
+// RecordProgress returns the update revision annotated with its rollout's progress, or without the annotation if the
+// rollout has ended. It returns a copy if anything changes.
 func RecordProgress(update *appsv1.ControllerRevision, byRole map[string]Progress) *appsv1.ControllerRevision {
 	isOlder := func(name string) bool { return name != "" && name != update.Name }
 	var raw []byte
 	for _, p := range byRole {
 		if isOlder(p.CurrentRevision) || isOlder(p.LastServedRevision) {
-			raw, _ = json.Marshal(byRole) // It has only strings.
+			raw, _ = json.Marshal(byRole) // Marshaling cannot fail, because the map contains only strings.
 			break
 		}
 	}
@@ -45,12 +49,13 @@ func RecordProgress(update *appsv1.ControllerRevision, byRole map[string]Progres
 	return update
 }
 
-// HasProgress reports whether RecordProgress has left something on a revision.
+// HasProgress reports whether a revision has the annotation that RecordProgress sets.
 func HasProgress(rev *appsv1.ControllerRevision) bool {
 	return rev.Annotations[annotationProgress] != ""
 }
 
-// withRecordedProgress returns ms, or a shallow copy if its status is lost and the last update revision has a record.
+// withRecordedProgress restores the rollout progress of a ModelServing whose status was lost, from the annotation on
+// its newest revision. It returns a shallow copy in that case, and ms itself otherwise.
 func withRecordedProgress(ms *workloadv1alpha1.ModelServing, stored []*appsv1.ControllerRevision) *workloadv1alpha1.ModelServing {
 	if ms.Status.UpdateRevision != "" || len(stored) == 0 {
 		return ms

@@ -14,13 +14,14 @@ import (
 
 func holdsQuota(o gang.Object) bool { return schedulers.HoldsQuota(o) }
 
-// AwaitsQuota reports whether a scheduler that grants quota is holding back a Pod.
+// AwaitsQuota reports whether a Pod is waiting for admission by a scheduler that manages quota, such as Kueue.
 func AwaitsQuota(p *state.Pod) bool { return !p.IsTerminating() && schedulers.AwaitsQuota(p.Pod) }
 
-// HasLostQuota reports whether a scheduler that grants quota has deleted a Pod, for example to preempt it.
+// HasLostQuota reports whether a scheduler that manages quota, such as Kueue, has deleted a Pod, for example to preempt
+// it.
 func HasLostQuota(p *state.Pod) bool { return schedulers.IsEvicted(p.Pod) }
 
-// ClaimsQuota reports whether a gang of the group is admitted, or was evicted and keeps its place in the queue.
+// ClaimsQuota reports whether one of the group's gangs is admitted, or was evicted and keeps its position in the queue.
 func (g *Group) ClaimsQuota() bool {
 	return slices.ContainsFunc(g.QuotaGangs, func(o gang.Object) bool {
 		api := schedulers.APIOf(o).(gang.QuotaAPI)
@@ -38,8 +39,9 @@ func (g *Group) BlockedGangs() (held []string) {
 	return held
 }
 
-// IsLosingQuota reports whether the loss of its quota explains why a role replica lacks Pods. The Pods may be gone before a plan sees
-// them terminate. The gang of a replica without Pods is unknown, so any evicted gang of the group counts for that replica.
+// IsLosingQuota reports whether a role replica lacks Pods because its gang has lost its quota. The Pods may be gone
+// before a plan sees them terminate. The gang of a replica without Pods is unknown, so any evicted gang in the group
+// counts for that replica.
 func (g *Group) IsLosingQuota(r *state.Replica) bool {
 	return slices.ContainsFunc(r.Pods, HasLostQuota) || slices.ContainsFunc(g.QuotaGangs, func(o gang.Object) bool {
 		api := schedulers.APIOf(o).(gang.QuotaAPI)
@@ -48,8 +50,8 @@ func (g *Group) IsLosingQuota(r *state.Replica) bool {
 	})
 }
 
-// ReadinessDeadline returns how long to wait for Kueue to notice that the Workload of a role replica has become Ready. It is zero if
-// there is nothing to wait for.
+// ReadinessDeadline returns the time until which to wait for Kueue to notice that a role replica's Workload has become
+// Ready. It returns the zero time if there is nothing to wait for.
 func (g *Group) ReadinessDeadline(r *state.Replica) time.Time {
 	if len(r.Pods) == 0 {
 		return time.Time{}
@@ -86,6 +88,6 @@ func (g *Group) CountEvicted(role string) int {
 			terminating++
 		}
 	}
-	// The cached gangs can be older than the cached Pods.
+	// Take the larger count, because the cached gangs can be older than the cached Pods.
 	return max(vacant, terminating)
 }

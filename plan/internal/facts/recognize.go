@@ -18,14 +18,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Strategy is what the facts need to know of the type of rollout.
+// Strategy tells this package what it needs to know about the rollout type.
 type Strategy interface {
-	// RollsRoles reports whether the role replicas of a group get their revisions one by one.
+	// RollsRoles reports whether a rollout updates a group's role replicas one at a time, rather than the whole group
+	// at once.
 	RollsRoles() bool
 }
 
-// recognizePods finds the revision of Pods whose labels name none, by their content. Kthena leaves such Pods after a
-// RoleRollingUpdate. They get the labels of that revision. Those that fit none are outdated. It reports whether it found any.
+// recognizePods identifies the revision of Pods whose labels do not name a known revision, by comparing their content
+// with the revisions' templates. Kthena leaves such Pods behind after a RoleRollingUpdate. Matching Pods get the labels
+// of their revision, and Pods that match no revision count as outdated. It reports whether it recognized any Pods.
 func (m *Model) recognizePods(strategy Strategy) (found bool) {
 	for _, g := range m.View.Groups {
 		if !g.HasUnknownPods {
@@ -45,19 +47,19 @@ func (m *Model) recognizePods(strategy Strategy) (found bool) {
 	return found
 }
 
-// isHash matches what revision.Hash returns.
+// isHash reports whether a string has the format of the hashes that revision.Hash returns.
 var isHash = regexp.MustCompile(`^[4-9bcdf]{1,10}$`).MatchString
 
-// couldBeOf reports whether the labels of a Pod leave it open that it has the template of a revision. The content cannot
-// tell a value that the template has lost from one that admission has added, but Gangway's hash of the template can. All
-// hashes are Gangway's once it has taken the model over.
+// couldBeOf reports whether a Pod's labels are consistent with a revision's template. The Pod's content cannot
+// distinguish a value that was removed from the template from a value that admission has added, but Gangway's template
+// hash can. Once Gangway has taken over a model, all of its hashes are Gangway's.
 func (m *Model) couldBeOf(r *state.Replica, p *state.Pod, rev *state.Revision) bool {
 	hasOwnHashes := m.Status.PluginsRecorded && isHash(p.Revision()) && isHash(p.RoleHash())
 	return !hasOwnHashes || rev.Matches(r.Role, p.Revision(), p.RoleHash())
 }
 
-// explainsGroup reports whether all replicas were recognized, and the group has all roles that it needs in their revisions.
-// If not, it would stop counting as one that serves.
+// explainsGroup reports whether all replicas in origins were matched to a revision, and the group has every role that
+// those revisions require. Otherwise, assigning the revisions would make the group stop counting as serving.
 func (m *Model) explainsGroup(g *state.Group, origins map[*state.Replica]*state.Revision) bool {
 	for _, rev := range origins {
 		if rev == nil || slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {
@@ -69,7 +71,8 @@ func (m *Model) explainsGroup(g *state.Group, origins map[*state.Replica]*state.
 	return true
 }
 
-// closestRevision returns the newest of the revisions that explain most of the Pods of a role replica; nil if none fits.
+// closestRevision returns the revision that matches the most values in a role replica's Pods, preferring the newest in
+// a tie. It returns nil if no revision matches.
 func (m *Model) closestRevision(r *state.Replica) *state.Revision {
 	best, most := m.Update, m.fit(r, m.Update)
 	for _, o := range m.History.Objects {
@@ -85,7 +88,8 @@ func (m *Model) closestRevision(r *state.Replica) *state.Revision {
 	return best
 }
 
-// fit returns how many values a revision sets in the Pods of a role replica; 0 if one of them differs.
+// fit scores how well a revision matches a role replica's Pods. It returns the number of values that the revision sets
+// in the Pods, or 0 if any of those values differs.
 func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 	if LacksWeights(rev) {
 		return 0
@@ -103,7 +107,8 @@ func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 	return values
 }
 
-// essentialPod returns the Pod of a revision without what Kthena sets in another way, or only in some versions.
+// essentialPod builds the Pod that a revision would produce, for comparison with an existing Pod. It omits the fields
+// that Kthena sets differently, or only in some versions.
 func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.Pod {
 	t := rev.Template
 	t.Plugins = slices.DeleteFunc(slices.Clone(t.Plugins), func(p workloadv1alpha1.PluginSpec) bool { return p.Name != plugins.PodTweaks })

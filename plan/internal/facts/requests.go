@@ -7,7 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// IsAwaited reports whether a group has an entry in status.openRequests.
+// IsAwaited reports whether a group is waiting for in-flight requests to finish, according to the given entries of
+// status.openRequests.
 func IsAwaited(all []workloadv1alpha1.OpenRequestsStatus, group string) bool {
 	return slices.ContainsFunc(all, func(o workloadv1alpha1.OpenRequestsStatus) bool { return o.Group == group })
 }

@@ -18,13 +18,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// restoredNumber makes a restored revision older than all others.
+// restoredNumber is the revision number of a ControllerRevision that was rebuilt from its Pods. It makes that revision
+// older than all others.
 const restoredNumber = 0
 
-// IsRestored reports whether a revision was rebuilt from its Pods. The status could not name it while it was lost.
+// IsRestored reports whether a revision was rebuilt from its Pods. The status may not refer to such a revision, because
+// it could not do so while the revision was lost.
 func IsRestored(rev *state.Revision) bool { return rev != nil && rev.Number == restoredNumber }
 
-// RestoredInUse returns a restored revision of which outdated Pods of a role or, with "", of any role exist; nil for none.
+// RestoredInUse returns a rebuilt revision that outdated Pods of a role still use, or nil if there is none. An empty
+// role means any role.
 func (m *Model) RestoredInUse(role string) *state.Revision {
 	if !slices.ContainsFunc(m.History.Objects, func(o *appsv1.ControllerRevision) bool { return o.Revision == restoredNumber }) {
 		return nil
@@ -39,8 +42,9 @@ func (m *Model) RestoredInUse(role string) *state.Revision {
 	return nil
 }
 
-// restoreRevisions rebuilds the ControllerRevisions that Pods name and that do not exist, as far as the running Pods show
-// their templates. Without its revision, a group that a partition or a pause holds would never get a lost Pod back.
+// restoreRevisions rebuilds the missing ControllerRevisions that Pods refer to, as far as the running Pods reveal their
+// templates. Without its revision, a group that a partition or a pause keeps from being updated could never replace a
+// lost Pod.
 func (m *Model) restoreRevisions() (restored []*appsv1.ControllerRevision) {
 	lost := map[string][]*state.Group{}
 	for _, g := range m.View.Groups {
@@ -58,16 +62,18 @@ func (m *Model) restoreRevisions() (restored []*appsv1.ControllerRevision) {
 	return restored
 }
 
-// isLost reports whether the name of the revision with a hash is valid and free.
+// isLost reports whether the revision with the given hash is missing and can be recreated: it is not the update
+// revision, no ControllerRevision has the hash, and the hash is valid in a name.
 func (m *Model) isLost(hash string) bool {
 	hasHash := func(o *appsv1.ControllerRevision) bool { return m.Revisions.HashOf(o.Name) == hash }
 	return hash != m.Update.Hash && !slices.ContainsFunc(m.History.Objects, hasHash) && len(validation.IsDNS1123Label(hash)) == 0
 }
 
-// restoreRevision returns nil unless the groups show all roles of the spec, and have no others.
+// restoreRevision rebuilds the ControllerRevision with the given hash from the Pods in groups. It returns nil unless
+// the Pods reveal a template for every role that has replicas in the spec, and have no role that the spec lacks.
 func (m *Model) restoreRevision(hash string, groups []*state.Group) *appsv1.ControllerRevision {
 	ms := m.DeepCopy()
-	// The Pods already have what the weights and these plugins add.
+	// Leave out the weights and these plugins, because the Pods already contain what they add.
 	ms.Spec.Weights = nil
 	ms.Spec.Plugins = slices.DeleteFunc(ms.Spec.Plugins, func(p workloadv1alpha1.PluginSpec) bool { return p.Name == plugins.PodTweaks || plugins.IsEngine(p) })
 	replicas, most := map[string][]*state.Replica{}, map[string]int32{}
@@ -91,7 +97,8 @@ func (m *Model) restoreRevision(hash string, groups []*state.Group) *appsv1.Cont
 		if len(observed) == 0 && role.Replicas != nil && *role.Replicas == 0 {
 			continue
 		}
-		// After a RoleRollingUpdate, a role can have only replicas of other revisions.
+		// Prefer the replicas of the lost revision. After a RoleRollingUpdate, however, a role may have only replicas
+		// of other revisions.
 		isOther := func(r *state.Replica) bool { return r.Revision != hash }
 		if own := slices.DeleteFunc(slices.Clone(observed), isOther); len(own) > 0 {
 			observed = own
@@ -109,8 +116,8 @@ func (m *Model) restoreRevision(hash string, groups []*state.Group) *appsv1.Cont
 	return revision.RestoreLabels(m.Name, rev)
 }
 
-// restoreRole sets the templates of a role to those of its running Pods. It reports false unless these agree, and include an
-// entry and, if the role has any, a worker.
+// restoreRole derives a role's templates from its running Pods. It returns false if the Pods disagree, or if no entry
+// Pod is running, or no worker although the role has workers.
 func (m *Model) restoreRole(role *workloadv1alpha1.Role, replicas []*state.Replica) bool {
 	var entry, worker *workloadv1alpha1.PodTemplateSpec
 	size := 0

@@ -9,11 +9,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ReasonRollout is the reason that status.removals has for a step of a rollout.
+// ReasonRollout is the reason in status.removals for a deletion that is a rollout step.
 const ReasonRollout = "Rollout"
 
-// withoutRevocableSteps returns a copy of a held model whose status lacks the steps of the rollout that have only begun to
-// drain an old unit. Such a unit is then read like any other, and gets requests again. The result is nil without such steps.
+// withoutRevocableSteps cancels the steps of a held rollout that have only begun to drain an old group or role replica.
+// It returns a copy of the ModelServing whose status omits those steps, so that the old replicas are treated normally
+// and receive requests again. It returns nil if there are no such steps.
 func (m *Model) withoutRevocableSteps(strategy Strategy) *workloadv1alpha1.ModelServing {
 	if !m.Held {
 		return nil
@@ -34,7 +35,8 @@ func (m *Model) withoutRevocableSteps(strategy Strategy) *workloadv1alpha1.Model
 	}
 	ms := *m.ModelServing
 	ms.Status.Removals, ms.Status.InPlaceUpdates = removals, updates
-	// The surge can end with the drain of the last old group. Without it, a new group would have to go for the old group.
+	// The surge may already have ended when the last old group began to drain. Restore it, or a new group would have to
+	// be deleted in order to keep the old group.
 	isOfGroup := func(r workloadv1alpha1.RemovalStatus) bool { return r.RoleID == "" }
 	keptGroups := Count(m.Status.Removals, isOfGroup) - Count(removals, isOfGroup)
 	ms.Status.SurgeReplicas = max(ms.Status.SurgeReplicas, int32(keptGroups))
@@ -56,7 +58,8 @@ func (m *Model) hasUpdatedPod(group string) bool {
 	})
 }
 
-// canServeAgain reports whether a unit has a version that works, and all of its Pods are still Ready and unchanged.
+// canServeAgain reports whether a draining group or role replica can return to service: it runs an old version that
+// works, and all of its Pods are still Ready and unchanged.
 func (m *Model) canServeAgain(unit UnitName) bool {
 	hasStopped := func(p *state.Pod) bool {
 		hasNewImages := p.Updating && !p.AwaitsImages
@@ -75,7 +78,7 @@ func (m *Model) canServeAgain(unit UnitName) bool {
 	return unit.RoleID != "" || hasAllReplicas(g, m.Revisions.Get(runningVersion(replicas[0]).revision))
 }
 
-// hasAllReplicas reports whether a group still has all role replicas of its revision.
+// hasAllReplicas reports whether a group still has all the role replicas that its revision specifies.
 func hasAllReplicas(g *Observed, rev *state.Revision) bool {
 	return !slices.ContainsFunc(rev.Template.Roles, func(role workloadv1alpha1.Role) bool {
 		return len(g.OfRole(role.Name)) < int(ptr.Deref(role.Replicas, 1))

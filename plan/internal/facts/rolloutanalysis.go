@@ -16,16 +16,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// This file reads which revisions fail requests, and which Pods the Gateway should compare. ../target/hold.go says what follows.
+// This file determines which revisions fail requests, and which Pods the Gateway should compare in order to find out.
+// ../target/hold.go describes the consequences for the rollout.
 
-// podVersion has the values of the labels that show the template of a Pod.
+// podVersion holds the values of the labels that identify a Pod's template.
 type podVersion struct{ revision, role, roleHash string }
 
 func versionIn(rev *state.Revision, role string) podVersion {
 	return podVersion{rev.Hash, role, rev.Template.RoleHashes[role]}
 }
 
-// runningVersion returns the version that a role replica answers with, also if it waits for new images.
+// runningVersion returns the version that a role replica is really running. For a replica that is waiting for an
+// in-place update to change its images, that is still the old version.
 func runningVersion(r *state.Replica) podVersion {
 	if p := r.Entry(); r.Update != nil && p != nil && p.AwaitsImages {
 		return podVersion{p.Labels[names.LabelRevision], r.Role, p.Labels[names.LabelRoleTemplateHash]}
@@ -37,8 +39,9 @@ func (v podVersion) isAmong(pods podreport.AnalyzedPods) bool {
 	return len(pods) > 0 && pods.Include(labels.Set{names.LabelRevision: v.revision, names.LabelRole: v.role, names.LabelRoleTemplateHash: v.roleHash})
 }
 
-// selectorOf returns a selector for the Pods of versions that does not match the Pods of others. A RoleRollingUpdate leaves the
-// Pods of an unchanged role at their earlier revision, so with byRole, the selector uses the roles' template hashes.
+// selectorOf returns a label selector that matches the Pods of versions, but not the Pods of others. A
+// RoleRollingUpdate leaves the Pods of an unchanged role at their earlier revision, so if byRole is true, the selector
+// uses the roles' template hashes.
 func selectorOf(versions, others []podVersion, byRole bool) string {
 	revisions, roles, roleHashes := sets.New[string](), sets.New[string](), sets.New[string]()
 	for _, v := range versions {
@@ -66,7 +69,8 @@ func selectorOf(versions, others []podVersion, byRole bool) string {
 	return selector
 }
 
-// readJudged sets AnalyzedRevisions and Held.
+// readRolloutAnalysis evaluates the Gateway's comparison of old and new Pods, and sets AnalyzedRevisions, Held and
+// HasSuspect.
 func (m *Model) readJudged(byRole bool) {
 	if m.Spec.GatewayRef == nil {
 		return
@@ -77,7 +81,7 @@ func (m *Model) readJudged(byRole bool) {
 	m.AnalyzedRevisions = m.lastingFailures(failed, outdated, byRole)
 	m.failing, m.Held = podreport.PodsOf(m.AnalyzedRevisions...), rolloutanalysis.FailureOf(m.AnalyzedRevisions, m.Update.Name) != nil
 
-	// No version is compared with Pods that fail requests, or these Pods could hold an undo.
+	// Never compare a new version with Pods that fail requests, or those Pods could cause a rollback to be held.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
 	successors := m.successorsOf(old, byRole)
 	if m.Held || !judge.Compares() {
@@ -89,7 +93,8 @@ func (m *Model) readJudged(byRole bool) {
 	if len(successors) > 0 {
 		open.PodSelector = selectorOf(successors, old, byRole)
 	}
-	// A suspect stays on record after the last old Pod has gone, so that it still gets no requests.
+	// A suspect (a single new Pod that fails requests) stays on record after the last old Pod is gone, so that it still
+	// receives no requests.
 	m.HasSuspect = len(rolloutanalysis.Suspects([]rolloutanalysis.Entry{*open}, m.Update.Name)) > 0
 	m.Held = m.HasSuspect
 	if m.Held || len(successors) > 0 {
@@ -97,7 +102,8 @@ func (m *Model) readJudged(byRole bool) {
 	}
 }
 
-// replicaOfEntryPod implements rolloutanalysis.Analyzer.Replica.
+// replicaOfEntryPod returns the Pods of the role replica whose entry Pod has the given name. It implements
+// rolloutanalysis.Analyzer.Replica.
 func (m *Model) replicaOfEntryPod(name string) (pods []*corev1.Pod) {
 	for _, g := range m.View.Groups {
 		for _, r := range g.Replicas {
@@ -130,8 +136,9 @@ func (m *Model) outdatedVersions(byRole bool) (outdated []podVersion) {
 	return outdated
 }
 
-// lastingFailures keeps the entry of the update revision, and other entries while outdated Pods have their versions or may
-// recover with them. If the spec has kept the template of one role, that role leaves the entry and is judged anew.
+// lastingFailures returns the entries of failed revisions that still matter. It keeps the update revision's entry, and
+// keeps any other entry while outdated Pods have its versions or may be recovered with them. If the spec has kept one
+// role's template, that role is removed from the entry and analyzed again.
 func (m *Model) lastingFailures(failed []rolloutanalysis.Entry, outdated []podVersion, byRole bool) (lasting []rolloutanalysis.Entry) {
 	for _, e := range failed {
 		pods := podreport.PodsOf(e)
@@ -150,7 +157,8 @@ func (m *Model) lastingFailures(failed []rolloutanalysis.Entry, outdated []podVe
 	return lasting
 }
 
-// recoveringVersions returns the versions of the lost units, which a pause or a partition would bring back.
+// recoveringVersions returns the versions of the groups and role replicas that have lost all their Pods. A pause or a
+// partition would recreate them with these versions.
 func (m *Model) recoveringVersions() (versions []podVersion) {
 	add := func(rev *state.Revision, replicas []*state.Replica) {
 		if rev == nil || slices.ContainsFunc(replicas, (*state.Replica).HasPods) {
@@ -170,7 +178,7 @@ func (m *Model) recoveringVersions() (versions []podVersion) {
 	return versions
 }
 
-// successorsOf returns the versions of the update revision that take the place of old versions.
+// successorsOf returns the role versions in the update revision that replace the given old versions.
 func (m *Model) successorsOf(old []podVersion, byRole bool) (successors []podVersion) {
 	for role := range m.Update.Template.RoleHashes {
 		precedes := func(v podVersion) bool {
@@ -185,18 +193,20 @@ func (m *Model) successorsOf(old []podVersion, byRole bool) (successors []podVer
 	return successors
 }
 
-// FailsRequests reports whether a role replica, or its version, has failed requests that an older version served.
+// FailsRequests reports whether a role replica, or its version, has failed requests that an older version served
+// successfully.
 func (m *Model) FailsRequests(r *state.Replica) bool {
 	isSuspect := m.HasSuspect && r.Entry() != nil && podreport.IsSuspect(m.AnalyzedRevisions, r.Entry().Pod)
 	return isSuspect || r.HasPods() && podVersion{r.Revision, r.Role, r.RoleHash}.isAmong(m.failing)
 }
 
-// GroupFailsRequests reports whether a group depends on role replicas that fail requests.
+// GroupFailsRequests reports whether a group has role replicas that fail requests, and cannot serve without them.
 func (m *Model) GroupFailsRequests(g *Observed) bool {
 	return (len(m.failing) > 0 || m.HasSuspect) && slices.ContainsFunc(g.Replicas, m.FailsRequests) && !m.IsGroupLoaded(g, m.FailsRequests)
 }
 
-// WouldFailRequests reports whether Pods of a role would fail requests with a revision, which may be nil. "" means any role.
+// WouldFailRequests reports whether a role's Pods would fail requests if they had revision rev, which may be nil. An
+// empty role means any role.
 func (m *Model) WouldFailRequests(role string, rev *state.Revision) bool {
 	return len(m.failing) > 0 && rev != nil && slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {
 		return (role == "" || r.Name == role) && versionIn(rev, r.Name).isAmong(m.failing)

@@ -16,13 +16,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// StopTime is how long after its grace period a Pod may take to stop before it is replaced under another name.
+// StopTime is how long after its grace period a Pod may take to stop. After that, it counts as stuck and is replaced
+// under another name.
 const StopTime = 15 * time.Second
 
-// UnitName names a role replica or, with RoleID "", a group.
+// UnitName identifies a role replica, or a whole group if RoleID is "".
 type UnitName struct{ Group, RoleID string }
 
-// UnitOf returns the role replica of a model's Pod. It reads the Pod's name, because the labels of a terminating Pod are not repaired.
+// UnitOf returns the role replica that a model's Pod belongs to. It parses the Pod's name, because Gangway does not
+// repair the labels of a terminating Pod.
 func UnitOf(model string, pod *corev1.Pod) (unit UnitName, ok bool) {
 	group, role, replica, _, ok := names.ParsePod(model, pod.Name)
 	if !ok {
@@ -31,21 +33,24 @@ func UnitOf(model string, pod *corev1.Pod) (unit UnitName, ok bool) {
 	return UnitName{names.Group(model, group), names.RoleReplica(role, replica)}, true
 }
 
-// Stuck are the Pods that cannot stop and must not be force deleted, since they may hold GPUs. They are left out of the
-// View, so that nothing waits for them. They only keep their names from being used.
+// Stuck holds the terminating Pods that fail to stop, and that must not be force deleted because they may still be
+// using GPUs. They are left out of the View, so that nothing waits for them. Their only effect is that their names
+// cannot be reused.
 type Stuck struct {
-	// Pods are sorted, the oldest deletion first.
+	// Pods are the stuck Pods, sorted by deletion time, oldest first.
 	Pods []*corev1.Pod
-	// Units are their role replicas and groups.
+	// Units contains the role replicas and groups that the stuck Pods belong to.
 	Units map[UnitName]bool
 }
 
-// findStuck takes at most as many role replicas as the model has, but two of a small one. A model whose Pods never stop
-// would otherwise take all GPUs of the cluster.
+// findStuck returns the Pods that have not stopped within StopTime after their grace period. It covers at most as many
+// role replicas as the model has, or two for a smaller model. Without that limit, a model whose Pods never stop would
+// eventually occupy all of the cluster's GPUs.
 func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 	var late []*corev1.Pod
 	for _, pod := range s.Pods {
-		// A grace period of 0 shows that the Pod has stopped, or was force deleted. Only a finalizer keeps it.
+		// A grace period of 0 means that the Pod has stopped or was force deleted, and that only a finalizer keeps the
+		// object.
 		if pod.DeletionTimestamp == nil || ptr.Deref(pod.DeletionGracePeriodSeconds, 1) == 0 {
 			continue
 		}
@@ -77,10 +82,12 @@ func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 	return stuck
 }
 
-// ForceDeletionTime returns from when on a Pod that terminates on a lost node may be force deleted.
+// ForceDeletionTime returns the earliest time at which a Pod that is terminating on a lost node may be force deleted.
+// hangs is false if the Pod should not be force deleted.
 //
-// A Pod that a stand-in has replaced was deleted earlier than Kubernetes would have evicted it. It may still run, and nothing needs
-// its name, so it gets the time that it would have had without a stand-in.
+// If a replacement replica has taken over, Gangway deleted the Pod earlier than Kubernetes would have evicted it. The
+// Pod may still be running, and nothing needs its name, so it gets as much time as it would have had without a
+// replacement.
 func (m *Model) ForceDeletionTime(pod *corev1.Pod) (at time.Time, hangs bool) {
 	at, hangs = recovery.Stuck(pod, m.View.Nodes)
 	node := m.View.Nodes[pod.Spec.NodeName]
@@ -114,8 +121,9 @@ func (s *Stuck) without(pods []*corev1.Pod) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil && slices.Contains(s.Pods, p) })
 }
 
-// withoutGangs leaves the deleted gangs that these Pods keep out of a snapshot, which must be without the Pods. A group that
-// has other Pods keeps its name, and so must still see its gangs.
+// withoutGangs removes from a snapshot the deleted gangs that exist only because stuck Pods belong to them. The
+// snapshot must not contain the stuck Pods. A group that has other Pods keeps its name, so its gangs stay in the
+// snapshot.
 func (s *Stuck) withoutGangs(snapshot *state.Snapshot) {
 	if len(s.Pods) == 0 {
 		return

@@ -18,22 +18,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Which weights does a Pod get? Those of its revision, at the commit that the ControllerRevision records. The update revision
-// gets that record when its download is complete, and never another one. A plan writes revisions before Pods, so all Pods
-// of a revision have one commit, also after a rollback or the loss of the status.
+// A Pod gets the weights of its revision, at the commit that the ControllerRevision records. The update revision gets
+// that record when its download is complete, and the record never changes. A plan writes revisions before Pods, so all
+// Pods of a revision use the same commit, even after a rollback or the loss of the status.
 
-// LacksWeights reports whether a revision, which may be nil, names weights that are not on their volume yet.
+// LacksWeights reports whether a revision specifies weights that are not on their volume yet. rev may be nil.
 func LacksWeights(rev *state.Revision) bool {
 	return rev != nil && rev.Template.Weights != nil && rev.Template.Commit == ""
 }
 
-// AwaitsWeights reports whether the weights of the spec are not on their volume: not yet, or because someone has deleted them.
+// AwaitsWeights reports whether the spec's weights are missing from their volume, because they have not been downloaded
+// yet or were deleted.
 func (m *Model) AwaitsWeights() bool {
 	return m.Download.Condition != nil && m.Download.Condition.Status != metav1.ConditionTrue
 }
 
-// DecideDownload returns the state of spec.weights. update is the template of the spec, and faults are the writes of this
-// pass that have failed.
+// DecideDownload returns the state of the download of spec.weights, and the writes that it needs. update is the spec's
+// template, and faults are the writes that have failed in this reconciliation.
 func DecideDownload(s *state.Snapshot, update revision.Template, faults []action.Fault, now time.Time) weights.Output {
 	ms := s.ModelServing
 	in := weights.Input{
@@ -53,7 +54,8 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 	return weights.Decide(in)
 }
 
-// readWeights sets Download, and then either the commit of the update revision or Interim.
+// readWeights sets Download. If the update revision has no commit yet, it records the downloaded commit, or sets
+// Interim if the download is not complete.
 func (m *Model) readWeights(s *state.Snapshot) {
 	m.Download = DecideDownload(s, m.Update.Template, nil, m.Clock.Now)
 	m.Clock.RequeueAt(m.Download.RequeueAt)
@@ -67,7 +69,8 @@ func (m *Model) readWeights(s *state.Snapshot) {
 	}
 }
 
-// engineTemplate returns initcontainer.EnginePod with its labels and annotations.
+// engineTemplate returns the template of the Pod that runs the engine, as chosen by initcontainer.EnginePod, including
+// its labels and annotations.
 func engineTemplate(t revision.Template) *corev1.PodTemplateSpec {
 	pod := initcontainer.EnginePod(t.Roles)
 	template := &corev1.PodTemplateSpec{Spec: *pod}
@@ -81,8 +84,9 @@ func engineTemplate(t revision.Template) *corev1.PodTemplateSpec {
 	return template
 }
 
-// recordedCommit returns a template that has its commit, or else a stored one with the same weights. They must agree, because
-// a role whose template is equal in both keeps its Pods, and so does an update in place.
+// recordedCommit returns a template that already records a commit for update's weights, and the size of those weights.
+// That template is update itself, or else the newest stored template with the same weights. Such revisions must use the
+// same commit, because a role whose template is equal in both keeps its Pods, and so does an in-place update.
 func recordedCommit(update revision.Template, stored []*appsv1.ControllerRevision) (known revision.Template, bytes int64) {
 	if update.Commit != "" {
 		return update, recordedBytes(update.Hash, stored)
@@ -98,7 +102,7 @@ func recordedCommit(update revision.Template, stored []*appsv1.ControllerRevisio
 	return known, bytes
 }
 
-// recordedBytes returns the size of the weights of the revision with a hash, or 0.
+// recordedBytes returns the size of the weights that the revision with the given hash records, or 0 if it is unknown.
 func recordedBytes(hash string, stored []*appsv1.ControllerRevision) int64 {
 	i := slices.IndexFunc(stored, func(o *appsv1.ControllerRevision) bool { return o.Labels[names.LabelRevision] == hash })
 	if i < 0 {
@@ -107,8 +111,9 @@ func recordedBytes(hash string, stored []*appsv1.ControllerRevision) int64 {
 	return weights.RecordedBytes(stored[i])
 }
 
-// PlaceNearWeights adds to a new Pod of a revision what the scheduler must know of its download: the room that it takes, or
-// the nodes on which it needs none. Neither is known when the revision is made, so they are no part of it.
+// PlaceNearWeights adds scheduling hints for the weights download to a new Pod: either a request for the disk space
+// that the download needs, or a preference for the nodes that already have the files. Neither is known when the
+// revision is created, so they are not part of the revision.
 func (m *Model) PlaceNearWeights(pod *corev1.Pod, rev *state.Revision) {
 	source := rev.Template.Weights
 	switch {
@@ -136,12 +141,14 @@ func (m *Model) hasPodOn(node string) bool {
 	return m.busyNodes[node]
 }
 
-// DeadlineFor returns when a Pod that has been starting since some time has missed the progress deadline.
+// DeadlineFor returns the progress deadline of a Pod that has been starting since the given time. Time spent
+// downloading the weights does not count.
 func (m *Model) DeadlineFor(p *state.Pod, since time.Time) time.Time {
 	return initcontainer.AfterDownload(p.Pod, since, m.Clock.Now).Add(m.Deadline)
 }
 
-// recordCommit gives the update revision its commit. The stage write stores the changed object.
+// recordCommit sets the downloaded commit on the update revision. The planner's write stage then stores the changed
+// ControllerRevision.
 func (m *Model) recordCommit(commit string) {
 	m.Update.Template.Commit, m.Update.Template.Choice = commit, m.Download.Choice
 	m.Update.Template.Choice.WithoutShell = true

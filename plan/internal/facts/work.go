@@ -7,26 +7,30 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ReasonScaleDown is the reason in status.removals for a unit that its pool no longer needs.
+// ReasonScaleDown is the reason in status.removals for a group or role replica that is deleted because fewer replicas
+// are needed.
 const ReasonScaleDown = "ScaleDown"
 
-// IsScaledDown reports whether an earlier plan has begun to delete a unit because its pool no longer needed it.
+// IsScaledDown reports whether an earlier plan has begun to delete a group or role replica because fewer replicas were
+// needed.
 func (m *Model) IsScaledDown(name UnitName) bool {
 	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		return r.Reason == ReasonScaleDown && name == UnitName{r.Group, r.RoleID}
 	})
 }
 
-// KnowsServers reports whether the Gateway has named a server that is busy or does not answer. In most plans it has not.
+// KnowsServers reports whether the Gateway has reported any server as busy or unresponsive. In most plans, it has not.
 func (m *Model) KnowsServers() bool { return !m.LoadQuery.IsEmpty() || len(m.Hung) > 0 }
 
-// IsUnresponsive reports whether the Gateway gets no answers from a role replica, whatever its probes say.
+// IsUnresponsive reports whether a role replica does not respond to the Gateway's requests, regardless of what its
+// probes say.
 func (m *Model) IsUnresponsive(r *state.Replica) bool {
 	entry := r.Entry()
 	return entry != nil && m.LoadQuery.Of(entry.Pod).Unresponsive || m.IsHung(r)
 }
 
-// OpenWork returns the sequences that the Gateway has open on some role replicas. It is known only during a scale-down.
+// OpenWork returns the number of sequences (responses being generated) that the Gateway has in flight on the given role
+// replicas. That number is known only during a scale-down.
 func (m *Model) OpenWork(replicas ...*state.Replica) (sequences int) {
 	for _, r := range replicas {
 		if entry := r.Entry(); entry != nil {
