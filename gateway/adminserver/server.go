@@ -1,4 +1,5 @@
-// Package adminserver runs the admin API in a control plane.
+// Package adminserver runs the admin API's HTTP server as part of the control plane's manager. Package admin implements
+// the API itself.
 package adminserver
 
 import (
@@ -26,22 +27,23 @@ import (
 // Options configure a Server.
 type Options struct {
 	config.Admin
-	// Optional: the control plane runs without the API if its address is in use.
+	// Optional lets the control plane run without the admin API if it cannot listen on the address, for example because
+	// the port is in use.
 	Optional bool
-	// GetCertificate returns the serving certificate. nil: no TLS.
+	// GetCertificate returns the serving certificate. If it is nil, the server does not use TLS.
 	GetCertificate func(*tls.ClientHelloInfo) (*tls.Certificate, error)
 	// Ready serves /readyz.
 	Ready http.Handler
 }
 
-// Server is a Runnable of a manager.
+// Server serves the admin API. It is a Runnable for a controller-runtime manager.
 type Server struct {
 	options Options
 	api     *admin.Server
 	started atomic.Bool
 }
 
-// SetupWithManager adds a Server to the manager.
+// SetupWithManager creates a Server, and adds it to the manager if the admin API is enabled.
 func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registerer) (*Server, error) {
 	access := admin.Access{ReadOnlyTokenFile: o.ReadOnlyTokenFile, FullTokenFile: o.FullTokenFile}
 	if o.KubernetesAuth {
@@ -57,15 +59,17 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 	return s, mgr.Add(s)
 }
 
-// Publish is the OnPublish of a source.
+// Publish gives the admin API the inputs and results of the latest translation. It is the OnPublish callback of the
+// configuration source.
 func (s *Server) Publish(objects *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
 	s.api.Publish(objects, result, published)
 }
 
-// NeedLeaderElection returns false: all replicas answer.
+// NeedLeaderElection returns false, because every replica serves the admin API.
 func (s *Server) NeedLeaderElection() bool { return false }
 
-// Missing returns what the control plane waits for, or nothing.
+// Missing returns "admin API" while the control plane's readiness has to wait for this server to start, and ""
+// otherwise.
 func (s *Server) Missing() string {
 	if s.options.Enabled && !s.started.Load() {
 		return "admin API"
@@ -73,7 +77,7 @@ func (s *Server) Missing() string {
 	return ""
 }
 
-// Start serves until the context ends.
+// Start serves the admin API until the context ends.
 func (s *Server) Start(ctx context.Context) error {
 	log := ctrl.LoggerFrom(ctx).WithName("admin")
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.options.BindAddress)

@@ -19,8 +19,9 @@ import (
 // +kubebuilder:rbac:groups=apps,resources=deployments,verbs=list;watch
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
 
-// newCache returns a cache with the status of models, which that of the manager drops, and with the Pods that have no node.
-// It watches a kind from its first use, so it costs nothing in a cluster without ModelAutoscalers.
+// newCache returns the autoscaler's own cache. It keeps the status of models, which the manager's cache drops, and
+// contains only the Pods that are not bound to a node. It starts to watch a kind on first use, so it costs nothing in a
+// cluster without ModelAutoscalers.
 func newCache(mgr ctrl.Manager) (cache.Cache, error) {
 	c, err := cache.New(mgr.GetConfig(), cache.Options{
 		HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(),

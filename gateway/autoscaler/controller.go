@@ -1,5 +1,5 @@
-// Package autoscaler sets up the controller of ModelAutoscalers. It runs in the leader of the control plane, which has the
-// reports of the data planes. Its passes are in package scaling.
+// Package autoscaler sets up the ModelAutoscaler controller. The controller runs in the control plane's leader, which
+// has the proxy Pods' load reports. The reconciliation logic is in package scaling.
 package autoscaler
 
 import (
@@ -17,7 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// SetupWithManager adds the controller. It waits for the CRD, and the rest of the control plane works without it.
+// SetupWithManager adds the ModelAutoscaler controller to the manager. The controller waits for its CRD to be
+// installed, and the rest of the control plane works without the CRD.
 func SetupWithManager(mgr ctrl.Manager, loads demand.Source, registry prometheus.Registerer) error {
 	cached, err := newCache(mgr)
 	if err != nil {

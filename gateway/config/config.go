@@ -1,4 +1,4 @@
-// Package config has the configuration file of the Gateway's control plane.
+// Package config defines, parses and validates the configuration file of the Gateway's control plane.
 package config
 
 import (
@@ -7,60 +7,63 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Config is the content of the file. All fields are optional.
+// Config is the content of the control plane's configuration file. All fields are optional.
 type Config struct {
-	// ControllerName selects the GatewayClasses.
+	// ControllerName selects the GatewayClasses that this control plane manages, by their spec.controllerName.
 	ControllerName string `json:"controllerName"`
 	XDS            XDS    `json:"xds"`
 	// MetricsBindAddress and HealthBindAddress have the form host:port. An empty host means all addresses.
 	MetricsBindAddress string `json:"metricsBindAddress"`
 	HealthBindAddress  string `json:"healthBindAddress"`
-	// Changes are translated when none came for SettleDelay, and at the latest after SettleMax.
+	// Changes to Kubernetes objects are translated into proxy configuration once no further change has arrived for
+	// SettleDelay, and at the latest after SettleMax.
 	SettleDelay metav1.Duration `json:"settleDelay"`
 	SettleMax   metav1.Duration `json:"settleMax"`
 	Limits      Limits          `json:"limits"`
-	// StartupTimeout ends a process that does not become ready.
+	// StartupTimeout limits how long the process waits for the API server, and then how long it may take to become
+	// ready. The process exits if either takes longer.
 	StartupTimeout  metav1.Duration `json:"startupTimeout"`
 	ShutdownTimeout metav1.Duration `json:"shutdownTimeout"`
 	LeaderElection  LeaderElection  `json:"leaderElection"`
 	DataPlane       DataPlane       `json:"dataPlane"`
 	Admin           Admin           `json:"admin"`
 	NodeStatus      NodeStatus      `json:"nodeStatus"`
-	// PprofBindAddress is where Go's profiles are served. Empty: nowhere.
+	// PprofBindAddress is the address at which Go's pprof profiles are served. If it is empty, they are not served.
 	PprofBindAddress string `json:"pprofBindAddress"`
 }
 
-// Admin is the admin API.
+// Admin configures the admin API.
 type Admin struct {
 	Enabled bool `json:"enabled"`
-	// BindAddress is port 18081 by default, if that is free.
+	// BindAddress is the address of the admin API. By default, the API uses port 18081 if that port is free.
 	BindAddress string `json:"bindAddress"`
-	// KubernetesAuth accepts the tokens that the API server authenticates and authorizes.
+	// KubernetesAuth makes the admin API accept the tokens that the Kubernetes API server authenticates and authorizes.
 	KubernetesAuth bool `json:"kubernetesAuth"`
-	// ReadOnlyTokenFile and FullTokenFile have one token on each line.
+	// ReadOnlyTokenFile and FullTokenFile are the paths of files that list static tokens, one per line.
 	ReadOnlyTokenFile string `json:"readOnlyTokenFile"`
 	FullTokenFile     string `json:"fullTokenFile"`
-	// RequestsPerSecond is the limit for each client address. 0 is no limit.
+	// RequestsPerSecond is the rate limit for each client address. 0 means no limit.
 	RequestsPerSecond int `json:"requestsPerSecond"`
 }
 
-// NodeStatus says when the state of data planes is written to their Leases.
+// NodeStatus configures when the state of each proxy Pod (an xDS node) is written to its Lease.
 type NodeStatus struct {
-	// A state is written when it did not change for Debounce, and at the latest after DebounceMax.
+	// A proxy Pod's state is written once it has not changed for Debounce, and at the latest after DebounceMax.
 	Debounce    metav1.Duration `json:"debounce"`
 	DebounceMax metav1.Duration `json:"debounceMax"`
-	// QueueSize is the number of data planes whose state is about to be written. Others wait for room.
+	// QueueSize is how many proxy Pods can have a write queued at once. Other Pods wait until the queue has space.
 	QueueSize int `json:"queueSize"`
 }
 
-// XDS is the server to which data planes connect.
+// XDS configures the xDS server, to which proxy Pods connect.
 type XDS struct {
 	BindAddress string `json:"bindAddress"`
-	// Hosts are DNS names and IP addresses that the serving certificate has in addition to the name of the Service.
+	// Hosts are DNS names and IP addresses to include in the serving certificate, in addition to the Service's name.
 	Hosts []string `json:"hosts"`
 }
 
-// Limits are those of translate.Limits. 0 is no limit.
+// Limits caps the size of the translated configuration. The fields correspond to translate.Limits, and 0 means no
+// limit.
 type Limits struct {
 	Listeners         int `json:"listeners"`
 	Routes            int `json:"routes"`
@@ -70,26 +73,26 @@ type Limits struct {
 	Endpoints         int `json:"endpoints"`
 }
 
-// LeaderElection selects the replica that writes.
+// LeaderElection configures the election of the replica that writes to the API server.
 type LeaderElection struct {
 	Enabled       bool            `json:"enabled"`
 	LeaseDuration metav1.Duration `json:"leaseDuration"`
 	RenewDeadline metav1.Duration `json:"renewDeadline"`
 	RetryPeriod   metav1.Duration `json:"retryPeriod"`
-	// ID is the name of the Lease.
+	// ID is the name of the leader election Lease.
 	ID string `json:"id"`
 }
 
-// DataPlane configures the Pods that are created for each Gateway.
+// DataPlane configures the proxy Pods that are created for each Gateway.
 type DataPlane struct {
-	// Image is that of the control plane by default.
+	// Image is the proxy Pods' image. It defaults to the control plane's own image.
 	Image    string `json:"image"`
 	Replicas int32  `json:"replicas"`
-	// ControlPlaneAddress is the host:port to which they connect. Default: the Service of the control plane.
+	// ControlPlaneAddress is the host:port to which proxy Pods connect. It defaults to the control plane's Service.
 	ControlPlaneAddress string `json:"controlPlaneAddress"`
 }
 
-// Default returns the configuration of an empty file.
+// Default returns the default configuration, which is what an empty file yields.
 func Default() Config {
 	return Config{
 		ControllerName:     "gangway.dev/gateway-controller",

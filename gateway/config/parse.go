@@ -14,7 +14,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Read returns the configuration in a file, or the default without a file. The error has all mistakes.
+// Read parses and validates a configuration file. If file is "", it returns the defaults. The error lists all invalid
+// fields, not only the first.
 func Read(file string) (Config, error) {
 	c := Default()
 	if file == "" {
@@ -32,7 +33,8 @@ func Read(file string) (Config, error) {
 	return c, append(errs, c.validate()...).ToAggregate()
 }
 
-// decode continues after a mistake, which the decoders of JSON and YAML do not.
+// decode stores a JSON document in into, field by field. Unlike the JSON and YAML decoders, it continues after an
+// error, so that all errors can be reported together.
 func decode(path *field.Path, document json.RawMessage, into reflect.Value) field.ErrorList {
 	_, isDuration := into.Interface().(metav1.Duration)
 	if into.Kind() != reflect.Struct || isDuration {

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// controllerName is the pattern of the Gateway API.
+// controllerName is the pattern that the Gateway API requires of a controller name.
 var controllerName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/[A-Za-z0-9\/\-._~%!$&'()*+,;=:]+$`)
 
 // validate returns an error for each invalid value.
@@ -107,7 +107,8 @@ func (c *Config) validate() field.ErrorList {
 		if len(validation.IsDNS1123Subdomain(e.ID)) > 0 {
 			invalid("leaderElection.id", e.ID, "must be a valid Lease name (lowercase letters, digits, - and .), for example gangway-gateway")
 		}
-		// These are the rules of client-go, and the Lease stores its duration in seconds.
+		// These checks follow client-go's rules for leader election. The minimum of 1s is needed because a Lease stores
+		// its duration in whole seconds.
 		if least := time.Duration(leaderelection.JitterFactor * float64(e.RetryPeriod.Duration)); e.RenewDeadline.Duration <= least {
 			invalid("leaderElection.renewDeadline", e.RenewDeadline, "must be more than %s, %v times retryPeriod", least, leaderelection.JitterFactor)
 		}

@@ -10,15 +10,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/redact"
 )
 
-// connection sends and receives the messages of one variant of the protocol.
+// connection sends and receives the messages of one xDS protocol variant, either state-of-the-world or delta.
 type connection interface {
 	Context() context.Context
 	receive() (*request, error)
-	// send returns the size of the message.
+	// send sends a response and returns the message's size in bytes.
 	send(*response) (int, error)
 }
 
-// fullStream is the state-of-the-world variant.
+// fullStream is a connection that uses the state-of-the-world variant of xDS.
 type fullStream struct {
 	discoveryv3.AggregatedDiscoveryService_StreamAggregatedResourcesServer
 }
@@ -43,7 +43,7 @@ func (s fullStream) send(r *response) (int, error) {
 	return proto.Size(out), s.Send(out)
 }
 
-// deltaStream is the delta variant.
+// deltaStream is a connection that uses the delta variant of xDS.
 type deltaStream struct {
 	discoveryv3.AggregatedDiscoveryService_DeltaAggregatedResourcesServer
 }
@@ -68,7 +68,7 @@ func (s deltaStream) send(r *response) (int, error) {
 	return proto.Size(out), s.Send(out)
 }
 
-// failure returns the reason of a refusal, or nothing.
+// failure returns the reason why a proxy Pod rejected a response (a NACK), or "" if the request is not a NACK.
 func failure(r interface{ GetErrorDetail() *statuspb.Status }) string {
 	switch detail := r.GetErrorDetail(); {
 	case detail == nil:
@@ -76,7 +76,8 @@ func failure(r interface{ GetErrorDetail() *statuspb.Status }) string {
 	case detail.GetMessage() == "":
 		return "the proxy Pod did not report a reason"
 	default:
-		// The reason goes to the log, a Lease and the status of the Gateway, and from there to the admin API and to bundles.
+		// Redact the reason, because it is written to the log, a Lease and the Gateway's status, and from there reaches
+		// the admin API and support bundles.
 		return redact.Report(detail.GetMessage())
 	}
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
 
-// agentFeatures returns the features that follow from the program of a data plane, and from what its bootstrap says of its Pod.
+// agentFeatures returns the features that a proxy Pod's xDS node implies: whether the proxy is Envoy and, if so,
+// whether its bootstrap metadata lists an IPv6 Pod address.
 func agentFeatures(node *corev3.Node) []string {
 	switch {
 	case node.GetUserAgentName() != "envoy":
@@ -21,12 +22,12 @@ func agentFeatures(node *corev3.Node) []string {
 	}
 }
 
-// warm lets the endpoints of the warming Clusters be sent again. Envoy uses a changed Cluster only after it has received them,
-// even if they are the same, and does not ask for them.
+// resendWarmingEndpoints marks the endpoints of the warming Clusters to be sent again. Envoy uses a changed Cluster
+// only after it has received the Cluster's endpoints, even if they are unchanged, and it does not request them.
 func (s *session) warm() {
 	w := s.watches[resource.EndpointType]
 	if w == nil || len(s.warming) == 0 {
-		return // On a new stream, the request for endpoints can come after the Clusters.
+		return // On a new stream, the request for endpoints can arrive after the Clusters were sent.
 	}
 	versions := w.sub.ReturnedResources()
 	for name := range s.warming {

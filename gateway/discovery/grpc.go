@@ -15,14 +15,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/peerrelay"
 )
 
-// GRPC returns a gRPC server for ADS and for reports. The configuration must verify the certificates of clients. Without one, only
-// clients on the same machine are accepted.
+// GRPC returns a gRPC server for ADS and for the other services that proxy Pods call, such as reports. The TLS
+// configuration must verify client certificates. If config is nil, only clients on the same machine are accepted.
 func (s *Server) GRPC(config *tls.Config) *grpc.Server {
 	options := []grpc.ServerOption{
 		grpc.KeepaliveParams(keepalive.ServerParameters{
 			Time:    30 * time.Second,
 			Timeout: 10 * time.Second,
-			// Data planes connect again from time to time, which distributes them over the replicas.
+			// Make proxy Pods reconnect periodically, which spreads them over the control plane's replicas.
 			MaxConnectionAge:      30 * time.Minute,
 			MaxConnectionAgeGrace: time.Minute,
 		}),

@@ -12,13 +12,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Identity returns the URI that the certificate of a Gateway's data planes must have as a subject alternative name.
+// Identity returns the URI that the client certificate of a Gateway's proxy Pods must contain as a subject alternative
+// name.
 func Identity(gateway types.NamespacedName) *url.URL {
 	return &url.URL{Scheme: "spiffe", Host: "gangway", Path: "/ns/" + gateway.Namespace + "/gateway/" + gateway.Name}
 }
 
-// identify returns the Gateway of a node NAMESPACE/GATEWAY/POD, if the client may receive its resources. These include
-// private keys.
+// identify parses a node ID of the form NAMESPACE/GATEWAY/POD and returns the Gateway. It returns an error unless the
+// client is allowed to receive that Gateway's resources, which include private keys.
 func identify(ctx context.Context, node string) (types.NamespacedName, error) {
 	parts := strings.Split(node, "/")
 	if len(parts) != 3 || slices.Contains(parts, "") {

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
 )
 
-// handleRefresh answers a data plane that has got a token with an unknown key.
+// handleRefresh serves a proxy Pod's request to refresh an OIDC issuer's key set. A Pod sends this request when it
+// receives a token that is signed with an unknown key.
 func (s *Server) handleRefresh(ctx context.Context, r jwks.Request) (jwks.Answer, error) {
 	if s.RefreshKeySet == nil {
 		return jwks.Answer{}, status.Error(codes.Unimplemented, "this control plane does not fetch issuer keys")

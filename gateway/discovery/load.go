@@ -15,10 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
-// loadLifetime is how long the load of a data plane counts without a further report. A frozen one keeps its connection.
+// loadLifetime is how long a proxy Pod's load report stays valid without a newer one. Reports must expire because a
+// frozen Pod keeps its connection open.
 const loadLifetime = 10 * demand.Interval
 
-// handleLoad answers the reports of load of a data plane, if the Observer is also an exchange.Advisor.
+// handleLoad reads a proxy Pod's stream of load reports and responds to each with advice. It requires the Observer to
+// be an exchange.Advisor as well.
 func (s *Server) handleLoad(ctx context.Context, stream exchange.Stream) error {
 	advisor, ok := s.Observer.(exchange.Advisor)
 	if !ok {
@@ -46,7 +48,7 @@ func (s *Server) handleLoad(ctx context.Context, stream exchange.Stream) error {
 func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *exchange.Message) (demand.Advice, error) {
 	d, err := s.reporter(ctx, m.Node)
 	if status.Code(err) == codes.FailedPrecondition {
-		return nil, err // That is no fault: the data plane does not wait for its ADS stream, and tries again.
+		return nil, err // This is not counted as a rejected report: the proxy Pod starts reporting without waiting for its ADS stream, and will retry.
 	}
 	if err != nil {
 		return nil, s.refuse(m.Node, err)
@@ -63,7 +65,7 @@ func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *ex
 	return advice, err
 }
 
-// announce tells the Observer of a new connection.
+// announce tells the Observer that a proxy Pod has connected.
 func (d *dataPlane) announce() {
 	if _, takesLoad := d.Observer.(exchange.Advisor); takesLoad {
 		d.setLoad(demand.Stored{Awaited: true})
@@ -72,7 +74,7 @@ func (d *dataPlane) announce() {
 	}
 }
 
-// setLoad keeps a state for the loadLifetime.
+// setLoad stores the proxy Pod's load state and notifies the Observer. The per-model load expires after loadLifetime.
 func (d *dataPlane) setLoad(state demand.Stored) {
 	proxyfeature.Record(&state, d.features)
 	d.observe(func() {

@@ -9,37 +9,40 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// maxReason is the maximum length of an error in a Report. The API server limits the conditions that contain it.
+// maxReason is the length in bytes at which an error in a Report is truncated, because the API server limits the size
+// of the conditions that quote it.
 const maxReason = 1024
 
-// Report is the state of a data plane.
+// Report is the state of one connected proxy Pod.
 type Report struct {
-	// Node is the name of the data plane: NAMESPACE/GATEWAY/POD.
+	// Node is the proxy Pod's xDS node ID: NAMESPACE/GATEWAY/POD.
 	Node string `json:"-"`
-	// Version is that of the last snapshot of which the data plane has accepted all resources. It is empty if there was
-	// none on this connection.
+	// Version is the version of the last snapshot whose resources the proxy Pod has all accepted. It is empty if the
+	// Pod has not accepted a whole snapshot on this connection.
 	Version string `json:"version,omitempty"`
-	// Errors are the reasons why resources were refused or do not work, in the data plane's own words, by type, for
-	// example Listener.
+	// Errors maps a resource type, such as Listener, to the proxy Pod's own explanation of why resources of that type
+	// were rejected or do not work.
 	Errors map[string]string `json:"errors,omitempty"`
-	// Healthy is nil if the data plane does not report it. Envoy does not.
+	// Healthy is nil if the proxy Pod does not report its health. Envoy does not.
 	Healthy *bool `json:"healthy,omitempty"`
-	// Demand says whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME. A model with
-	// yieldSeconds has a second entry, with its demand.Use.
+	// Demand maps each model that scales to zero, as KIND/NAMESPACE/NAME, to Active, Idle or Unknown. A model with
+	// yieldSeconds has a second entry, which contains its demand.Use.
 	Demand map[string]string `json:"demand,omitempty"`
-	// Load has the requests for each model. A Lease has its fields beside those of the Report.
+	// Load contains the proxy Pod's request load for each model. In a Lease, its fields are stored next to the Report's
+	// own fields.
 	Load demand.Stored `json:"-"`
 }
 
-// Observer gets the state of all connected data planes. Its methods must return at once.
+// Observer is notified of the state of all connected proxy Pods. Its methods must not block.
 type Observer interface {
-	// Report is called when a data plane has connected, and when its state has changed.
+	// Report is called when a proxy Pod connects, and whenever its state changes.
 	Report(Report)
-	// Disconnected is called when the data plane has no connection to this replica any more.
+	// Disconnected is called when the proxy Pod is no longer connected to this replica.
 	Disconnected(node string)
 }
 
-// observe changes the state of a data plane and passes it on.
+// observe runs change under the server's lock, and then reports the proxy Pod's state to the Observer if it differs
+// from the last report.
 func (d *dataPlane) observe(change func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -12,10 +12,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/peerrelay"
 )
 
-// inboxSize is how many deliveries can wait for one data plane. A slow data plane loses them all, and delays nobody.
+// inboxSize is how many relayed messages can be queued for one proxy Pod. If a slow Pod's inbox is full, the queued
+// messages are all dropped, so that it does not delay other Pods.
 const inboxSize = 32
 
-// handleRelay passes the messages of a data plane to the others of its Gateway.
+// handleRelay forwards a proxy Pod's messages to the other proxy Pods of the same Gateway.
 func (s *Server) handleRelay(ctx context.Context, stream peerrelay.Stream) error {
 	if !s.isLeader() {
 		return status.Error(codes.FailedPrecondition, "this control plane replica is not the leader; connect to another replica")
@@ -54,7 +55,7 @@ func (s *Server) isLeader() bool {
 	}
 }
 
-// inbox has the deliveries that wait for one data plane.
+// inbox is the queue of relayed messages that are waiting to be sent to one proxy Pod.
 type inbox chan peerrelay.Delivery
 
 func (in inbox) deliverTo(stream peerrelay.Stream) {
@@ -65,11 +66,13 @@ func (in inbox) deliverTo(stream peerrelay.Stream) {
 	}
 }
 
-// put never blocks, provided that only one goroutine calls it at a time.
+// put queues a delivery, and first drops all queued deliveries if the inbox is full. It never blocks, provided that
+// only one goroutine calls it at a time.
 func (in inbox) put(d peerrelay.Delivery) {
 	if len(in) == cap(in) {
 		in.clear()
-		// A data plane that is told of no peers forgets their open calls, whose ends can be among the lost deliveries.
+		// The dropped deliveries may have announced that calls of other Pods ended. Reporting zero peers makes the
+		// proxy Pod forget its peers' open calls.
 		in <- peerrelay.Delivery{Peers: 0}
 	}
 	in <- d
@@ -85,7 +88,7 @@ func (in inbox) clear() {
 	}
 }
 
-// inboxes has those of all data planes that have joined the relay. The zero value is empty.
+// inboxes contains the inbox of every proxy Pod that has joined the relay. The zero value is empty and ready to use.
 type inboxes struct {
 	mu        sync.Mutex
 	byGateway map[types.NamespacedName][]inbox
@@ -121,7 +124,8 @@ func (all *inboxes) pass(gateway types.NamespacedName, sender inbox, message []b
 	broadcast(all.byGateway[gateway], sender, message)
 }
 
-// broadcast leaves out the sender. Without a sender and a message, it only tells all how many they are.
+// broadcast queues a message in every inbox except the sender's. With a nil sender and message, it only tells each
+// proxy Pod how many peers it has.
 func broadcast(members []inbox, sender inbox, message []byte) {
 	for _, in := range members {
 		if in != sender {

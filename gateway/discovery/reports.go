@@ -12,10 +12,12 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds/report"
 )
 
-// unknownNode is the reason why a report is refused whose data plane has no ADS stream. The others are those of streams.
+// unknownNode is the reason for rejecting a report from a proxy Pod that has no ADS stream. The other reasons for
+// rejecting a report are the same as for ending a stream.
 const unknownNode = "unknown_node"
 
-// handleReports reads reports until the data plane or the Server ends the stream, or a report is refused.
+// handleReports reads a proxy Pod's status reports until the Pod or the Server ends the stream, or a report is
+// rejected.
 func (s *Server) handleReports(stream report.Server) error {
 	if s.stopped.Err() != nil {
 		return s.refuse("", context.Cause(s.stopped))
@@ -38,7 +40,8 @@ func (s *Server) handleReports(stream report.Server) error {
 	})
 }
 
-// untilStopped returns the result of a function that reads a stream, or earlier if the Server stops.
+// untilStopped runs read, which reads a stream, and returns its result. It returns early with the shutdown error if the
+// Server stops.
 func (s *Server) untilStopped(read func() error) error {
 	ended := make(chan error, 1)
 	go func() { ended <- read() }()
@@ -50,7 +53,8 @@ func (s *Server) untilStopped(read func() error) error {
 	}
 }
 
-// refuse counts a refused report and returns err. One that cannot be decoded, or is too large, has the reason "other".
+// rejectReport counts and logs a rejected report, and returns err. A message that gRPC cannot decode, or that is too
+// large, is counted with the reason "other".
 func (s *Server) refuse(node string, err error) error {
 	end := &termination{reason: other}
 	errors.As(err, &end)
@@ -72,7 +76,8 @@ func (s *Server) handleReport(ctx context.Context, m *statusv3.ClientConfig) err
 	return nil
 }
 
-// reporter returns the data plane with a name, if the client may report for it.
+// reporter returns the ADS stream of the proxy Pod with the given node ID, if the client is allowed to report for that
+// Pod.
 func (s *Server) reporter(ctx context.Context, node string) (*dataPlane, error) {
 	if _, err := identify(ctx, node); err != nil {
 		return nil, err

@@ -1,11 +1,13 @@
-// Package discovery sends xDS resources to the data planes of Gateways: the aggregated discovery service (ADS), in its
-// state-of-the-world and its delta variant.
+// Package discovery is the xDS server that sends configuration to the proxy Pods of Gateways. It implements the
+// aggregated discovery service (ADS) in both the state-of-the-world and the delta variant.
 //
-// Of go-control-plane it uses only the types and the rules for subscriptions. That server removes backends before the
-// routes that use them have changed, has no timeout for an answer, and holds a lock while a data plane is slow.
+// It uses only the types and the subscription logic of go-control-plane. That library's server removes backends before
+// the routes that use them have changed, has no timeout for acknowledgements, and holds a lock while it waits for a
+// slow proxy Pod.
 //
-// Each host is a resource of its own (VHDS), so that a changed route is not sent with thousands of others. Hosts arrive
-// before their listener, so a new data plane never responds with 404 for them. Envoy and gRPC get complete tables.
+// Each virtual host is a separate resource (VHDS), so that a changed route is not sent along with thousands of others.
+// Virtual hosts are sent before their listener, so a new proxy Pod never responds with 404 for them. Envoy and gRPC
+// clients receive complete route tables instead.
 package discovery
 
 import (
@@ -27,24 +29,28 @@ import (
 )
 
 const (
-	// sendTimeout limits how long a data plane may take to receive a response.
+	// sendTimeout limits how long a proxy Pod may take to receive a response.
 	sendTimeout = 5 * time.Second
-	// ackTimeout limits how long it may take to acknowledge or refuse it. Envoy waits up to 15 seconds for endpoints.
+	// ackTimeout limits how long a proxy Pod may take to acknowledge or reject a response. Envoy waits up to 15 seconds
+	// for endpoints.
 	ackTimeout = 30 * time.Second
 )
 
-// Server implements ADS, and the service for reports of data planes.
+// Server implements ADS, and the services that receive reports from proxy Pods.
 type Server struct {
-	// Observer is optional. It must be set before the first connection.
-	Observer Observer
-	// Freshness lets a replica that has lost the API server send its data planes away. By default, it never does. It must
-	// be set before the first connection.
-	Freshness freshness
-	// Elected is closed when this replica becomes the leader. Only the leader relays messages between data planes, so that they all
-	// meet in one place. Nil: there are no other replicas. It must be set before the first connection.
-	Elected <-chan struct{}
-	// RefreshKeySet is called when a data plane lacks a key of an issuer. It is optional, and must be set before the first
+	// Observer receives the state of the connected proxy Pods. It is optional, and must be set before the first
 	// connection.
+	Observer Observer
+	// Freshness lets a replica that has lost its connection to the API server disconnect its proxy Pods, so that they
+	// move to another replica. By default, the replica always counts as up to date. It must be set before the first
+	// connection.
+	Freshness freshness
+	// Elected is closed when this replica becomes the leader. Only the leader relays messages between proxy Pods, so
+	// that they all use the same relay. Nil means that there are no other replicas. It must be set before the first
+	// connection.
+	Elected <-chan struct{}
+	// RefreshKeySet is called when a proxy Pod is missing one of an OIDC issuer's signing keys. It is optional, and
+	// must be set before the first connection.
 	RefreshKeySet func(ctx context.Context, gateway types.NamespacedName, keySetID string) (jwks.Answer, error)
 
 	store   *store.Store
@@ -56,9 +62,10 @@ type Server struct {
 	stop    context.CancelCauseFunc
 
 	mu sync.Mutex
-	// nodes have the newest stream of each data plane.
+	// nodes maps each proxy Pod's node ID to its newest stream.
 	nodes map[string]*dataPlane
-	// refused has the last version of each type that a data plane refused, by Gateway.
+	// rejectedVersions records the last version that a proxy Pod rejected, by Gateway and resource type, so that the
+	// rejection is logged once rather than for each Pod.
 	refused map[rejectionKey]string
 }
 
@@ -78,12 +85,12 @@ func (s *Server) Stop() {
 	s.stop(&termination{shutdown, codes.Unavailable, "the control plane is shutting down; connect to another replica"})
 }
 
-// StreamAggregatedResources is the state-of-the-world variant.
+// StreamAggregatedResources serves an ADS stream in the state-of-the-world variant.
 func (s *Server) StreamAggregatedResources(c discoveryv3.AggregatedDiscoveryService_StreamAggregatedResourcesServer) error {
 	return s.serve(fullStream{c}, false)
 }
 
-// DeltaAggregatedResources is the delta variant.
+// DeltaAggregatedResources serves an ADS stream in the delta variant.
 func (s *Server) DeltaAggregatedResources(c discoveryv3.AggregatedDiscoveryService_DeltaAggregatedResourcesServer) error {
 	return s.serve(deltaStream{c}, true)
 }
@@ -125,7 +132,7 @@ func (s *Server) serve(c connection, delta bool) error {
 	return end
 }
 
-// dataPlane is one stream.
+// proxyStream is the ADS stream of one proxy Pod, together with the state that the Pod has reported.
 type dataPlane struct {
 	*Server
 	connection
@@ -133,15 +140,17 @@ type dataPlane struct {
 	cancel  context.CancelCauseFunc
 	node    string
 	gateway string
-	// bootstrapOnly says that the stream ends if the data plane has a configuration from before.
+	// bootstrapOnly is true if this replica is stale, and therefore serves only a proxy Pod that has no configuration
+	// yet. The stream ends if the Pod already has one.
 	bootstrapOnly bool
-	// features are the xDS client features that the data plane has announced.
+	// features are the xDS client features that the proxy Pod has announced.
 	features []string
-	// newest is the version of the newest snapshot. published is its time, until the data plane has answered all of it.
+	// newest is the version of the newest snapshot. published is when that snapshot was published, and is reset once
+	// the proxy Pod has acknowledged or rejected all of it.
 	newest    string
 	published time.Time
 
-	// These are what the Observer gets, see observe.
+	// The following fields make up the Report that observe passes to the Observer.
 	inForce    string
 	refusals   map[string]string
 	own        *report.Report
@@ -150,7 +159,7 @@ type dataPlane struct {
 	observed   Report
 }
 
-// run always returns an error, which says why the stream ended.
+// run authenticates the proxy Pod and serves its stream. It always returns an error, which says why the stream ended.
 func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	var first *request
 	select {
@@ -165,8 +174,9 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	d.node, d.gateway, d.features = first.node, gateway.String(), first.features
 	fresh := d.Freshness.WhileFresh()
 	if fresh.Err() != nil {
-		// No replica may be fresh, and an old configuration is better than none. The data plane is not registered, so it
-		// gets no outdated shares of queues, and its Lease stays with the replica that has it.
+		// This replica is stale, but all replicas may be, and an old configuration is better than none. The proxy Pod
+		// is not registered, so it does not receive outdated shares of the request queues, and the replica that
+		// maintains its Lease keeps doing so.
 		d.bootstrapOnly = true
 		limited, cancel := context.WithTimeoutCause(ctx, bootstrapTime, errStale)
 		defer cancel()
@@ -176,15 +186,16 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	defer d.supersede()()
 	d.log.Info("Data plane connected", "node", d.node)
 	d.announce()
-	// This replica may have lost the API server a moment ago, and the data plane may come from one that knows more.
-	// Versions are hashes, so they do not show which configuration is the newer one.
+	// This replica may have lost the API server a moment ago, and the proxy Pod may come from a replica with a newer
+	// configuration. Versions are hashes, so they do not show which configuration is newer.
 	if err := d.Freshness.Confirm(ctx); err != nil {
 		return err
 	}
 	return d.follow(ctx, gateway, first, requests)
 }
 
-// follow sends the configuration of a Gateway and its changes. It returns why the stream ended.
+// follow sends a Gateway's configuration to the proxy Pod, and then every change to it. It returns the reason why the
+// stream ended.
 func (d *dataPlane) follow(ctx context.Context, gateway types.NamespacedName, first *request, requests <-chan *request) error {
 	if err := d.handle(first); err != nil {
 		return err
@@ -229,8 +240,8 @@ func (d *dataPlane) follow(ctx context.Context, gateway types.NamespacedName, fi
 	}
 }
 
-// supersede ends an earlier stream of the same data plane, which the network may still keep open. The result ends the
-// registration of this one.
+// supersede registers this stream for its proxy Pod, and ends the Pod's previous stream, which the network may still
+// keep open. The returned function unregisters this stream.
 func (d *dataPlane) supersede() func() {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -12,19 +12,20 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
 
-// The types of resources, in the order in which a data plane needs them. Those of backends are not used until a route
-// or listener refers to them.
+// These are the xDS resource types, in the order in which a proxy Pod needs them. Resources of the backend types are
+// not used until a route or listener refers to them.
 var (
 	backendTypes = []string{resource.ClusterType, resource.EndpointType, resource.SecretType}
 	routingTypes = []string{resource.VirtualHostType, resource.ListenerType, resource.RouteType}
 )
 
-// steps are the order of responses. A step begins when the data plane has answered the responses of those before.
+// steps defines the order in which responses are sent. A step begins once the proxy Pod has acknowledged or rejected
+// the responses of all earlier steps.
 var steps = []struct {
 	types  []string
 	remove bool
-	// accepted says that the data plane must have accepted the routes. If not, it still has earlier ones, which may use
-	// the backends.
+	// accepted is true if the step must wait until the proxy Pod has accepted the routes. A Pod that rejected them
+	// still has the earlier routes, which may use the backends.
 	accepted bool
 }{
 	{types: backendTypes},
@@ -33,60 +34,62 @@ var steps = []struct {
 	{types: backendTypes, remove: true, accepted: true},
 }
 
-// request is what both variants of the protocol have in common.
+// request is an xDS request in a form that is common to the state-of-the-world and delta variants.
 type request struct {
 	node string
-	// features are the client features of the data plane.
+	// features are the proxy Pod's xDS client features.
 	features []string
 	typeURL  string
 	nonce    string
-	// failure is the reason why the data plane refused a response.
+	// failure is the reason why the proxy Pod rejected a response, or "".
 	failure string
-	// names are all names in the state-of-the-world variant, and new ones in the delta variant.
+	// names lists all subscribed resources in the state-of-the-world variant, and only the newly subscribed resources
+	// in the delta variant.
 	names, unsubscribe []string
-	// versions are what the data plane has from an earlier stream. Only the delta variant has them.
+	// versions maps the resources that the proxy Pod has from an earlier stream to their versions. Only the delta
+	// variant sets it.
 	versions map[string]string
-	// hasResources says, in the first request for a type, that the data plane already has resources of that type.
+	// hasResources is true, in the first request for a type, if the proxy Pod already has resources of that type.
 	hasResources bool
 }
 
-// response has resources of one type.
+// response is an xDS response for one resource type, in either protocol variant.
 type response struct {
 	typeURL, version, nonce string
 	resources               []*discoveryv3.Resource
 	removed                 []string
 }
 
-// session decides what a data plane receives, and when. It has the state of one stream.
+// session tracks the xDS protocol state of one stream, and decides what the proxy Pod receives and when.
 //
-// New and changed resources are sent before others are removed, and backends before the routes that use them. Envoy
-// acknowledges Clusters when their endpoints have arrived and they can be used. Other clients should request the
+// New and changed resources are sent before others are removed, and backends are sent before the routes that use them.
+// Envoy acknowledges Clusters once their endpoints have arrived and they can be used. Other clients should request the
 // endpoints before they acknowledge the Clusters.
 type session struct {
 	delta   bool
 	sets    map[string]*xds.Set
 	watches map[string]*watch
 	nonce   int
-	// warming are the Clusters that wait for their endpoints. It is nil unless the data plane is Envoy.
+	// warming is the set of Clusters that are waiting for their endpoints. It is nil unless the proxy is Envoy.
 	warming map[string]bool
 }
 
-// watch is the state of one type.
+// watch is a session's state for one resource type.
 type watch struct {
-	// sub has the names that the data plane requested, and the versions that it has or that are on the way. A resource
-	// with the version "" is sent again, or reported as removed.
+	// sub tracks the names that the proxy Pod has requested, and the versions that it already has or that are in
+	// flight. A resource with the version "" is sent again, or reported as removed.
 	sub   stream.Subscription
 	names []string
-	// changed and removed are to be sent.
+	// changed and removed are the updates that have not been sent yet.
 	changed []*discoveryv3.Resource
 	removed []string
-	// empty says that a response is due even if there are no resources.
+	// empty is true if a response is due even if it contains no resources.
 	empty bool
 
-	// last is the last response. sent is its time, or zero if it was answered.
+	// last is the last response. sent is when it was sent, or zero once the proxy Pod has acknowledged or rejected it.
 	last response
 	sent time.Time
-	// accepted are the resources of the last response that was not refused.
+	// accepted are the resources of the last response that the proxy Pod accepted.
 	accepted []*discoveryv3.Resource
 	refused  bool
 }
@@ -95,12 +98,12 @@ func newSession(delta bool) *session {
 	return &session{delta: delta, watches: map[string]*watch{}}
 }
 
-// publish replaces all resources.
+// publish replaces the session's resources with a new snapshot, and works out what has to be sent.
 func (s *session) publish(sets map[string]*xds.Set) {
 	previous := s.sets
 	s.sets = sets
 	for typeURL, w := range s.watches {
-		// What was refused may be valid together with other resources that changed.
+		// Rejected resources may have become valid because other resources have changed.
 		if previous == nil || w.refused || previous[typeURL].Version != sets[typeURL].Version {
 			s.retry(w)
 			s.compare(typeURL, w)
@@ -108,7 +111,8 @@ func (s *session) publish(sets map[string]*xds.Set) {
 	}
 }
 
-// retry lets the resources that were refused be sent again, because others that came with them may be valid.
+// retry marks the resources of a rejected response to be sent again. The proxy Pod rejects a response as a whole, so
+// some of them may be valid.
 func (s *session) retry(w *watch) {
 	if !w.refused {
 		return
@@ -121,7 +125,8 @@ func (s *session) retry(w *watch) {
 	w.refused = false
 }
 
-// handle processes a request and returns the response that it answers, or nil.
+// handle processes a request. It returns the response that the request acknowledges or rejects, or nil if there is
+// none.
 func (s *session) handle(r *request) *response {
 	if s.warming == nil && slices.Contains(r.features, xds.EnvoyFeature) {
 		s.warming = map[string]bool{}
@@ -141,7 +146,7 @@ func (s *session) handle(r *request) *response {
 		return nil
 	}
 	if !s.delta && r.nonce != w.last.nonce {
-		// The data plane sends all names again when it answers the last response.
+		// Ignore the outdated request. The proxy Pod sends all names again when it replies to the last response.
 		return nil
 	}
 	var answered *response
@@ -171,8 +176,8 @@ func (s *session) handle(r *request) *response {
 	return answered
 }
 
-// expect makes sure that each name is answered: with the resource, or with the information that it does not exist. The
-// delta variant requires this also for names that the data plane has, if again is set.
+// expect makes sure that each requested name gets a response: either the resource, or the information that it does not
+// exist. If again is true, this includes names that the proxy Pod already has, as the delta variant requires.
 func (s *session) expect(w *watch, names []string, again bool) {
 	versions := w.sub.ReturnedResources()
 	for _, name := range names {
@@ -182,7 +187,7 @@ func (s *session) expect(w *watch, names []string, again bool) {
 	}
 }
 
-// compare finds what the data plane does not have yet.
+// compare sets w.changed and w.removed to the difference between the current resources and what the proxy Pod has.
 func (s *session) compare(typeURL string, w *watch) {
 	w.changed, w.removed = nil, nil
 	set, versions := s.sets[typeURL], w.sub.ReturnedResources()
@@ -215,7 +220,8 @@ func (w *watch) wants(name string) bool {
 	return named || w.sub.IsWildcard()
 }
 
-// next returns the next response, or nil if there is none until the data plane or the resources change.
+// next returns the next response to send, or nil if there is nothing to send until the proxy Pod replies or the
+// resources change.
 func (s *session) next(now time.Time) *response {
 	if s.sets == nil {
 		return nil
@@ -251,11 +257,12 @@ func (s *session) has(types []string, is func(*watch) bool) bool {
 	})
 }
 
-// respond returns the changed or the removed resources, or nil if there are none.
+// respond builds a response with the changed resources or, if remove is true, the removals. It returns nil if there is
+// nothing to send.
 func (s *session) respond(typeURL string, w *watch, remove bool) *response {
 	versions := w.sub.ReturnedResources()
-	// In the state-of-the-world variant, Listeners and Clusters that are not in a response are removed. The other types
-	// cannot be removed.
+	// In the state-of-the-world variant, Listeners and Clusters are removed by omitting them from a response. Resources
+	// of the other types cannot be removed.
 	complete := !s.delta && (typeURL == resource.ListenerType || typeURL == resource.ClusterType)
 	r := &response{}
 	if remove {
@@ -297,8 +304,8 @@ func (s *session) respond(typeURL string, w *watch, remove bool) *response {
 	return r
 }
 
-// inForce reports whether the data plane has accepted all current resources. A client that requests the types one after
-// the other, as Envoy, has not until the last.
+// allAccepted reports whether the proxy Pod has accepted all current resources. For a client that requests the types
+// one after another, as Envoy does, it is false until the last type is accepted.
 func (s *session) inForce() bool {
 	for typeURL, set := range s.sets {
 		w := s.watches[typeURL]
@@ -312,7 +319,8 @@ func (s *session) inForce() bool {
 	return s.sets != nil
 }
 
-// waiting returns the type and the time of the oldest response that was not answered.
+// oldestPending returns the type and the send time of the oldest response that the proxy Pod has neither acknowledged
+// nor rejected. The time is zero if there is none.
 func (s *session) waiting() (typeURL string, since time.Time) {
 	for t, w := range s.watches {
 		if !w.sent.IsZero() && (since.IsZero() || w.sent.Before(since)) {

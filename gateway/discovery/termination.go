@@ -11,7 +11,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// The reasons why a stream ends, as in the metric.
+// These are the reasons why a stream ends, as they appear in the reason label of stream_terminations_total.
 const (
 	shutdown         = "shutdown"
 	clientDisconnect = "client_disconnect"
@@ -24,7 +24,7 @@ const (
 	other            = "other"
 )
 
-// termination is the end of a stream.
+// termination is an error that says why a stream ended.
 type termination struct {
 	reason  string
 	code    codes.Code
@@ -33,14 +33,14 @@ type termination struct {
 
 func (t *termination) Error() string { return t.message }
 
-// GRPCStatus is what the data plane receives.
+// GRPCStatus returns the status that the proxy Pod receives.
 func (t *termination) GRPCStatus() *status.Status { return status.New(t.code, t.message) }
 
 func invalid(format string, args ...any) error {
 	return &termination{invalidRequest, codes.InvalidArgument, fmt.Sprintf(format, args...)}
 }
 
-// disconnected is the end of a stream that cannot be read or written any more.
+// disconnected converts an error from reading or writing a stream into a termination.
 func disconnected(err error) *termination {
 	if errors.Is(err, io.EOF) {
 		return &termination{clientDisconnect, codes.OK, "the proxy Pod closed the stream"}
@@ -58,5 +58,5 @@ func checkType(typeURL string) error {
 	return nil
 }
 
-// shortType returns the name of the message, for example Cluster.
+// shortType returns the message name in a type URL, for example Cluster.
 func shortType(typeURL string) string { return typeURL[strings.LastIndex(typeURL, ".")+1:] }

@@ -1,4 +1,4 @@
-// Package features lists what Gangway supports of the Gateway API.
+// Package features lists the Gateway API features that Gangway supports.
 package features
 
 import (
@@ -7,8 +7,9 @@ import (
 	"sigs.k8s.io/gateway-api/pkg/features"
 )
 
-// Supported returns the names of the supported features, sorted. The status of GatewayClasses has them, the conformance
-// suite tests them, and docs/conformance/README.md lists them: `go test ./gateway/features -update` writes its table.
+// Supported returns the sorted names of the supported features. They are listed in the status of GatewayClasses, tested
+// by the conformance suite, and documented in docs/conformance/README.md, whose table `go test ./gateway/features
+// -update` writes.
 func Supported() []features.FeatureName {
 	supported := []features.FeatureName{
 		features.SupportBackendTLSPolicy,

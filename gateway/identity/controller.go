@@ -32,20 +32,20 @@ import (
 // +kubebuilder:rbac:groups="",namespace=gangway-system,resources=secrets,resourceNames=gangway-gateway-ca,verbs=list;watch;update
 // +kubebuilder:rbac:groups="",namespace=gangway-system,resources=secrets,verbs=create
 
-// authority reconciles the Secret with the CA on all replicas. Only the leader writes it.
+// authority reconciles the CA's Secret. It runs on all replicas, but only the leader writes the Secret.
 type authority struct {
 	*Identity
-	reader  client.Reader // reads only this Secret
+	reader  client.Reader // reads only the CA's Secret
 	writer  client.Writer
 	elected <-chan struct{} // closed when this replica becomes the leader
 }
 
-// replicaCache is a cache that runs on all replicas.
+// replicaCache is a cache that runs on every replica, not only on the leader.
 type replicaCache struct{ cache.Cache }
 
 func (replicaCache) NeedLeaderElection() bool { return false }
 
-// SetupWithManager registers the controller of the CA.
+// SetupWithManager registers the controller that loads and renews the CA.
 func (i *Identity) SetupWithManager(mgr ctrl.Manager) error {
 	watched, err := cache.New(mgr.GetConfig(), cache.Options{
 		Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), HTTPClient: mgr.GetHTTPClient(),
@@ -68,7 +68,7 @@ func (i *Identity) SetupWithManager(mgr ctrl.Manager) error {
 	if err != nil {
 		return fmt.Errorf("create the controller of the Gateway's CA: %w", err)
 	}
-	// A missing Secret causes no event.
+	// Enqueue a first request at startup, because a missing Secret causes no event.
 	start := source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		queue.Add(reconcile.Request{NamespacedName: i.secret()})
 		return nil
@@ -85,7 +85,8 @@ func (i *Identity) secret() client.ObjectKey {
 	return client.ObjectKey{Namespace: i.opts.Namespace, Name: SecretName}
 }
 
-// Reconcile creates or renews the CA if this replica is the leader, and uses it.
+// Reconcile loads the CA from its Secret. On the leader, it also creates or renews the CA, unless cert-manager manages
+// it.
 func (a *authority) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	secret := &corev1.Secret{}
 	err := a.reader.Get(ctx, a.secret(), secret)
@@ -109,11 +110,11 @@ func (a *authority) Reconcile(ctx context.Context, _ reconcile.Request) (reconci
 	}
 	select {
 	case <-a.elected:
-		// The watch event of the write starts the next reconcile.
+		// The write causes a watch event, which starts the next reconcile.
 		return reconcile.Result{}, a.renew(ctx, secret, absent, ca, invalid)
 	default:
 	}
-	// Until the leader has renewed it, or this replica is the leader.
+	// Poll until the leader has renewed the CA, or this replica becomes the leader.
 	retry := reconcile.Result{RequeueAfter: time.Second}
 	if invalid != nil {
 		return retry, nil
@@ -122,7 +123,8 @@ func (a *authority) Reconcile(ctx context.Context, _ reconcile.Request) (reconci
 	return retry, err
 }
 
-// adopt uses the CA if it has changed or the serving certificate is due. The result is due with that certificate.
+// adopt issues a new serving certificate if the CA has changed or the certificate is due for renewal. The result
+// requeues the request for the certificate's next renewal.
 func (a *authority) adopt(ctx context.Context, ca pki.CA, now time.Time) (reconcile.Result, error) {
 	current := a.current.Load()
 	changed := current == nil || !current.ca.Certificate.Equal(ca.Certificate)
@@ -141,7 +143,7 @@ func (a *authority) adopt(ctx context.Context, ca pki.CA, now time.Time) (reconc
 	return reconcile.Result{RequeueAfter: max(a.current.Load().renewAt.Sub(now), time.Minute)}, nil
 }
 
-// renew writes a CA to the Secret: with the key of the existing one if that is valid.
+// renew writes a new CA certificate to the Secret. It keeps the existing CA's key if that CA is still valid.
 func (a *authority) renew(ctx context.Context, secret *corev1.Secret, absent bool, ca pki.CA, invalid error) error {
 	var err error
 	if invalid == nil {
@@ -179,7 +181,7 @@ func (a *authority) renew(ctx context.Context, secret *corev1.Secret, absent boo
 	return nil
 }
 
-// parse returns the CA in the Secret if it is valid at now.
+// parse returns the CA in a Secret's data, or an error if the CA is malformed or has expired by now.
 func parse(data map[string][]byte, now time.Time) (pki.CA, error) {
 	pair, err := tls.X509KeyPair(data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey])
 	if err != nil {

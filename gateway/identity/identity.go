@@ -1,12 +1,12 @@
-// Package identity issues the certificates with which the control plane of the Gateway and its data planes authenticate
-// each other.
+// Package identity issues the certificates with which the Gateway's control plane and its proxy Pods authenticate each
+// other.
 //
-// The CA is in the Secret gangway-gateway-ca. cert-manager writes it, or else the leader. Each renewal keeps the key and
-// the name of the CA, so certificates issued before stay valid. After the Secret was deleted, the leader creates a CA
-// with another key: this revokes all certificates.
+// The CA is stored in the Secret gangway-gateway-ca, which is written by cert-manager or otherwise by the leader. Each
+// renewal keeps the CA's key and name, so certificates that were issued earlier stay valid. If the Secret is deleted,
+// the leader creates a CA with a new key, which revokes all certificates.
 //
-// Each replica of the control plane issues its serving certificate itself and keeps it in memory. The certificate of a
-// data plane names its Gateway (discovery.Identity), and gives access to the configuration of this Gateway only.
+// Each control plane replica issues its own serving certificate and keeps it in memory. A proxy Pod's certificate names
+// its Gateway (see discovery.Identity), and gives access only to that Gateway's configuration.
 package identity
 
 import (
@@ -30,46 +30,47 @@ import (
 	"github.com/gangway-serving/gangway/internal/pki"
 )
 
-// SecretName is the name of the Secret with the CA.
+// SecretName is the name of the Secret that stores the CA.
 const SecretName = "gangway-gateway-ca"
 
-// CABundle is the key of the CA in the Secret of a data plane, beside those of a Secret of type kubernetes.io/tls.
+// CABundle is the key under which the proxy Pods' Secret stores the CA certificate, next to the standard keys of a
+// kubernetes.io/tls Secret.
 const CABundle = corev1.ServiceAccountRootCAKey
 
 const (
 	caLifetime   = 365 * 24 * time.Hour
 	leafLifetime = 90 * 24 * time.Hour
-	// backdate is for clocks that are slow.
+	// backdate is how far in the past a certificate's validity begins, so that machines with slow clocks accept it.
 	backdate = 5 * time.Minute
 )
 
 // Options configures the certificates.
 type Options struct {
-	// Namespace is the namespace of the control plane and of the Secret.
+	// Namespace is the control plane's namespace, which contains the CA's Secret.
 	Namespace string
-	// Hosts are the DNS names and IP addresses at which data planes connect to the control plane.
+	// Hosts are the DNS names and IP addresses at which proxy Pods reach the control plane.
 	Hosts []string
-	// Clock returns the current time. Default: the real clock.
+	// Clock provides the current time. It defaults to the real clock.
 	Clock clock.PassiveClock
 }
 
-// Identity issues certificates when its controller has read the CA.
+// Identity issues certificates for the control plane and the proxy Pods, once its controller has loaded the CA.
 type Identity struct {
 	opts    Options
 	current atomic.Pointer[issuer]
 	changes chan event.GenericEvent
 }
 
-// issuer is the CA with the configuration of the server that uses it.
+// issuer is a CA together with the server TLS configuration that is derived from it.
 type issuer struct {
 	ca     pki.CA
-	bundle []byte // the CA in PEM
+	bundle []byte // the PEM-encoded CA certificate
 	server *tls.Config
 	// renewAt is the time at which the serving certificate must be renewed.
 	renewAt time.Time
 }
 
-// New returns an Identity. It reads and writes nothing before SetupWithManager.
+// New returns an Identity. It does not read or write anything until SetupWithManager is called.
 func New(opts Options) *Identity {
 	if opts.Clock == nil {
 		opts.Clock = clock.RealClock{}
@@ -79,7 +80,7 @@ func New(opts Options) *Identity {
 
 var errNotReady = errors.New("the Gateway CA is not available yet: Secret " + SecretName + " has no valid CA")
 
-// Ready returns an error until the CA was read. It is a healthz.Checker.
+// Ready returns an error until the CA has been loaded. It is a healthz.Checker.
 func (i *Identity) Ready(*http.Request) error {
 	if i.current.Load() == nil {
 		return errNotReady
@@ -87,11 +88,12 @@ func (i *Identity) Ready(*http.Request) error {
 	return nil
 }
 
-// Changes receives an event after the CA has changed. Events that nobody receives are merged.
+// Changes returns a channel that receives an event whenever the CA changes. Events that have not been received yet are
+// merged into one.
 func (i *Identity) Changes() <-chan event.GenericEvent { return i.changes }
 
-// ServerTLS returns the configuration of a server for data planes. It uses the current certificate and the current CA
-// for each handshake.
+// ServerTLS returns the TLS configuration for a server that proxy Pods connect to. Each handshake uses the current
+// certificate and the current CA.
 func (i *Identity) ServerTLS() *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS12,
@@ -105,7 +107,8 @@ func (i *Identity) ServerTLS() *tls.Config {
 	}
 }
 
-// GetCertificate returns the current serving certificate, for a server whose clients are not data planes.
+// GetCertificate returns the current serving certificate. It is for servers whose clients are not proxy Pods, such as
+// the admin API.
 func (i *Identity) GetCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	current := i.current.Load()
 	if current == nil {
@@ -114,7 +117,7 @@ func (i *Identity) GetCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error
 	return &current.server.Certificates[0], nil
 }
 
-// use issues a serving certificate with the CA, and starts to use both.
+// use issues a serving certificate with the CA, and makes both current.
 func (i *Identity) use(ca pki.CA) error {
 	bundle, err := certutil.EncodeCertificates(ca.Certificate)
 	if err != nil {
@@ -135,14 +138,14 @@ func (i *Identity) use(ca pki.CA) error {
 		Certificates: []tls.Certificate{pair},
 		ClientAuth:   tls.RequireAndVerifyClientCert,
 		ClientCAs:    pool(ca),
-		// A resumed session would not notice that the CA has changed.
+		// A resumed TLS session would not notice that the CA has changed.
 		SessionTicketsDisabled: true,
 	}})
 	return nil
 }
 
-// DataPlane returns the data of the Secret of a Gateway's data planes, and the time at which it must be renewed. The
-// certificate in existing is kept until it is due or not valid.
+// DataPlane returns the data for the Secret of a Gateway's proxy Pods, and the time at which its certificate must be
+// renewed. The certificate in existing is reused until it is invalid or due for renewal.
 func (i *Identity) DataPlane(gateway types.NamespacedName, existing map[string][]byte) (map[string][]byte, time.Time, error) {
 	current := i.current.Load()
 	if current == nil {
@@ -167,7 +170,8 @@ func (i *Identity) DataPlane(gateway types.NamespacedName, existing map[string][
 	return map[string][]byte{corev1.TLSCertKey: certificate, corev1.TLSPrivateKeyKey: key, CABundle: bytes.Clone(current.bundle)}, renewAt, nil
 }
 
-// keep reports whether a certificate of data planes is valid and not due, and when it is.
+// keep returns the renewal time of a proxy Pod certificate, and reports whether the certificate can be kept: it is
+// valid for the Gateway, and not yet due for renewal.
 func (i *Identity) keep(ca pki.CA, gateway types.NamespacedName, certificate, key []byte) (time.Time, bool) {
 	pair, err := tls.X509KeyPair(certificate, key)
 	if err != nil {

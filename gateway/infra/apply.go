@@ -26,18 +26,19 @@ import (
 
 const (
 	fieldOwner = "gangway-gateway"
-	// annotationApplied has a hash of what was applied. It shows that a field is no longer set, which a comparison of the
-	// fields cannot show.
+	// annotationApplied contains a hash of the applied configuration. It reveals that a field is no longer set, which
+	// comparing the desired fields with the object cannot.
 	annotationApplied = "gangway.dev/applied"
-	// annotationReplicas of a Deployment has the number of Pods in the parameters. An HPA or a user can change that of the
-	// Deployment, until the parameters change.
+	// annotationReplicas records the replicas parameter on a Deployment. An HPA or a user can change the Deployment's
+	// replica count, and their value is kept until the parameter changes.
 	annotationReplicas = "gangway.dev/replicas"
 )
 
-// apply applies an object with server-side apply if it differs. It does not change an object that the Gateway does not
-// own. An object with a UID is only updated, never created.
+// apply writes an object with server-side apply if it differs from the stored object. It does not change an object that
+// the Gateway does not own. An object with a UID is only updated, never created.
 func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, object client.Object) error {
-	// The cache lacks the objects of others, and may lack the last write. So the API server must confirm that a write is needed.
+	// The cache does not contain objects that others manage, and may be missing the last write. So confirm with the API
+	// server that a write is needed.
 	desired, err := r.needed(ctx, r.owned, gateway, object)
 	if desired != nil {
 		desired, err = r.needed(ctx, r.live, gateway, object)
@@ -50,14 +51,14 @@ func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, obje
 	case err == nil:
 		return nil
 	case object.GetUID() != "" && apierrors.IsConflict(err):
-		return nil // The object was deleted, and that event starts another pass.
+		return nil // The object was deleted, and that event starts another reconcile.
 	case kueue.IsDenial(err.Error()):
 		return r.recreateAfterDenial(ctx, gateway, desired, err)
 	}
 	return err
 }
 
-// write applies a configuration, and remembers what admission has changed in it.
+// write applies a configuration, and records the changes that admission made to it.
 func (r *reconciler) write(ctx context.Context, configuration *unstructured.Unstructured) error {
 	stored := configuration.DeepCopy()
 	if err := r.writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(stored), client.FieldOwner(fieldOwner), client.ForceOwnership); err != nil {
@@ -66,7 +67,8 @@ func (r *reconciler) write(ctx context.Context, configuration *unstructured.Unst
 	return r.admitted.Record(configuration, stored)
 }
 
-// needed returns what has to be applied, or nil if the reader has the object like that already.
+// pendingChange returns the configuration to apply for an object, or nil if the object in the reader is already up to
+// date.
 func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *gatewayv1.Gateway, object client.Object) (*unstructured.Unstructured, error) {
 	desired, err := r.configuration(object)
 	if err != nil {
@@ -102,8 +104,8 @@ func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *ga
 	return desired, nil
 }
 
-// keepReplicas gives a configuration the replica count of the running Deployment. It also keeps annotationReplicas, so that a later pass
-// still notices a change of the replicas parameter.
+// keepReplicas copies the running Deployment's replica count into a configuration. It also keeps annotationReplicas, so
+// that a later reconcile still notices a change of the replicas parameter.
 func keepReplicas(configuration *unstructured.Unstructured, running *appsv1.Deployment) error {
 	err := errors.Join(
 		unstructured.SetNestedField(configuration.Object, int64(ptr.Deref(running.Spec.Replicas, 1)), "spec", "replicas"),
@@ -114,7 +116,7 @@ func keepReplicas(configuration *unstructured.Unstructured, running *appsv1.Depl
 	return nil
 }
 
-// configuration returns what server-side apply sends.
+// configuration converts an object into the configuration for server-side apply, including annotationApplied.
 func (r *reconciler) configuration(object client.Object) (*unstructured.Unstructured, error) {
 	gvk, err := apiutil.GVKForObject(object, r.writer.Scheme())
 	if err != nil {
@@ -125,9 +127,9 @@ func (r *reconciler) configuration(object client.Object) (*unstructured.Unstruct
 		return nil, fmt.Errorf("convert %s %s: %w", gvk.Kind, object.GetName(), err)
 	}
 	delete(content, "status")
-	unstructured.RemoveNestedField(content, "metadata", "uid") // The hash is the same before the object has one.
+	unstructured.RemoveNestedField(content, "metadata", "uid") // The hash must be the same before and after the object gets a UID.
 	hashed := maps.Clone(content)
-	delete(hashed, "data") // The hash is not derived from private keys.
+	delete(hashed, "data") // The hash must not be derived from private keys.
 	encoded, err := json.Marshal(hashed)
 	if err != nil {
 		return nil, fmt.Errorf("encode %s %s: %w", gvk.Kind, object.GetName(), err)
@@ -144,7 +146,8 @@ func (r *reconciler) configuration(object client.Object) (*unstructured.Unstruct
 	return u, nil
 }
 
-// has reports whether all desired fields have their values.
+// hasFields reports whether every field in desired has the same value in current. Additional map keys in current are
+// ignored.
 func has(current, desired any) bool {
 	switch desired := desired.(type) {
 	case map[string]any:

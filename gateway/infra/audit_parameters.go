@@ -23,11 +23,12 @@ const (
 	keyAuditBufferSize = "auditLogBufferSize"
 )
 
-// auditSettings are separate from the other settings because, by default, only a GatewayClass can set them.
+// auditSettings are the audit log parameters. They are separate from the other settings because, by default, only a
+// GatewayClass can set them.
 var auditSettings = map[string]setting{
 	keyAuditEndpoint:                 {"audit-log-endpoint", auditEndpoint},
 	keyAuditSecret:                   {"audit-log-headers", auditSecret},
-	auditlog.ProxyParameter:          {"", boolean}, // It has no flag, because the proxy's address comes over xDS too.
+	auditlog.ProxyParameter:          {"", boolean}, // This parameter has no flag, because the HTTP proxy's address is also sent over xDS.
 	auditlog.OnFailureParameter:      {"audit-log-on-failure", checked(auditlog.ParseOnFailure)},
 	keyAuditRecordSize:               {"audit-log-max-record-size", size(quantity(auditlog.MinRecordSize), quantity(auditlog.MaxRecordSize))},
 	keyAuditBufferSize:               {"audit-log-buffer-size", size(quantity(auditlog.MinBufferSize), quantity(auditlog.MaxBufferSize))},
@@ -78,7 +79,8 @@ func (p *Parameters) auditKeys() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(auditSettings)), func(key string) bool { return p.Settings[key] == "" })
 }
 
-// inheritAuditLog returns a class's parameters without the audit log settings that do not apply to a Gateway with this data.
+// inheritAuditLog returns the GatewayClass's parameters without the audit log settings that a Gateway must not inherit.
+// data is the content of the Gateway's ConfigMap.
 func inheritAuditLog(class Parameters, data map[string]string) Parameters {
 	endpoint := class.Settings[keyAuditEndpoint]
 	if own, isSet := data[keyAuditEndpoint]; isSet && class.OfGateways.Has(keyAuditEndpoint) {
@@ -86,7 +88,7 @@ func inheritAuditLog(class Parameters, data map[string]string) Parameters {
 	}
 	inherited := class
 	if endpoint != class.Settings[keyAuditEndpoint] {
-		inherited.set(keyAuditSecret, "") // Another endpoint must not get the class's credentials.
+		inherited.set(keyAuditSecret, "") // The GatewayClass's credentials must not be sent to a different endpoint.
 	}
 	if endpoint == "" {
 		for _, key := range class.auditKeys() {
@@ -96,7 +98,7 @@ func inheritAuditLog(class Parameters, data map[string]string) Parameters {
 	return inherited
 }
 
-// validateClassAuditLog checks how the audit log parameters of a GatewayClass fit together.
+// validateClassAuditLog checks that a GatewayClass's audit log parameters are consistent with each other.
 func validateClassAuditLog(p *Parameters, data map[string]string) field.ErrorList {
 	switch {
 	case !p.hasAuditLog() && !p.OfGateways.Has(keyAuditEndpoint):
@@ -108,7 +110,8 @@ func validateClassAuditLog(p *Parameters, data map[string]string) field.ErrorLis
 	return validateAuditSizes(p, data)
 }
 
-// validateGatewayAuditLog checks those of a Gateway, whose parameters p include those from inheritAuditLog.
+// validateGatewayAuditLog checks that a Gateway's audit log parameters are consistent. p includes the parameters that
+// inheritAuditLog took from the GatewayClass.
 func validateGatewayAuditLog(p, class *Parameters, data map[string]string) field.ErrorList {
 	if !p.hasAuditLog() {
 		return requireAuditEndpoint(p, data)
@@ -121,7 +124,8 @@ func validateGatewayAuditLog(p, class *Parameters, data map[string]string) field
 	return nil // fitAuditSizes resolves conflicts between sizes.
 }
 
-// requireAuditEndpoint keeps a ConfigMap from looking as if it enabled the audit log when it does not.
+// requireAuditEndpoint returns an error for each audit log parameter that is set although there is no endpoint.
+// Otherwise a ConfigMap could appear to enable the audit log when it does not.
 func requireAuditEndpoint(p *Parameters, data map[string]string) (errs field.ErrorList) {
 	for _, key := range p.auditKeys() {
 		errs = append(errs, invalidValue(key, data[key], "has no effect, because no request is recorded without "+keyAuditEndpoint+"; set the endpoint, or remove this parameter"))
@@ -129,7 +133,7 @@ func requireAuditEndpoint(p *Parameters, data map[string]string) (errs field.Err
 	return errs
 }
 
-// validateAuditSizes compares the record size, the buffer size and the memory limit of a GatewayClass.
+// validateAuditSizes checks that a GatewayClass's audit record size, buffer size and memory limit fit together.
 func validateAuditSizes(p *Parameters, data map[string]string) field.ErrorList {
 	invalid := func(key, rule string) field.ErrorList { return field.ErrorList{invalidValue(key, data[key], rule)} }
 	record, hasRecordSize := p.bytes(keyAuditRecordSize, auditlog.DefaultMaxRecordSize)
@@ -156,7 +160,7 @@ func (p *Parameters) isMemoryLimitBelow(bytes int64) bool {
 	return !limit.IsZero() && limit.AsApproximateFloat64() < float64(bytes)
 }
 
-// bytes returns the value of a setting that is a size, or its default.
+// bytes returns the value of a size setting in bytes, or byDefault if it is not set.
 func (p *Parameters) bytes(key string, byDefault int64) (_ int64, isSet bool) {
 	n, err := strconv.ParseInt(p.Settings[key], 10, 64)
 	if err != nil {

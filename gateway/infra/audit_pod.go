@@ -14,11 +14,12 @@ import (
 
 const (
 	auditVolume, auditHeaders = "audit-log", "/etc/gangway/audit-log"
-	// auditFlushSeconds is the time after the drain in which a Pod exports its remaining records.
+	// auditFlushSeconds is the extra time that a proxy Pod gets after draining, to export its remaining audit records.
 	auditFlushSeconds = 10
 )
 
-// addAuditLog enables the audit log in a proxy Pod. Without an endpoint, the other settings are only a class's defaults.
+// addAuditLog enables the audit log in a proxy Pod's template. It does nothing without an endpoint, because the other
+// audit settings are then only a GatewayClass's defaults.
 func (d dataPlane) addAuditLog(template *corev1.PodTemplateSpec) {
 	p := d.parameters
 	if !p.hasAuditLog() {
@@ -56,7 +57,7 @@ func removeAuditLog(template *corev1.PodTemplateSpec) {
 	pod.Volumes = slices.DeleteFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == auditVolume })
 }
 
-// auditTargetOf returns the endpoint and the Secret that addAuditLog has put into a Pod.
+// auditTargetOf returns the audit log endpoint and Secret that addAuditLog has put into a Pod spec.
 func auditTargetOf(pod *corev1.PodSpec) (target auditlog.Target) {
 	for i := range pod.Containers {
 		for _, arg := range pod.Containers[i].Args {
@@ -73,9 +74,9 @@ func auditTargetOf(pod *corev1.PodSpec) (target auditlog.Target) {
 	return target
 }
 
-// fitAuditSizes lowers the buffer size to fit the memory limit, and the record size to fit the buffer. The class and the Gateway
-// can each set some of these, and a conflict between them must not leave the Gateway without an audit log. It returns a note about
-// what it has changed, or "".
+// fitAuditSizes lowers the buffer size to fit the memory limit, and the record size to fit the buffer. The GatewayClass
+// and the Gateway can each set some of these values, and a conflict between them must not leave the Gateway without an
+// audit log. It returns a note about what it has changed, or "".
 func (p *Parameters) fitAuditSizes() (note string) {
 	record, hasRecordSize := p.bytes(keyAuditRecordSize, auditlog.DefaultMaxRecordSize)
 	buffer, hasBufferSize := p.bytes(keyAuditBufferSize, auditlog.DefaultBufferSize)

@@ -21,20 +21,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
-// Replacing a proxy Pod loses the audit records that it cannot export, and a Pod with a wrong endpoint rejects every request. So a
-// change of the endpoint or its Secret takes three steps:
+// Replacing a proxy Pod loses the audit records that it cannot export, and a Pod with a wrong endpoint rejects every
+// request. A change of the endpoint or its Secret is therefore rolled out in three steps:
 //
-//  1. The running Pods get the new destination over xDS, and switch to it once it has accepted an export.
-//  2. They report that in their Leases. Until all have, the Deployment keeps the previous endpoint, but gets all other changes.
-//  3. The Deployment gets the new endpoint, and the Pods' Secret gets a copy of the destination for new Pods to fall back to.
+//  1. The running Pods receive the new destination over xDS, and switch to it once it has accepted an export.
+//  2. The Pods report the switch in their Leases. Until all have done so, the Deployment keeps the previous endpoint,
+//     but gets all other changes.
+//  3. The Deployment gets the new endpoint, and the Pods' Secret gets a copy of the destination for new Pods to fall
+//     back to.
 
 // +kubebuilder:rbac:groups=coordination.k8s.io,resources=leases,verbs=list;watch
 
-// annotationAuditDestination is on a Secret with a confirmed destination. Without it, the Secret would not be applied when the
-// destination is removed, because annotationApplied does not cover data.
+// annotationAuditDestination marks a Secret that contains a confirmed audit log destination. Without it, the Secret
+// would not be updated when the destination is removed, because annotationApplied does not cover data.
 const annotationAuditDestination = "gangway.dev/audit-destination"
 
-// auditReport is what the rollout needs to know of a connected proxy Pod.
+// auditReport is what a connected proxy Pod has reported about its audit log, as far as the rollout of a new
+// destination needs it.
 type auditReport struct {
 	hasReported, canSwitch bool
 	destination            string
@@ -48,8 +51,8 @@ func readAuditReport(lease *coordinationv1.Lease) (_ auditReport, isConnected bo
 	return auditReport{r.Load.CanReport, r.Load.AuditLog.Process != "", r.Load.AuditLog.Destination}, true
 }
 
-// auditReportChanged ignores the frequent changes of a Lease that only concern the load. A load report can be large, so it is not
-// decoded for a Gateway without an audit log.
+// auditReportChanged reports whether a Lease update matters to the audit log rollout, which filters out the frequent
+// updates that only concern load. A load report can be large, so it is not decoded for a Gateway without an audit log.
 func (r *reconciler) auditReportChanged(e event.UpdateEvent) bool {
 	if len(r.ofLease(context.Background(), e.ObjectNew)) == 0 {
 		return false
@@ -59,18 +62,19 @@ func (r *reconciler) auditReportChanged(e event.UpdateEvent) bool {
 	return before != after || wasConnected != isConnected
 }
 
-// ofLease returns the Gateway of a proxy Pod's Lease, if its Deployment has an audit log.
+// ofLease maps a proxy Pod's Lease to its Gateway, if the Gateway's Deployment has the audit log enabled.
 func (r *reconciler) ofLease(ctx context.Context, lease client.Object) []reconcile.Request {
 	return r.gatewayIf(ctx, lease, func(d *appsv1.Deployment) bool { return auditTargetOf(&d.Spec.Template.Spec).Endpoint != "" })
 }
 
-// stageAuditLog decides which destination the Deployment and the Secret get.
+// stageAuditLog decides which audit log destination the Deployment and the Secret get in this reconcile, and stores the
+// decision in d.
 func (r *reconciler) stageAuditLog(ctx context.Context, d *dataPlane) error {
 	if !d.parameters.hasAuditLog() {
 		d.auditDestination = nil
 		return nil
 	}
-	// A stale cache could undo a change that the last pass has made.
+	// Read from the API server, because a stale cache could undo a change from the last reconcile.
 	name, running, own := client.ObjectKey{Namespace: d.gateway.Namespace, Name: d.meta().Name}, &appsv1.Deployment{}, &corev1.Secret{}
 	for _, object := range []client.Object{running, own} {
 		if err := r.live.Get(ctx, name, object); client.IgnoreNotFound(err) != nil {
@@ -98,11 +102,13 @@ func (r *reconciler) stageAuditLog(ctx context.Context, d *dataPlane) error {
 	return nil
 }
 
-// stageAuditDestination replaces the confirmed destination with the wanted one, or puts the running endpoint back into the parameters.
+// stageAuditDestination makes the wanted destination the confirmed destination once the proxy Pods have switched to it.
+// While they have yet to switch, it puts the running Deployment's endpoint and Secret back into the parameters.
 func (d *dataPlane) stageAuditDestination(wanted auditlog.Destination, reports []auditReport, running *appsv1.Deployment) {
 	canSwitch := slices.ContainsFunc(reports, func(r auditReport) bool { return r.canSwitch })
 	isPending := slices.ContainsFunc(reports, func(r auditReport) bool { return !r.hasReported || r.canSwitch && r.destination != wanted.ID })
-	// An upgrade can come with a mistake in the endpoint, so the image has to be rolled out before it counts as too old.
+	// An upgrade can arrive together with a wrong endpoint. So the configured image has to be fully rolled out before
+	// it counts as too old to switch destinations.
 	isImageTooOld := len(reports) > 0 && !canSwitch && !isPending && hasRolledOut(running, d.parameters.Image)
 	switch current := auditTargetOf(&running.Spec.Template.Spec); {
 	case d.auditDestination != nil && d.auditDestination.ID == wanted.ID:
@@ -121,7 +127,7 @@ func hasRolledOut(d *appsv1.Deployment, image string) bool {
 	return hasImage && d.Status.ObservedGeneration == d.Generation && d.Status.UpdatedReplicas == d.Status.Replicas
 }
 
-// addAuditDestination adds the confirmed destination to the Secret of the proxy Pods.
+// addAuditDestination adds the confirmed audit log destination, if any, to the proxy Pods' Secret.
 func (d dataPlane) addAuditDestination(secret *corev1.Secret) {
 	if confirmed := d.auditDestination; confirmed != nil {
 		secret.Data[auditlog.ConfirmedKey] = confirmed.Encode()
@@ -129,8 +135,9 @@ func (d dataPlane) addAuditDestination(secret *corev1.Secret) {
 	}
 }
 
-// enforceAuditLog gives the running Deployment the audit log of its GatewayClass, and changes nothing else. It is for a Gateway
-// whose own parameters are invalid, because its owner could otherwise avoid the audit log by breaking them.
+// enforceAuditLog applies the GatewayClass's audit log settings to the running Deployment, and changes nothing else. It
+// is used when a Gateway's own parameters are invalid, because the Gateway's owner could otherwise avoid the audit log
+// by breaking them.
 func (r *reconciler) enforceAuditLog(ctx context.Context, d *dataPlane, class *gatewayv1.GatewayClass) error {
 	p, err := ClassParameters(ctx, r.owned, r.Namespace, class, r.Defaults)
 	if err != nil {

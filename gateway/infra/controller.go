@@ -1,9 +1,11 @@
-// Package infra runs the data planes of Gateways: for each Gateway of a class of ours, a ServiceAccount, a Secret with
-// its certificate, a Service, a PodDisruptionBudget and a Deployment, all in the namespace of the Gateway.
+// Package infra deploys the proxy Pods of Gateways. For each Gateway whose GatewayClass names this controller, it
+// creates a ServiceAccount, a Secret with the client certificate, a Service, a PodDisruptionBudget and a Deployment,
+// all in the Gateway's namespace.
 //
-// objects.go has the objects, and inputs.go reads what they depend on. Errors are in the status and Events of the Gateway,
-// and do not change what runs. valkey.go gives Gateways their users in the built-in store. kueue.go moves a Deployment to another
-// Kueue queue. service.go chooses the Service's name.
+// Errors are reported in the Gateway's status and Events, and leave the running Pods as they are.
+//
+// objects.go builds the objects, and inputs.go reads what they depend on. valkey.go gives each Gateway a user in the
+// built-in Valkey. kueue.go moves a Deployment to another Kueue queue. service.go chooses the Service's name.
 package infra
 
 import (
@@ -57,40 +59,40 @@ import (
 // +kubebuilder:rbac:groups="",resources=configmaps,verbs=get;list;watch
 // +kubebuilder:rbac:groups="",namespace=gangway-system,resources=pods,verbs=get
 
-// Options configures the data planes.
+// Options configures the controller that deploys proxy Pods.
 type Options struct {
-	// ControllerName selects the GatewayClasses.
+	// ControllerName selects the GatewayClasses that this controller manages.
 	ControllerName gatewayv1.GatewayController
-	// Namespace is the namespace of the control plane. ConfigMaps with the parameters of GatewayClasses must be in it,
-	// because their authors choose the image that runs in all namespaces.
+	// Namespace is the control plane's namespace. The ConfigMaps with GatewayClass parameters must be in this
+	// namespace, because their authors choose the image that runs in all namespaces.
 	Namespace string
-	// ControlPlaneAddress is the HOST:PORT at which data planes connect to the control plane.
+	// ControlPlaneAddress is the HOST:PORT at which proxy Pods connect to the control plane.
 	ControlPlaneAddress string
-	// Identity issues the certificates of the data planes.
+	// Identity issues the proxy Pods' certificates.
 	Identity *identity.Identity
-	// Defaults apply to what the parameters of a GatewayClass do not set, see DefaultParameters.
+	// Defaults provides the parameters that a GatewayClass does not set. See DefaultParameters.
 	Defaults Parameters
-	// Pod is the name of the control plane's own Pod. It is read if the image is not set.
+	// Pod is the name of the control plane's own Pod. If no image is configured, the proxy Pods use this Pod's image.
 	Pod string
-	// Report is called after each attempt to update the data planes of a Gateway. problem says why they are not up to date,
-	// and invalidParameters that parametersRef of the Gateway is the cause.
+	// Report is called after each attempt to update a Gateway's proxy Pods. problem says why they are not up to date,
+	// or is empty. invalidParameters is true if the Gateway's parametersRef is the cause.
 	Report func(gateway *gatewayv1.Gateway, problem string, invalidParameters bool)
 }
 
-// userError is an error that only a change of an object can solve.
+// userError is an error that retrying cannot fix. It persists until an object changes.
 type userError struct {
 	message string
-	// inParameters: the cause is parametersRef of the Gateway.
+	// inParameters is true if the Gateway's parametersRef is the cause.
 	inParameters bool
 }
 
 func (e userError) Error() string { return e.message }
 
-// reconciler reconciles Gateways. Only the leader runs it.
+// reconciler creates and updates the objects that run each Gateway's proxy Pods. It runs only on the leader.
 type reconciler struct {
 	Options
 	gateways client.Reader // cache of Gateways, GatewayClasses and namespaces
-	owned    client.Reader // cache of the objects of data planes, and of ConfigMaps in the control plane's namespace
+	owned    client.Reader // cache of the data plane objects, and of the ConfigMaps in the control plane's namespace
 	live     client.Reader
 	writer   client.Client
 	admitted *foreignmutations.Tracker
@@ -99,16 +101,17 @@ type reconciler struct {
 	successors sync.Map
 }
 
-// kinds returns an empty list for each kind that objects returns.
+// kinds returns an empty list for each kind of object that dataPlane.objects returns.
 func kinds() []client.ObjectList {
 	return []client.ObjectList{
 		&appsv1.DeploymentList{}, &policyv1.PodDisruptionBudgetList{}, &corev1.ServiceList{}, &corev1.SecretList{}, &corev1.ServiceAccountList{},
 	}
 }
 
-// SetupWithManager registers the controller. The scheme must have the types of Kubernetes and of the Gateway API.
+// SetupWithManager registers the controller. The manager's scheme must include the Kubernetes and Gateway API types.
 func SetupWithManager(mgr ctrl.Manager, opts Options) error {
-	// Other implementations use the labels of the Gateway API, too, and their objects also belong to a Gateway.
+	// Select by the managed-by label too, because other Gateway implementations use the same Gateway API labels, and
+	// their objects are also owned by a Gateway.
 	ofDataPlanes, err := labels.Parse(names.LabelGatewayClass + "," + names.LabelManagedBy + "=" + names.ManagedByGangway)
 	if err != nil {
 		return fmt.Errorf("select the data plane objects: %w", err)
@@ -158,8 +161,8 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	return setUpStore(mgr, owned, opts.Namespace)
 }
 
-// Reconcile applies the objects of a Gateway's data planes, and deletes those that it no longer needs. The garbage
-// collector deletes them with the Gateway.
+// Reconcile applies the objects that run a Gateway's proxy Pods, and deletes the objects that are no longer needed.
+// When the Gateway is deleted, the garbage collector removes them.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	gateway := &gatewayv1.Gateway{}
 	if err := r.gateways.Get(ctx, req.NamespacedName, gateway); err != nil || !gateway.DeletionTimestamp.IsZero() {
@@ -170,7 +173,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	err := r.gateways.Get(ctx, client.ObjectKey{Name: string(gateway.Spec.GatewayClassName)}, class)
 	switch {
 	case apierrors.IsNotFound(err):
-		// A class that was deleted by mistake must not stop the traffic of its Gateways.
+		// Keep the proxy Pods: a GatewayClass that was deleted by mistake must not stop its Gateways' traffic.
 		return reconcile.Result{}, nil
 	case err != nil:
 		return reconcile.Result{}, fmt.Errorf("read GatewayClass %s: %w", gateway.Spec.GatewayClassName, err)
@@ -179,14 +182,14 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	if err := r.Identity.Ready(nil); err != nil {
 		r.Report(gateway, err.Error(), false)
-		return reconcile.Result{}, nil // Changes has an event when it is.
+		return reconcile.Result{}, nil // Identity.Changes triggers a reconcile once the CA is ready.
 	}
 	renewAt, err := r.run(ctx, gateway, class)
 	if errors.Is(ctx.Err(), context.Canceled) {
-		return reconcile.Result{}, nil // The control plane stops, which is no problem of the Gateway. The next leader continues.
+		return reconcile.Result{}, nil // The control plane is shutting down, which is not a problem with the Gateway. The next leader continues.
 	}
 	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
-		return reconcile.Result{}, nil // The Gateway will be deleted, too.
+		return reconcile.Result{}, nil // The namespace is being deleted, so the Gateway will be too.
 	}
 	next := reconcile.Result{}
 	if !renewAt.IsZero() {
@@ -209,7 +212,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{}, err
 }
 
-// note shortens a message to the length that the API server accepts in Events. Conditions can be longer.
+// eventNote returns an error's message, truncated to the length that the API server accepts in an Event. Conditions
+// allow longer messages.
 func note(err error) string {
 	const limit = 1024
 	if message := err.Error(); len(message) > limit {
@@ -218,8 +222,8 @@ func note(err error) string {
 	return err.Error()
 }
 
-// run applies the objects of the data planes. It returns the time at which their certificate must be renewed, if they have
-// one.
+// run applies the objects that run a Gateway's proxy Pods. It returns the time at which their certificate must be
+// renewed, or the zero time after some errors.
 func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class *gatewayv1.GatewayClass) (time.Time, error) {
 	for kind, name := range map[string]string{"Gateway": gateway.Name, "GatewayClass": class.Name} {
 		if len(name) > names.MaxLength {
@@ -230,7 +234,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	name := names.DataPlane(gateway.Name, class.Name)
 	secret, certificate, renewAt, err := r.certificate(ctx, r.owned, gateway, name)
 	if err == nil && !bytes.Equal(certificate[corev1.TLSCertKey], secret.Data[corev1.TLSCertKey]) {
-		// The last pass may have stored a new certificate that is not in the cache yet.
+		// The last reconcile may have stored a new certificate that is not in the cache yet.
 		secret, certificate, renewAt, err = r.certificate(ctx, r.live, gateway, name)
 	}
 	if err != nil {
@@ -288,14 +292,15 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 		return renewAt, err
 	}
 	if deployment.Status.AvailableReplicas == 0 {
-		// Until then, the data planes of an earlier class continue. The change of the status starts another pass.
+		// Until a new Pod is available, the proxy Pods of a previous GatewayClass keep running. The Deployment's status
+		// change starts another reconcile.
 		return renewAt, stalled(deployment)
 	}
 	return renewAt, cmp.Or(r.deleteExcept(ctx, gateway, name), stalled(deployment))
 }
 
-// certificate returns the Secret of the data planes, which is empty if there is none, and the files that it must have until
-// renewAt.
+// certificate returns the proxy Pods' Secret, which is empty if it does not exist, and the certificate files that the
+// Secret should contain until renewAt.
 func (r *reconciler) certificate(ctx context.Context, from client.Reader, gateway *gatewayv1.Gateway, name string) (
 	secret *corev1.Secret, files map[string][]byte, renewAt time.Time, err error,
 ) {
@@ -307,7 +312,8 @@ func (r *reconciler) certificate(ctx context.Context, from client.Reader, gatewa
 	return secret, files, renewAt, err
 }
 
-// stalled returns why the Pods of a Deployment do not get its template, for example because a PriorityClass does not exist.
+// stalled returns an error that says why a Deployment's rollout is stuck, for example because a PriorityClass does not
+// exist. It returns nil if the rollout is not stuck.
 func stalled(d *appsv1.Deployment) error {
 	if s := &d.Status; s.ObservedGeneration != d.Generation || s.Replicas > 0 && s.UpdatedReplicas == s.Replicas {
 		return nil
@@ -324,7 +330,8 @@ func stalled(d *appsv1.Deployment) error {
 	return err
 }
 
-// renew changes only the Secret of data planes that run. They continue while their parameters are invalid.
+// renewSecret updates only the Secret of existing proxy Pods, so that their certificate is still renewed while the
+// other objects cannot be applied. The Pods keep running while their parameters are invalid.
 func (r *reconciler) renew(ctx context.Context, d dataPlane, existing *corev1.Secret) error {
 	if !metav1.IsControlledBy(existing, d.gateway) {
 		return nil
@@ -338,7 +345,8 @@ func (r *reconciler) renew(ctx context.Context, d dataPlane, existing *corev1.Se
 	return r.apply(ctx, d.gateway, secret)
 }
 
-// deleteExcept deletes the objects of the Gateway's data planes that have another name: those of an earlier class.
+// deleteExcept deletes the Gateway's data plane objects, except for the objects with the given name and its prefixed
+// Service. Objects with another name were created for a previous GatewayClass.
 func (r *reconciler) deleteExcept(ctx context.Context, gateway *gatewayv1.Gateway, name string) error {
 	for _, list := range kinds() {
 		if err := r.owned.List(ctx, list, client.InNamespace(gateway.Namespace), client.MatchingLabels{names.LabelGateway: gateway.Name}); err != nil {

@@ -19,10 +19,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// containerName is that of the control plane in its Pod.
+// containerName is the name of the control plane's container in its Pod.
 const containerName = "control-plane"
 
-// parameters returns those of a GatewayClass with the changes of a Gateway.
+// parameters returns a Gateway's effective parameters: the GatewayClass's parameters with the Gateway's own overrides.
 func (r *reconciler) parameters(ctx context.Context, gateway *gatewayv1.Gateway, class *gatewayv1.GatewayClass) (Parameters, error) {
 	p, err := ClassParameters(ctx, r.owned, r.Namespace, class, r.Defaults)
 	if err != nil {
@@ -39,8 +39,8 @@ func (r *reconciler) parameters(ctx context.Context, gateway *gatewayv1.Gateway,
 	return p, err
 }
 
-// ClassParameters returns the defaults with the changes in the ConfigMap of a GatewayClass, which must be in the namespace of
-// the control plane.
+// ClassParameters returns the defaults, overridden by the GatewayClass's ConfigMap. That ConfigMap must be in the
+// control plane's namespace.
 func ClassParameters(ctx context.Context, configMaps client.Reader, namespace string, class *gatewayv1.GatewayClass, defaults Parameters) (Parameters, error) {
 	ref := class.Spec.ParametersRef
 	if ref == nil {
@@ -71,7 +71,8 @@ func parametersRef(gateway *gatewayv1.Gateway) *gatewayv1.LocalParametersReferen
 	return gateway.Spec.Infrastructure.ParametersRef
 }
 
-// gatewayParameters reads the ConfigMap of a Gateway. It is not in a cache, which would have those of all namespaces.
+// gatewayParameters returns the GatewayClass's parameters, overridden by the Gateway's ConfigMap. It reads the
+// ConfigMap from the API server, because a cache would have to contain the ConfigMaps of all namespaces.
 func (r *reconciler) gatewayParameters(ctx context.Context, namespace string, ref *gatewayv1.LocalParametersReference, class Parameters) (Parameters, error) {
 	invalid := func(format string, args ...any) error {
 		return userError{inParameters: true, message: "spec.infrastructure.parametersRef " + fmt.Sprintf(format, args...)}
@@ -94,7 +95,8 @@ func (r *reconciler) gatewayParameters(ctx context.Context, namespace string, re
 	return parameters, nil
 }
 
-// ownImage returns the image of the control plane. A registry that was set in its Deployment applies to data planes, too.
+// ownImage returns the control plane's own image. That way, a registry that was set in the control plane's Deployment
+// also applies to the proxy Pods.
 func (r *reconciler) ownImage(ctx context.Context) (string, error) {
 	pod := &corev1.Pod{}
 	if err := r.live.Get(ctx, client.ObjectKey{Namespace: r.Namespace, Name: r.Pod}, pod); err != nil {
@@ -108,7 +110,7 @@ func (r *reconciler) ownImage(ctx context.Context) (string, error) {
 	return "", fmt.Errorf("pod %s/%s has no container %s; set dataPlane.image in the control plane configuration", r.Namespace, r.Pod, containerName)
 }
 
-// listenerSets returns those that the Gateway has accepted.
+// listenerSets returns the ListenerSets that the Gateway has accepted.
 func (r *reconciler) listenerSets(ctx context.Context, gateway *gatewayv1.Gateway) ([]gatewayv1.ListenerSet, error) {
 	all := &gatewayv1.ListenerSetList{}
 	if err := r.gateways.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil && !meta.IsNoMatchError(err) {
@@ -128,7 +130,7 @@ func ofListenerSet(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: gatewayOf(o.(*gatewayv1.ListenerSet))}}
 }
 
-// ofConfigMap returns the Gateways whose parameters are in a ConfigMap.
+// ofConfigMap maps a ConfigMap to the Gateways that use it for their parameters.
 func (r *reconciler) ofConfigMap(ctx context.Context, o client.Object) []reconcile.Request {
 	return r.requests(ctx, func(g *gatewayv1.Gateway) bool {
 		ref := parametersRef(g)
@@ -136,12 +138,13 @@ func (r *reconciler) ofConfigMap(ctx context.Context, o client.Object) []reconci
 	}, client.InNamespace(o.GetNamespace()))
 }
 
-// ofNamespace returns the Gateways in a namespace. OpenShift assigns the users of a namespace shortly after its creation.
+// ofNamespace maps a namespace to the Gateways in it. Namespaces are watched because OpenShift assigns a namespace's
+// user IDs shortly after it is created.
 func (r *reconciler) ofNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	return r.requests(ctx, func(*gatewayv1.Gateway) bool { return true }, client.InNamespace(o.GetName()))
 }
 
-// gatewayIf returns the Gateway of a proxy Pod or its Lease, if the Pod's Deployment matches.
+// gatewayIf maps a proxy Pod or its Lease to the Gateway, if matches returns true for the Pod's Deployment.
 func (r *reconciler) gatewayIf(ctx context.Context, o client.Object, matches func(*appsv1.Deployment) bool) []reconcile.Request {
 	gateway, running := client.ObjectKey{Namespace: o.GetNamespace(), Name: o.GetLabels()[names.LabelGateway]}, &appsv1.Deployment{}
 	name := client.ObjectKey{Namespace: gateway.Namespace, Name: names.DataPlane(gateway.Name, o.GetLabels()[names.LabelGatewayClass])}
@@ -151,7 +154,8 @@ func (r *reconciler) gatewayIf(ctx context.Context, o client.Object, matches fun
 	return []reconcile.Request{{NamespacedName: gateway}}
 }
 
-// allGateways returns a request for each Gateway. A request without a change costs no write.
+// allGateways returns a reconcile request for every Gateway. Reconciling an unchanged Gateway does not cause any
+// writes.
 func (r *reconciler) allGateways(ctx context.Context, _ client.Object) []reconcile.Request {
 	return r.requests(ctx, func(*gatewayv1.Gateway) bool { return true })
 }

@@ -31,10 +31,12 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
 
-// recheckQueue is how often the queue is checked while Pods are gated, because the controller does not watch Kueue's objects.
+// recheckQueue is how often the Kueue queue is checked while proxy Pods are gated. Polling is needed because the
+// controller does not watch Kueue's objects.
 const recheckQueue = 15 * time.Second
 
-// successorKey includes the Gateway's UID, so that a new Gateway with the same name does not inherit a Deployment.
+// successorKey identifies a Deployment that is being recreated. It includes the Gateway's UID, so that a new Gateway
+// with the same name does not inherit the Deployment.
 type successorKey struct {
 	gateway types.NamespacedName
 	uid     types.UID
@@ -45,7 +47,7 @@ func successorOf(gateway *gatewayv1.Gateway, name string) successorKey {
 	return successorKey{client.ObjectKeyFromObject(gateway), gateway.UID, name}
 }
 
-// forgetSuccessors drops the unfinished recreations of a Gateway that has been deleted.
+// forgetSuccessors drops the unfinished Deployment recreations of a Gateway that has been deleted.
 func (r *reconciler) forgetSuccessors(gateway types.NamespacedName) {
 	for key := range r.successors.Range {
 		if key.(successorKey).gateway == gateway {
@@ -54,7 +56,8 @@ func (r *reconciler) forgetSuccessors(gateway types.NamespacedName) {
 	}
 }
 
-// recreateAfterDenial handles a write of a Deployment that Kueue has rejected. It always returns an error for the Gateway's status.
+// recreateAfterDenial recreates a Deployment whose update Kueue has rejected. It always returns an error for the
+// Gateway's status.
 func (r *reconciler) recreateAfterDenial(ctx context.Context, gateway *gatewayv1.Gateway, wanted *unstructured.Unstructured, denial error) error {
 	running := &appsv1.Deployment{}
 	switch err := r.live.Get(ctx, client.ObjectKeyFromObject(wanted), running); {
@@ -70,8 +73,8 @@ func (r *reconciler) recreateAfterDenial(ctx context.Context, gateway *gatewayv1
 	return r.recreate(ctx, gateway, running, wanted, kueue.QueueOf(next))
 }
 
-// leaveObsoleteQueue recreates a Deployment whose Pods are gated because of a default that Kueue no longer applies. It ignores queues other
-// than default, because a user has chosen those.
+// leaveObsoleteQueue recreates a Deployment whose Pods are gated because of a default queue that Kueue no longer
+// assigns. It ignores queues with a name other than default, because a user has chosen those queues.
 func (r *reconciler) leaveObsoleteQueue(ctx context.Context, d dataPlane, running *appsv1.Deployment) error {
 	queue := kueue.QueueOf(running)
 	if !isManagedByKueue(running) || queue != "" && queue != kueue.DefaultQueue || !r.hasProxyPod(ctx, d.gateway, kueue.IsGated) {
@@ -90,7 +93,8 @@ func (r *reconciler) leaveObsoleteQueue(ctx context.Context, d dataPlane, runnin
 
 func isManagedByKueue(d *appsv1.Deployment) bool { return kueue.IsRewritten(&d.Spec.Template) }
 
-// createInDryRun returns a new Deployment as admission would change it. It uses a generated name, because the old one still exists.
+// createInDryRun creates the wanted Deployment in a dry run, and returns it with the changes that admission makes. It
+// uses a generated name, because the old Deployment still exists.
 func (r *reconciler) createInDryRun(ctx context.Context, wanted *unstructured.Unstructured) (*appsv1.Deployment, error) {
 	next := &appsv1.Deployment{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(wanted.Object, next); err != nil {
@@ -105,8 +109,9 @@ func (r *reconciler) createInDryRun(ctx context.Context, wanted *unstructured.Un
 	return next, nil
 }
 
-// recreate deletes a Deployment but not its Pods, and stores the configuration from which createSuccessor creates the new one. It always
-// returns an error for the Gateway's status. queue is the one that the new Deployment will get.
+// recreate deletes a Deployment but not its Pods, and stores the configuration from which createSuccessor creates the
+// new Deployment. It always returns an error for the Gateway's status. queue is the LocalQueue that the new Deployment
+// will get.
 func (r *reconciler) recreate(ctx context.Context, gateway *gatewayv1.Gateway, running *appsv1.Deployment, wanted *unstructured.Unstructured, queue string) error {
 	if err := keepReplicas(wanted, running); err != nil {
 		return err
@@ -123,8 +128,9 @@ func (r *reconciler) recreate(ctx context.Context, gateway *gatewayv1.Gateway, r
 	return userError{message: fmt.Sprintf("Gangway is recreating Deployment %s to move it %s; the running Pods keep serving until new ones are Ready", running.Name, move)}
 }
 
-// createSuccessor creates the Deployment that recreate has prepared, or returns an error while the old one exists. If
-// the leader changes meanwhile, the new leader creates a Deployment from the parameters, which adopts the Pods too.
+// createSuccessor creates the Deployment that recreate has prepared, or returns an error while the old Deployment is
+// still being deleted. If the leader changes meanwhile, the new leader creates a Deployment from the parameters, which
+// adopts the Pods too.
 func (r *reconciler) createSuccessor(ctx context.Context, gateway *gatewayv1.Gateway, name string) error {
 	key := successorOf(gateway, name)
 	successor, isPrepared := r.successors.Load(key)
@@ -147,10 +153,11 @@ func (r *reconciler) createSuccessor(ctx context.Context, gateway *gatewayv1.Gat
 	return err
 }
 
-// delaysScaleUp reports whether a Deployment in a queue still has Pods from before it joined. Kubernetes would add some of the new
-// replicas to their ReplicaSet, and Kueue does not gate those, so they would run outside the quota.
+// delaysScaleUp reports whether a scale-up must wait, because the Deployment is in a Kueue queue but still has Pods
+// from before it joined. Kubernetes would add some of the new replicas to those Pods' ReplicaSet, and Kueue does not
+// gate them, so they would run outside the quota.
 func (r *reconciler) delaysScaleUp(ctx context.Context, gateway *gatewayv1.Gateway, running *appsv1.Deployment, wanted *unstructured.Unstructured) bool {
-	replicas, _, _ := unstructured.NestedInt64(wanted.Object, "spec", "replicas") // The controller always sets it.
+	replicas, _, _ := unstructured.NestedInt64(wanted.Object, "spec", "replicas") // The controller always sets spec.replicas.
 	if !isManagedByKueue(running) || replicas <= int64(ptr.Deref(running.Spec.Replicas, 1)) {
 		return false
 	}
@@ -162,12 +169,12 @@ func (r *reconciler) delaysScaleUp(ctx context.Context, gateway *gatewayv1.Gatew
 
 func (r *reconciler) hasProxyPod(ctx context.Context, gateway *gatewayv1.Gateway, matches func(*corev1.Pod) bool) bool {
 	var pods corev1.PodList
-	// The cache of a running controller can fail only during a shutdown.
+	// Listing from a running controller's cache can fail only during shutdown.
 	_ = r.owned.List(ctx, &pods, client.InNamespace(gateway.Namespace), client.MatchingLabels(dataPlane{gateway: gateway}.selector()), client.UnsafeDisableDeepCopy)
 	return slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return matches(&pod) })
 }
 
-// ofQueuedPod returns the Gateway of a proxy Pod, if Kueue manages its Deployment.
+// ofQueuedPod maps a proxy Pod to its Gateway, if Kueue manages the Pod's Deployment.
 func (r *reconciler) ofQueuedPod(ctx context.Context, pod client.Object) []reconcile.Request {
 	return r.gatewayIf(ctx, pod, isManagedByKueue)
 }

@@ -15,8 +15,9 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=limitranges,verbs=list
 
-// withoutDefaultDevices returns the proxy's resources with the lowest allowed limit for each device that a LimitRange would give it by
-// default. A Gateway can share its namespace with models, and a LimitRange's GPU maximum also acts as its default.
+// withoutDefaultDevices returns the proxy's resources, with the lowest allowed limit added for each device (such as a
+// GPU) that a LimitRange would otherwise give the proxy by default. This is needed because a Gateway can share its
+// namespace with models, and a LimitRange's GPU maximum also acts as its default.
 func (r *reconciler) withoutDefaultDevices(ctx context.Context, namespace string, own corev1.ResourceRequirements) (corev1.ResourceRequirements, error) {
 	var ranges corev1.LimitRangeList
 	if err := r.live.List(ctx, &ranges, client.InNamespace(namespace)); err != nil && !apierrors.IsForbidden(err) {

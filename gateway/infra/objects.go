@@ -29,7 +29,7 @@ import (
 )
 
 const (
-	// exit is the time for the proxy to end after its drain.
+	// exitSeconds is the time that the proxy gets to exit after it has drained.
 	exit = 10
 
 	proxyCommand = "/gangway-proxy"
@@ -37,24 +37,25 @@ const (
 	state        = "/var/lib/gangway"
 )
 
-// dataPlane describes the data planes of a Gateway.
+// dataPlane contains the inputs from which the objects for one Gateway's proxy Pods are built.
 type dataPlane struct {
 	gateway *gatewayv1.Gateway
-	// listenerSets are those that the Gateway has accepted.
+	// listenerSets are the ListenerSets that the Gateway has accepted.
 	listenerSets        []gatewayv1.ListenerSet
 	parameters          Parameters
 	user                runasuser.User
 	controlPlaneAddress string
 	certificate         map[string][]byte
-	// secretUID is that of the Secret from which the certificate may come. If that is deleted, its key must not return.
+	// secretUID is the UID of the existing Secret, from which the certificate may have been copied. It makes the write
+	// fail if that Secret has been deleted, so that a deleted private key is not restored.
 	secretUID types.UID
-	// storePassword is that of the Gateway's user in the built-in store, or empty.
+	// valkeyPassword is the password of the Gateway's user in the built-in Valkey, or empty.
 	storePassword string
-	// auditDestination is the last one that the proxy Pods have confirmed, or nil.
+	// auditDestination is the last audit log destination that the proxy Pods have confirmed, or nil.
 	auditDestination *auditlog.Destination
 }
 
-// objects returns all objects that run the data planes, in the order in which they are created.
+// objects returns all objects that run the Gateway's proxy Pods, in the order in which they are created.
 func (d dataPlane) objects() []client.Object {
 	return []client.Object{
 		&corev1.ServiceAccount{ObjectMeta: d.meta(), AutomountServiceAccountToken: ptr.To(false)},
@@ -84,7 +85,7 @@ func (d dataPlane) deployment() *appsv1.Deployment {
 	}}
 }
 
-// secret returns the files in the directory certificates.
+// secret returns the Secret that the proxy Pods mount at certificateDir.
 func (d dataPlane) secret() *corev1.Secret {
 	files := maps.Clone(d.certificate)
 	if d.parameters.Proxy == ProxyEnvoy {
@@ -123,7 +124,8 @@ func (d dataPlane) meta() metav1.ObjectMeta {
 	return meta
 }
 
-// address returns the address that the load balancer is asked for. A Service can have only one.
+// address returns the IP address to request from the load balancer, or "". It is the Gateway's first IP address,
+// because a Service can request only one.
 func (d dataPlane) address() string {
 	if d.parameters.ServiceType != corev1.ServiceTypeLoadBalancer {
 		return ""
@@ -143,19 +145,19 @@ func (d dataPlane) trafficPolicy() corev1.ServiceExternalTrafficPolicy {
 	return d.parameters.ExternalTrafficPolicy
 }
 
-// drained returns the seconds from the deletion of a Pod until its last requests are ended.
+// drainSeconds returns the time in seconds from a Pod's deletion until its remaining requests are cut off.
 func (d dataPlane) drained() int64 {
 	return wholeSeconds(d.parameters.preStop()) + wholeSeconds(d.parameters.drainTimeout())
 }
 
 func wholeSeconds(d time.Duration) int64 { return int64(math.Ceil(d.Seconds())) }
 
-// ports returns one port for each port and protocol of the listeners.
+// ports returns one Service port for each distinct port and protocol of the Gateway's listeners.
 func (d dataPlane) ports() []corev1.ServicePort {
 	var ports []corev1.ServicePort
 	add := func(port int32, of gatewayv1.ProtocolType) {
 		if port == ir.AdminPort {
-			return // The listener is not accepted, and the metrics are not for its clients.
+			return // A listener on the admin port is not accepted, and the Service must not expose the proxy's metrics to clients.
 		}
 		protocol := corev1.ProtocolTCP
 		if of == gatewayv1.UDPProtocolType {
@@ -201,7 +203,7 @@ func (d dataPlane) pod() corev1.PodSpec {
 		SecurityContext: &corev1.PodSecurityContext{
 			RunAsNonRoot: ptr.To(true), RunAsUser: &d.user.ID, RunAsGroup: &d.user.Group, FSGroup: &d.user.Group,
 			SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
-			// Listeners use their own ports, such as 80, without privileges.
+			// This lets listeners bind to their own ports, such as 80, without privileges.
 			Sysctls: []corev1.Sysctl{{Name: "net.ipv4.ip_unprivileged_port_start", Value: "0"}},
 		},
 		TopologySpreadConstraints: []corev1.TopologySpreadConstraint{{
@@ -237,7 +239,8 @@ func (d dataPlane) pod() corev1.PodSpec {
 			{Name: "tls", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
 				SecretName: d.meta().Name, DefaultMode: ptr.To[int32](0o440),
 			}}},
-			// The configuration has the private keys of the listeners, so it is not written to the disk of the node.
+			// The saved configuration contains the listeners' private keys, so it is kept in memory and not written to
+			// the node's disk.
 			{Name: "state", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}}},
 		},
 	}
@@ -252,7 +255,7 @@ func podField(name, path string) corev1.EnvVar {
 	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: path}}}
 }
 
-// useEnvoy changes the container of gangway-proxy.
+// useEnvoy changes the gangway-proxy container so that it runs Envoy instead.
 func (d dataPlane) useEnvoy(c *corev1.Container) {
 	node := d.gateway.Namespace + "/" + d.gateway.Name
 	c.Command = []string{"/usr/local/bin/envoy"}
@@ -268,11 +271,12 @@ func (d dataPlane) useEnvoy(c *corev1.Container) {
 		c.Env = append(c.Env, corev1.EnvVar{Name: envoyVariables[key], Value: d.parameters.Settings[key]})
 	}
 	c.LivenessProbe = nil
-	// Envoy closes all connections when it receives SIGTERM, so that comes as late as possible.
+	// Envoy closes all connections when it receives SIGTERM, so delay the signal for as long as possible.
 	c.Lifecycle.PreStop.Sleep.Seconds = d.drained()
 }
 
-// mountOptionalSecret lets the proxy start without the Secret, so that it can report that the Secret is missing.
+// mountOptionalSecret mounts a Secret in the proxy's container. The volume is optional, so that the proxy starts
+// without the Secret and can report that it is missing.
 func mountOptionalSecret(pod *corev1.PodSpec, volume, secret, dir string) {
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: volume, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
 		SecretName: secret, DefaultMode: ptr.To[int32](0o440), Optional: ptr.To(true),

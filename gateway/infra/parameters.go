@@ -23,24 +23,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
-// Parameters are the settings of data planes. The ConfigMap in parametersRef of a GatewayClass changes them, and then that
-// of a Gateway.
+// Parameters are the settings of a Gateway's proxy Pods. The defaults are overridden first by the ConfigMap in the
+// GatewayClass's parametersRef, and then by the Gateway's ConfigMap.
 type Parameters struct {
 	Proxy       Proxy
 	Image       string
 	Replicas    int32
 	ServiceType corev1.ServiceType
 	Resources   corev1.ResourceRequirements
-	// OfGateways are the keys that a GatewayClass allows in the ConfigMaps of its Gateways.
+	// OfGateways is the set of keys that a GatewayClass allows its Gateways to set in their own ConfigMaps.
 	OfGateways sets.Set[string]
 
-	// PreStop is how long a deleted Pod still accepts connections, until load balancers send no new ones. 0: 10 seconds.
+	// PreStop is how long a deleted Pod keeps accepting connections, which gives load balancers time to stop sending
+	// new ones. 0 means 10 seconds.
 	PreStop time.Duration
-	// DrainTimeout is the time for open requests after PreStop. 0: the default of the Proxy.
+	// DrainTimeout is how long open requests may continue after PreStop. 0 means the default for the chosen Proxy.
 	DrainTimeout time.Duration
-	// Settings are the values of flags of gangway-proxy, by the key of their parameter. auditLogSecret has the name of its Secret.
+	// Settings maps parameter keys to the values of the corresponding gangway-proxy flags. The value for auditLogSecret
+	// is the Secret's name.
 	Settings map[string]string
-	// RateLimitStoreSecret names the Secret with the credentials for the setting rateLimitStore.
+	// RateLimitStoreSecret names the Secret with the credentials for the Valkey server in the rateLimitStore setting.
 	RateLimitStoreSecret string
 
 	ExternalTrafficPolicy corev1.ServiceExternalTrafficPolicy
@@ -51,13 +53,13 @@ type Parameters struct {
 	PriorityClassName     string
 }
 
-// Proxy is the program of the data planes.
+// Proxy selects the program that the proxy Pods run.
 type Proxy string
 
 const (
-	// ProxyGangway is gangway-proxy.
+	// ProxyGangway selects gangway-proxy, which is the default.
 	ProxyGangway Proxy = "gangway"
-	// ProxyEnvoy is Envoy, with an image of its own.
+	// ProxyEnvoy selects Envoy, which needs its own image.
 	ProxyEnvoy Proxy = "envoy"
 )
 
@@ -70,9 +72,9 @@ const (
 	keyTrafficPolicy = "externalTrafficPolicy"
 )
 
-// DefaultParameters returns the parameters of a GatewayClass without parametersRef. An empty image is that of the control
-// plane. Gateways cannot choose the program that runs, nor its nodes, priority and Secrets: their authors may have no
-// permission to create Pods.
+// DefaultParameters returns the parameters of a GatewayClass without parametersRef. An empty image means the control
+// plane's image. By default, a Gateway cannot choose the program that runs, or its nodes, priority and Secrets, because
+// the Gateway's author may not be allowed to create Pods.
 func DefaultParameters(image string, replicas int32) Parameters {
 	return Parameters{
 		Proxy: ProxyGangway, Image: image, Replicas: replicas, ServiceType: corev1.ServiceTypeLoadBalancer,
@@ -83,7 +85,8 @@ func DefaultParameters(image string, replicas int32) Parameters {
 	}
 }
 
-// parsers has the keys of the ConfigMaps besides the settings. Each parser returns the rule that the value breaks, or "".
+// parsers maps ConfigMap keys to their parsers, for the parameters that are not settings (proxy flags). Each parser
+// returns the rule that the value breaks, or "".
 var parsers = map[string]func(p *Parameters, value string) string{
 	"proxy": func(p *Parameters, value string) string {
 		if p.Proxy = Proxy(value); p.Proxy != ProxyGangway && p.Proxy != ProxyEnvoy {
@@ -140,7 +143,7 @@ var parsers = map[string]func(p *Parameters, value string) string{
 	policies.PluginNamespaces: parsePluginNamespaces,
 }
 
-// parsePluginNamespaces only checks the value, which the translation reads.
+// parsePluginNamespaces only validates the value. The translation reads it from the ConfigMap.
 func parsePluginNamespaces(_ *Parameters, value string) string {
 	for _, name := range split(value) {
 		if name != "*" && len(validation.IsDNS1123Label(name)) > 0 {
@@ -150,7 +153,7 @@ func parsePluginNamespaces(_ *Parameters, value string) string {
 	return ""
 }
 
-// gatewayKeys returns the keys that a GatewayClass can allow for its Gateways.
+// gatewayKeys returns the parameter keys that a GatewayClass can allow its Gateways to set.
 func gatewayKeys() sets.Set[string] {
 	return sets.KeySet(parsers).Union(sets.KeySet(settings)).Union(sets.KeySet(auditSettings))
 }
@@ -159,13 +162,14 @@ func classKeys() sets.Set[string] {
 	return gatewayKeys().Insert(keyOfGateways, egress.ClusterParameter)
 }
 
-// change sets one of the classKeys. It returns the rule that the value breaks, or "".
+// change sets the parameter with the given key, which is one of classKeys. It returns the rule that the value breaks,
+// or "".
 func (p *Parameters) change(key, value string) string {
 	if parse := parsers[key]; parse != nil {
 		return parse(p, value)
 	}
 	if key == egress.ClusterParameter {
-		_, rule := ranges(value) // The translation reads the value.
+		_, rule := ranges(value) // The value is only validated here. The translation reads it.
 		return rule
 	}
 	if key != keyOfGateways {
@@ -183,7 +187,8 @@ func split(list string) []string {
 
 func join(keys sets.Set[string]) string { return strings.Join(sets.List(keys), ", ") }
 
-// ParseParameters returns the defaults with the changes in the ConfigMap of a GatewayClass, or all errors in it.
+// ParseParameters returns the defaults, overridden by the data of a GatewayClass's ConfigMap, and the errors in that
+// data.
 func ParseParameters(data map[string]string, defaults Parameters) (Parameters, field.ErrorList) {
 	p, errs := parse(data, defaults, classKeys())
 	if len(errs) == 0 {
@@ -192,15 +197,15 @@ func ParseParameters(data map[string]string, defaults Parameters) (Parameters, f
 	return p, errs
 }
 
-// ParseGatewayParameters returns the parameters of a GatewayClass with the changes in the ConfigMap of a Gateway, or all
-// errors in it.
+// ParseGatewayParameters returns a GatewayClass's parameters, overridden by the data of a Gateway's ConfigMap, and the
+// errors in that data.
 func ParseGatewayParameters(data map[string]string, class Parameters) (Parameters, field.ErrorList) {
 	p, errs := parse(data, inheritAuditLog(class, data), class.OfGateways)
 	if len(errs) == 0 {
 		errs = validateGatewayAuditLog(&p, &class, data)
 	}
 	if _, own := data[keyStoreSecret]; !own && p.Settings[keyStore] != class.Settings[keyStore] {
-		p.RateLimitStoreSecret = "" // Another server must not get the password.
+		p.RateLimitStoreSecret = "" // The GatewayClass's password must not be sent to a different Valkey server.
 	}
 	if most := max(time.Hour, class.DrainTimeout); p.DrainTimeout > most {
 		errs = append(errs, invalidValue(keyDrainTimeout, data[keyDrainTimeout],
@@ -236,14 +241,16 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 			errs = append(errs, invalidValue(key, cmp.Or(data[key], p.Settings[key]), `is not supported when proxy is envoy; set it to "", or set proxy to gangway`))
 		}
 	}
-	// A Gateway can have the type ClusterIP although its GatewayClass has a policy for the others.
+	// Check only a policy in this ConfigMap: a Gateway may choose ClusterIP although its GatewayClass sets a policy for
+	// the other Service types.
 	if policy, set := data[keyTrafficPolicy]; set && p.ServiceType == corev1.ServiceTypeClusterIP {
 		errs = append(errs, invalidValue(keyTrafficPolicy, policy, "has no effect when serviceType is ClusterIP; remove it, or use NodePort or LoadBalancer"))
 	}
 	return p, errs
 }
 
-// invalidValue shortens a long value, so that the rule fits in a condition.
+// invalidValue returns the error for a parameter that breaks a rule. It redacts credentials, and shortens a long value
+// so that the rule still fits in a condition.
 func invalidValue(key, value, rule string) *field.Error {
 	switch key {
 	case keyStore, keyTracingEndpoint, keyAuditEndpoint:

@@ -12,14 +12,14 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// These parameters are fields of the Pods. The parsers find the usual mistakes before any object is changed. The API server
-// finds the others, and the status of the Gateway has its message.
+// The parameters in this file become fields of the proxy Pods. The parsers catch common mistakes before any object is
+// changed. The API server catches other mistakes, and its message then appears in the Gateway's status.
 
 func parseImagePullSecrets(p *Parameters, value string) string {
 	const rule = "must be a list of Secret names in the Gateway's namespace, for example registry, mirror"
 	var secrets []corev1.LocalObjectReference
 	var names []string
-	if yaml.UnmarshalStrict([]byte(value), &secrets) == nil { // as in a Pod
+	if yaml.UnmarshalStrict([]byte(value), &secrets) == nil { // the format of a Pod's imagePullSecrets
 		for _, s := range secrets {
 			names = append(names, s.Name)
 		}
@@ -28,7 +28,7 @@ func parseImagePullSecrets(p *Parameters, value string) string {
 	}
 	p.ImagePullSecrets = nil
 	slices.Sort(names)
-	for _, name := range slices.Compact(names) { // Server-side apply refuses duplicates.
+	for _, name := range slices.Compact(names) { // Server-side apply rejects duplicates.
 		if len(validation.IsDNS1123Subdomain(name)) > 0 {
 			return rule
 		}
@@ -58,14 +58,16 @@ func parseAffinity(p *Parameters, value string) string {
 	return parseYAML(&p.Affinity, value, "must be a Pod affinity in YAML; see kubectl explain pod.spec.affinity", validateAffinity)
 }
 
-// parseYAML replaces a value. Decoding into it would merge it with that of the GatewayClass.
+// parseYAML decodes and validates text, and replaces *into with the result. Decoding directly into *into would merge
+// the result with the GatewayClass's value.
 func parseYAML[T any](into *T, text, rule string, validate func(T) field.ErrorList) string {
 	var value T
 	if err := yaml.UnmarshalStrict([]byte(text), &value); err != nil {
 		return rule + ": " + err.Error()
 	}
 	if errs := validate(value); len(errs) > 0 {
-		// The errors of a map have no order, and another message would be another write of the status.
+		// Sort the errors: a map's errors come in random order, and each different message would cause another status
+		// write.
 		slices.SortFunc(errs, func(a, b *field.Error) int { return strings.Compare(a.Error(), b.Error()) })
 		return rule + ": " + errs[0].Error()
 	}

@@ -19,7 +19,8 @@ func parseStoreSecret(p *Parameters, value string) string {
 	return ""
 }
 
-// mountStoreSecret gives gangway-proxy the credentials for its store. Without the Secret it starts, and counts locally.
+// mountValkeySecret gives gangway-proxy the credentials for its rate limit Valkey server. If the Secret is missing, the
+// proxy still starts, and counts usage locally.
 func (p *Parameters) mountStoreSecret(pod *corev1.PodSpec) {
 	if p.RateLimitStoreSecret == "" || p.Settings[keyStore] == "" {
 		return

@@ -16,10 +16,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
-// setting is a parameter that becomes a flag of gangway-proxy.
+// setting describes a parameter that becomes a gangway-proxy flag.
 type setting struct {
 	flag string
-	// parse returns the value of the flag, or the rule that the parameter breaks. An empty value needs no flag.
+	// parse returns the flag's value, or the rule that the parameter breaks. If the value is empty, the flag is
+	// omitted.
 	parse func(text string) (value, rule string)
 }
 
@@ -44,10 +45,12 @@ var settings = map[string]setting{
 	"allowedPrivateRanges": {"allowed-private-ranges", ranges},
 }
 
-// envoyVariables are the settings that Envoy has too, with the variables from which its bootstrap takes them.
+// envoyVariables maps the settings that Envoy also supports to the environment variables from which its bootstrap
+// configuration reads them.
 var envoyVariables = map[string]string{"trustedHops": "TRUSTED_HOPS", "trustedRanges": "TRUSTED_RANGES"}
 
-// set changes one of the Settings. With an empty text, a Gateway removes that of its GatewayClass.
+// set parses text and stores it in Settings. It returns the rule that the text breaks, or "". An empty text removes the
+// setting, which lets a Gateway unset its GatewayClass's value.
 func (p *Parameters) set(key, text string) (rule string) {
 	value := ""
 	if text != "" {
@@ -60,7 +63,7 @@ func (p *Parameters) set(key, text string) (rule string) {
 	if value == p.Settings[key] {
 		return rule
 	}
-	next := map[string]string{} // The GatewayClass has the same map.
+	next := map[string]string{} // Copy the map, because it is shared with the GatewayClass's parameters.
 	maps.Copy(next, p.Settings)
 	if next[key] = value; value == "" {
 		delete(next, key)
@@ -69,11 +72,12 @@ func (p *Parameters) set(key, text string) (rule string) {
 	return rule
 }
 
-// flags has only the Settings that are set: the image can be of an earlier version, which refuses flags that it does not know.
+// flags returns the gangway-proxy flags for the drain timeout and the Settings. It omits settings that are not set,
+// because the image may be an earlier version, which rejects unknown flags.
 func (p *Parameters) flags() []string {
 	flags := []string{"--drain-timeout=" + p.drainTimeout().String()}
 	for _, key := range slices.Sorted(maps.Keys(p.Settings)) {
-		if s, isGeneral := settings[key]; isGeneral { // addAuditLog adds the others.
+		if s, isGeneral := settings[key]; isGeneral { // addAuditLog adds the audit log flags.
 			flags = append(flags, "--"+s.flag+"="+p.Settings[key])
 		}
 	}
@@ -82,8 +86,8 @@ func (p *Parameters) flags() []string {
 
 func (p *Parameters) preStop() time.Duration { return cmp.Or(p.PreStop, 10*time.Second) }
 
-// parsePreStop has a low limit, because each Pod waits for all of this time, and so does the drain of its node. Older API
-// servers refuse a sleep of 0 seconds.
+// parsePreStop parses the preStop parameter. The maximum is low because every Pod waits for the whole time, which also
+// delays draining its node. The minimum is 1s because older API servers reject a sleep of 0 seconds.
 func parsePreStop(p *Parameters, value string) string {
 	d, err := time.ParseDuration(value)
 	if err != nil || d < time.Second || d > 15*time.Minute {
@@ -98,7 +102,8 @@ func (p *Parameters) drainTimeout() time.Duration {
 	case p.DrainTimeout != 0:
 		return p.DrainTimeout
 	case p.Proxy == ProxyEnvoy:
-		// Its Pods wait for all of this time, also without requests, and so does the drain of their node.
+		// Envoy's default is short, because its Pods wait for the whole time even without requests, which also delays
+		// draining their node.
 		return time.Minute
 	default:
 		return 10 * time.Minute
@@ -114,7 +119,8 @@ func parseDrainTimeout(p *Parameters, value string) string {
 	return ""
 }
 
-// checked passes a text on if the parser of the data plane accepts it.
+// checked turns one of the proxy's own parsers into a setting parser, which returns the text unchanged if parse accepts
+// it.
 func checked[T any](parse func(string) (T, error)) func(string) (string, string) {
 	return func(text string) (string, string) {
 		if _, err := parse(text); err != nil {
@@ -141,7 +147,7 @@ func size(least, most string) func(string) (string, string) {
 			return "", rule
 		}
 		q, err := resource.ParseQuantity(text)
-		// 32m is a fraction of a byte.
+		// The last check rejects a quantity such as 32m, which is a fraction of a byte.
 		if err != nil || q.Cmp(resource.MustParse(least)) < 0 || q.Cmp(resource.MustParse(most)) > 0 || q.CmpInt64(q.Value()) != 0 {
 			return "", rule
 		}
@@ -176,7 +182,7 @@ func positiveDuration(text string) (value, rule string) {
 }
 
 func ranges(text string) (value, rule string) {
-	const most = 1000 // Linux limits the length of an argument.
+	const most = 1000 // Linux limits the length of a command-line argument.
 	list := split(text)
 	if len(list) > most {
 		return "", fmt.Sprintf("must have at most %d ranges; use larger ones", most)

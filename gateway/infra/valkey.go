@@ -31,18 +31,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// The built-in store is the Valkey of config/gateway-store. A Gateway whose rateLimitStore has its address gets a password in
-// the Secret of its data planes, and valkeyReconciler makes users of those. That address is the only one to which the control
-// plane connects.
+// The built-in Valkey is the server that config/gateway-store installs. If a Gateway's rateLimitStore points to it, the
+// Gateway gets a password in its proxy Pods' Secret, and valkeyReconciler creates a Valkey user with that password. The
+// control plane does not connect to any other Valkey address.
 
 const (
-	// builtInStore is the name of its Service and of its Secret, in the namespace of the control plane.
+	// builtInValkey is the name of the built-in Valkey's Service and Secret, in the control plane's namespace.
 	builtInStore = "gangway-gateway-store"
-	// storeResync mends a server whose container has restarted with a file that the kubelet had not updated yet.
+	// valkeyResync is how often the users are written to the server again. This fixes a server whose container
+	// restarted with a users file that the kubelet had not updated yet.
 	storeResync = 10 * time.Second
 
-	// annotationStoreUser is on a Secret with a user. Without it, the Secret would not be applied when the user goes, because
-	// annotationApplied does not cover data.
+	// annotationStoreUser marks a Secret that contains a Valkey user. Without it, the Secret would not be updated when
+	// the user is removed, because annotationApplied does not cover data.
 	annotationStoreUser = "gangway.dev/store-user"
 
 	filePrefix = "prefix"
@@ -53,7 +54,8 @@ func builtInStoreAddress(namespace string) string {
 	return net.JoinHostPort(builtInStore+"."+namespace+".svc", "6379")
 }
 
-// joinStore gives the data planes a user of their own, if their store is the built-in one. existing is their Secret.
+// assignValkeyUser gives the Gateway's proxy Pods their own Valkey user, if they use the built-in Valkey. existing is
+// their current Secret, whose password is kept.
 func (r *reconciler) joinStore(ctx context.Context, d *dataPlane, existing *corev1.Secret) error {
 	url, err := valkeyurl.Parse(d.parameters.Settings[keyStore])
 	if isBuiltIn := err == nil && url.Address == builtInStoreAddress(r.Namespace); !isBuiltIn {
@@ -61,7 +63,7 @@ func (r *reconciler) joinStore(ctx context.Context, d *dataPlane, existing *core
 	}
 	name := client.ObjectKey{Namespace: d.gateway.Namespace, Name: d.meta().Name}
 	if passwordIn(existing) == "" {
-		// The last pass may have stored a password that is not in the cache yet.
+		// The last reconcile may have stored a password that is not in the cache yet.
 		existing = &corev1.Secret{}
 		if err := r.live.Get(ctx, name, existing); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("read Secret %s: %w", name, err)
@@ -71,7 +73,7 @@ func (r *reconciler) joinStore(ctx context.Context, d *dataPlane, existing *core
 	return nil
 }
 
-// addStoreUser adds the files with which data planes use the built-in store to their Secret.
+// addValkeyUser adds the user name, password and key prefix for the built-in Valkey to the proxy Pods' Secret.
 func (d dataPlane) addStoreUser(secret *corev1.Secret) {
 	if d.storePassword == "" {
 		return
@@ -83,24 +85,25 @@ func (d dataPlane) addStoreUser(secret *corev1.Secret) {
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, annotationStoreUser, valkeyacl.Name(gateway))
 }
 
-// passwordIn ignores the end of a line, as data planes do.
+// passwordIn returns the password in a Secret without leading or trailing line breaks, which proxy Pods ignore too.
 func passwordIn(secret *corev1.Secret) string {
 	return strings.Trim(string(secret.Data[corev1.BasicAuthPasswordKey]), "\r\n")
 }
 
-// valkeyReconciler keeps the Secret and the users of the built-in store, while its Service exists. Only the leader runs it, and
-// it has one request.
+// valkeyReconciler maintains the built-in Valkey's Secret and users, as long as its Service exists. It runs only on the
+// leader, and all events map to a single reconcile request.
 type valkeyReconciler struct {
 	name    types.NamespacedName
 	address string
-	cached  client.Reader // Gateways and Services
-	owned   client.Reader // the Secrets of data planes
+	cached  client.Reader // cache of Gateways and Services
+	owned   client.Reader // cache of the proxy Pods' Secrets
 	live    client.Reader
 	writer  client.Writer
 
-	// administrator is the password that was read last. It returns if the Secret is deleted, since the server still has it.
+	// administrator is the administrator password that was last read. It is restored if the Secret is deleted, because
+	// the server still uses it.
 	administrator string
-	// failure is the last error of the server, which is logged once.
+	// failure is the last error from the Valkey server. It is kept so that a repeated error is logged only once.
 	failure string
 }
 
@@ -124,7 +127,7 @@ func setUpStore(mgr ctrl.Manager, owned cache.Cache, namespace string) error {
 	return nil
 }
 
-// Reconcile writes the users to the Secret, and then to the server.
+// Reconcile writes the Valkey users to the Secret, and then to the running server.
 func (r *valkeyReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	if err := r.cached.Get(ctx, r.name, &corev1.Service{}); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
@@ -137,7 +140,7 @@ func (r *valkeyReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	// A server that is down is no reason for a backoff: it gets the users from the Secret when it starts.
+	// Do not back off if the server is down: it reads the users from the Secret when it starts.
 	err = users.Apply(ctx, r.address)
 	if errors.Is(err, valkeyacl.ErrWrongPassword) {
 		err = fmt.Errorf("%w in Secret %s; delete the Pod %s-0 so that its replacement reads the Secret", err, r.name, builtInStore)
@@ -150,8 +153,8 @@ func (r *valkeyReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (
 	return reconcile.Result{RequeueAfter: storeResync}, nil
 }
 
-// passwords returns those in the Secrets of data planes. Anyone can give a Secret their labels, so the name of a user comes
-// from the Gateway that owns it.
+// passwords returns the Valkey passwords in the proxy Pods' Secrets, by Gateway. Anyone can put the data plane labels
+// on a Secret, so a password counts only for the Gateway that owns the Secret.
 func (r *valkeyReconciler) passwords(ctx context.Context) (map[types.NamespacedName][]string, error) {
 	secrets := &corev1.SecretList{}
 	if err := r.owned.List(ctx, secrets, client.HasLabels{names.LabelGateway}, client.UnsafeDisableDeepCopy); err != nil {
@@ -174,7 +177,8 @@ func (r *valkeyReconciler) passwords(ctx context.Context) (map[types.NamespacedN
 	return passwords, nil
 }
 
-// writeSecret creates or updates the Secret if it differs. That has no owner, so that no upgrade can lose the password.
+// writeSecret creates or updates the built-in Valkey's Secret if it differs, and returns the users in it. The Secret
+// has no owner, so that an upgrade cannot lose the password.
 func (r *valkeyReconciler) writeSecret(ctx context.Context, passwords map[types.NamespacedName][]string) (valkeyacl.Users, error) {
 	secret := &corev1.Secret{}
 	if err := r.live.Get(ctx, r.name, secret); client.IgnoreNotFound(err) != nil {

@@ -1,4 +1,5 @@
-// Package envoy has the files with which Envoy gets its configuration from the control plane.
+// Package envoy generates the bootstrap files that connect Envoy to the control plane, from which it gets the rest of
+// its configuration.
 package envoy
 
 import (
@@ -15,14 +16,15 @@ var files embed.FS
 
 var templates = template.Must(template.ParseFS(files, "*.yaml"))
 
-// Bootstrap returns the configuration that Envoy starts with. controlPlane is a valid HOST:PORT.
+// Bootstrap returns the configuration that Envoy starts with. controlPlane must be a valid HOST:PORT.
 func Bootstrap(controlPlane string) string { return file("bootstrap.yaml", controlPlane, false) }
 
-// PodBootstrap is Bootstrap for IPv4 and IPv6, as an argument of a container that has the variables POD_IP and POD_IPS.
-// TRUSTED_HOPS and TRUSTED_RANGES can have the parameters for trusted proxies.
+// PodBootstrap returns Envoy's bootstrap configuration for a Pod with IPv4 or IPv6 addresses. It must be passed as an
+// argument of a container that has the environment variables POD_IP and POD_IPS. TRUSTED_HOPS and TRUSTED_RANGES can
+// contain the parameters for trusted proxies.
 func PodBootstrap(controlPlane string) string { return file("bootstrap.yaml", controlPlane, true) }
 
-// Secrets returns the files that Envoy expects in /etc/gangway/tls beside the certificate of the data plane, by name.
+// Secrets returns the files that Envoy expects in /etc/gangway/tls next to the proxy Pod's certificate, by file name.
 func Secrets(controlPlane string) map[string][]byte {
 	secrets := map[string][]byte{}
 	for _, name := range []string{"certificate.yaml", "ca.yaml"} {
@@ -37,7 +39,7 @@ func file(name, controlPlane string, inPod bool) string {
 		AdminPort            int
 		InPod                bool
 	}{HostType: "DNS", AdminPort: ir.AdminPort, InPod: inPod}
-	values.Host, values.Port, _ = net.SplitHostPort(controlPlane) // It is valid.
+	values.Host, values.Port, _ = net.SplitHostPort(controlPlane) // The caller passes a valid address.
 	if net.ParseIP(values.Host) != nil {
 		values.HostType = "IP_ADDRESS"
 	}

@@ -17,17 +17,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// Access says who may use the API. With the zero value, everyone may.
+// Access configures who may use the admin API. The zero value allows everyone.
 type Access struct {
-	// The files are read for each request, so that a token can be withdrawn without a restart.
+	// The token files are read for each request, so that a token can be revoked without a restart.
 	ReadOnlyTokenFile, FullTokenFile string
-	// Reviews asks the API server about other tokens. nil: they are refused.
+	// Reviews is the client that checks all other tokens with the API server. If it is nil, they are rejected.
 	Reviews client.Writer
 }
 
 var errUnknownToken = fail(http.StatusUnauthorized, "the token is not valid, or has expired; use a new one")
 
-// check returns why a request is refused. owner is a user who needs no permission for it, or empty.
+// check authenticates and authorizes a request for path, and returns an error if it is rejected. owner names a
+// Kubernetes user who is allowed without an RBAC permission, or is empty.
 func (a Access) check(r *http.Request, path, owner string) error {
 	if a == (Access{}) {
 		return nil
@@ -61,7 +62,7 @@ func hasToken(ctx context.Context, file, token string) bool {
 	if err != nil {
 		log.FromContext(ctx).Error(err, "The admin API refuses all tokens of a file")
 	}
-	// The time to compare hashes says nothing about a token.
+	// Compare hashes, so that the comparison's timing reveals nothing about a token.
 	hash := sha256.Sum256([]byte(token))
 	return slices.ContainsFunc(tokens, func(t string) bool { return sha256.Sum256([]byte(t)) == hash })
 }
@@ -95,7 +96,8 @@ func (a Access) review(ctx context.Context, token, path, owner string) error {
 	return fail(http.StatusForbidden, "user %q is not allowed to get %s; create a ClusterRoleBinding to the ClusterRole %s", user.Username, path, role)
 }
 
-// authenticate accepts tokens for this API, and those for the API server itself.
+// authenticate returns the user of a token. It accepts tokens whose audience is the admin API, and tokens for the API
+// server itself.
 func (a Access) authenticate(ctx context.Context, token string) (*authenticationv1.UserInfo, error) {
 	for _, audiences := range [][]string{{adminapi.Audience}, nil} {
 		review := &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token, Audiences: audiences}}

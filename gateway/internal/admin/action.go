@@ -13,9 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// condition is a part of a match.
+// condition is one part of a route match, such as the path or a header.
 type condition struct {
-	// name is that of routing.Routes.Trace.
+	// name identifies the condition in the way that routing.Routes.Trace does. text describes it for the user.
 	name, text string
 }
 
@@ -49,7 +49,7 @@ func describeFailed(m *ir.Match, name string) string {
 	return name
 }
 
-// act describes what the chosen route does.
+// describeAction fills in what the chosen route does with the request: reject, redirect, respond directly or forward.
 func (e *explanation) act(route *routing.Route, source *ir.Route) {
 	r := e.request
 	switch rules, _ := rulesOf(source); {
@@ -75,7 +75,8 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	r := e.request
 	operation := inference.Of(r.Method, f.Path.Apply(r.path))
 	rules, hasPolicies := rulesOf(source)
-	// Envoy does not choose by name, and a stored response is on one server.
+	// Envoy does not choose servers by model name, and a request for a stored response must go to the one server that
+	// has it.
 	if !e.gateway.envoy && operation.ResponseID == "" {
 		e.name = r.name(rules)
 	}
@@ -129,7 +130,8 @@ func describeOperation(o *inference.Operation) string {
 
 const noteReserve = "fallback"
 
-// addBackends returns the weight of the backends that have servers, and that of all.
+// addBackends adds a rule's backends to the explanation. It returns the summed weight of the backends that can serve
+// the request, and the total weight.
 func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *inference.Operation) (served, total uint32) {
 	for _, b := range backends {
 		share := adminapi.WeightedBackend{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
@@ -198,7 +200,7 @@ func describeFilters(r *ir.Route) []string {
 	return list
 }
 
-// changedHeaders returns only names: the values can be credentials.
+// changedHeaders lists the names of the changed headers. It omits the values, because they can be credentials.
 func changedHeaders(c *ir.HeaderChanges) string {
 	var names []string
 	for _, h := range slices.Concat(c.Set, c.Add) {

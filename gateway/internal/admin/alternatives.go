@@ -16,9 +16,10 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// With gatewayRef.weight and gatewayRef.fallback, other routes than the first that matches can answer a request.
+// With gatewayRef.weight and gatewayRef.fallback, a request can be served by a route other than the first match. This
+// file explains those alternatives.
 
-// candidate is a rule that can answer for a name. It implements modelrouting.Rule.
+// candidate is a route rule that can serve a model name. It implements modelrouting.Rule.
 type candidate struct {
 	comparison
 	rules     routerules.Rules
@@ -31,7 +32,8 @@ func (c candidate) SharesName() bool { return c.rules.SharesAlias }
 
 func (c comparison) namespace() string { return path.Dir(c.Object()) }
 
-// behind returns the rules that answer for a name in the namespace of a rule, the likeliest first.
+// candidatesFor returns the rules that can serve a model name in the namespace of the rule from, with the most likely
+// rule first.
 func (e *explanation) behind(routes *routing.Routes, from comparison, name string) (found []candidate) {
 	r := e.request.Clone(e.request.Context())
 	modelrouting.Select(r, name)
@@ -70,7 +72,8 @@ func (g *gateway) readiness(source *ir.Route, rules routerules.Rules) modelrouti
 	return readiness
 }
 
-// sharers returns the rules among which a data plane chooses if the first rule that matches shares its alias.
+// aliasMembers returns the rules among which a proxy Pod chooses if the first matching rule shares its alias with other
+// models. Otherwise it returns nil.
 func (e *explanation) sharers(routes *routing.Routes, compared []comparison) []candidate {
 	first := slices.IndexFunc(compared, func(c comparison) bool { return c.failed == "" })
 	if first < 0 || e.gateway.envoy {
@@ -83,7 +86,8 @@ func (e *explanation) sharers(routes *routing.Routes, compared []comparison) []c
 	return e.behind(routes, compared[first], rules.Alias)
 }
 
-// addFallback adds the fallback of the chosen rule, and corrects the result if the fallback answers at this moment.
+// addFallback adds the chosen rule's fallback model to the explanation, and corrects the result if the fallback would
+// serve the request right now.
 func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
 	rules, _ := rulesOf(chosen.source)
 	operation := inference.Of(e.request.Method, e.request.path)
@@ -98,7 +102,9 @@ func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
 	}
 }
 
-// describeCandidates gets the likeliest first. As in modelrouting.Choose, only the readiest get requests, and equally if none has a weight.
+// describeCandidates converts candidates, sorted with the most likely first, to their API form with traffic
+// percentages. As in modelrouting.Choose, only the candidates with the best readiness get requests, and they get equal
+// parts if none has a weight.
 func describeCandidates(all []candidate) (list []adminapi.Candidate) {
 	var readiest, weights float64
 	for _, c := range all {

@@ -35,7 +35,7 @@ func (g *gateway) addBackends() {
 		}
 		if config := providers[source.Filter]; config != nil {
 			g.providers[b.Name] = config
-			// The path and the query can have a credential.
+			// Show only the host, because the URL's path and query can contain a credential.
 			if u, err := url.Parse(config.URL); err == nil {
 				b.Servers, b.TLS = []string{u.Host}, u.Scheme == "https"
 			}
@@ -61,7 +61,7 @@ func missingServers(b *adminapi.Backend) (problems []string) {
 	}
 }
 
-// addressesOf returns all servers of a backend, also those of prefill and those that drain.
+// addressesOf returns the addresses of all of a backend's servers, including prefill servers and draining servers.
 func addressesOf(b *adminapi.Backend) []string {
 	addresses := slices.Concat(b.Servers, b.Draining)
 	if b.PrefillDecode != nil {
@@ -70,7 +70,7 @@ func addressesOf(b *adminapi.Backend) []string {
 	return addresses
 }
 
-// providersOf returns the valid AIServices by the ID of their filters.
+// providersOf returns the configurations of the valid AIServices, keyed by filter ID.
 func providersOf(s *ir.Snapshot) map[string]*aiservice.Config {
 	configs := map[string]*aiservice.Config{}
 	for _, f := range s.Filters {

@@ -14,11 +14,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
-// backlogTimeout is short, because the rest of an explanation needs neither the API server nor a data plane.
+// backlogTimeout limits how long a request waits for live data from proxy Pods. It is short because the rest of an
+// explanation needs neither the API server nor a proxy Pod.
 const backlogTimeout = 4 * time.Second
 
-// addBacklogs asks the data planes of a Gateway what they have sent to the servers of its prefix-aware backends, and which
-// servers of any backend they have ejected.
+// addBacklogs adds live data from a Gateway's proxy Pods to the backends: the work that each Pod has sent to the
+// servers of prefix-aware backends, and the servers of any backend that the Pods have ejected.
 func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminapi.WeightedBackend, name modelrenames.Name) {
 	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
 	defer cancel()
@@ -29,7 +30,7 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 		b := &backends[i]
 		if len(b.Servers) > 0 {
 			all.Go(func() {
-				nodes, _ := readNodes() // Without the data planes, an explanation has only the configuration.
+				nodes, _ := readNodes() // If the proxy Pods cannot be listed, the explanation shows only the configuration.
 				b.Ejections = s.readEjections(ctx, b.Name, trusted(nodes[g]))
 			})
 		}
@@ -46,7 +47,7 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 		for j, n := range asked {
 			all.Go(func() {
 				servers, err := trafficstats.ReadBacklogs(ctx, s.adminAddress(n), b.Name, name)
-				// A data plane of an earlier release lists all servers.
+				// A proxy Pod of an earlier release lists all servers, including the avoided servers.
 				servers = slices.DeleteFunc(servers, func(s adminapi.Backlog) bool { return slices.Contains(b.Avoided, s.Server) })
 				b.DataPlanes[j] = adminapi.Backlogs{Pod: n.Pod, Servers: servers}
 				if err != nil {
@@ -57,7 +58,8 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 	}
 }
 
-// readEjections leaves out the data planes that do not answer.
+// readEjections returns the backend's servers that proxy Pods have ejected, with the reason and the Pods. It skips
+// proxy Pods that do not respond.
 func (s *Server) readEjections(ctx context.Context, backend string, nodes []adminapi.Node) (ejections []adminapi.Ejection) {
 	answers, _ := s.readLoads(ctx, backend, nodes)
 	for i, servers := range answers {
@@ -66,7 +68,7 @@ func (s *Server) readEjections(ctx context.Context, backend string, nodes []admi
 			if at < 0 {
 				at, ejections = len(ejections), append(ejections, adminapi.Ejection{Server: l.Server, Reason: l.EjectedFor})
 			}
-			ejections[at].Pods = slices.Compact(append(ejections[at].Pods, nodes[i].Pod)) // Each rank has an entry.
+			ejections[at].Pods = slices.Compact(append(ejections[at].Pods, nodes[i].Pod)) // A server has one entry per rank, so a Pod can repeat.
 		}
 	}
 	slices.SortFunc(ejections, func(a, b adminapi.Ejection) int {

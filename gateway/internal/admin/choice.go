@@ -13,7 +13,7 @@ import (
 
 const leastBusy = "the server with the fewest open requests"
 
-// addChoices says for each backend of a route by which rule a data plane chooses among its servers.
+// addChoices describes, for each backend of a route, how a proxy Pod chooses among the backend's servers.
 func (e *explanation) addChoices(source *ir.Route, operation *inference.Operation) {
 	backends := e.gateway.snapshot.Backends
 	for i, weighted := range source.Backends {
@@ -62,7 +62,8 @@ func (e *explanation) describeBalancer(balancer string, settings *balancing.Sett
 	}
 }
 
-// describeHash does not repeat the value of a header, which can be a credential.
+// describeHash describes how consistent hashing picks a server for the request. It does not quote the header's value,
+// which can be a credential.
 func (e *explanation) describeHash(settings *balancing.Settings) string {
 	switch {
 	case settings.HashKey == balancing.KeyHostname:

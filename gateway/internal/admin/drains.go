@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// drains returns the Pods of a model that get no more requests and still have some. A namespace hides those of others.
+// drains returns the model's Pods that get no new requests but still have open requests. If namespace is set, it
+// returns nothing for a model in another namespace.
 func (s *Server) drains(ctx context.Context, model, namespace string) (drains []adminapi.Drain, _ error) {
 	own, name, _ := strings.Cut(model, "/")
 	if namespace != "" && own != namespace {

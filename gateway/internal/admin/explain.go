@@ -16,23 +16,27 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// maxOthers is the number of listeners and routes of which an explanation says why they do not apply.
+// maxOthers is the maximum number of other listeners and routes for which an explanation says why they do not apply.
 const maxOthers = 30
 
-// explanation follows a request through a Gateway. The data plane's table decides, and the translation gives the names.
+// explanation traces a request through one Gateway. The same routing table as in the proxy Pods decides the outcome,
+// and the translation provides the names of the objects.
 type explanation struct {
 	adminapi.Explanation
 	gateway *gateway
 	request *request
-	// name is what the data plane chooses servers by. It is zero if the request is not forwarded, or if its name plays no part.
+	// name is the model name by which the proxy chooses servers. It is zero if the request is not forwarded, or if the
+	// name does not affect the choice.
 	name modelrenames.Name
-	// unlikely are the Others of least interest: those for another port, host or path.
+	// unlikely collects the least interesting entries for Others: the listeners and routes for another port, host or
+	// path.
 	unlikely []adminapi.Other
-	// compared are the routes of the host.
+	// compared is the set of routes for the request's host, with which the request was compared.
 	compared map[*route]bool
 }
 
-// explain returns the Gateways in which the request gets furthest: a URL does not say which one has its address.
+// explain returns an explanation for each of the Gateways in which the request gets furthest, because a URL does not
+// say which Gateway has its address.
 func (s *Server) explain(q *query) (rows []row, _ error) {
 	furthest := 0
 	r, err := parseRequest(q)
@@ -116,12 +120,14 @@ func (e *explanation) follow() {
 	}
 }
 
-// moreSpecific reports whether a host name, which can be empty or a wildcard, is a better one for a host than the best so far.
+// moreSpecific reports whether hostname matches host and is at least as specific as best, the best match so far. A
+// hostname can be empty or a wildcard.
 func moreSpecific(hostname, best, host string) bool {
 	return planroute.HostCovers(hostname, host) && planroute.HostCovers(best, hostname)
 }
 
-// findListener names the listener. Data planes know only ports.
+// findListener determines which Gateway listener the request reaches, and why the other listeners do not apply. The
+// routing table cannot tell, because proxy Pods know only ports.
 func (e *explanation) findListener() {
 	r, listeners, host, best := e.request, e.gateway.listeners, e.request.host, ""
 	if r.tls {
@@ -160,7 +166,7 @@ func (e *explanation) forwardConnection(chains []ir.Chain) {
 	var backends []ir.WeightedBackend
 	best := ""
 	for _, c := range chains {
-		// A Chain has at most one name.
+		// A Chain has at most one server name.
 		if name := strings.Join(c.ServerNames, ""); moreSpecific(name, best, e.request.serverName) {
 			backends, best = c.Backends, name
 		}
@@ -178,7 +184,7 @@ func (e *explanation) match(routes *routing.Routes) {
 		return
 	}
 	if e.answerOwnUsage(routes) {
-		return // The model in the query has selected another route.
+		return // Check again, because the model in the query may have selected another route.
 	}
 	chosen, compared := routes.Match(r.Request, r.path), e.compare(routes, r.Request)
 	sharers := e.sharers(routes, compared)
@@ -215,21 +221,22 @@ func (e *explanation) match(routes *routing.Routes) {
 	}
 }
 
-// comparison is a rule of a host, with the name of its first condition that a request fails, or "".
+// comparison is the result of matching a request against one route rule. failed names the first condition that the
+// request does not meet, or is "" if the rule matches.
 type comparison struct {
 	compiled *routing.Route
 	source   *ir.Route
 	failed   string
 }
 
-// compare returns the rules of a request's host by their precedence.
+// compare matches a request against each rule of its host, and returns the results in order of precedence.
 func (e *explanation) compare(routes *routing.Routes, r *http.Request) (all []comparison) {
 	var traced []comparison
 	sources := e.sourcesOf(routes.Trace(r, e.request.path, func(route *routing.Route, failed string) {
 		traced = append(traced, comparison{compiled: route, failed: failed})
 	}))
 	for _, c := range traced {
-		// Both lists have the same order, but data planes do not get a route whose match is not valid.
+		// Both lists have the same order, but the compiled routes omit any route whose match is invalid.
 		if at := slices.IndexFunc(sources, func(s *ir.Route) bool { return s.Name == c.compiled.Name }); at >= 0 {
 			c.source, sources = sources[at], sources[at+1:]
 			all = append(all, c)
@@ -238,7 +245,8 @@ func (e *explanation) compare(routes *routing.Routes, r *http.Request) (all []co
 	return all
 }
 
-// sourcesOf returns the routes of the VirtualHost TABLE/DOMAIN, and notes its domain.
+// sourcesOf returns the translated routes of the VirtualHost named TABLE/DOMAIN, and records the domain in the
+// explanation.
 func (e *explanation) sourcesOf(virtualHost string) []*ir.Route {
 	for _, t := range e.gateway.snapshot.Tables {
 		domain, found := strings.CutPrefix(virtualHost, t.Name+"/")
@@ -250,7 +258,8 @@ func (e *explanation) sourcesOf(virtualHost string) []*ir.Route {
 	return nil
 }
 
-// origin returns the object and the match of a Route, or nil for one that the translation adds.
+// origin returns the route object and the match from which a translated Route was generated. It returns nil for a Route
+// that the translation adds by itself.
 func (g *gateway) origin(source *ir.Route, host string) (*route, *adminapi.Match) {
 	parts := strings.Split(source.Name, "/")
 	if len(parts) < 4 {
@@ -273,7 +282,8 @@ func (g *gateway) origin(source *ir.Route, host string) (*route, *adminapi.Match
 	return object, m
 }
 
-// addOtherRoutes adds the routes with which the data plane does not compare the request.
+// addOtherRoutes lists the Gateway's routes that the proxy does not compare with the request at all, each with the
+// reason.
 func (e *explanation) addOtherRoutes() {
 	for _, r := range e.gateway.routes {
 		switch name := r.Kind + " " + r.Name; {
@@ -283,7 +293,8 @@ func (e *explanation) addOtherRoutes() {
 		case !r.Accepted:
 			addOther(&e.Others, name, "it is not accepted: "+strings.Join(r.Problems, "; "))
 		case len(r.rules) == 0 || e.Listener == nil || e.Host == "" && e.Status != http.StatusNotFound:
-			// The route is for connections, or the request does not get as far as to routes.
+			// Omit the route: it forwards connections rather than requests, or the request ends before routes are
+			// matched.
 		case e.Host == "" || e.Host == "*" || slices.Contains(r.Hostnames, e.Host):
 			addOther(&e.Others, name, "it is attached to another listener")
 		default:

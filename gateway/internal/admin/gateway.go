@@ -26,11 +26,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// gateway is what one translation says about a Gateway. It does not change.
+// gateway is the admin API's view of one Gateway, built from one translation. It is immutable.
 type gateway struct {
 	key           types.NamespacedName
 	name, version string
-	// namespaces are its own and those of its routes.
+	// namespaces contains the Gateway's own namespace and the namespaces of its routes.
 	namespaces sets.Set[string]
 	objects    *translate.Resources
 	snapshot   *ir.Snapshot
@@ -41,26 +41,27 @@ type gateway struct {
 	routes    []*route
 	policies  []adminapi.Policy
 	backends  map[string]adminapi.Backend
-	// providers has the valid AIServices by the names of their backends.
+	// providers contains the configurations of the valid AIServices, keyed by backend name.
 	providers map[string]*aiservice.Config
 
 	sharedAliases func() []adminapi.SharedAlias
 }
 
-// parents has the Gateways by their own kind and name, and by those of their ListenerSets.
+// parents maps the KIND/NAMESPACE/NAME of each Gateway, and of each of its ListenerSets, to the Gateway.
 type parents map[string]*gateway
 
-// find returns the Gateway to which an object of a namespace refers, or nil.
+// find returns the Gateway that a parentRef refers to, or nil. namespace is the referring object's namespace.
 func (p parents) find(namespace string, ref gatewayv1.ParentReference) *gateway {
 	return p[reference(ptr.Deref(ref.Kind, "Gateway"), ref.Namespace, namespace, ref.Name)]
 }
 
-// reference returns KIND/NAMESPACE/NAME. from is the namespace of the referring object.
+// reference formats an object reference as KIND/NAMESPACE/NAME. The namespace defaults to from, the referring object's
+// namespace.
 func reference(kind gatewayv1.Kind, namespace *gatewayv1.Namespace, from string, name gatewayv1.ObjectName) string {
 	return string(kind) + "/" + string(ptr.Deref(namespace, gatewayv1.Namespace(from))) + "/" + string(name)
 }
 
-// newGateways returns our Gateways, sorted by name.
+// newGateways returns the views of the Gateways that this control plane manages, sorted by name.
 func newGateways(objects *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) []*gateway {
 	p := parents{}
 	for _, o := range objects.Gateways {
@@ -103,7 +104,8 @@ func (p parents) addListenerSets(objects *translate.Resources, result *translate
 		g := p[reference("Gateway", o.Spec.ParentRef.Namespace, o.Namespace, o.Spec.ParentRef.Name)]
 		p["ListenerSet/"+key.String()] = g
 		for i, l := range o.Spec.Listeners {
-			// The listeners of a ListenerSet that is not allowed have no status.
+			// If the Gateway does not allow the ListenerSet, its listeners have no status, so the ListenerSet's
+			// conditions are used.
 			own := gatewayv1.ListenerStatus{Conditions: status.Conditions}
 			if i < len(status.Listeners) {
 				own = gatewayv1.ListenerStatus(status.Listeners[i])
@@ -122,7 +124,7 @@ func (g *gateway) addListener(set string, l gatewayv1.Listener, status gatewayv1
 
 func accepted(list []metav1.Condition) bool { return meta.IsStatusConditionTrue(list, "Accepted") }
 
-// abnormal has the status with which a condition reports a problem.
+// abnormal maps each condition type to the status that indicates a problem.
 var abnormal = map[string]metav1.ConditionStatus{
 	"Accepted": metav1.ConditionFalse, "ResolvedRefs": metav1.ConditionFalse, "Programmed": metav1.ConditionFalse,
 	"Conflicted": metav1.ConditionTrue, "PartiallyInvalid": metav1.ConditionTrue, conditions.IgnoredFields: metav1.ConditionTrue,

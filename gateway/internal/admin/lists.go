@@ -58,7 +58,7 @@ func (s *Server) backends(q *query) (rows []row, _ error) {
 	return rows, nil
 }
 
-// row returns the row of an item whose name begins with KIND/NAMESPACE/.
+// row returns the list row for an item. name must begin with KIND/NAMESPACE/.
 func (g *gateway) row(name string, problems []string, item any) row {
 	_, rest, _ := strings.Cut(name, "/")
 	namespace, _, _ := strings.Cut(rest, "/")
@@ -97,7 +97,8 @@ func (s *Server) summary(q *query) (rows []row, _ error) {
 		return nil, err
 	}
 	for _, g := range q.gateways {
-		// The translation keeps an object for as long as its spec is the same, so its status is old.
+		// Read the current status. The translation keeps its copy of a Gateway as long as the spec is unchanged, so
+		// that copy's status is outdated.
 		current := &gatewayv1.Gateway{}
 		if err := s.options.Cached.Get(q.Context(), g.key, current); client.IgnoreNotFound(err) != nil {
 			return nil, fmt.Errorf("read the status of Gateway %s: %w", g.name, err)
@@ -108,7 +109,8 @@ func (s *Server) summary(q *query) (rows []row, _ error) {
 	return rows, nil
 }
 
-// maxProblems is the number of listeners, of routes and so on whose problems a summary has.
+// maxProblems limits how many objects of each category (listeners, routes and so on) have their problems listed in a
+// summary.
 const maxProblems = 5
 
 func (g *gateway) summary(status *gatewayv1.GatewayStatus, nodes []adminapi.Node) *adminapi.Gateway {

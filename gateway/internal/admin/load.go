@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// backendsWithLoad returns the backends of one model, with what the data planes have open on each server at this moment.
+// backendsWithLoad returns one model's backends, with the load that the proxy Pods currently have open on each server.
 func (s *Server) backendsWithLoad(q *query, model string) (rows []row, _ error) {
 	if !strings.Contains(model, "/") {
 		return nil, invalid("load", model, "use NAMESPACE/NAME of a model")
@@ -36,7 +36,8 @@ func (s *Server) backendsWithLoad(q *query, model string) (rows []row, _ error) 
 	return rows, nil
 }
 
-// readLoads returns an answer or an error for each data plane.
+// readLoads asks all given proxy Pods concurrently for a backend's per-server load. It returns a response or an error
+// for each Pod, in the order of nodes.
 func (s *Server) readLoads(ctx context.Context, backend string, nodes []adminapi.Node) ([][]adminapi.ServerLoad, []error) {
 	answers, errs := make([][]adminapi.ServerLoad, len(nodes)), make([]error, len(nodes))
 	var all sync.WaitGroup
@@ -51,7 +52,7 @@ func (s *Server) addLoad(ctx context.Context, b *adminapi.Backend, nodes []admin
 	answers, errs := s.readLoads(ctx, b.Name, nodes)
 	for i, err := range errs {
 		if err != nil {
-			// Other requests share the problems of the backend.
+			// Clip the slice before appending, because other API requests share the backend's Problems.
 			b.Problems = append(slices.Clip(b.Problems), fmt.Sprintf("the load from proxy Pod %s is unavailable: %s", nodes[i].Pod, err))
 		}
 	}

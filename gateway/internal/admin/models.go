@@ -10,8 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// readModel does what a data plane does on a host whose routes match the model: it puts the model into the header, and sets
-// the response for the case that no route matches. It returns true if the data plane answers with its list of models.
+// readModel does what the proxy does on a host whose routes match on the model name: it puts the model into the routing
+// header, and sets the response for the case that no route matches. It returns true if the proxy itself responds with
+// its list of models.
 func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 	r := e.request
 	models, decides := routes.Models(r.Request, r.path)
@@ -42,12 +43,12 @@ func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 	return outcome == modelrouting.Listed
 }
 
-// body returns that of a POST or of a request with a model, and nil for others.
+// body returns a minimal JSON body for a POST or a request that names a model, and nil for other requests.
 func (r *request) body() *payload.Request {
 	if r.model == "" && r.Method != http.MethodPost {
 		return nil
 	}
-	p, _ := payload.Scan([]byte("{}"), "") // It is JSON.
+	p, _ := payload.Scan([]byte("{}"), "") // Scanning valid JSON cannot fail.
 	if r.model != "" {
 		p = p.With(p.ModelEdit(r.model))
 	}

@@ -9,9 +9,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// During a rollout, the servers of a model can differ in their names. Package modelrenames has the rules, for data planes and for this file.
+// During a rollout, a model's servers can serve different model names. Package modelrenames implements the rules for
+// that, both for the proxy and for this file.
 
-// name returns the model that a data plane reads from the request, on a route with these rules.
+// name returns the model name that the proxy reads from the request, on a route with the given rules.
 func (r *request) name(rules routerules.Rules) modelrenames.Name {
 	hasBody := r.body() != nil
 	switch {
@@ -24,7 +25,8 @@ func (r *request) name(rules routerules.Rules) modelrenames.Name {
 	}
 }
 
-// chooseByName leaves a share the servers that can get a request for a name.
+// chooseByName narrows a backend down to the servers that can receive a request for the model name. It records the
+// other servers as Avoided, and the servers that get a substitute name in Substitutes.
 func (g *gateway) chooseByName(share *adminapi.WeightedBackend, name modelrenames.Name) {
 	at := slices.IndexFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Name == share.Name })
 	if at < 0 || g.snapshot.Backends[at].Balancing == nil {
@@ -49,7 +51,7 @@ func (g *gateway) chooseByName(share *adminapi.WeightedBackend, name modelrename
 	if settings.PrefillDecode != nil {
 		setRoles(&share.Backend, subset.OfRoles(settings.PrefillDecode))
 	} else {
-		// All explanations share the lists of a backend.
+		// Clone the lists, because all explanations share them.
 		isAvoided := func(address string) bool { return !subset.Has(address) }
 		share.Servers = slices.DeleteFunc(slices.Clone(share.Servers), isAvoided)
 		share.Draining = slices.DeleteFunc(slices.Clone(share.Draining), isAvoided)

@@ -24,11 +24,13 @@ import (
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list
 // +kubebuilder:rbac:groups=coordination.k8s.io,resources=leases,verbs=list
 
-// readNodes returns the data planes, sorted by name. It starts from the Pods: one that never connected has no Lease.
+// readNodes returns the state of each Gateway's proxy Pods, sorted by Pod name. It iterates over Pods rather than
+// Leases, because a Pod that has never connected has no Lease.
 func (s *Server) readNodes(ctx context.Context, of []*gateway) (map[*gateway][]adminapi.Node, error) {
 	pods, leases := &corev1.PodList{}, &coordinationv1.LeaseList{}
 	for _, list := range []client.ObjectList{pods, leases} {
-		// With this version, older API servers too answer from their cache instead of reading all Pods from etcd.
+		// With resourceVersion 0, even older API servers respond from their cache instead of reading all Pods from
+		// etcd.
 		options := &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}}
 		if len(of) == 1 {
 			options.Namespace = of[0].key.Namespace
@@ -49,7 +51,7 @@ func (s *Server) readNodes(ctx context.Context, of []*gateway) (map[*gateway][]a
 	for i := range pods.Items {
 		pod := &pods.Items[i]
 		g := gateways[types.NamespacedName{Namespace: pod.Namespace, Name: pod.Labels[gatewayv1.GatewayNameLabelKey]}]
-		// Evicted Pods stay for a long time after they were replaced.
+		// Skip finished Pods, because evicted Pods remain for a long time after they were replaced.
 		if g != nil && pod.Status.Phase != corev1.PodFailed && pod.Status.Phase != corev1.PodSucceeded {
 			result[g] = append(result[g], g.node(pod, leaseOf[client.ObjectKeyFromObject(pod)]))
 		}
@@ -60,8 +62,9 @@ func (s *Server) readNodes(ctx context.Context, of []*gateway) (map[*gateway][]a
 	return result, nil
 }
 
-// trusted returns the data planes that the control plane may ask for their load. Any Pod can have the label of a Gateway, but
-// one that has connected has shown its certificate.
+// trusted returns the proxy Pods that the control plane may query, which are the Pods that have an address and have
+// connected at some time. Any Pod can carry a Gateway's label, but a Pod that has connected has presented the Gateway's
+// certificate.
 func trusted(all []adminapi.Node) []adminapi.Node {
 	return slices.DeleteFunc(slices.Clone(all), func(n adminapi.Node) bool { return n.Changed.IsZero() || n.Address == "" })
 }
@@ -70,7 +73,7 @@ func (s *Server) adminAddress(n adminapi.Node) string {
 	return net.JoinHostPort(n.Address, strconv.Itoa(s.dataPlanePort))
 }
 
-// node returns the state of a data plane. lease can be nil.
+// node returns a proxy Pod's state for the admin API. lease is nil if the Pod has never connected.
 func (g *gateway) node(pod *corev1.Pod, lease *coordinationv1.Lease) adminapi.Node {
 	n := adminapi.Node{Gateway: g.name, Pod: pod.Name, Address: pod.Status.PodIP, State: adminapi.Disconnected}
 	if lease == nil {

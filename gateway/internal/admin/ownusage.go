@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// answerOwnUsage returns true if the data plane answers the request with the usage of its client.
+// explainOwnUsage sets the result and returns true if the proxy itself responds to the request, because it is for the
+// client's own usage endpoint.
 func (e *explanation) answerOwnUsage(routes *routing.Routes) bool {
 	r := e.request
 	matched, backendPath := routes.Match(r.Request, r.path), r.path

@@ -35,7 +35,7 @@ func (p parents) addPolicies(objects *translate.Resources, result *translate.Res
 			policy.Targets = append(policy.Targets, path.Join(reference(t.Kind, nil, key.Namespace, t.Name), string(ptr.Deref(t.SectionName, ""))))
 		}
 		problems := map[*gateway][]string{}
-		// unserved are the conditions of the targets without a Gateway.
+		// unserved collects the conditions of the policy's targets that do not belong to any Gateway.
 		var unserved []metav1.Condition
 		for _, status := range result.Policies[translate.PolicyName{Kind: kind.Name, NamespacedName: key}] {
 			if g := p.find(key.Namespace, status.AncestorRef); g != nil {
@@ -45,7 +45,8 @@ func (p parents) addPolicies(objects *translate.Resources, result *translate.Res
 			}
 		}
 		if len(problems) == 0 && len(unserved) > 0 && !fields.Self {
-			// After a misspelt name, any Gateway of the namespace can be the one that lacks its guard.
+			// If a target's name is misspelled, any Gateway that serves the namespace could be missing its access
+			// policy, so show the policy on all of them.
 			for _, g := range p {
 				if g.namespaces.Has(key.Namespace) {
 					problems[g] = nil
@@ -64,8 +65,9 @@ func (p parents) addPolicies(objects *translate.Resources, result *translate.Res
 	}
 }
 
-// addPolicies adds the policies whose filters the route has, in their order, and then all others that target something on
-// the way of the request: those of backends, and those that are not in force.
+// addPolicies adds the policies that apply to the request. First come the policies whose filters are on the route, in
+// filter order. They are followed by all other policies that target an object on the request's path: backend policies,
+// and policies that are not in effect.
 func (e *explanation) addPolicies(object *route, source *ir.Route) {
 	if object == nil || e.Listener == nil {
 		return
@@ -87,7 +89,8 @@ func (e *explanation) addPolicies(object *route, source *ir.Route) {
 	}
 }
 
-// addAllowedClients says for whom the result holds if the route is private. An explanation is for no particular client.
+// addAllowedClients adds to the result what happens to other clients if the route is restricted by allowedClients. This
+// is needed because an explanation is not for any particular client.
 func (e *explanation) addAllowedClients(source *ir.Route) {
 	outcome := "receive status 404"
 	if len(e.AliasMembers) > 1 {
@@ -100,7 +103,7 @@ func (e *explanation) addAllowedClients(source *ir.Route) {
 	}
 }
 
-// targets returns what the request passes, in the form of adminapi.Policy.Targets.
+// targets returns the objects that the request passes through, in the format of adminapi.Policy.Targets.
 func (e *explanation) targets(object *route) []string {
 	parent, own := "Gateway/"+e.Gateway, object.Kind+"/"+object.Name
 	if set := e.Listener.ListenerSet; set != "" {
@@ -113,7 +116,8 @@ func (e *explanation) targets(object *route) []string {
 	return targets
 }
 
-// backendTargets returns the object of the backend KIND/NAMESPACE/NAME/PORT. For a Service, it adds its port and its model.
+// backendTargets returns the policy targets for a backend named KIND/NAMESPACE/NAME/PORT: the backend's object and, for
+// a Service, also its port and the model that owns it.
 func (g *gateway) backendTargets(backend string) []string {
 	parts := strings.Split(backend, "/")
 	if len(parts) < 4 {

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// setRoles gives a backend the servers that data planes use for prefill and decode, in the place of its endpoints.
+// setRoles replaces a backend's endpoints with the prefill and decode servers that the proxy uses.
 func setRoles(b *adminapi.Backend, settings *balancing.PrefillDecode) {
 	b.Servers, b.Draining = nil, nil
 	b.PrefillDecode = &adminapi.PrefillDecode{Protocol: settings.Protocol, MinPromptBytes: settings.MinPromptBytes}
@@ -33,7 +33,8 @@ func setRoles(b *adminapi.Backend, settings *balancing.PrefillDecode) {
 	b.PrefillDecode.Groups = withPrefill.Intersection(withDecode).Len()
 }
 
-// describeCalls says which roles of a backend get an operation. It is not served if the data plane refuses it.
+// describeCalls describes which of a backend's roles, prefill and decode, the proxy calls for an operation. served is
+// false if the proxy rejects the request.
 func describeCalls(roles *adminapi.PrefillDecode, operation *inference.Operation) (text string, served bool) {
 	switch isSGLang := roles.Protocol == balancing.SGLang; {
 	case operation.Work != inference.Generates:

@@ -10,7 +10,8 @@ import (
 
 const asksEngines = "the proxy queries the engines of all models that have neither a CORS filter nor API keys, and returns the most permissive response"
 
-// answerPreflight returns true if the request is a preflight that a CORS filter answers, or that has no route of its own.
+// explainPreflight sets the result and returns true if the request is a CORS preflight that a CORS filter handles, or
+// that has no route of its own because several models share the host.
 func (e *explanation) answerPreflight(routes *routing.Routes) bool {
 	r := e.request
 	if !routing.IsPreflight(r.Request) {
@@ -39,7 +40,8 @@ func (e *explanation) answerPreflight(routes *routing.Routes) bool {
 	return true
 }
 
-// mostPermissive returns the first route whose CORS filter allows a preflight with credentials, or else the first that allows it at all.
+// mostPermissive returns the first route whose CORS filter allows a preflight request with credentials, or else the
+// first route that allows it without credentials.
 func mostPermissive(r *http.Request, routes []*routing.Route) (allowing *routing.Route, withCredentials bool) {
 	for _, route := range routes {
 		if route == nil || route.CORS == nil {
@@ -58,7 +60,7 @@ func mostPermissive(r *http.Request, routes []*routing.Route) (allowing *routing
 	return allowing, false
 }
 
-// objectOf returns NAMESPACE/NAME of the object that a route comes from.
+// objectOf returns the NAMESPACE/NAME of the route object from which a compiled route was generated.
 func objectOf(route *routing.Route) string {
 	namespace, rest, _ := strings.Cut(route.Name, "/")
 	name, _, _ := strings.Cut(rest, "/")

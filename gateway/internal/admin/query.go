@@ -16,31 +16,32 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// The limits of a page.
+// These constants limit the size of one page of a list.
 const (
 	maxRows  = 1000
 	maxBytes = 8 << 20
-	// envelopeBytes are reserved for the fields beside the items.
+	// envelopeBytes is the space reserved for a page's fields other than the items.
 	envelopeBytes = 4 << 10
 )
 
-// query is a request with its filters.
+// query is an admin API request together with its parsed filter and paging parameters.
 type query struct {
 	*http.Request
 	values url.Values
-	// gateways are those that the filters select.
+	// gateways are the Gateways that the request's filters select.
 	gateways     []*gateway
 	limit        int
 	after        string
 	onlyProblems bool
 }
 
-// row is an item of a list.
+// row is one item of a list response, with the values needed to filter and sort it.
 type row struct {
 	gateway *gateway
-	// namespace and name are for the filters. Without a namespace, the row concerns all users of the Gateway.
+	// namespace and name are matched against the request's filters. A row without a namespace concerns all namespaces
+	// that use the Gateway.
 	namespace, name string
-	// id orders the rows of a Gateway. Default: the name.
+	// id is the sort key among a Gateway's rows. It defaults to the name.
 	id      string
 	problem bool
 	item    any
@@ -86,7 +87,7 @@ func newQuery(r *http.Request, values url.Values, parameters []string, all []*ga
 	return q, nil
 }
 
-// enumerate returns the first names of a list.
+// enumerate formats up to ten names for a message, or returns "none" for an empty list.
 func enumerate(names []string) string {
 	const limit = 10
 	return cmp.Or(words.Abridge(names, limit), "none")
@@ -98,8 +99,8 @@ func (q *query) selects(r row) bool {
 		strings.Contains(r.name, q.values.Get("name")) && (r.problem || !q.onlyProblems)
 }
 
-// page returns the rows that follow those of the page before. It goes by their names, so that a change between two pages
-// neither repeats nor skips the other rows.
+// page returns the page of matching rows that follows the previous page. It continues from the last row's ID rather
+// than an offset, so that a change between two pages neither repeats nor skips the other rows.
 func (q *query) page(rows []row) (*adminapi.Page[json.RawMessage], error) {
 	rows = slices.DeleteFunc(rows, func(r row) bool { return !q.selects(r) })
 	page := &adminapi.Page[json.RawMessage]{Items: []json.RawMessage{}, Total: len(rows)}

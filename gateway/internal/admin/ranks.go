@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// setRanks says which data-parallel ranks are behind the servers of a backend.
+// setRanks records which data-parallel ranks are behind each of a backend's servers.
 func setRanks(b *adminapi.Backend, ranks *balancing.Ranks) {
 	b.Ranks = map[string][]int{}
 	for _, address := range addressesOf(b) {
@@ -25,7 +25,8 @@ func setRanks(b *adminapi.Backend, ranks *balancing.Ranks) {
 	}
 }
 
-// addRanks adds what the data planes have open on each data-parallel rank at this moment. A namespace hides the models of others.
+// addRanks adds the load that the proxy Pods currently have open on each data-parallel rank. If namespace is set, the
+// models of other namespaces are left out.
 func (s *Server) addRanks(ctx context.Context, t *adminapi.Traffic, g *gateway, nodes []adminapi.Node, namespace string) {
 	if !slices.ContainsFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Balancing != nil && b.Balancing.Ranks != nil }) {
 		return
@@ -48,7 +49,7 @@ func (s *Server) addRanks(ctx context.Context, t *adminapi.Traffic, g *gateway, 
 	}))
 }
 
-// sumRanks sorts what data planes say, and joins what is about one rank.
+// sumRanks sorts the entries that the proxy Pods have reported, and merges the entries for the same rank.
 func sumRanks(reported []adminapi.Rank) (sums []adminapi.Rank) {
 	compare := func(a, b adminapi.Rank) int {
 		return cmp.Or(cmp.Compare(a.Model, b.Model), cmp.Compare(a.Pod, b.Pod), cmp.Compare(a.Rank, b.Rank), cmp.Compare(a.Server, b.Server))

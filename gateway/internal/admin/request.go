@@ -14,16 +14,16 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// request is a request to explain.
+// request is the hypothetical client request that the user wants explained.
 type request struct {
 	*http.Request
 	port int32
 	tls  bool
-	// serverName is that of the TLS handshake, and host the header Host without a port.
+	// serverName is the server name (SNI) in the TLS handshake, and host is the Host header without a port.
 	serverName, host string
-	// path is the canonical one.
+	// path is the URL's path in canonical form.
 	path string
-	// model is the name in the body.
+	// model is the model name in the request body.
 	model string
 }
 
@@ -55,7 +55,7 @@ func parseRequest(q *query) (*request, error) {
 	for i, line := range slices.Concat(q.values["header"], q.Header.Values(adminapi.ExplainHeader)) {
 		name, value, found := strings.Cut(line, ":")
 		if value = strings.TrimSpace(value); !found || !httpguts.ValidHeaderFieldName(name) || !httpguts.ValidHeaderFieldValue(value) {
-			// The line can have a credential.
+			// Do not quote the line, because it can contain a credential.
 			return nil, fail(http.StatusBadRequest, "header number %d is not valid; use the form NAME: VALUE", i+1)
 		}
 		if strings.EqualFold(name, "Host") {
@@ -65,6 +65,6 @@ func parseRequest(q *query) (*request, error) {
 		}
 	}
 	r.host = strings.ToLower(routing.Hostname(r.Host))
-	r.path, _ = routing.CanonicalPath(cmp.Or(u.EscapedPath(), "/")) // That of a URL with a host begins with a slash.
+	r.path, _ = routing.CanonicalPath(cmp.Or(u.EscapedPath(), "/")) // This cannot fail, because the path of a URL with a host begins with a slash.
 	return r, nil
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// rulesOf returns what the clients of a route may reach, and whether policies come before that.
+// rulesOf returns the rules that say which paths and models a route's clients may reach, and whether the route also has
+// policy filters.
 func rulesOf(r *ir.Route) (rules routerules.Rules, hasPolicies bool) {
 	for _, ref := range r.Filters {
 		if decoded, ok := routerules.Decode(ref.ID()); ok {
@@ -21,7 +22,7 @@ func rulesOf(r *ir.Route) (rules routerules.Rules, hasPolicies bool) {
 	return rules, hasPolicies
 }
 
-// closePath corrects the result of a forwarded request if its path is closed on model servers.
+// closePath corrects the result for a forwarded request if the proxy blocks its path on model servers.
 func (e *explanation) closePath(source *ir.Route, path string) {
 	rules, _ := rulesOf(source)
 	reason := rules.Refusal(e.request.Method, path)

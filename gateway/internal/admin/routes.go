@@ -14,11 +14,11 @@ import (
 	planroute "github.com/gangway-serving/gangway/plan/route"
 )
 
-// route is a route of any kind.
+// route is a Gateway API route of any kind, such as an HTTPRoute or a TCPRoute.
 type route struct {
 	adminapi.Route
 	object client.Object
-	// rules are their names, which are optional.
+	// rules contains the name of each rule, or "" for an unnamed rule.
 	rules []string
 }
 
@@ -30,7 +30,7 @@ func (p parents) addRoutes(objects *translate.Resources, result *translate.Resul
 			if g == nil {
 				continue
 			}
-			// Several parentRefs can name one Gateway.
+			// Add the route only once, although several parentRefs can refer to the same Gateway.
 			if len(g.routes) == 0 || g.routes[len(g.routes)-1].object != r.object {
 				g.routes = append(g.routes, ptr.To(*r))
 				g.namespaces.Insert(key.Namespace)
@@ -105,7 +105,7 @@ func (r *route) addBackends(refs ...gatewayv1.BackendRef) {
 	}
 }
 
-// covers reports whether the host names of the route include a host.
+// covers reports whether the route's hostnames match a host. A route without hostnames matches every host.
 func (r *route) covers(host string) bool {
 	return len(r.Hostnames) == 0 || slices.ContainsFunc(r.Hostnames, func(h string) bool { return planroute.HostCovers(h, host) })
 }

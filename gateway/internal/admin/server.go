@@ -1,7 +1,8 @@
-// Package admin is the admin API of the control plane: it reports what Gateways are configured to do, and whether their
-// data planes have that configuration. It changes nothing.
+// Package admin implements the control plane's read-only admin API. It reports what Gateways are configured to do, and
+// whether their proxy Pods have that configuration.
 //
-// All replicas give the same answers: each translates the same objects, and the state of data planes is in Leases.
+// All replicas give the same responses, because each translates the same objects, and the proxy Pods' state is stored
+// in Leases.
 package admin
 
 import (
@@ -36,43 +37,47 @@ import (
 )
 
 const (
-	// Timeout limits the time for an answer.
+	// Timeout limits how long the server works on one request.
 	Timeout = 50 * time.Second
-	// maxClients is the number of addresses whose rate is known.
+	// maxClients is the number of client addresses for which the rate limiter keeps state.
 	maxClients = 1024
 )
 
 // Options configure a Server.
 type Options struct {
 	Access Access
-	// RequestsPerSecond is the limit for each address, so that a stranger does not lock out others. 0: no limit.
+	// RequestsPerSecond is the rate limit for each client address. It applies per address so that an unauthenticated
+	// client cannot lock out other clients. 0 means no limit.
 	RequestsPerSecond int
-	// Live reads the Pods and Leases of data planes, and Cached the status of Gateways.
+	// Live reads from the API server, and is used for the proxy Pods and their Leases. Cached reads from a cache, and
+	// is used for the status of Gateways.
 	Live, Cached client.Reader
 	// Ready serves /readyz.
 	Ready http.Handler
-	// Certificate returns the one by which data planes know the control plane. nil: they have no TLS.
+	// Certificate returns the certificate with which the control plane authenticates to proxy Pods. It is nil if they
+	// do not use TLS.
 	Certificate func(*tls.ClientHelloInfo) (*tls.Certificate, error)
 }
 
-// Server is the handler of the API.
+// Server is the admin API's HTTP handler.
 type Server struct {
 	http.Handler
 	options Options
-	// dataPlanePort is the admin port of data planes.
+	// dataPlanePort is the proxy Pods' admin port.
 	dataPlanePort int
-	// gateways is nil before the first translation.
+	// gateways lazily builds the Gateway views from the latest translation. It is nil before the first translation.
 	gateways atomic.Pointer[func() []*gateway]
 
 	mu       sync.Mutex
 	limiters *lru.Cache
 }
 
-// endpoint is a path of the API.
+// endpoint describes one path of the admin API.
 type endpoint struct {
-	// rows is nil for usage, which is one object of one Gateway.
+	// rows returns the items of the endpoint's list. It is nil for the usage endpoint, which returns a single object
+	// for one Gateway.
 	rows func(*Server, *query) ([]row, error)
-	// parameters are those beside the commonParameters.
+	// parameters are the query parameters that the endpoint accepts in addition to commonParameters.
 	parameters []string
 }
 
@@ -112,13 +117,14 @@ func New(o Options, registry prometheus.Registerer) *Server {
 	return s
 }
 
-// Publish sets the translation that the answers are about. It costs nothing until a request comes.
+// Publish sets the translation that the API reports on. It is cheap, because the Gateway views are not built until a
+// request arrives.
 func (s *Server) Publish(objects *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
 	gateways := sync.OnceValue(func() []*gateway { return newGateways(objects, result, published) })
 	s.gateways.Store(&gateways)
 }
 
-// failure is an error with the status of its response.
+// failure is an error with the HTTP status to respond with.
 type failure struct {
 	status  int
 	message string
@@ -154,11 +160,11 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	if encoded, ok := body.(io.ReadCloser); ok {
 		defer encoded.Close()
 		if _, err := io.Copy(w, encoded); err != nil {
-			panic(http.ErrAbortHandler) // The client must not take a part for the whole.
+			panic(http.ErrAbortHandler) // Abort the response, so that the client does not mistake a partial body for a complete one.
 		}
 		return
 	}
-	_ = json.NewEncoder(w).Encode(body) // It fails only if the client is gone.
+	_ = json.NewEncoder(w).Encode(body) // Encoding fails only if the client has disconnected.
 }
 
 func (s *Server) answer(r *http.Request) (any, error) {

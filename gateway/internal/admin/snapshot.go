@@ -53,8 +53,8 @@ func (*Server) snapshot(q *query) (rows []row, _ error) {
 	return rows, nil
 }
 
-// public are the fields of gateway/ir whose text an answer can have. All other text is hidden, so that a new field does
-// not reveal a credential.
+// public lists the fields of package gateway/ir whose text may appear in a response. All other text is hidden, so that
+// a newly added field cannot reveal a credential.
 var public = sets.New(strings.Fields(`
 	Chain.ServerNames Chain.Secrets Chain.Table ClientValidation.Authorities
 	Route.Name Match.Method Value.Kind Value.Value NamedValue.Name Header.Name HeaderChanges.Remove
@@ -69,10 +69,12 @@ var public = sets.New(strings.Fields(`
 	Revision.Models Revision.Adapters Revision.Others Revision.Servers
 `)...)
 
-// credential matches the names of headers and query parameters by which routes check a credential.
+// credential matches the names of headers and query parameters that are likely to carry a credential in a route's
+// match.
 var credential = regexp.MustCompile(`(?i)auth|key|token|secret|cookie|pass|credential|sig|session|jwt`)
 
-// shown returns a condition as an answer can have it.
+// shown returns a header or query parameter match as it may appear in a response: the value is hidden if the name
+// suggests a credential.
 func shown(v ir.NamedValue) ir.NamedValue {
 	if credential.MatchString(v.Name) {
 		v.Value.Value = redact.Hidden
@@ -80,7 +82,7 @@ func shown(v ir.NamedValue) ir.NamedValue {
 	return v
 }
 
-// redacted is a value of gateway/ir that is encoded without credentials.
+// redacted wraps a value from package gateway/ir, so that it is encoded as JSON without credentials.
 type redacted struct{ value any }
 
 func (r redacted) MarshalJSON() ([]byte, error) {

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// compile returns the table that a data plane makes of the resources.
+// compile builds the same routing table that a proxy Pod builds from the published xDS resources.
 func compile(published *xds.Resources) (*routing.Table, error) {
 	if published == nil {
 		return nil, errors.New("it could not be built; check the control plane log for the reason")

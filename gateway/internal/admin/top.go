@@ -21,7 +21,8 @@ const (
 	maxWindow = 30 * time.Second
 )
 
-// top reads the metrics of all data planes at the start and at the end of a window, so the control plane keeps no numbers.
+// top returns each Gateway's current traffic. It scrapes the metrics of all proxy Pods at the start and at the end of a
+// time window, so the control plane does not have to store any statistics.
 func (s *Server) top(q *query) (rows []row, _ error) {
 	window, err := time.ParseDuration(cmp.Or(q.values.Get("window"), "5s"))
 	if err != nil || window < minWindow || window > maxWindow {
@@ -61,7 +62,7 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 	return rows, nil
 }
 
-// addAutoscalers adds the ModelAutoscalers that set the replicas of models.
+// addAutoscalers adds to each model the state of the ModelAutoscalers that set its replica count.
 func (s *Server) addAutoscalers(ctx context.Context, models []adminapi.Model) error {
 	if len(models) == 0 {
 		return nil

@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// findSharedAliases returns the aliases that several models share. It reads what the data planes get, and not the specs, so a
-// model that asks for an alias in vain is left out.
+// findSharedAliases returns the aliases that several models share. It reads the proxy configuration rather than the
+// models' specs, so a model that requests an alias but does not get it is left out.
 func (g *gateway) findSharedAliases() (aliases []adminapi.SharedAlias) {
 	if g.envoy {
 		return nil // Envoy ignores the weights.
@@ -22,7 +22,8 @@ func (g *gateway) findSharedAliases() (aliases []adminapi.SharedAlias) {
 			aliases = append(aliases, g.sharedAliasesOn(host)...)
 		}
 	}
-	// The same routes can be on several listeners, and on each host below their wildcard. The wildcard sorts first, and stays.
+	// The same routes can appear on several listeners, and on every host that their wildcard covers. Among such
+	// duplicates, the wildcard host sorts first and is kept.
 	compare := func(a, b adminapi.SharedAlias) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), slices.CompareFunc(a.Models, b.Models, compareAliasModels))
 	}
@@ -34,7 +35,7 @@ func compareAliasModels(a, b adminapi.AliasModel) int { return cmp.Compare(a.Nam
 
 func (g *gateway) sharedAliasesOn(host ir.Host) (aliases []adminapi.SharedAlias) {
 	type aliasKey struct{ namespace, name string }
-	// A route has the alias once for each of its paths.
+	// Collect the models in a map, because a route repeats the alias for each of its paths.
 	found := map[aliasKey]map[string]adminapi.AliasModel{}
 	for _, r := range host.Routes {
 		rules, _ := rulesOf(r)
@@ -60,7 +61,7 @@ func (g *gateway) sharedAliasesOn(host ir.Host) (aliases []adminapi.SharedAlias)
 	return aliases
 }
 
-// sharedAliasesIn returns the shared aliases of a namespace, or all for "".
+// sharedAliasesIn returns the shared aliases in a namespace, or in all namespaces if namespace is "".
 func (g *gateway) sharedAliasesIn(namespace string) []adminapi.SharedAlias {
 	return slices.DeleteFunc(slices.Clone(g.sharedAliases()), func(a adminapi.SharedAlias) bool { return namespace != "" && a.Namespace != namespace })
 }

@@ -15,7 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// namespaceOn returns the namespace whose traffic a query is about, or "" for all. The namespace of a Gateway sees all.
+// namespaceOn returns the namespace whose traffic on a Gateway the query asks for, or "" for all namespaces. A query
+// for the Gateway's own namespace sees all traffic.
 func (q *query) namespaceOn(g *gateway) string {
 	if namespace := q.values.Get("namespace"); namespace != g.key.Namespace {
 		return namespace
@@ -23,8 +24,8 @@ func (q *query) namespaceOn(g *gateway) string {
 	return ""
 }
 
-// selectModels returns, for each Gateway that has any, the models that the parameter model names and the models that share an
-// alias with them. Without the parameter, it returns nil.
+// selectModels returns, by Gateway, the models that the "model" query parameter names, plus the models that share an
+// alias with them. Gateways without such models are omitted. It returns nil if the parameter is not set.
 func (q *query) selectModels() (map[*gateway]sets.Set[string], error) {
 	if q.values.Get("model") == "" {
 		return nil, nil
@@ -52,7 +53,8 @@ func (q *query) selectModels() (map[*gateway]sets.Set[string], error) {
 	return selected, nil
 }
 
-// namesOfModels returns what a user may call each model of the traffic: NAMESPACE/NAME, NAME, and its names in requests.
+// namesOfModels maps each model with traffic metrics to the names by which a user may refer to it: NAMESPACE/NAME,
+// NAME, and the names that requests use for it.
 func (g *gateway) namesOfModels(namespace string) map[string]sets.Set[string] {
 	measured, names := sets.New[string](), map[string]sets.Set[string]{}
 	for _, b := range g.snapshot.Backends {
@@ -87,7 +89,8 @@ func (g *gateway) namesOfModels(namespace string) map[string]sets.Set[string] {
 	return names
 }
 
-// withPartners adds the models that share an alias with a named model, since a canary is judged against them.
+// withAliasMembers returns the named models plus the models that share an alias with any of them, because a canary is
+// compared with those models.
 func withPartners(named sets.Set[string], aliases []adminapi.SharedAlias) sets.Set[string] {
 	all := named.Clone()
 	for _, a := range aliases {
@@ -98,7 +101,8 @@ func withPartners(named sets.Set[string], aliases []adminapi.SharedAlias) sets.S
 	return all
 }
 
-// keepModels removes what concerns other models. An alias stays only with all its models, or its shares would be wrong.
+// keepModels removes everything from t that concerns models outside the given set. An alias is kept only if all of its
+// models are in the set, because its traffic split would be wrong otherwise.
 func keepModels(t *adminapi.Traffic, models sets.Set[string]) {
 	t.Models = slices.DeleteFunc(t.Models, func(m adminapi.Model) bool { return !models.Has(m.Name) })
 	t.Aliases = slices.DeleteFunc(t.Aliases, func(a adminapi.SharedAlias) bool { return !models.HasAll(a.ModelNames()...) })

@@ -15,8 +15,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// unpricedModels returns the models whose requests cost nothing in the usage of a Gateway, if one of its policies has prices.
-// The reader of a bill may not be allowed to read policies and routes, so the answer with the usage has these names.
+// unpricedModels returns the models whose requests have no cost in a Gateway's usage data. It returns nil unless at
+// least one of the Gateway's policies has prices. The usage response includes these names because whoever reads a bill
+// may not be allowed to read policies and routes.
 func unpricedModels(s *ir.Snapshot) []string {
 	if s == nil {
 		return nil
@@ -25,7 +26,7 @@ func unpricedModels(s *ir.Snapshot) []string {
 	for _, f := range s.Filters {
 		if f.Name == tokenpolicy.Filter {
 			config := &tokenpolicy.Config{}
-			_ = json.Unmarshal(f.Config, config) // The translator has encoded this type.
+			_ = json.Unmarshal(f.Config, config) // This cannot fail, because the translator encoded the same type.
 			configs[f.Policy] = config
 			hasPrices = hasPrices || config.Spending != nil && len(config.Spending.Prices) > 0
 		}
@@ -52,7 +53,8 @@ func unpricedModels(s *ir.Snapshot) []string {
 	return sets.List(unpriced)
 }
 
-// modelsOfRoute leaves out the backends that nothing shows to be models, such as a web page on the same Gateway.
+// modelsOfRoute returns the models among a route's backends. A backend counts if it is known to be a model, or if the
+// route matches on a model name. This excludes, for example, a web page on the same Gateway.
 func modelsOfRoute(r *ir.Route, isModel map[string]bool) (models []string) {
 	matchesName := false
 	for _, h := range r.Match.Headers {
@@ -76,7 +78,8 @@ func hasPriceInUsage(model string, r *ir.Route, configs map[string]*tokenpolicy.
 	return pricing.InUsage.IsListed
 }
 
-// withUnpriced adds adminapi.Usage.Unpriced to the JSON object of a data plane, which can be too large to decode.
+// withUnpriced inserts the field adminapi.Usage.Unpriced into the JSON object that a proxy Pod has sent. It streams the
+// object, which can be too large to decode.
 func withUnpriced(body io.ReadCloser, models []string) (io.ReadCloser, error) {
 	if len(models) == 0 {
 		return body, nil
@@ -85,7 +88,7 @@ func withUnpriced(body io.ReadCloser, models []string) (io.ReadCloser, error) {
 		_ = body.Close()
 		return nil, fmt.Errorf("read the usage from a proxy Pod: %w", err)
 	}
-	list, _ := json.Marshal(models) // They are strings.
+	list, _ := json.Marshal(models) // Encoding strings cannot fail.
 	return struct {
 		io.Reader
 		io.Closer

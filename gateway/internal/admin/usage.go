@@ -20,19 +20,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Only data planes know the store of a Gateway, whose author may have named any address, so the control plane asks them.
+// The control plane reads usage data through the proxy Pods. Only they connect to a Gateway's Valkey, because the
+// Gateway's author may have specified any address.
 
-// maxOwnCounts limits the answers of data planes without a store, which the control plane holds in memory to add them up.
+// maxOwnCounts limits the total size in bytes of the usage responses from proxy Pods without Valkey, which the control
+// plane keeps in memory to add them up.
 const maxOwnCounts = 32 << 20
 
-// usageClient has no limit for the whole answer, because reading a long period takes time.
+// usageClient requests usage data from proxy Pods. It has no overall timeout, because reading a long period takes time.
 var usageClient = &http.Client{
 	Transport:     &http.Transport{DisableKeepAlives: true, DisableCompression: true, DialContext: (&net.Dialer{Timeout: 3 * time.Second}).DialContext},
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 }
 
-// accountOf returns the user name of the ServiceAccount of a Gateway's data planes, or nothing if there is no such Gateway.
-// Data planes have no token, so whoever has one was allowed to request it in the Gateway's namespace.
+// accountOf returns the Kubernetes user name of the ServiceAccount of a Gateway's proxy Pods, or "" if there is no such
+// Gateway. The Pods themselves do not mount a token, so whoever presents one was allowed to request it in the Gateway's
+// namespace.
 func (s *Server) accountOf(gateway string) string {
 	gateways := s.gateways.Load()
 	if gateways == nil {
@@ -51,8 +54,8 @@ func (s *Server) accountOf(gateway string) string {
 	return ""
 }
 
-// usage returns an adminapi.Usage. If a data plane has answered from the store, it returns a reader of that JSON instead, which
-// can be too large to decode.
+// usage returns a Gateway's usage as an adminapi.Usage. If a proxy Pod has responded with data from Valkey, it returns
+// a reader for that JSON instead, because the data can be too large to decode.
 func (s *Server) usage(q *query) (any, error) {
 	if len(q.gateways) != 1 || q.gateways[0].name != q.values.Get("gateway") {
 		return nil, invalid("gateway", q.values.Get("gateway"), "specify one Gateway as NAMESPACE/NAME")
@@ -74,8 +77,8 @@ func (s *Server) usage(q *query) (any, error) {
 	return s.collectUsage(q.Context(), syncedFirst(trusted(nodes[g])), asked, usage)
 }
 
-// collectUsage adds the counts of data planes to usage. A data plane with a store answers for all. Without a store, each has
-// only its own counts.
+// collectUsage adds the proxy Pods' counts to usage. A Pod that uses Valkey responds for all Pods. Without Valkey, each
+// Pod has only its own counts, and they are added up.
 func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked spending.Query, usage adminapi.Usage) (any, error) {
 	var reports []spending.Report
 	room := &io.LimitedReader{N: maxOwnCounts}
@@ -115,7 +118,8 @@ func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked 
 	return usage, nil
 }
 
-// syncedFirst lets a data plane that knows the current budgets answer, and spares the wait for one whose node is lost.
+// syncedFirst moves the synced proxy Pods to the front. That way, a Pod that knows the current budgets is asked first,
+// and there is no wait for a Pod whose node is lost.
 func syncedFirst(nodes []adminapi.Node) []adminapi.Node {
 	isSynced := func(n adminapi.Node) bool { return n.State == adminapi.Synced }
 	synced := slices.DeleteFunc(slices.Clone(nodes), func(n adminapi.Node) bool { return !isSynced(n) })
@@ -124,8 +128,9 @@ func syncedFirst(nodes []adminapi.Node) []adminapi.Node {
 
 var errNoUsers = errors.New("it runs a release before 0.7.0, which does not track users; upgrade its image")
 
-// askWithoutUsers asks a data plane before 0.7.0 for its own counts, without users, so that the sums of clients stay whole. It
-// rejects an answer from a store, because that answer would hide the users that newer data planes have stored.
+// askWithoutUsers asks a proxy Pod of a release before 0.7.0 for its own counts without the per-user breakdown, so that
+// the clients' totals stay complete. It rejects a response from Valkey, because that response would hide the users that
+// newer proxy Pods have stored.
 func (s *Server) askWithoutUsers(ctx context.Context, n adminapi.Node, q spending.Query) (*http.Response, error) {
 	q.ByUser = false
 	response, err := s.askUsage(ctx, n, q)
@@ -136,7 +141,8 @@ func (s *Server) askWithoutUsers(ctx context.Context, n adminapi.Node, q spendin
 	return response, err
 }
 
-// askUsage returns a *failure if any other data plane would answer the same.
+// askUsage requests usage data from one proxy Pod. The error is a *failure if every other proxy Pod would respond with
+// the same error.
 func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query) (*http.Response, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+s.adminAddress(n)+adminapi.UsagePath+"?"+adminapi.UsageValues(q).Encode(), http.NoBody)
 	if err != nil {
@@ -155,16 +161,16 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 	}
 	response, err := usageClient.Do(request)
 	if err != nil {
-		return nil, fmt.Errorf("%w; check that it is running and that NetworkPolicies allow traffic from the control plane", errors.Unwrap(err)) // without the URL
+		return nil, fmt.Errorf("%w; check that it is running and that NetworkPolicies allow traffic from the control plane", errors.Unwrap(err)) // Unwrap drops the URL from the message.
 	}
 	if response.StatusCode == http.StatusOK {
 		return response, nil
 	}
 	defer response.Body.Close()
-	if response.StatusCode == http.StatusBadRequest && q.ByUser { // The rest of the query is valid for all releases.
+	if response.StatusCode == http.StatusBadRequest && q.ByUser { // Only the breakdown by user can be the cause, because all releases accept the rest of the query.
 		return nil, errNoUsers
 	}
-	text, _ := io.ReadAll(io.LimitReader(response.Body, 1<<10)) // A part of the reason is better than none.
+	text, _ := io.ReadAll(io.LimitReader(response.Body, 1<<10)) // After a read error, a partial reason is better than none.
 	switch reason := strings.TrimSpace(string(text)); response.StatusCode {
 	case http.StatusNotFound:
 		return nil, errors.New("it runs a release before 0.5.0, which does not track usage; upgrade its image")
@@ -175,7 +181,8 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 	}
 }
 
-// readOwnCounts decodes the answer of a data plane within the room that earlier ones have left, and closes it.
+// readOwnCounts decodes and closes a proxy Pod's usage response. It reads through budget, whose byte limit is shared
+// with the earlier responses.
 func readOwnCounts(body io.ReadCloser, room *io.LimitedReader) (report spending.Report, _ error) {
 	defer body.Close()
 	room.R = body

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
-// evidenceIn returns the sum of the evidence on the model's new version, or nil.
+// evidenceIn sums the proxy Pods' evidence about request errors of the model's new revision. It returns nil if there is
+// none.
 func (m *model) evidenceIn(loads []demand.Load) (sum *revisionerrors.Evidence) {
 	for i := range loads {
 		sum = revisionerrors.Sum(m.comparison, sum, loads[i].Evidence)
@@ -16,8 +17,9 @@ func (m *model) evidenceIn(loads []demand.Load) (sum *revisionerrors.Evidence) {
 	return sum
 }
 
-// failure returns nil unless the new version of the model fails requests. A verdict stands until the manager has recorded it. It
-// does not wait for data planes that do not report, since a hold takes nothing away from a model.
+// failure returns the verdict that the model's new revision fails requests, or nil if it does not. A verdict is kept
+// until the manager has recorded it. It does not wait for proxy Pods whose reports are missing, because holding a
+// rollout takes no capacity away from the model.
 func (m *model) failure(last *podreport.Failure, planes []demand.Plane, key string, now time.Time) *podreport.Failure {
 	if last != nil && last.Comparison == m.comparison {
 		return last

@@ -1,5 +1,7 @@
-// Package fleet is the control plane's view of the load of models in all data planes. Every replica has it: it is made of the
-// last translation and of the Leases of the data planes. The rules for sums and shares are in package demand.
+// Package fleet combines the load reports of all proxy Pods into a per-model view, which the control plane uses for
+// queues, autoscaling and draining. Every replica has this view, because it is built from the latest translation and
+// the proxy Pods' Leases. Package demand has the rules for summing reports and for dividing a model's capacity among
+// the proxy Pods.
 package fleet
 
 import (
@@ -21,25 +23,26 @@ import (
 
 var errNotStarted = errors.New("the control plane has not read all objects yet")
 
-// View is a demand.Source and an exchange.Advisor.
+// View provides each model's load across all proxy Pods. It implements demand.Source and exchange.Advisor.
 type View struct {
 	Planes
 	index atomic.Pointer[index]
-	// changed is called with the models whose Gateways or drains have changed.
+	// changed is called with the key of each model whose Gateways, draining Pods or other questions to the proxy Pods
+	// have changed.
 	changed func(model string)
-	// sharing are the namespaces that share GPUs.
+	// sharing lists the namespaces whose models can be swapped with each other.
 	sharing []string
 }
 
-// New returns a View. The arguments are the fields of Planes, and what is called with the key of a model whose Servers may have
-// changed because of a translation.
+// New returns a View. dataPlanes, live and namespace become the Cache, Live and Namespace fields of Planes. changed is
+// called with a model's key when a translation may have changed the result of Servers for that model.
 func New(dataPlanes, live client.Reader, namespace string, changed func(model string)) *View {
 	return &View{changed: changed, Planes: Planes{
 		Cache: dataPlanes, Live: live, Namespace: namespace, reports: cache.NewExpiring(), replicas: cache.NewExpiring(),
 	}}
 }
 
-// Publish is called after each translation.
+// Publish updates the View with a translation's result. It must be called after each translation.
 func (v *View) Publish(r *translate.Resources, result *translate.Result) {
 	next := newIndex(r, result)
 	last := v.index.Swap(next)
@@ -58,7 +61,7 @@ func (v *View) Publish(r *translate.Resources, result *translate.Result) {
 	}
 }
 
-// Total implements demand.Source.
+// Total returns a model's load, summed over all proxy Pods that route to it. It implements demand.Source.
 func (v *View) Total(ctx context.Context, key string) (demand.Total, error) {
 	planes, missing, err := v.reportsOf(ctx, key)
 	if missing != "" || err != nil {
@@ -71,7 +74,8 @@ func (v *View) Total(ctx context.Context, key string) (demand.Total, error) {
 	return total, nil
 }
 
-// reportsOf returns the data planes that have to report on a model, or why there are none.
+// reportsOf returns the proxy Pods that have to report on a model, with their reports. If the model is not known,
+// missing says why.
 func (v *View) reportsOf(ctx context.Context, key string) (_ []demand.Plane, missing string, _ error) {
 	x := v.index.Load()
 	if x == nil {
@@ -87,14 +91,14 @@ func (v *View) reportsOf(ctx context.Context, key string) (_ []demand.Plane, mis
 	return reports(planes), "", err
 }
 
-// reports says of each data plane whether its report counts.
+// reports returns each proxy Pod's load report, or the reason why the report is missing or cannot be relied on.
 func reports(planes []Plane) []demand.Plane {
 	all := make([]demand.Plane, 0, len(planes))
 	for _, p := range planes {
 		next, deleted := demand.Plane{Name: p.Name, CanReport: p.Load.CanReport}, p.pod.DeletionTimestamp
 		switch {
 		case deleted != nil && time.Now().After(deleted.Time):
-			continue // Its grace period is over. On a lost node, it would be missing for ever.
+			continue // The Pod's grace period is over. On a lost node, its report would otherwise be missing forever.
 		case p.Replica == "":
 			next.Missing = "is not connected to the control plane"
 		case deleted == nil && !isReady(p.pod):
@@ -115,7 +119,8 @@ func reports(planes []Plane) []demand.Plane {
 	return all
 }
 
-// Advise implements exchange.Advisor. The node of the Message has been authenticated.
+// Advise processes a proxy Pod's load message, whose node ID the caller has authenticated. It returns the Pod's load by
+// model, and the advice to send back for each backend. It implements exchange.Advisor.
 func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Report, demand.Advice, error) {
 	x := v.index.Load()
 	if x == nil {
@@ -123,7 +128,7 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 	}
 	node := strings.Split(message.Node, "/")
 	byModel, advice := demand.Report{}, demand.Advice{}
-	// Most models have the same Gateways.
+	// Cache the proxy Pods by Gateway, because most models have the same Gateways.
 	planesOf := map[types.NamespacedName][]demand.Plane{}
 	for key, routed := range x.routed[types.NamespacedName{Namespace: node[0], Name: node[1]}] {
 		m := x.models[key]
@@ -152,7 +157,8 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 	return byModel, advice, nil
 }
 
-// planesOf reads only the Gateways that are not known yet, and adds them. It does not wait for the API server.
+// planesOf returns the reports of the proxy Pods of all of a model's Gateways. known caches them by Gateway, and is
+// filled as needed. It does not call the API server.
 func (v *View) planesOf(ctx context.Context, m *model, known map[types.NamespacedName][]demand.Plane) (all []demand.Plane, _ error) {
 	for _, gateway := range m.gateways {
 		if known[gateway] == nil {

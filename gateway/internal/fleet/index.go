@@ -21,59 +21,70 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// These keep a condition below its 32 KiB, and a Lease below its 256 KiB. Further Pods get their turn as those are deleted.
+// These limits keep a condition below its maximum of 32 KiB, and a Lease below its maximum of 256 KiB. Pods beyond a
+// limit are handled once earlier Pods have been deleted.
 const (
 	maxDrainsOfModel = 200
 	maxDrains        = 1000
 	maxHungOfModel   = 40
-	// maxDrainKey is more than the manager's keys need. Whoever can edit a Pod can put any text into its annotation.
+	// maxDrainKey is the maximum length of a drain key, and is more than the manager's keys need. The limit exists
+	// because anyone who can edit a Pod can put arbitrary text into the annotation.
 	maxDrainKey = 128
-	// Whoever can edit a model can give it any number of adapters, with names of any length.
+	// These limit the number and length of the model names in a report, because anyone who can edit a model can give it
+	// any number of adapters, with names of any length.
 	maxNamesOfModel, maxName = 32, 256
 )
 
-// index has what a translation says about models. It does not change.
+// index contains what one translation says about models. It is immutable once built.
 type index struct {
-	// models are by modelinfo.ID.Key. A backend with a queue that belongs to no model stands for itself, under its own name.
+	// models is keyed by modelinfo.ID.Key. A backend that has a queue but belongs to no model gets its own entry, under
+	// the backend's name.
 	models map[string]*model
-	// routed has the models of each Gateway.
+	// routed contains the models that each Gateway routes to, by model key.
 	routed map[types.NamespacedName]map[string]*routedModel
 	envoy  map[types.NamespacedName]bool
-	// queued has the keys of the models with a queue, by each KIND/NAMESPACE/NAME with which a policy can refer to them.
+	// queued maps each KIND/NAMESPACE/NAME with which a policy can refer to a model that has a queue to that model's
+	// key.
 	queued map[string]string
 }
 
 type model struct {
-	// gateways route to it. They are sorted.
+	// gateways are the Gateways that route to the model, sorted by name.
 	gateways []types.NamespacedName
-	// isObject is false for a backend that stands for itself.
+	// isObject is true for a ModelServing or VLLMService, and false for a backend that has a queue but belongs to no
+	// model.
 	isObject bool
-	// isCounted says that a queue or an autoscaler needs its requests. Those of other models would only cause writes.
+	// isCounted is true if a queue or an autoscaler needs the model's request counts. The counts of other models are
+	// dropped, because they would only cause Lease writes.
 	isCounted bool
-	// serving is nil unless it is a ModelServing.
+	// serving is the model's object if the model is a ModelServing, and nil otherwise.
 	serving *workloadv1alpha1.ModelServing
-	// fixedSlots is requestsPerServer of its queue, or 0.
+	// fixedSlots is the requestsPerServer value of the model's queue. It is 0 if there is no queue, or if the queue
+	// follows the engines' own limits.
 	fixedSlots int
-	// pods are those that can get requests. An entry Pod stands for its role replica.
+	// pods are the model's Pods that can receive requests. An entry Pod represents its whole role replica.
 	pods []*corev1.Pod
-	// rankPorts has the name of that Pod for each port with data-parallel ranks, which can be one of its workers.
+	// rankPorts maps each port with data-parallel ranks to the name of its role replica's entry Pod. The port itself
+	// can be on one of that replica's workers.
 	rankPorts map[demand.Server]string
-	// draining and foreignPorts are as in demand.BackendAdvice.
+	// draining and foreignPorts are the values for the fields Draining and ForeignPorts of demand.BackendAdvice.
 	draining     map[string][]string
 	foreignPorts map[string][]int32
-	// surveyAsked is zero unless the manager wants a survey.
+	// loadQueryTime is when the manager asked for the model's per-server load. It is zero if no load query is pending.
 	surveyAsked time.Time
-	// comparison is empty unless a new version is being judged.
+	// comparison identifies the running comparison of a new revision's errors with the old revision's. It is empty
+	// unless a new revision is being analyzed.
 	comparison string
 }
 
-// hasSameQuestions reports whether two versions of a model ask the same of the same Gateways.
+// hasSameQuestions reports whether two index entries for a model have the same Gateways, and ask their proxy Pods about
+// the same drains, load query and revision comparison.
 func (m *model) hasSameQuestions(other *model) bool {
 	return slices.Equal(m.gateways, other.gateways) && maps.EqualFunc(m.draining, other.draining, slices.Equal) &&
 		m.surveyAsked.Equal(other.surveyAsked) && m.comparison == other.comparison
 }
 
-// routedModel is a model in one Gateway.
+// routedModel describes how one Gateway routes to a model.
 type routedModel struct {
 	backends []string
 	hasQueue bool
@@ -109,7 +120,8 @@ func newIndex(r *translate.Resources, result *translate.Result) *index {
 	return x
 }
 
-// modelOf returns the model whose requests a backend gets, or nothing. Connections are not requests.
+// modelOf returns the key of the model whose requests a backend receives, or "". TCP and UDP backends do not count,
+// because they receive connections rather than requests.
 func modelOf(b *ir.Backend, owners map[types.NamespacedName]string) string {
 	if !b.Model || b.Protocol == ir.TCP || b.Protocol == ir.UDP {
 		return ""
@@ -170,7 +182,7 @@ func (x *index) addPods(pods []*corev1.Pod) {
 			}
 		}
 	}
-	// All replicas of the control plane must select the same ones.
+	// Sort the Pods, so that all control plane replicas select the same Pods within the limits.
 	slices.SortFunc(draining, func(a, b *corev1.Pod) int { return cmp.Compare(a.UID, b.UID) })
 	room := maxDrains
 	for _, pod := range draining {
@@ -183,7 +195,7 @@ func (x *index) addPods(pods []*corev1.Pod) {
 	}
 }
 
-// servedBy returns the model that a Pod can get requests for, or nothing.
+// servedBy returns the key of the model for which a Pod can receive requests, or "".
 func servedBy(pod *corev1.Pod) string {
 	if name := pod.Labels[names.LabelVLLMService]; name != "" {
 		return modelinfo.NewID(aiinfrav1alpha1.VLLMServiceKind, pod.Namespace, name).Key()
@@ -201,8 +213,8 @@ func ipsOf(pod *corev1.Pod) (ips []string) {
 	return ips
 }
 
-// keepBusiestNames limits the room that a model takes in a Lease. The autoscaler counts the requests for the other names as if
-// any server could answer them.
+// keepBusiestNames drops overlong model names and all but the busiest names, to limit the space that a model takes in a
+// Lease. The autoscaler counts the requests for dropped names as if any server could serve them.
 func keepBusiestNames(byName map[string]int) {
 	maps.DeleteFunc(byName, func(name string, _ int) bool { return len(name) > maxName })
 	if len(byName) <= maxNamesOfModel {
@@ -214,7 +226,8 @@ func keepBusiestNames(byName map[string]int) {
 	}
 }
 
-// accept returns the load of the model in the report of a data plane, without the Pods of other models.
+// accept returns the model's load in a proxy Pod's report, summed over the model's backends. It drops entries about
+// Pods that do not belong to the model.
 func (m *model) accept(report demand.Report, backends []string) demand.Load {
 	loads := make([]demand.Load, len(backends))
 	for i, name := range backends {

@@ -7,10 +7,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// Before a scale-down, the manager asks for a demand.Survey in the status of the model. The question goes to the data planes
-// with their advice, their answers come back in their Leases, and the leader puts the sum into the model's HTTPRoute.
+// Before a scale-down, the manager requests a load query (a demand.Survey of each server's load) through the model's
+// status. The query reaches the proxy Pods with their advice, and their results come back in their Leases. The leader
+// then writes the sum to the model's HTTPRoute.
 
-// addQuestions notes the models of which the manager wants a survey.
+// addLoadQueries records the models for which the manager has requested a load query.
 func (x *index) addQuestions(r *translate.Resources) {
 	add := func(view modelinfo.View) {
 		asked := podreport.LoadQueryTime(view.Conditions)
@@ -29,13 +30,15 @@ func (x *index) addQuestions(r *translate.Resources) {
 	}
 }
 
-// acceptSurvey returns the answer of one data plane by Pod. It is nil until all backends of the model have answered.
+// acceptLoadQuery returns one proxy Pod's load query result, keyed by model Pod. It returns nil until there is a result
+// for each of the model's backends.
 func (m *model) acceptSurvey(backends []demand.Load) *demand.Survey {
 	return m.sumSurveys(backends, m.podAt)
 }
 
-// totalSurvey returns the answer for the manager. It is nil until all data planes have answered, apart from those that do not
-// report: what the others know is better than nothing. An answer that was given stays the same.
+// totalLoadQuery returns the load query result for the manager, summed over the proxy Pods. It returns nil until all
+// proxy Pods have responded, except for Pods whose reports are missing: a partial result is better than none. Once a
+// query has a result, that result does not change.
 func (m *model) totalSurvey(last *demand.Survey, planes []demand.Plane, key string) *demand.Survey {
 	if last.Answers(m.surveyAsked) {
 		return last
@@ -49,7 +52,8 @@ func (m *model) totalSurvey(last *demand.Survey, planes []demand.Plane, key stri
 	return m.sumSurveys(loads, func(pod string) string { return pod })
 }
 
-// sumSurveys returns nil unless all loads answer the present question. podOf returns "" for a server of no Pod of the model.
+// sumLoadQueries sums load query results by Pod. It returns nil unless every load contains a result for the current
+// query. podOf maps a server to its Pod, or to "" if the server does not belong to a Pod of the model.
 func (m *model) sumSurveys(loads []demand.Load, podOf func(server string) string) *demand.Survey {
 	if m.surveyAsked.IsZero() {
 		return nil
@@ -65,7 +69,7 @@ func (m *model) sumSurveys(loads []demand.Load, podOf func(server string) string
 			}
 		}
 	}
-	// A survey shares the room in the route's condition with the drains.
+	// The result shares the space in the route's condition with the draining Pods.
 	sum.Limit(maxDrainsOfModel - len(m.draining))
 	return sum
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
-// Loads is the part of a View that a program connects to the other parts of a control plane. Programs reach it through
-// package status, so these methods must stay, whereas the rest of the View can change.
+// Loads is the part of a View that a program uses to wire it to the other parts of a control plane. Programs reach it
+// through the public package status, so these methods must stay compatible, whereas the rest of View can change.
 type Loads interface {
 	demand.Source
 	Publish(*translate.Resources, *translate.Result)
@@ -22,10 +22,12 @@ type Loads interface {
 	ShareGPUs(namespaces []string)
 }
 
-// ShareGPUs lets the models of some namespaces give way to each other. It must be called before the manager starts.
+// ShareGPUs lets the models in the given namespaces yield their GPUs to each other. It must be called before the
+// manager starts.
 func (v *View) ShareGPUs(namespaces []string) { v.sharing = namespaces }
 
-// PoolOf returns a name that is equal for the namespaces whose models give way to each other.
+// PoolOf returns the name of a namespace's swap pool. The name is the same for all namespaces whose models can yield
+// their GPUs to each other.
 func (v *View) PoolOf(namespace string) string {
 	if slices.Contains(v.sharing, namespace) {
 		return v.sharing[0]
@@ -33,7 +35,7 @@ func (v *View) PoolOf(namespace string) string {
 	return namespace
 }
 
-// WithAdvice returns an Observer that also answers the data planes' reports of load.
+// WithAdvice returns an Observer that wraps observer, and also responds to the proxy Pods' load reports with advice.
 func (v *View) WithAdvice(observer discovery.Observer) discovery.Observer {
 	return struct {
 		discovery.Observer

@@ -13,7 +13,7 @@ import (
 
 const measureInterval = 10 * time.Second
 
-// Metrics registers the metric of missing reports, and returns what keeps it up to date in the leader.
+// Metrics registers the gauge of missing load reports, and returns a Runnable that keeps it up to date on the leader.
 func (v *View) Metrics(registry prometheus.Registerer) manager.RunnableFunc {
 	gauge := promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{
 		Name: "gangway_gateway_missing_load_reports",
@@ -35,7 +35,8 @@ func (v *View) Metrics(registry prometheus.Registerer) manager.RunnableFunc {
 	}
 }
 
-// missingReports returns their number for each Gateway that has models, and data planes of Gangway's.
+// missingReports returns the number of proxy Pods whose load report is missing, for each Gateway that routes to models
+// and does not run Envoy.
 func (v *View) missingReports(ctx context.Context) (map[string]int, error) {
 	x, missing := v.index.Load(), map[string]int{}
 	if x == nil {

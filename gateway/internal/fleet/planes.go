@@ -21,48 +21,52 @@ import (
 )
 
 const (
-	// ReconnectTime is how long a new leader doubts older Leases: all replicas may have been down.
+	// ReconnectTime is how long a new leader treats Leases that were written before its election as possibly stale,
+	// because all replicas may have been down.
 	ReconnectTime = 15 * time.Second
-	// replicaTime is how long the answer is kept whether a replica of the control plane works.
+	// replicaHealthTTL is how long the result of checking a control plane replica's health is cached.
 	replicaTime = 5 * time.Second
 )
 
-// Planes reads the data planes and their Leases.
+// Planes reads the proxy Pods of Gateways, and the reports in their Leases.
 type Planes struct {
-	// Cache has the Pods and Leases of data planes.
+	// Cache reads the proxy Pods and their Leases.
 	Cache client.Reader
-	// Live has the Pods of the control plane in Namespace. It is nil if the holders of Leases are not Pods.
+	// Live reads the control plane's Pods in Namespace from the API server. It is nil if the holders of the Leases are
+	// not Pods.
 	Live      client.Reader
 	Namespace string
 
 	leadsSince atomic.Pointer[time.Time]
-	// reports has a *parsed by the name of its Lease, and replicas whether each works.
+	// reports caches a parsedLease for each Lease UID, and replicas caches whether each control plane replica is
+	// healthy.
 	reports, replicas *cache.Expiring
 }
 
-// Plane is a running Pod of a Gateway.
+// Plane is one running proxy Pod of a Gateway, with its last report.
 type Plane struct {
-	// Name is NAMESPACE/POD.
+	// Name is the proxy Pod's NAMESPACE/NAME.
 	Name string
-	// Report is the last one, or empty. Do not change it.
+	// Report is the Pod's last report, or an empty Report. It is shared, so callers must not modify it.
 	*discovery.Report
-	// Replica is that of the control plane to which it is connected, or empty.
+	// Replica is the control plane replica that the Pod is connected to, or empty.
 	Replica string
-	// MayBeStale says that the Report may be from before a restart of the control plane.
+	// MayBeStale is true if the Report may date from before a restart of the control plane.
 	MayBeStale bool
 
 	pod *corev1.Pod
 }
 
-// GatewayOf returns the Gateway of an object that belongs to its data planes.
+// GatewayOf returns the Gateway that a data plane object, such as a proxy Pod or its Lease, belongs to.
 func GatewayOf(o client.Object) types.NamespacedName {
 	return types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[gatewayv1.GatewayNameLabelKey]}
 }
 
-// IsReady reports whether the Service of the Gateway sends it new requests.
+// IsReady reports whether the proxy Pod is Ready and not terminating, so that the Gateway's Service sends it new
+// requests.
 func (p Plane) IsReady() bool { return isReady(p.pod) }
 
-// Annotation returns an annotation of the Pod.
+// Annotation returns the value of one of the proxy Pod's annotations.
 func (p Plane) Annotation(key string) string { return p.pod.Annotations[key] }
 
 // IsTerminating reports whether the Pod is being deleted. It can still serve requests on open connections.
@@ -73,15 +77,16 @@ type parsedLease struct {
 	report          *discovery.Report
 }
 
-// Lead notes that this replica has become the leader.
+// Lead records that this replica has just become the leader.
 func (p *Planes) Lead() { p.leadsSince.Store(new(time.Now())) }
 
-// ReconnectTimeLeft returns for how long Leases can still be MayBeStale.
+// ReconnectTimeLeft returns how much longer reports can be marked MayBeStale. It is negative once that time has passed.
 func (p *Planes) ReconnectTimeLeft() time.Duration {
 	return ReconnectTime - time.Since(ptr.Deref(p.leadsSince.Load(), time.Now()))
 }
 
-// Of returns the data planes of Gateways, sorted by name. They include terminating ones, which can still have streams.
+// Of returns the running proxy Pods of the given Gateways, sorted by name. It includes terminating Pods, which can
+// still have open streams.
 func (p *Planes) Of(ctx context.Context, gateways ...types.NamespacedName) (all []Plane, err error) {
 	for _, gateway := range gateways {
 		pods := &corev1.PodList{}
@@ -109,7 +114,8 @@ func (p *Planes) Of(ctx context.Context, gateways ...types.NamespacedName) (all 
 	return all, nil
 }
 
-// Read returns nil for an invalid Lease. Each data plane has those of all others read in each second, so the results are kept.
+// Read returns the report in a Lease, or nil if the Lease is invalid. Results are cached, because each proxy Pod's load
+// report causes the Leases of all other Pods to be read, once a second.
 func (p *Planes) Read(lease *coordinationv1.Lease) *discovery.Report {
 	if last, ok := p.reports.Get(lease.UID); ok && last.(parsedLease).resourceVersion == lease.ResourceVersion {
 		return last.(parsedLease).report
@@ -125,8 +131,8 @@ func (p *Planes) doubts(lease *coordinationv1.Lease) bool {
 	return p.ReconnectTimeLeft() > 0 && !isNew
 }
 
-// CheckReplicas disconnects the data planes whose replica is gone or not ready. One that is lost with its node, or cut off
-// from the API server, neither updates nor releases its Leases.
+// CheckReplicas marks proxy Pods as disconnected, by clearing Replica, if their control plane replica is gone or not
+// ready. A replica that is lost with its node, or cut off from the API server, neither updates nor releases its Leases.
 func (p *Planes) CheckReplicas(ctx context.Context, planes []Plane) error {
 	for i := range planes {
 		replica := planes[i].Replica

@@ -11,9 +11,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// Data planes know servers, and the manager knows Pods. An IP address leads from one to the other, unless Pods share the network
-// of a node. Then their ports tell them apart. A server on a worker counts for its entry Pod, because the manager drains and replaces
-// a role replica as a whole.
+// Proxy Pods know servers by address, whereas the manager knows Pods. The IP address maps a server to its Pod, unless
+// Pods share their node's network, in which case their ports tell them apart. A server on a worker Pod is attributed to
+// its entry Pod, because the manager drains and replaces a role replica as a whole.
 
 func (m *model) addRanks(ranks *balancing.Ranks) {
 	if m.rankPorts == nil {
@@ -24,8 +24,8 @@ func (m *model) addRanks(ranks *balancing.Ranks) {
 	}
 }
 
-// podAt returns the podreport.Key of the Pod that has loaded a server of a report. It is empty if that can be one of several Pods,
-// because the wrong one must not be replaced.
+// podAt returns the podreport.Key of the Pod that runs a reported server, among the Pods that have loaded the model. It
+// returns "" if no Pod or several Pods could be meant, because the wrong Pod must not be replaced.
 func (m *model) podAt(reported string) string {
 	server := demand.ParseServer(reported)
 	entry := m.rankPorts[demand.Server{IP: server.IP, Port: server.Port, Rank: demand.NoRank}]
@@ -50,8 +50,8 @@ func (m *model) podAt(reported string) string {
 	return ""
 }
 
-// addDrain asks for the requests of an entry Pod, and of the workers that get some with it. It also notes the ports that only other
-// Pods have at their addresses.
+// addDrain asks the proxy Pods to report the open requests of a draining entry Pod, and of its workers that receive
+// requests. It also records the ports at those addresses that belong only to other Pods.
 func (m *model) addDrain(drained *corev1.Pod) {
 	ips, own := ipsOf(drained), portsOf(drained)
 	for server, entry := range m.rankPorts {
@@ -75,7 +75,7 @@ func (m *model) addDrain(drained *corev1.Pod) {
 		}
 	}
 	foreign = slices.DeleteFunc(foreign, func(port int32) bool { return slices.Contains(own, port) })
-	// A Pod that declares no port can listen on any.
+	// A Pod that declares no ports could be listening on any port, so none can be excluded.
 	if len(foreign) == 0 || len(own) == 0 {
 		return
 	}

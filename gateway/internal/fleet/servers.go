@@ -11,12 +11,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// Servers returns what to tell the manager about the Pods of a model, whose own route has this Gateway; nil if that has no data
-// planes of Gangway's. last is what it was told before, or nil. While isWatched is true, the result can change without an event.
+// Servers returns the report for the manager about a model's Pods. own is the Gateway of the model's own route, and the
+// report is nil if that Gateway does not route to the model or runs Envoy. last is the previous report, or nil. While
+// isWatched is true, the result can change without an event.
 func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName, last *podreport.Report) (_ *podreport.Report, isWatched bool, _ error) {
 	x := v.index.Load()
 	if x == nil {
-		return last, false, nil // The first translation starts another pass.
+		return last, false, nil // The first translation triggers another reconcile.
 	}
 	if x.routed[own][key] == nil || x.envoy[own] {
 		return nil, false, nil
@@ -37,7 +38,8 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 	return next, isWatched, err
 }
 
-// nextReport is equal to the last one unless the manager has to learn something.
+// nextReport computes the report on a model's draining and hung Pods. The result equals last unless there is something
+// new for the manager, which avoids needless writes.
 func nextReport(last *podreport.Report, planes []demand.Plane, model string, drains map[string][]string, now time.Time) *podreport.Report {
 	total := demand.Sum(planes, model)
 	next := &podreport.Report{Hung: total.Hung}
@@ -45,7 +47,7 @@ func nextReport(last *podreport.Report, planes []demand.Plane, model string, dra
 	for key := range drains {
 		n, known := total.Draining[key]
 		if before, was := last.Draining[key]; !known && was && before == 0 {
-			known = true // A data plane that has started or lost its connection since then has not used the Pod.
+			known = true // The Pod was already drained, and a proxy Pod that has started or disconnected since then has not used it.
 		}
 		if known {
 			if next.Draining == nil {
@@ -63,7 +65,8 @@ func nextReport(last *podreport.Report, planes []demand.Plane, model string, dra
 			next.MissingSince = now
 		}
 	}
-	// A data plane that has connected again may not have been asked about a drain yet. That is no old report.
+	// A proxy Pod that has just reconnected may not have been asked about a drain yet. The report must not look
+	// outdated because of that.
 	awaitsAnswer := isOpen && next.Missing == ""
 	switch isRenewed := hasRequests || len(next.Hung) > 0; {
 	case isRenewed && now.Sub(last.Time) >= podreport.Renewal, awaitsAnswer && !last.MissingSince.IsZero():

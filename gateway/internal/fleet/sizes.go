@@ -16,8 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// ServerSize returns the size of a server behind the target of a policy, which is KIND/NAMESPACE/NAME. It is zero until a
-// flag or a data plane tells.
+// ServerSize returns how many sequences one server behind a policy's target runs at once. target is
+// KIND/NAMESPACE/NAME. The size is zero until an engine flag or a proxy Pod's report provides it.
 func (v *View) ServerSize(ctx context.Context, target string) (demand.Size, error) {
 	x := v.index.Load()
 	if x == nil || x.queued[target] == "" {
@@ -28,7 +28,8 @@ func (v *View) ServerSize(ctx context.Context, target string) (demand.Size, erro
 	return x.models[key].serverSize(demand.Sum(reports(planes), key).Sizes), err
 }
 
-// routedRole returns the name of the role that gets the requests. The Pods of a VLLMService have none.
+// routedRole returns the name of the role that receives the model's requests. It returns "" for a VLLMService, whose
+// Pods have no role.
 func (m *model) routedRole() string {
 	if m.serving == nil {
 		return ""
@@ -36,14 +37,16 @@ func (m *model) routedRole() string {
 	return engine.RequestRole(m.serving)
 }
 
-// serverSize returns that of the servers that get the requests. reported is demand.Load.Sizes.
+// serverSize returns how many sequences one server of the routed role runs at once. reported is the proxy Pods'
+// demand.Load.Sizes.
 func (m *model) serverSize(reported [demand.Roles]demand.Size) demand.Size {
 	size := demand.BetterSize(m.statedSize(m.routedRole()), reported[demand.Main])
 	return engine.SizeInQueue(size, m.fixedSlots)
 }
 
-// statedPorts returns what the flags of a role's Pods say of each port that takes requests, and of how many role replicas these are.
-// A canary that does not start must not change it, so Pods that are not Ready count only if none is.
+// statedPorts returns, for each port of a role that accepts requests, the size (concurrent sequences) that the Pod's
+// flags state, and the number of role replicas that these ports belong to. Pods that are not Ready count only if no Pod
+// is Ready, so that a canary that fails to start does not change the result.
 func (m *model) statedPorts(role string) (ports []demand.Size, replicas int) {
 	var ready, others []*corev1.Pod
 	for _, pod := range m.pods {
@@ -69,13 +72,14 @@ func (m *model) statedPorts(role string) (ports []demand.Size, replicas int) {
 	return ports, len(ready)
 }
 
-// statedSize returns the mean of the statedPorts.
+// statedSize returns the mean of the per-port sizes that the flags of a role's Pods state.
 func (m *model) statedSize(role string) demand.Size {
 	ports, _ := m.statedPorts(role)
 	return demand.MeanSize(ports)
 }
 
-// ofReplica returns the size of a role replica whose ports have a size. During a rollout to another layout, it is the mean.
+// replicaSize returns how many sequences a role replica runs at once, given the size of one of its ports. During a
+// rollout that changes the number of ports per replica, it returns the mean.
 func (m *model) ofReplica(role string, port demand.Size) demand.Size {
 	if ports, replicas := m.statedPorts(role); replicas > 0 {
 		port.Slots = port.Slots * len(ports) / replicas
@@ -87,7 +91,8 @@ func (m *model) ofReplica(role string, port demand.Size) demand.Size {
 	return port
 }
 
-// replicaSizes returns demand.Total.ReplicaSizes.
+// replicaSizes computes demand.Total.ReplicaSizes: how many sequences a replica of each role runs at once, with a whole
+// replica of the model under the key "".
 func (m *model) replicaSizes(reported [demand.Roles]demand.Size) map[string]demand.Size {
 	server := m.serverSize(reported)
 	if m.serving == nil {
@@ -102,14 +107,14 @@ func (m *model) replicaSizes(reported [demand.Roles]demand.Size) map[string]dema
 			sizes[""] = groupSize(sizes[role.Name], role)
 		case prefilldecode.Of(m.serving).PrefillRole:
 			sizes[role.Name] = m.ofReplica(role.Name, demand.BetterSize(m.statedSize(role.Name), reported[demand.Prefill]))
-		default: // No data plane talks to its servers.
+		default: // No proxy Pod connects to this role's servers, so there is no reported size.
 			sizes[role.Name] = m.ofReplica(role.Name, demand.BetterSize(m.statedSize(role.Name), demand.Guess))
 		}
 	}
 	return sizes
 }
 
-// groupSize returns the size of a ServingGroup, from that of one replica of its routed role.
+// groupSize returns how many sequences a ServingGroup runs at once, given the size of one replica of its routed role.
 func groupSize(replica demand.Size, routed *workloadv1alpha1.Role) demand.Size {
 	replica.Slots *= int(ptr.Deref(routed.Replicas, 1))
 	return replica

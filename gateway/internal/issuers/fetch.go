@@ -25,27 +25,29 @@ const (
 	maxDocument  = 1 << 20
 
 	discoveryPath = "/.well-known/openid-configuration"
-	// clusterKeysPath is where the API server has its keys. The jwks_uri that it names is often out of a Pod's reach.
+	// clusterKeysPath is the path at which the API server serves its signing keys. It is used directly because Pods
+	// often cannot reach the jwks_uri that the API server advertises.
 	clusterKeysPath = "/openid/v1/jwks"
 )
 
 // +kubebuilder:rbac:urls=/.well-known/openid-configuration;/openid/v1/jwks,verbs=get
 
-// fetcher gets keys from the URL that a policy names, or else by OpenID Connect Discovery.
+// fetcher downloads an issuer's public keys from the URL that a policy specifies, or otherwise finds them through
+// OpenID Connect Discovery.
 type fetcher struct {
 	apiServer *url.URL
-	// apiClient has the credentials of the control plane, so it is used for the API server alone.
+	// apiClient carries the control plane's credentials, so it is used only for the API server.
 	apiClient *http.Client
 	endpoints client.Reader
 }
 
-// metadata is what an issuer says about itself.
+// metadata is the part of an issuer's OIDC discovery document that is needed to find its keys.
 type metadata struct {
 	Issuer string `json:"issuer"`
 	Keys   string `json:"jwks_uri"`
 }
 
-// fetch returns errors for the status of a policy, with the way out.
+// fetch downloads an issuer's keys. Its errors are meant for a policy's status, and include how to fix the problem.
 func (f *fetcher) fetch(ctx context.Context, w *DesiredIssuer) (jwks.Set, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
@@ -69,8 +71,8 @@ func (f *fetcher) fetch(ctx context.Context, w *DesiredIssuer) (jwks.Set, error)
 	return getKeys(ctx, c, m.Keys, "the issuer")
 }
 
-// isClusterIssuer reports whether an issuer is that of the cluster's service accounts. An API server whose issuer is no URL
-// has no such document.
+// isClusterIssuer reports whether issuer is the issuer of the cluster's ServiceAccount tokens. It returns false if the
+// API server has no discovery document, which is the case if its issuer is not a URL.
 func (f *fetcher) isClusterIssuer(ctx context.Context, issuer string) bool {
 	own, err := getMetadata(ctx, f.apiClient, f.apiServer.JoinPath(discoveryPath).String())
 	return err == nil && own.Issuer == issuer
@@ -96,7 +98,7 @@ func getKeys(ctx context.Context, c *http.Client, address, setting string) (jwks
 	return keys, nil
 }
 
-// get returns a document. Its errors name the setting of the policy that has led to the address.
+// get downloads a document. Its errors name setting, the policy field that led to the address.
 func get(ctx context.Context, c *http.Client, address, setting string) (document []byte, err error) {
 	defer func() {
 		if err != nil {
@@ -122,8 +124,8 @@ func get(ctx context.Context, c *http.Client, address, setting string) (document
 	return document, err
 }
 
-// explain adds the way out. It leaves out the addresses of connections and the time, because each new text is a write of
-// the status.
+// explain describes a fetch error and how to fix it. It omits connection addresses and the current time, because each
+// new text would cause a status write.
 func explain(err error, setting string) string {
 	if ofProxy, ok := errors.AsType[*egress.ProxyError](err); ok {
 		return ofProxy.Error()

@@ -19,26 +19,28 @@ const (
 	namePrefix = "gangway-issuer-"
 	label      = "gangway.dev/issuer-keys"
 
-	// The entry with the issuer is for people.
+	// These are the keys in a record's data. The issuer entry is only there for human readers.
 	entryIssuer, entryKeys, entryProblem = "issuer", "jwks.json", "problem"
-	// These say when a token has last caused a fetch, and that it has not ended.
+	// These annotations record when a token last triggered a fetch, and that this fetch is still running.
 	annotationAskedAt, annotationFetching = "gangway.dev/asked-at", "gangway.dev/fetching"
 )
 
-// record is the ConfigMap with the keys of an issuer. It has no time of the regular fetches, so those write only news.
+// record is the ConfigMap that stores an issuer's keys. It does not store the time of the regular fetches, so these
+// write it only when the result changes.
 type record struct{ *corev1.ConfigMap }
 
-// Read returns what a record says.
+// Read returns the keys and the last fetch problem that are stored in an issuer's ConfigMap.
 func Read(c *corev1.ConfigMap) policies.KeySet {
 	known := policies.KeySet{Problem: c.Data[entryProblem]}
-	// Somebody may have edited it.
+	// Validate the keys, because the ConfigMap may have been edited by hand.
 	if keys, err := jwks.Parse([]byte(c.Data[entryKeys])); err == nil {
 		known.Keys = keys.String()
 	}
 	return known
 }
 
-// setResult keeps the last keys after a failure.
+// setResult stores the result of a fetch, and reports whether the record has changed. After a failure, it keeps the
+// previous keys.
 func (r record) setResult(keys jwks.Set, failure error) (changed bool) {
 	before := policies.KeySet{Keys: r.Data[entryKeys], Problem: r.Data[entryProblem]}
 	if failure != nil {
@@ -51,12 +53,12 @@ func (r record) setResult(keys jwks.Set, failure error) (changed bool) {
 }
 
 func (r record) keyIDs() []string {
-	keys, _ := jwks.Parse([]byte(r.Data[entryKeys])) // There may be none yet.
+	keys, _ := jwks.Parse([]byte(r.Data[entryKeys])) // The record may not contain any keys yet.
 	return keys.IDs()
 }
 
 func (r record) askedAt() time.Time {
-	at, _ := time.Parse(time.RFC3339Nano, r.Annotations[annotationAskedAt]) // The zero time stands for never.
+	at, _ := time.Parse(time.RFC3339Nano, r.Annotations[annotationAskedAt]) // A missing annotation yields the zero time, which means never.
 	return at
 }
 
@@ -71,25 +73,27 @@ func (r record) endFetch() { delete(r.Annotations, annotationFetching) }
 
 // +kubebuilder:rbac:groups="",namespace=gangway-system,resources=configmaps,verbs=create;update;delete
 
-// records are those in the namespace of the control plane, where no team can write.
+// records reads and writes the ConfigMaps with the issuers' keys. They are in the control plane's namespace, where no
+// team can write.
 type records struct {
 	namespace string
 	reader    client.Reader
 	writer    client.Writer
 }
 
-// NameOf returns the name of the ConfigMap with the keys that have an ID.
+// NameOf returns the name of the ConfigMap that stores the key set with the given ID.
 func (all records) NameOf(id string) types.NamespacedName {
 	return types.NamespacedName{Namespace: all.namespace, Name: namePrefix + id}
 }
 
-// IDOf is the inverse of NameOf.
+// IDOf returns the key set ID of a ConfigMap, and whether the ConfigMap stores an issuer's keys at all. It is the
+// inverse of NameOf.
 func (all records) IDOf(configMap metav1.Object) (id string, isRecord bool) {
 	id, isRecord = strings.CutPrefix(configMap.GetName(), namePrefix)
 	return id, isRecord && id != "" && configMap.GetNamespace() == all.namespace
 }
 
-// get returns an empty record if there is none.
+// get reads an issuer's record. If the ConfigMap does not exist, it returns a new record without keys.
 func (all records) get(ctx context.Context, issuer policies.Issuer) (record, error) {
 	name, r := all.NameOf(issuer.KeySetID), record{&corev1.ConfigMap{}}
 	err := all.reader.Get(ctx, name, r.ConfigMap)
@@ -101,7 +105,7 @@ func (all records) get(ctx context.Context, issuer policies.Issuer) (record, err
 	return r, client.IgnoreNotFound(err)
 }
 
-// save fails if another has written the record since get.
+// save creates or updates a record. It fails if the ConfigMap has been written since get read it.
 func (all records) save(ctx context.Context, r record) error {
 	if r.ResourceVersion == "" {
 		return all.writer.Create(ctx, r.ConfigMap)

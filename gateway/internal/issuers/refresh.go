@@ -12,26 +12,28 @@ import (
 )
 
 const (
-	// refreshPause is the least time between two fetches that tokens cause. Anybody can send a token with an invented key ID.
+	// refreshPause is the minimum time between two fetches that are triggered by tokens. The limit is needed because
+	// anyone can send a token with a made-up key ID.
 	refreshPause = 10 * time.Second
-	// pollInterval is how often a replica looks whether the fetch of another has ended.
+	// pollInterval is how often a replica checks whether another replica's fetch has finished.
 	pollInterval = 100 * time.Millisecond
 )
 
-// refreshResult is the result of a Refresh, which holds until the next fetch is allowed.
+// refreshResult is the result of a Refresh. It is reused until the next fetch is allowed.
 type refreshResult struct {
 	keyIDs []string
 	until  time.Time
 }
 
-// Refresh fetches the keys of an issuer for a data plane of a Gateway. All data planes and replicas share one fetch, and the
-// pause after it. The leader's regular fetches cause no pause, so they never keep a new key waiting.
+// Refresh fetches an issuer's keys on behalf of one of a Gateway's proxy Pods. All proxy Pods and control plane
+// replicas share a single fetch, and the pause after it. The leader's regular fetches do not start a pause, so they
+// never delay a new key.
 func (k *Syncer) Refresh(ctx context.Context, gateway types.NamespacedName, id string) (jwks.Answer, error) {
 	w := k.current(id)
 	if w == nil || !w.Gateways.Has(gateway) {
 		return jwks.Answer{}, fmt.Errorf("the keys %q are not fetched for Gateway %s; see the status of its TokenPolicies", id, gateway)
 	}
-	// The fetch outlasts the data plane that has asked first.
+	// The shared fetch continues even if the proxy Pod that asked first cancels its request.
 	shared := k.refreshes.DoChan(id, func() (any, error) { return k.refresh(context.WithoutCancel(ctx), w) })
 	select {
 	case <-ctx.Done():
@@ -62,15 +64,16 @@ func (k *Syncer) refresh(ctx context.Context, w *DesiredIssuer) (refreshResult, 
 	return latest, nil
 }
 
-// fetchOrAwait returns the record after a fetch that began within the refreshPause. The replica that gets the time of its
-// request into the record does the fetch.
+// fetchOrAwait fetches an issuer's keys, or waits for another replica's fetch, and returns the record after a fetch
+// that began within the last refreshPause. The replica that succeeds in writing its request time to the record does the
+// fetch.
 func (k *Syncer) fetchOrAwait(ctx context.Context, w *DesiredIssuer) (record, error) {
 	for {
 		r, err := k.get(ctx, w.Issuer)
 		if err != nil {
 			return r, err
 		}
-		// A time far in the future is that of a wrong clock, and must not stop all fetches.
+		// A time far in the future comes from a wrong clock, and must not block all fetches.
 		isRecent := time.Since(r.askedAt()).Abs() < refreshPause
 		if isRecent && !r.isBeingFetched() {
 			return r, nil

@@ -1,10 +1,11 @@
-// Package issuers fetches the public keys of OpenID Connect issuers, and keeps them in the API server.
+// Package issuers fetches the public keys of OpenID Connect issuers, and stores them in ConfigMaps.
 //
-// The translator reads the keys from there, and never from the memory of one replica. So all replicas compute the same
-// configuration whenever they have fetched, and one that starts while an issuer is down has its last keys.
+// The translator reads the keys from those ConfigMaps, and never from one replica's memory. All replicas therefore
+// compute the same configuration regardless of when they last fetched, and a replica that starts while an issuer is
+// down still has that issuer's last keys.
 //
-// The leader fetches the keys of each issuer regularly (syncer.go), which is how a removed key ends. Any replica fetches them
-// when a data plane meets a key that it does not know (refresh.go), which is how a new key begins.
+// The leader fetches each issuer's keys regularly (syncer.go), which is how a removed key stops being accepted. Any
+// replica fetches them when a proxy Pod sees an unknown key (refresh.go), which is how a new key is picked up.
 package issuers
 
 import (
@@ -28,7 +29,7 @@ import (
 // interval is the time between the leader's fetches. Tests shorten it.
 var interval = time.Minute
 
-// After a failure, the time doubles from firstRetry to the interval.
+// firstRetry is the delay after a failed fetch. It doubles with each further failure, up to interval.
 const firstRetry = 2 * time.Second
 
 // DesiredIssuer is an issuer whose keys some Gateways need.
@@ -39,22 +40,22 @@ type DesiredIssuer struct {
 	Gateways sets.Set[types.NamespacedName]
 }
 
-// Syncer keeps the keys of issuers up to date. It is a Runnable of a manager, for the leader.
+// Syncer keeps the issuers' keys up to date. It is a Runnable that the manager starts only on the leader.
 type Syncer struct {
 	records
 	fetcher *fetcher
-	// changed tells Start of a new value of SetDesired.
+	// changed notifies Start that SetDesired has been called.
 	changed   chan struct{}
 	refreshes singleflight.Group
 
 	mu     sync.Mutex
 	wanted map[string]*DesiredIssuer
 	named  sets.Set[string]
-	// latest has the result of the last Refresh of each issuer.
+	// latest contains the result of the last Refresh for each key set ID.
 	latest map[string]refreshResult
 }
 
-// SetupWithManager adds a Syncer that stores the keys in a namespace.
+// SetupWithManager adds a Syncer to the manager. The Syncer stores the keys in ConfigMaps in the given namespace.
 func SetupWithManager(mgr ctrl.Manager, namespace string) (*Syncer, error) {
 	apiServer, _, err := rest.DefaultServerUrlFor(mgr.GetConfig())
 	if err != nil {
@@ -68,8 +69,9 @@ func SetupWithManager(mgr ctrl.Manager, namespace string) (*Syncer, error) {
 	return k, mgr.Add(k)
 }
 
-// SetDesired says which keys are fetched, by ID. The keys of the named issuers are kept even if no Gateway serves their policies, so
-// that a Gateway can be recreated while an issuer is down.
+// SetDesired sets the issuers whose keys are fetched, keyed by key set ID. named contains the IDs of all issuers that
+// policies name. Their stored keys are kept even if no Gateway serves those policies, so that a Gateway can be
+// recreated while an issuer is down.
 func (k *Syncer) SetDesired(wanted map[string]*DesiredIssuer, named sets.Set[string]) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -91,18 +93,20 @@ func (k *Syncer) current(id string) *DesiredIssuer {
 	return k.wanted[id]
 }
 
-// issuerPoller fetches the keys of one issuer. Each has a goroutine, so that a slow issuer delays no other.
+// issuerPoller is the handle of the goroutine that regularly fetches one issuer's keys. Each issuer has its own
+// goroutine, so that a slow issuer does not delay the others.
 type issuerPoller struct {
 	*DesiredIssuer
 	stop context.CancelFunc
 }
 
-// isOutdated reports whether the user has changed something that may mend a failure, and so deserves a fetch at once.
+// isOutdated reports whether the issuer is no longer wanted, or its settings have changed. A change may fix a failure,
+// so it justifies an immediate fetch.
 func (f issuerPoller) isOutdated(now *DesiredIssuer) bool {
 	return now == nil || now.Issuer != f.Issuer || !slices.Equal(now.Guard.Private, f.Guard.Private) || !now.Proxy.Equal(f.Proxy)
 }
 
-// Start follows the wanted issuers, and deletes the keys of those that no policy names, until ctx ends.
+// Start polls the desired issuers, and deletes the keys of issuers that no policy names, until ctx ends.
 func (k *Syncer) Start(ctx context.Context) error {
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -160,7 +164,8 @@ func (k *Syncer) follow(ctx context.Context, id string) {
 	}
 }
 
-// fetchRegularly reads the record before it asks the issuer, so that it cannot overwrite newer keys from a Refresh.
+// fetchRegularly does one of the leader's regular fetches. It reads the record before it contacts the issuer, so that
+// it cannot overwrite newer keys from a Refresh.
 func (k *Syncer) fetchRegularly(ctx context.Context, w *DesiredIssuer) (succeeded bool) {
 	r, err := k.get(ctx, w.Issuer)
 	if err == nil {

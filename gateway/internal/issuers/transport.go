@@ -22,21 +22,23 @@ import (
 )
 
 const (
-	// connectTimeout leaves time for another endpoint of a Service.
+	// connectTimeout is short enough to leave time for trying another endpoint of a Service.
 	connectTimeout = 3 * time.Second
 	maxRedirects   = 5
 )
 
-// dial is replaced by tests, whose servers have addresses that no guard allows.
+// dial is a variable so that tests can replace it. Their servers have addresses that no egress.Guard allows.
 var dial = egress.DialWithin(connectTimeout)
 
-// transport decides where each request of a fetch goes, so the same rules hold for the issuer, its jwks_uri and redirects.
+// transport decides where each HTTP request of a fetch is sent, so that the same rules apply to the issuer, its
+// jwks_uri and redirects.
 type transport struct {
-	// start is the URL at which the fetch begins: the jwksURL, or else the issuer.
+	// start is the URL at which the fetch begins: the policy's jwksURL, or else the issuer's URL.
 	start *url.URL
-	// needsTLS says that only the Service may be asked without TLS.
+	// needsTLS is true if all requests must use HTTPS, except for requests to the Service.
 	needsTLS bool
-	// toService gets the requests for the host of start, with the serviceScheme. It is nil without a Service.
+	// toService handles the requests for the host of start, using serviceScheme. It is nil if the policy does not
+	// specify a Service.
 	toService     http.RoundTripper
 	serviceScheme string
 	guarded       http.RoundTripper
@@ -68,13 +70,15 @@ func (f *fetcher) clientFor(ctx context.Context, w *DesiredIssuer) (*http.Client
 	}}, nil
 }
 
-// RoundTrip implements http.RoundTripper.
+// RoundTrip sends a request to the issuer's Service if it is for the start URL's host, and through the egress checks
+// otherwise.
 func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	switch {
 	case t.toService != nil && strings.EqualFold(r.URL.Hostname(), t.start.Hostname()):
 		r = r.Clone(r.Context())
 		r.URL.Scheme = t.serviceScheme
-		// An issuer that builds its URLs from the request then names itself as it does to its users.
+		// With this header, an issuer that builds its URLs from the request reports the same issuer URL as it does to
+		// its users.
 		r.Header.Set("X-Forwarded-Proto", t.start.Scheme)
 		return t.toService.RoundTrip(r)
 	case r.URL.Scheme != "https" && t.needsTLS:
@@ -87,7 +91,8 @@ func limits() *http.Transport {
 	return &http.Transport{TLSHandshakeTimeout: fetchTimeout, DisableKeepAlives: true, MaxResponseHeaderBytes: 64 << 10}
 }
 
-// endpointsOf returns the ready ones in a random order. Unlike the address of a Service, they can be checked.
+// endpointsOf returns a Service's ready endpoints in random order. Unlike the Service's own address, endpoint addresses
+// can be checked against the egress rules.
 func (f *fetcher) endpointsOf(ctx context.Context, service policies.IssuerService) (ready []netip.AddrPort, err error) {
 	var list discoveryv1.EndpointSliceList
 	if err := f.endpoints.List(ctx, &list, client.InNamespace(service.Namespace), client.MatchingLabels{discoveryv1.LabelServiceName: service.Name}); err != nil {
@@ -114,7 +119,8 @@ func (f *fetcher) endpointsOf(ctx context.Context, service policies.IssuerServic
 }
 
 func dialAny(ctx context.Context, endpoints []netip.AddrPort) (c net.Conn, err error) {
-	// A team can write any address into an EndpointSlice. Private ones are what a Service is for, but the other rules hold.
+	// A team can write any address into an EndpointSlice. Private addresses are normal for a Service, so they are
+	// allowed, but the other egress rules still apply.
 	guard := egress.Guard{Private: []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0"), netip.MustParsePrefix("::/0")}}
 	const maxAttempts = 3
 	for _, endpoint := range endpoints[:min(len(endpoints), maxAttempts)] {

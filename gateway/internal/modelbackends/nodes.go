@@ -6,17 +6,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/nodestate"
 )
 
-// NodeHealth is a state of a node that concerns the requests of its Pods.
+// NodeHealth is the state of a node, as far as it affects sending requests to the node's Pods.
 type NodeHealth int
 
-// The values of NodeHealth.
+// A node is healthy, shutting down or unreachable.
 const (
 	NodeIsHealthy NodeHealth = iota
 	NodeShutsDown
 	NodeIsUnreachable
 )
 
-// NodeHealthOf reads only the taints and the conditions of a node.
+// NodeHealthOf returns a node's health. It reads only the node's taints and conditions.
 func NodeHealthOf(node *corev1.Node) NodeHealth {
 	if nodestate.IsShuttingDown(node) {
 		return NodeShutsDown

@@ -10,16 +10,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Partners are servers of one ServingGroup. Each of the prefill servers is a pair with each of the decode servers.
+// Partners is a set of servers in one ServingGroup in which every prefill server can be paired with every decode
+// server.
 type Partners struct {
-	// Prefill can be empty, but Decode is not.
+	// Prefill can be empty, but Decode never is.
 	Prefill, Decode []*corev1.Pod
 }
 
-// Partners divides the servers of a group so that no cache crosses a change of weights. It leaves out the prefill servers without
-// a partner. If any two servers are a pair, so are two of one result.
+// Partners divides a ServingGroup's prefill and decode servers into sets, so that no KV cache is transferred between
+// servers with different weights. Prefill servers without a compatible decode server are left out. If any two servers
+// can be paired, at least one of the sets contains a pair.
 //
-// Data planes get each result as a group of its own. So those of all releases keep them apart, also when one of them fails.
+// Proxy Pods receive each set as a separate group. That way, proxy Pods of all releases keep the sets apart, even when
+// a server fails.
 func (o PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
 	isPair := func(p, d *corev1.Pod) bool { return o.pairs == nil || o.pairs.Pairs(originOf(p), originOf(d)) }
 	choices := map[pairing.Origin]int{}
@@ -28,7 +31,7 @@ func (o PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
 			choices[originOf(d)] = len(slices.DeleteFunc(slices.Clone(prefill), func(p *corev1.Pod) bool { return !isPair(p, d) }))
 		}
 	}
-	// Being a pair is not transitive, so the decode servers with the fewest partners choose first.
+	// Compatibility is not transitive, so the decode servers with the fewest compatible prefill servers choose first.
 	decode = slices.SortedFunc(slices.Values(decode), func(a, b *corev1.Pod) int {
 		x, y := originOf(a), originOf(b)
 		return cmp.Or(cmp.Compare(choices[x], choices[y]), cmp.Compare(x.Revision, y.Revision), cmp.Compare(a.Name, b.Name))
@@ -54,7 +57,7 @@ func (o PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
 	return all
 }
 
-// lastThatSuits returns the index of the last Partners all of whose prefill servers are partners, or -1.
+// lastCompatible returns the index of the last set whose prefill servers all satisfy isPartner, or -1.
 func lastThatSuits(all []Partners, isPartner func(prefill *corev1.Pod) bool) int {
 	for i, candidate := range slices.Backward(all) {
 		if !slices.ContainsFunc(candidate.Prefill, func(p *corev1.Pod) bool { return !isPartner(p) }) {

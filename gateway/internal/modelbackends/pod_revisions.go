@@ -18,17 +18,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// PodRevisions says from which templates the Pods of a ModelServing were created. It is not safe for concurrent use.
+// PodRevisions looks up the templates from which a ModelServing's Pods were created. It is not safe for concurrent use.
 type PodRevisions struct {
 	ms *workloadv1alpha1.ModelServing
-	// revisions are nil if they are broken. The manager reports that, and it must not become an outage.
+	// revisions is nil if the ControllerRevisions are corrupt. The manager reports that problem, and it must not cause
+	// an outage here.
 	revisions *state.Revisions
 	pairs     *pairing.Rule
-	// servers has those that were read, by revision and role. The revision of the spec has no name here.
+	// servers caches the parsed server settings by revision hash and role. A server that was read from the spec has the
+	// hash "".
 	servers map[[2]string]*engine.Server
 }
 
-// NewPodRevisions reads the revisions of a ModelServing.
+// NewPodRevisions decodes a ModelServing's ControllerRevisions.
 func NewPodRevisions(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision) PodRevisions {
 	decoded, _ := decode(ms, revisions)
 	o := PodRevisions{ms: ms, revisions: decoded, servers: map[[2]string]*engine.Server{}}
@@ -60,7 +62,7 @@ func decode(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRev
 	return state.NewRevisions(ms.Name, revisions, update)
 }
 
-// of returns nil for a Pod whose revision is lost.
+// revisionOf returns a Pod's revision, or nil if that revision is missing.
 func (o PodRevisions) of(pod *corev1.Pod) *state.Revision {
 	if o.revisions == nil {
 		return nil
@@ -68,7 +70,8 @@ func (o PodRevisions) of(pod *corev1.Pod) *state.Revision {
 	return o.revisions.Get(pod.Labels[names.LabelRevision])
 }
 
-// Template returns that of an entry Pod. Without its revision, that of the spec is the best guess.
+// Template returns the template from which an entry Pod was created. If the Pod's revision is missing, it returns the
+// spec's template as the best guess.
 func (o PodRevisions) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpec {
 	var template revision.Template
 	if own := o.of(pod); own != nil {
@@ -80,7 +83,8 @@ func (o PodRevisions) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpe
 	return &role.EntryTemplate
 }
 
-// server returns that of an entry Pod. Without its revision, the Pod has to tell, and if it does not, the spec is the best guess.
+// server returns an entry Pod's server settings. If the Pod's revision is missing, it reads them from the Pod's
+// containers, or, failing that, from the spec as the best guess.
 func (o PodRevisions) server(pod *corev1.Pod) *engine.Server {
 	role := pod.Labels[names.LabelRole]
 	if own := o.of(pod); own != nil {
@@ -92,7 +96,8 @@ func (o PodRevisions) server(pod *corev1.Pod) *engine.Server {
 	return o.newest(cmp.Or(o.placeOf(pod), role))
 }
 
-// Engines returns the engines that serve the requests of the model now, or will after a rollout. An unknown engine is nil.
+// Engines returns the engines that serve the model's requests now, or will after a rollout. An unknown engine appears
+// as nil.
 func (o PodRevisions) Engines(pods []*corev1.Pod) []*engine.Engine {
 	engines := []*engine.Engine{o.newest(engine.RequestRole(o.ms)).Engine}
 	for _, pod := range pods {
@@ -106,7 +111,7 @@ func (o PodRevisions) Engines(pods []*corev1.Pod) []*engine.Engine {
 	return engines
 }
 
-// newest returns the server that the next entry Pod of a role gets.
+// newest returns the server settings that a newly created entry Pod of a role would have.
 func (o PodRevisions) newest(role string) *engine.Server {
 	if o.revisions == nil {
 		return o.read("", role, func() engine.Model { return engine.ModelOf(engineplugin.Expand(o.ms)) })
@@ -125,8 +130,8 @@ func (o PodRevisions) read(hash, role string, model func() engine.Model) *engine
 	return o.servers[key]
 }
 
-// placeOf returns the role of the spec in whose place a Pod gets requests, or "" if it gets none. After the rename of a role, only
-// the label that the manager has set shows that.
+// servingRole returns the role in the current spec for which a Pod receives requests, or "" if it receives none. After
+// a role has been renamed, only the serving label that the manager has set shows that.
 func (o PodRevisions) placeOf(pod *corev1.Pod) string {
 	role, serving := pod.Labels[names.LabelRole], ServingValue(pod)
 	front, prefill := engine.RequestRole(o.ms), prefilldecode.Of(o.ms).PrefillRole
@@ -143,24 +148,27 @@ func (o PodRevisions) placeOf(pod *corev1.Pod) string {
 	return ""
 }
 
-// Port returns the port on which an entry Pod takes the requests of a route with the port of the spec.
+// Port returns the port on which an entry Pod accepts a route's requests. ofRoute is the route's port according to the
+// current spec.
 func (o PodRevisions) Port(pod *corev1.Pod, ofRoute int32) int32 {
 	server := o.server(pod)
 	showsPort := server.ListenPort() > 0 || server.DeclaresPort(func(corev1.ContainerPort) bool { return true })
 	if o.of(pod) == nil && !showsPort {
-		return ofRoute // Nothing says that the Pod differs from the spec.
+		return ofRoute // Nothing indicates that the Pod differs from the spec.
 	}
 	newest := o.newest(cmp.Or(o.placeOf(pod), pod.Labels[names.LabelRole]))
 	own := server.RequestPort(ofRoute, newest)
-	// A gatewayRef can name a port that its Pods do not declare. Only the servers of a pair are then called on another.
+	// A gatewayRef can name a port that its Pods do not declare. That port is still used, except for prefill and decode
+	// servers, which are then called on another port.
 	if own == newest.RequestPort(ofRoute, nil) && prefilldecode.Of(o.ms).Protocol == "" {
 		return ofRoute
 	}
 	return own
 }
 
-// Pairs returns, for the prefill and decode Pods of one group, the revisions by which they belong together. It returns nil
-// if all do. That is so while a rollout changes only one of the roles, although the labels of the Pods differ.
+// Pairs maps each prefill and decode Pod of one group to a revision hash, such that Pods with the same hash belong
+// together. It returns nil if all Pods belong together. That is the case while a rollout changes only one of the two
+// roles, although the Pods' revision labels differ.
 func (o PodRevisions) Pairs(prefill, decode []*corev1.Pod) map[*corev1.Pod]string {
 	all := slices.Concat(prefill, decode)
 	var present []*state.Revision

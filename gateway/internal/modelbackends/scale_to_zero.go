@@ -16,13 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// RouteOf returns the HTTPRoute that the gatewayRef of a model makes.
+// RouteOf returns the name of the HTTPRoute that is generated from a model's gatewayRef. key is the model's
+// modelinfo.ID.Key.
 func RouteOf(key string) types.NamespacedName {
 	model := modelinfo.ParseKey(key)
 	return types.NamespacedName{Namespace: model.Namespace, Name: names.HTTPRoute(model.Name)}
 }
 
-// OfRoute returns the modelinfo.ID.Key of the object that controls a route, or nothing.
+// OfRoute returns the modelinfo.ID.Key of the object that controls a route, or "" if the route has no controller.
 func OfRoute(route metav1.Object) string {
 	if owner := metav1.GetControllerOfNoCopy(route); owner != nil {
 		return modelinfo.NewID(owner.Kind, route.GetNamespace(), owner.Name).Key()
@@ -30,7 +31,8 @@ func OfRoute(route metav1.Object) string {
 	return ""
 }
 
-// ScaleToZero returns the settings of a ModelServing or VLLMService with their defaults, or zero if it never sleeps.
+// ScaleToZero returns the scale-to-zero settings of a ModelServing or VLLMService, with defaults applied. It returns
+// the zero value if the model never scales to zero.
 func ScaleToZero(object any) demand.Settings {
 	model := modelinfo.Of(object)
 	s := model.ScaleToZero()
@@ -46,12 +48,13 @@ func ScaleToZero(object any) demand.Settings {
 	}
 }
 
-// SaysUnschedulable reports whether a condition of a Pod is the refusal of a scheduler.
+// SaysUnschedulable reports whether a Pod condition says that the scheduler found the Pod unschedulable.
 func SaysUnschedulable(c corev1.PodCondition) bool {
 	return c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable
 }
 
-// AreUnschedulable reports whether none of the replicas of a model with these Pods can start.
+// AreUnschedulable reports whether a model with these Pods has replicas, and each replica has an unschedulable Pod, so
+// that none can start.
 func AreUnschedulable(pods []*corev1.Pod) bool {
 	refused := map[string]bool{}
 	for _, pod := range pods {

@@ -20,23 +20,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// ServedRevisions says how the Pods behind a backend differ from the spec of their model, as they do during a rollout or under a partition.
-// It is zero if they do not.
+// ServedRevisions describes how the ports and model names of a backend's Pods differ from the model's spec, as they can
+// during a rollout or with a partition. It is zero if they do not differ.
 type ServedRevisions struct {
-	// Ports has the port of each Pod by its name, if any of them is not that of the backend.
+	// Ports maps each Pod's name to its port. It is nil unless some Pod's port differs from the backend's.
 	Ports map[string]int32
-	// Names is set if it matters which server gets a request for a name.
+	// Names lists the model names that each server accepts. It is set only if it matters which server gets a request
+	// for a given name.
 	Names *balancing.Names
 }
 
-// Port is that of a backend of a model.
+// Port is the port of a model's backend.
 type Port struct {
 	Number int32
-	// IsOfRoute says that it stands for the port on which each Pod takes requests. Otherwise a user has asked for this number.
+	// IsOfRoute is true if the port means "whichever port each Pod accepts requests on". Otherwise a user has asked for
+	// this exact number.
 	IsOfRoute bool
 }
 
-// ServedRevisionsOfModelServing gets all Pods of the model.
+// ServedRevisionsOfModelServing returns how a ModelServing's Pods differ from its spec. pods must be all of the model's
+// Pods.
 func ServedRevisionsOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision, pods []*corev1.Pod, port Port) ServedRevisions {
 	if isAtRest(ms, pods) {
 		return ServedRevisions{}
@@ -64,7 +67,8 @@ func ServedRevisionsOfModelServing(ms *workloadv1alpha1.ModelServing, revisions 
 	return servedRevisionsOf(members, port.Number, models, routed)
 }
 
-// isAtRest reports whether all Pods are known to have the revision of the spec. It saves the decoding of the revisions.
+// isFullyRolledOut reports whether all Pods are known to have the spec's revision, in which case the revisions do not
+// have to be decoded.
 func isAtRest(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) bool {
 	isStatusCurrent := ms.Status.UpdateRevision != "" && ms.Status.ObservedGeneration == ms.Generation
 	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
@@ -72,7 +76,8 @@ func isAtRest(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) bool {
 	})
 }
 
-// ServedRevisionsOfVLLMService gets all Pods of the model. It has only one port.
+// ServedRevisionsOfVLLMService returns how a VLLMService's Pods differ from its spec. pods must be all of the model's
+// Pods. port is a plain number, because a VLLMService has only one port.
 func ServedRevisionsOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, port int32) ServedRevisions {
 	if len(pods) == 0 {
 		return ServedRevisions{}
@@ -102,7 +107,8 @@ func ServedRevisionsOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1
 	return servedRevisionsOf(members, port, models, routed)
 }
 
-// inferNames adds what the flags of the revisions do not say.
+// inferNames fills in what the revisions' engine flags do not reveal: the base model's name if it is hidden, and the
+// adapter that replaces the model's first name on an old revision. models and routed are as in servedRevisionsOf.
 func inferNames(revisions []balancing.Revision, models, routed []string) {
 	isDropped := func(name string) bool { return slices.Contains(routed, name) && !slices.Contains(models, name) }
 	var staying []string
@@ -115,10 +121,12 @@ func inferNames(revisions []balancing.Revision, models, routed []string) {
 		dropped := slices.IndexFunc(routed, func(name string) bool { return slices.Contains(r.Adapters, name) && isDropped(name) })
 		switch {
 		case len(r.Models) == 0 && r.Others == balancing.MayHaveOthers:
-			// The model's name is hidden. If an edit only moves it into a file, the last old Pod must not get all requests.
+			// The flags do not show this revision's model name, so assume the names that remain. If an edit only moves
+			// the name into a config file, the last old Pod must not get all requests.
 			r.Models = staying
 		case dropped >= 0 && len(models) > 0 && !slices.ContainsFunc(routed, isBase):
-			// The aliases stood for this adapter. If clients could also ask for the model itself, either might have been the first.
+			// The aliases referred to this dropped adapter. That is not certain if clients could also request the base
+			// model, because either name might have been listed first.
 			r.StandIns = map[string]string{models[0]: routed[dropped]}
 		case hasOnlySecondAdapter(r, revisions, models) && !slices.ContainsFunc(routed, isBase):
 			r.StandIns = map[string]string{models[0]: models[1]}
@@ -126,26 +134,29 @@ func inferNames(revisions []balancing.Revision, models, routed []string) {
 	}
 }
 
-// hasOnlySecondAdapter reports whether an edit has put a new adapter before the only name of a revision. The aliases stood for
-// that name.
+// hasOnlySecondAdapter reports whether an edit has inserted a new adapter before what was the only routed name, so that
+// revision r serves just the second of the two models. On r, the aliases referred to that second name.
 func hasOnlySecondAdapter(r *balancing.Revision, revisions []balancing.Revision, models []string) bool {
 	hasFirst := func(other balancing.Revision) bool { return slices.Contains(other.Adapters, models[0]) }
 	return len(models) == 2 && slices.Contains(r.Adapters, models[1]) && !hasFirst(*r) && slices.ContainsFunc(revisions, hasFirst)
 }
 
-// namesOfVLLMService returns those that the next Pod of a VLLMService gets. It reads only the fields of ForNames.
+// namesOfVLLMService returns the model names that a newly created Pod of a VLLMService would serve. The names depend
+// only on the fields that ForNames keeps.
 func namesOfVLLMService(v *aiinfrav1alpha1.VLLMService) balancing.Revision {
 	return namesOf(vllmspec.ServerForNames(&v.Spec), v.Spec.Port)
 }
 
-// ForNames returns the fields of a spec that decide the names of its servers.
+// ForNames returns a copy of a VLLMService spec with only the fields that determine which model names its servers
+// accept.
 func ForNames(s *aiinfrav1alpha1.VLLMServiceSpec) aiinfrav1alpha1.VLLMServiceSpec {
 	return aiinfrav1alpha1.VLLMServiceSpec{
 		Image: s.Image, Command: s.Command, ModelPath: s.ModelPath, ModelName: s.ModelName, ExtraArgs: s.ExtraArgs, Env: s.Env, EnvFrom: s.EnvFrom,
 	}
 }
 
-// declaredPort returns the port that spec.port has given to a Pod of a VLLMService.
+// declaredPort returns the port that a VLLMService's Pod was given by spec.port, or otherwise if the Pod does not
+// declare it.
 func declaredPort(s *engine.Server, otherwise int32) int32 {
 	for _, p := range s.Container().Ports {
 		if p.Name == names.PortHTTP {
@@ -155,15 +166,15 @@ func declaredPort(s *engine.Server, otherwise int32) int32 {
 	return otherwise
 }
 
-// Template is equal for the entry Pods of a model that have the same flags.
+// Template identifies a Pod's template. Entry Pods of one model with equal Templates have the same flags.
 type Template struct{ revision, role string }
 
-// TemplateOf returns that of an entry Pod, or of a Pod of a VLLMService.
+// TemplateOf returns the Template of a ModelServing's entry Pod or a VLLMService's Pod.
 func TemplateOf(pod *corev1.Pod) Template {
 	return Template{cmp.Or(pod.Labels[names.LabelRevision], pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey], pod.Name), pod.Labels[names.LabelRole]}
 }
 
-// HasEnded reports whether a Pod is in a phase that it never leaves.
+// HasEnded reports whether a Pod is in a terminal phase, Failed or Succeeded.
 func HasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 }
@@ -172,7 +183,8 @@ func HasEnded(pod *corev1.Pod) bool {
 type servingPod struct {
 	pod  *corev1.Pod
 	port int32
-	// namesOfSpec are those that its successor would have. Neither has Servers.
+	// names are the model names that the Pod serves, and namesOfSpec are the names that its replacement would serve.
+	// Neither has Servers set.
 	names, namesOfSpec balancing.Revision
 }
 
@@ -192,8 +204,8 @@ func compareNames(a, b balancing.Revision) int {
 	return cmp.Or(slices.Compare(a.Models, b.Models), slices.Compare(a.Adapters, b.Adapters), cmp.Compare(a.Others, b.Others))
 }
 
-// servedRevisionsOf is for both kinds of model. models is gatewayRef.models, and routed has the names of status.host, where the planner
-// keeps an old name while Pods serve it.
+// servedRevisionsOf computes ServedRevisions for either kind of model. models is gatewayRef.models. routed contains the
+// names in status.host, where the planner keeps an old name for as long as Pods serve it.
 func servedRevisionsOf(members []servingPod, port int32, models, routed []string) (l ServedRevisions) {
 	if slices.ContainsFunc(members, func(m servingPod) bool { return m.port != port }) {
 		l.Ports = make(map[string]int32, len(members))
@@ -211,7 +223,8 @@ func servedRevisionsOf(members []servingPod, port int32, models, routed []string
 	return l
 }
 
-// revisionsOf returns the names of the members and of the spec, each with its servers.
+// revisionsOf returns each distinct set of model names that the Pods or the spec have, with the addresses of the
+// servers that serve it.
 func revisionsOf(members []servingPod) (all []balancing.Revision) {
 	add := func(r balancing.Revision) *balancing.Revision {
 		i, found := slices.BinarySearchFunc(all, r, compareNames)
@@ -220,7 +233,8 @@ func revisionsOf(members []servingPod) (all []balancing.Revision) {
 		}
 		return &all[i]
 	}
-	// With the network of the host, a Pod that terminates can have the address of its successor.
+	// With host networking, a terminating Pod can have the same address as its replacement. Sorting gives the address
+	// to the Pod that is more likely to serve it.
 	slices.SortFunc(members, func(a, b servingPod) int {
 		return cmp.Or(cmp.Compare(Precedence(a.pod), Precedence(b.pod)), cmp.Compare(a.pod.Name, b.pod.Name))
 	})
@@ -240,7 +254,8 @@ func revisionsOf(members []servingPod) (all []balancing.Revision) {
 	return all
 }
 
-// Precedence is lower for a Pod that is more likely to be the one that gets the requests to its IP address.
+// Precedence ranks Pods that have the same IP address. It is lower for the Pod that is more likely to receive the
+// requests to that address.
 func Precedence(pod *corev1.Pod) int {
 	switch isLeaving := pod.DeletionTimestamp != nil || pod.Annotations[names.AnnotationServedUntil] != ""; {
 	case !podstate.IsReady(pod):

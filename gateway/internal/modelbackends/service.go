@@ -1,4 +1,5 @@
-// Package modelbackends decides which backends are model servers, and which Pods of a ModelServing get requests.
+// Package modelbackends tells the control plane which backends are model servers, which of a model's Pods receive
+// requests, and on which ports and under which model names they serve.
 package modelbackends
 
 import (
@@ -7,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// AnnotationModelServer is "true" on a Service of model servers that Gangway does not run.
+// AnnotationModelServer, when set to "true" on a Service, marks its endpoints as model servers although Gangway does
+// not run them.
 const AnnotationModelServer = "gangway.dev/model-server"
 
 // IsModelService reports whether the endpoints of a Service are model servers.

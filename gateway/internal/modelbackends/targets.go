@@ -15,8 +15,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Targets returns the names of the entry Pods that get requests, by the rule of the planner. It does not read the label that
-// the planner sets on them: models without a gatewayRef do not have it, and it is outdated while the manager is down.
+// Targets returns the names of the entry Pods that should receive requests, using the same rule as the planner. It does
+// not read the serving label that the planner sets on them, because models without a gatewayRef do not have the label,
+// and it is outdated while the manager is down.
 func Targets(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision, pods []*corev1.Pod) (sets.Set[string], error) {
 	decoded, err := decode(ms, revisions)
 	if err != nil {
@@ -40,7 +41,8 @@ func ServingValue(pod *corev1.Pod) string {
 	return cmp.Or(pod.Labels[names.LabelServing], pod.Annotations[podreport.AnnotationStandby])
 }
 
-// Newest returns each Pod once. One that is also in an InferencePool comes from several watches.
+// Newest removes duplicate Pods, and keeps the copy with the highest resourceVersion. A Pod that is also in an
+// InferencePool is delivered by several watches.
 func Newest(pods []*corev1.Pod) []*corev1.Pod {
 	byName := make(map[string]*corev1.Pod, len(pods))
 	for _, pod := range pods {

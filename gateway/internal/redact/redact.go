@@ -1,25 +1,28 @@
-// Package redact removes possible credentials from messages, for readers who may not read the objects that they quote.
+// Package redact removes possible credentials from messages. It protects messages whose readers may not be allowed to
+// read the objects that the messages quote.
 package redact
 
 import "regexp"
 
-// Hidden stands for what was removed.
+// Hidden is the placeholder that replaces removed text.
 const Hidden = "[hidden]"
 
-// quoted is text as %q prints it. A message can be cut off within it.
+// quoted matches a string as %q prints it, even if the message is truncated before the closing quote.
 const quoted = `"(?:[^"\\]|\\.)*(?:"|\\?$)`
 
-// inConditions are the places where a status quotes what can be a credential. Each has what precedes it as its group.
+// inConditions match the places where a condition's message quotes a possible credential. Each expression captures the
+// text before the quotation as its first group.
 var inConditions = []*regexp.Regexp{
-	// The value that a route sets or matches, such as a token with a line ending, or an invalid expression.
+	// This is a value that a route sets or matches, such as a token with a trailing newline, or an invalid regular
+	// expression.
 	regexp.MustCompile(`(: the value |(?:headers|queryParams)\[\d+\]\.value: )` + quoted),
-	// Plugins log their configuration when they refuse it.
+	// Plugins log their configuration when they reject it.
 	regexp.MustCompile(`(after logging )` + quoted),
-	// Parts of the URL of a provider or a module.
+	// These are parts of a provider's or a Wasm module's URL.
 	regexp.MustCompile(`(spec\.endpoint: the path |Location header )` + quoted),
 }
 
-// Condition cleans the message of a condition that the translation has written.
+// Condition hides possible credentials in the message of a condition that the translation has written.
 func Condition(message string) string {
 	for _, place := range inConditions {
 		message = place.ReplaceAllString(message, "${1}"+Hidden)
@@ -27,12 +30,14 @@ func Condition(message string) string {
 	return message
 }
 
-// inReports finds all quotations, with the kind before those that are the name of a resource. Go quotes an expression with
-// backticks, which it can contain itself, and Envoy with apostrophes.
+// inReports matches every quotation in a proxy Pod's error. If the quotation is a resource's name, the first group
+// captures the resource kind before it. Go quotes a regular expression with backticks, which the expression can itself
+// contain, and Envoy uses single quotes.
 var inReports = regexp.MustCompile(`(?s)(\b(?:Listener|RouteConfiguration|VirtualHost|Cluster|ClusterLoadAssignment|Secret|domain|routes\[\d+\]) )?` +
 	quoted + "|`.*|\\bregex '.*")
 
-// Report cleans the reason why a data plane refuses a configuration. It can quote any part of it, so only names stay.
+// Report hides possible credentials in a proxy Pod's reason for rejecting a configuration. The reason can quote any
+// part of the configuration, so all quotations except resource names are hidden.
 func Report(reason string) string {
 	return inReports.ReplaceAllStringFunc(reason, func(found string) string {
 		if isName := inReports.FindStringSubmatch(found)[1] != ""; isName {

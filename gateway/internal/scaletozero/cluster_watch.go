@@ -26,7 +26,7 @@ import (
 // clusterWatch reports changes that can affect a waiting model, so that the cluster is not listed again while nothing changes.
 // Unlike an informer, it keeps no objects, and runs only while a model is waiting. Only the swap worker may call its methods.
 type clusterWatch struct {
-	// ctx ends with the leadership.
+	// ctx ends when this replica stops being the leader.
 	ctx    context.Context
 	client client.WithWatch
 	// notify is called for the first change after a reset.
@@ -75,7 +75,7 @@ func (w *clusterWatch) stop() {
 	w.cancels = nil
 }
 
-// reset must be called before the cluster is read.
+// reset clears the change flag. It must be called before the cluster is read, so that no later change is missed.
 func (w *clusterWatch) reset() { w.changed.Store(false) }
 
 func (w *clusterWatch) hasChanged() bool { return w.changed.Load() }
@@ -86,8 +86,8 @@ func (w *clusterWatch) markChanged() {
 	}
 }
 
-// run returns when the watch ends. Every attempt counts as a change, because events may have been missed before it. If watching
-// is not possible, the swap worker therefore falls back to polling.
+// run watches one kind, and returns when the watch ends. Every attempt counts as a change, because events may have been
+// missed before it. If watching is not possible, the swap worker therefore falls back to polling.
 func (w *clusterWatch) run(ctx context.Context, kind schema.GroupVersionKind) {
 	events, err := w.open(ctx, kind)
 	if err == nil {
@@ -126,8 +126,9 @@ func (w *clusterWatch) open(ctx context.Context, kind schema.GroupVersionKind) (
 	return w.client.Watch(ctx, &list, options...)
 }
 
-// affectsSwaps ignores other workloads' Pods until they release their resources. A Pod that finishes no longer matches the
-// selector, so the API server reports it as deleted.
+// affectsSwaps reports whether a Pod event can affect a waiting model. It ignores the Pods of other workloads until
+// they release their resources. A Pod that finishes no longer matches the watch's selector, so the API server reports
+// it as deleted.
 func affectsSwaps(e watch.Event) bool {
 	pod, isPod := e.Object.(metav1.Object)
 	return !isPod || e.Type == watch.Deleted || pod.GetLabels()[names.LabelModelServing]+pod.GetLabels()[names.LabelVLLMService] != ""

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Reasons of names.ConditionIdle.
+// These are the reasons of names.ConditionIdle.
 const (
 	reasonIdle          = "Idle"
 	reasonActive        = "Active"
@@ -24,9 +24,10 @@ const (
 type ProxyReport struct {
 	// Name is the name of the proxy Pod.
 	Name string
-	// State is the last state that it reported for the model, or empty.
+	// State is the last state that the proxy Pod reported for the model (Active, Idle or Unknown), or empty.
 	State string
-	// Use is a demand.Use followed by a time. It is empty for a model without yieldSeconds.
+	// Use is the Pod's reported demand.Use for the model, followed by a timestamp. It is empty for a model without
+	// yieldSeconds.
 	Use string
 	// Replica is the control plane replica that the proxy Pod is connected to, or empty.
 	Replica string
@@ -43,8 +44,8 @@ func DecideIdle(reports []ProxyReport, stored []metav1.Condition, idle time.Dura
 	return idleCondition(reports, isAtZero, idle)
 }
 
-// idleCondition ignores schedules. Only a request scales a model up, and it scales to zero only if all proxy Pods agree, so
-// restarting a proxy Pod changes nothing.
+// idleCondition decides from the proxy Pods' reports alone, without schedules, whether a model is idle. Only a request
+// scales a model up, and it scales to zero only if all proxy Pods agree, so restarting a proxy Pod changes nothing.
 func idleCondition(reports []ProxyReport, isAtZero bool, idle time.Duration) metav1.Condition {
 	running := func(reason, message string) metav1.Condition {
 		return metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: reason, Message: message}

@@ -29,7 +29,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Routes is the only writer of route statuses.
+// Routes reads and updates the status of the models' HTTPRoutes. Its implementation is the only writer of route
+// statuses.
 type Routes interface {
 	// Entry returns a route's model, Gangway's entry in its status, and the Gateway of that entry. All three are empty if the route
 	// has no model or no such entry.
@@ -44,7 +45,7 @@ type Loop struct {
 	cache  client.Reader
 	live   client.WithWatch
 	routes Routes
-	// byKey contains the models of the last translation.
+	// byKey contains the models of the last translation that can scale to zero, by model key.
 	byKey atomic.Pointer[map[string]routedModel]
 	swaps swapWorker
 	// hasSeenSchedule avoids reading autoscalers, whose CRD may be missing, in a cluster that has no schedules.
@@ -69,7 +70,8 @@ func (l *Loop) HasTranslation() bool { return l.byKey.Load() != nil }
 
 func (l *Loop) models() map[string]routedModel { return ptr.Deref(l.byKey.Load(), nil) }
 
-// Publish must be called after each translation. It returns the models for which the result of Idle may have changed.
+// Publish updates the Loop's models, and must be called after each translation. It returns the models for which the
+// result of Idle may have changed.
 func (l *Loop) Publish(result *translate.Result) (changed []string) {
 	next := routedModels(result)
 	last := ptr.Deref(l.byKey.Swap(&next), nil)
@@ -101,7 +103,7 @@ func routedModels(result *translate.Result) map[string]routedModel {
 	return all
 }
 
-// RoutesOfProxy returns the HTTPRoutes for which Idle depends on a proxy's Pod or Lease.
+// RoutesOfProxy maps a proxy Pod or its Lease to the HTTPRoutes of the models whose Idle condition depends on it.
 func (l *Loop) RoutesOfProxy(_ context.Context, o client.Object) (requests []reconcile.Request) {
 	for key, m := range l.models() {
 		if !m.isSwappable() && slices.Contains(m.gateways, fleet.GatewayOf(o)) {
@@ -129,7 +131,7 @@ func (l *Loop) Idle(
 	}
 	isAtZero := meta.IsStatusConditionTrue(stored, names.ConditionIdle)
 	c := DecideIdle(reportsOn(model, proxies), stored, m.Idle, now)
-	// Checking the control plane replicas requires API calls, which are only justified before a model scales to zero.
+	// Checking the control plane replicas requires API calls, so do it only when the model is about to scale to zero.
 	if !isAtZero && c.Status == metav1.ConditionTrue {
 		err = l.fleet.CheckReplicas(ctx, proxies)
 		c = DecideIdle(reportsOn(model, proxies), stored, m.Idle, now)

@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// schedule is the state of ConditionSchedule at some time. An active schedule counts as one long request: it scales its model up
-// from zero, and idleSeconds and yieldSeconds begin when it ends. The proxy Pods do not know about it.
+// schedule is the state of a model's ConditionSchedule at a given time. An active schedule counts as one long request:
+// it scales its model up from zero, and idleSeconds and yieldSeconds begin when it ends. The proxy Pods do not know
+// about schedules.
 type schedule struct {
 	description string
 	isActive    bool
@@ -60,7 +61,7 @@ func (s schedule) addTo(d swapping.Demand, settings demand.Settings) swapping.De
 	switch {
 	case d.Use.NeedsServer():
 	case s.isActive:
-		d.Since = time.Time{} // The end of yesterday's last request must not become the model's place in the queue.
+		d.Since = time.Time{} // The end of an old request, such as yesterday's last one, must not determine the model's position in the queue.
 	case !d.Since.IsZero() && s.ended.After(d.Since):
 		d.Since = s.ended
 	}

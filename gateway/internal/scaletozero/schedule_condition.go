@@ -70,7 +70,8 @@ func (l *Loop) Schedule(ctx context.Context, model string, stored []metav1.Condi
 	return ScheduleCondition(ctx, l.cache, model, stored)
 }
 
-// ScheduleChanges passes only the ModelAutoscaler events that can mark the start or the end of a schedule.
+// ScheduleChanges is a predicate that passes only the ModelAutoscaler events that can mark the start or the end of a
+// schedule.
 var ScheduleChanges = predicate.Funcs{
 	CreateFunc: func(e event.CreateEvent) bool { return activeSchedule(e.Object) != "" },
 	UpdateFunc: func(e event.UpdateEvent) bool { return activeSchedule(e.ObjectOld) != activeSchedule(e.ObjectNew) },

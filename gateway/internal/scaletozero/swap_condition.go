@@ -20,7 +20,7 @@ func combineReports(reports []ProxyReport, idle time.Duration) swapping.Demand {
 	sum := swapping.Demand{
 		Use: demand.Released, LacksReports: len(reports) == 0, IsPastIdleSeconds: idleCondition(reports, false, idle).Status == metav1.ConditionTrue,
 	}
-	// The Use with the highest rank represents all proxy Pods.
+	// The highest-ranked Use that any proxy Pod reports becomes the combined Use.
 	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Diverted: 4, demand.Busy: 5, demand.Wanted: 6}
 	var firstWanted, lastUsed time.Time
 	for _, p := range reports {
@@ -56,7 +56,7 @@ func combineReports(reports []ProxyReport, idle time.Duration) swapping.Demand {
 func (m SwappableModel) idleCondition(d swapping.Decision, now time.Time) metav1.Condition {
 	c := m.phaseCondition(d, readSchedule(m.Conditions, now))
 	if !d.Swap.Submitted.IsZero() {
-		c.Status = metav1.ConditionFalse // The manager creates the Pods that Kueue evaluates.
+		c.Status = metav1.ConditionFalse // The model must not count as idle, so that the manager creates the Pods that Kueue evaluates.
 	}
 	isWaitingOrAtZero := d.IsAtZero || !d.Swap.Submitted.IsZero()
 	if d.IsDiverted {
@@ -74,7 +74,8 @@ func (m SwappableModel) idleCondition(d swapping.Decision, now time.Time) metav1
 	return c
 }
 
-// whenGPUsAreAvailable avoids promising a scale-up, because other models may be using the GPUs when the next request arrives.
+// whenGPUsAreAvailable is the end of the message for a model that has scaled to zero. It does not promise a scale-up,
+// because other models may be using the GPUs when the next request arrives.
 const whenGPUsAreAvailable = "a new request scales it up once GPUs are available"
 
 func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.Condition {
@@ -109,7 +110,7 @@ func (m SwappableModel) phaseCondition(d swapping.Decision, s schedule) metav1.C
 	return c
 }
 
-// runningCondition is for a running model that is not in the queue.
+// runningCondition returns names.ConditionIdle for a running model that is not queued for GPUs.
 func (m SwappableModel) runningCondition(s schedule) metav1.Condition {
 	c, use := idleCondition(m.Reports, false, m.Idle), combineReports(m.Reports, m.Idle).Use
 	switch {

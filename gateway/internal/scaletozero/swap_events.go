@@ -17,14 +17,16 @@ import (
 const (
 	// eventPaused is the reason of the Event on a paused model.
 	eventPaused = "PausedForSwap"
-	// pausedMessage does not name the waiting model, which can be in another namespace.
+	// pausedMessage explains why a model is paused for a swap. It does not name the waiting model, which can be in
+	// another namespace.
 	pausedMessage = "its GPUs are reserved for a waiting model, so its new requests are buffered until it is swapped out and back in, or the reservation ends"
 	// longPause is how long a pause must last before it is reported in an Event. Every swap pauses its victims for a second or two, until
 	// the proxy Pods have confirmed the pause.
 	longPause = 5 * time.Second
 )
 
-// pauseEvents emits one Event for each long pause. A new leader reports a pause again if it is still in progress.
+// pauseEvents emits one Event each time a model stays paused for a swap for longer than longPause. A new leader reports
+// a pause again if it is still in progress.
 type pauseEvents struct {
 	recorder events.EventRecorder
 	// reported contains the start time of each ongoing pause that has already been reported, by model.

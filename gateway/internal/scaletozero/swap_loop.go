@@ -50,7 +50,7 @@ type completedPass struct {
 	validUntil time.Time
 	// nextOnChange is the earliest time at which a change in the cluster causes a pass.
 	nextOnChange time.Time
-	// nextOnRequest is the earliest time for any pass. It gives the API server a break if listing takes more than a second.
+	// nextOnRequest is the earliest time for any pass. It lets the API server rest if listing takes more than a second.
 	nextOnRequest time.Time
 }
 
@@ -62,7 +62,7 @@ func (l *Loop) Start(ctx context.Context, queue workqueue.TypedRateLimitingInter
 	return l.swaps.Start(ctx, queue)
 }
 
-// Reconcile runs one Pass, unless its result cannot have changed.
+// Reconcile runs one swap Pass and stores its decisions, unless the result cannot have changed since the last pass.
 func (l *Loop) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	pass, routes, err := l.readPass(ctx)
 	if err != nil {
@@ -72,7 +72,7 @@ func (l *Loop) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Re
 	var recheck time.Duration
 	for _, m := range pass {
 		if route := routes[m.Model]; w.replaced[route.UID] == route.ResourceVersion {
-			return reconcile.Result{RequeueAfter: changeInterval}, nil // The write triggers a pass when it reaches the cache.
+			return reconcile.Result{RequeueAfter: changeInterval}, nil // The cache does not contain the last pass's write yet. That write triggers a pass when it arrives.
 		}
 		recheck = soonest(recheck, l.Recheck(m.Model, m.Conditions, start))
 	}
@@ -122,7 +122,8 @@ func (w *swapWorker) nextPass(input []swapping.Model) time.Time {
 	}
 }
 
-// newCompletedPass stretches all intervals by the time that the pass took, so that a large cluster is not listed continuously.
+// newCompletedPass records a pass and the earliest times for the next pass. It extends all intervals according to how
+// long the pass took, so that a large cluster is not listed continuously.
 func newCompletedPass(input []swapping.Model, decisions []Decision, recheckAt, start, end time.Time) completedPass {
 	took := end.Sub(start)
 	p := completedPass{
@@ -147,7 +148,7 @@ func isSwapInProgress(decisions []Decision) bool {
 	return awaitsVerdict || has(swapstate.Next) || has(swapstate.Asked) && (withholds || has(swapstate.Activated))
 }
 
-// readPass also returns each model's route.
+// readPass builds a Pass from the caches, with all models that have yieldSeconds. It also returns each model's route.
 func (l *Loop) readPass(ctx context.Context) (pass Pass, routes map[string]*gatewayv1.HTTPRoute, _ error) {
 	routes = map[string]*gatewayv1.HTTPRoute{}
 	swappable := maps.Clone(l.models())
@@ -176,7 +177,8 @@ func (l *Loop) readPass(ctx context.Context) (pass Pass, routes map[string]*gate
 	return pass, routes, nil
 }
 
-// store stops at a conflict, because the change to that route triggers another pass.
+// store writes the decisions to the models' routes, in order. It stops at the first conflict, because the change to
+// that route triggers another pass.
 func (l *Loop) store(ctx context.Context, input []swapping.Model, decisions []Decision, routes map[string]*gatewayv1.HTTPRoute) (isStored bool, _ error) {
 	l.swaps.replaced = map[types.UID]string{}
 	for _, d := range decisions {

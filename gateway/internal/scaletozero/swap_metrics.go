@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// The label model is a modelinfo.ID.Key, because Prometheus would rename a label called namespace. Only the leader has series.
+// These are the model swapping metrics, which only the leader exports. The model label contains a whole
+// modelinfo.ID.Key, because Prometheus would rename a separate label called namespace.
 var (
 	factory, byModel = promauto.With(ctrlmetrics.Registry), []string{"model"}
 
@@ -41,7 +42,7 @@ var (
 
 const directionIn, directionOut = "in", "out"
 
-// swapMetrics tracks which models have series.
+// swapMetrics tracks which models have metric series, so that the series of removed models can be deleted.
 type swapMetrics struct{ reported sets.Set[string] }
 
 // report sets the gauges from the stored swap states, so that a new leader reports the same values as the previous one. It

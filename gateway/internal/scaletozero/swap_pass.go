@@ -96,7 +96,8 @@ func (p Pass) models(now time.Time) []swapping.Model {
 	return all
 }
 
-// readCluster also calls Observe for each model. It returns nil if the control plane is not allowed to list all nodes and Pods.
+// readCluster reads the nodes, Pods and quotas that swapping needs, and calls Observe on each model. It returns nil if
+// the control plane is not allowed to list all nodes and Pods.
 func readCluster(ctx context.Context, live client.Reader, all []swapping.Model, now time.Time) (*swapping.Cluster, error) {
 	var classes schedulingv1.PriorityClassList
 	switch err := live.List(ctx, &classes); {
@@ -147,7 +148,8 @@ func readCluster(ctx context.Context, live client.Reader, all []swapping.Model, 
 	return cluster, nil
 }
 
-// listModels makes one API call for each combination of namespace and kind.
+// listModels reads the ModelServing or VLLMService objects of the given models. It makes one API call for each
+// combination of namespace and kind.
 func listModels(ctx context.Context, live client.Reader, all []swapping.Model) (map[modelinfo.ID]metav1.Object, error) {
 	kinds := sets.New[modelinfo.ID]()
 	for i := range all {
@@ -162,7 +164,7 @@ func listModels(ctx context.Context, live client.Reader, all []swapping.Model) (
 		if err := live.List(ctx, list, client.InNamespace(kind.Namespace)); err != nil {
 			return nil, fmt.Errorf("list the models of namespace %q: %w", kind.Namespace, err)
 		}
-		items, _ := meta.ExtractList(list) // Both types are lists.
+		items, _ := meta.ExtractList(list) // This cannot fail, because both types are lists.
 		for _, item := range items {
 			model := modelinfo.Of(item)
 			objects[model.ID] = model.Object
@@ -171,7 +173,8 @@ func listModels(ctx context.Context, live client.Reader, all []swapping.Model) (
 	return objects, nil
 }
 
-// logMissingPermission does not fail the pass, because requests must still scale their models up from zero.
+// logMissingPermission logs that model swapping is disabled for lack of an RBAC permission. The pass does not fail,
+// because requests must still scale their models up from zero.
 func logMissingPermission(ctx context.Context, reason string) {
 	ctrl.LoggerFrom(ctx).Info("Model swapping is disabled until the ClusterRole gangway-gateway is upgraded to this release", "reason", reason)
 }

@@ -15,15 +15,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// canaries are the replicas that try a new template, while added replicas get one that works. If a canary does not fit, that
-// says nothing about the room for others.
+// canaries describes the replicas that run a new template during a rollout in which added replicas get the old, working
+// template. If a canary cannot be scheduled, that says nothing about the capacity for added replicas.
 type canaries struct {
 	exist bool
-	// unscheduled is the number of those that have a Pod without a node.
+	// unscheduled is the number of canaries that have a Pod without a node.
 	unscheduled int
 }
 
-// findCanaries takes the unscheduled Pods of a target, and also returns the Pods among them that belong to no canary.
+// findCanaries counts the canaries among a target's unscheduled Pods. It also returns the unscheduled Pods that do not
+// belong to a canary.
 func findCanaries(ctx context.Context, from client.Reader, t target, unscheduled []*corev1.Pod) (_ canaries, others []*corev1.Pod, _ error) {
 	if t.modelServing == nil {
 		return findCanariesOfVLLMService(ctx, from, t, unscheduled)
@@ -47,7 +48,7 @@ func findCanaries(ctx context.Context, from client.Reader, t target, unscheduled
 	return canaries{exist: growsOnOldRevision(ms, t.subject.Role), unscheduled: replicas.Len()}, others, nil
 }
 
-// heldGroups returns how many replicas of a target are ServingGroups with the failing version of a held rollout.
+// heldGroups returns how many of a target's replicas are ServingGroups that run the failing revision of a held rollout.
 func heldGroups(t target) int {
 	ms := t.modelServing
 	if ms == nil || t.subject.Role != "" || !growsOnOldRevision(ms, "") {
@@ -55,14 +56,16 @@ func heldGroups(t target) int {
 	}
 	for _, judged := range ms.Status.JudgedRevisions {
 		if judged.Revision == ms.Status.UpdateRevision && judged.Failure != nil {
-			// A surge is not among the replicas that were asked for.
+			// Surge replicas are not part of the requested replica count.
 			return int(max(0, ms.Status.UpdatedReplicas-ms.Status.SurgeReplicas))
 		}
 	}
 	return 0
 }
 
-// rolesGrowOnlyInUpdatedGroups reports whether an added role replica gets the revision of its ServingGroup, and none is old.
+// rolesGrowOnlyInUpdatedGroups reports whether every added role replica gets the new revision. That is the case if the
+// rollout replaces whole ServingGroups, so that a role replica gets its group's revision, and all groups are already
+// updated.
 func rolesGrowOnlyInUpdatedGroups(ms *workloadv1alpha1.ModelServing) bool {
 	strategy := ms.Spec.RolloutStrategy
 	replacesGroups := strategy == nil || strategy.Type != workloadv1alpha1.RoleRollingUpdate
@@ -73,7 +76,8 @@ func isOnUpdateRevision(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool
 	return pod.Labels[names.LabelRevision] == names.RevisionHash(ms.Name, ms.Status.UpdateRevision)
 }
 
-// growsOnOldRevision reports whether the rollout is unproven or paused for a role, or with "" for any.
+// growsOnOldRevision reports whether replicas that are added to a role get the old revision, because the rollout is
+// paused or the new revision is unproven. With role "", it reports whether this is true for any role.
 func growsOnOldRevision(ms *workloadv1alpha1.ModelServing, role string) bool {
 	isRoleUnproven := slices.ContainsFunc(ms.Status.Roles, func(r workloadv1alpha1.RoleStatus) bool {
 		return r.FallbackRevision != "" && r.Name == cmp.Or(role, r.Name)
@@ -86,8 +90,9 @@ func hasPausedRollout(ms *workloadv1alpha1.ModelServing) bool {
 	return strategy != nil && strategy.Paused && ms.Status.CurrentRevision != ms.Status.UpdateRevision
 }
 
-// findCanariesOfVLLMService relies on a Deployment in a rollout dividing added replicas among its old and new templates.
-// Its status does not say which Pods are new, only how many.
+// findCanariesOfVLLMService is findCanaries for a VLLMService. It relies on the fact that a Deployment in a rollout
+// divides added replicas between its old and new templates. The Deployment's status says only how many Pods are new,
+// not which.
 func findCanariesOfVLLMService(ctx context.Context, from client.Reader, t target, unscheduled []*corev1.Pod) (canaries, []*corev1.Pod, error) {
 	var d appsv1.Deployment
 	err := from.Get(ctx, client.ObjectKey{Namespace: t.subject.Model.Namespace, Name: names.Deployment(t.subject.Model.Name)}, &d)
@@ -95,7 +100,8 @@ func findCanariesOfVLLMService(ctx context.Context, from client.Reader, t target
 		return canaries{}, nil, fmt.Errorf("get the Deployment of the VLLMService: %w", err)
 	}
 	isRollingOut := d.Status.UpdatedReplicas < d.Status.Replicas
-	// With more unscheduled Pods, the old template finds no room either. With fewer, the new one fits, and the cluster is full.
+	// With more unscheduled Pods than new Pods, the old template does not fit either. With fewer, the new template does
+	// fit, and the cluster is simply full.
 	onlyNewTemplateFails := len(unscheduled) == int(d.Status.UpdatedReplicas)
 	if !isRollingOut || !onlyNewTemplateFails {
 		return canaries{}, unscheduled, nil

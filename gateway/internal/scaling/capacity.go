@@ -17,19 +17,22 @@ import (
 )
 
 const (
-	// gangTime is how long a refusal of the scheduler is ignored: it also refuses a gang whose last Pods are being created.
+	// gangTime is how long a new Pod's scheduling failure is ignored, because the scheduler also rejects a gang whose
+	// last Pods are still being created.
 	gangTime = 5 * time.Second
-	// schedulerTimeout is how long the scheduler may say nothing about a Pod.
+	// schedulerTimeout is how long a Pod may go without any scheduling result before it counts as unscheduled.
 	schedulerTimeout = 30 * time.Second
 )
 
-// refusals are the reasons of a model's conditions that say that its Pods are not created or not admitted, as with a quota.
+// rejectionReasons are the reasons in a model's conditions that mean that its Pods are not being created or admitted,
+// for example because of a quota.
 var refusals = []string{
 	workloadv1alpha1.ReasonCreateFailed, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, aiinfrav1alpha1.ReasonReplicaFailure,
 	workloadv1alpha1.ReasonWithheld,
 }
 
-// findNoRoom returns a state if some replicas of a target cannot start, unless they are canaries.
+// findCapacityProblem returns a failing Ready condition if some of a target's replicas, other than canaries, cannot
+// start, and nil otherwise. It also returns how many unscheduled canaries the autoscaler should compensate for.
 func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time) (_ *readyCondition, unscheduledCanaries int, _ error) {
 	unscheduled, err := listUnscheduled(ctx, from, t, now)
 	if err != nil {
@@ -39,23 +42,26 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 	if err != nil {
 		return nil, 0, err
 	}
-	// A surge is not among the replicas that were asked for.
+	// Surge replicas are not part of the requested replica count.
 	unscheduledCanaries = min(onTrial.unscheduled, t.replicas-t.serving)
-	// The replacement of a canary can get the new template too. So more are replaced only as far as more replicas serve.
+	// A canary's replacement can get the new template too. So beyond the first canary, compensate for only as many
+	// canaries as there are serving replicas.
 	unscheduledCanaries = min(unscheduledCanaries, max(1, t.serving))
 
 	var causes []string
 	for _, pod := range others {
 		causes = append(causes, fmt.Sprintf("Pod %q is not scheduled: %s", pod.Name, whyUnscheduled(pod, now)))
 	}
-	// A condition does not say whose Pods are refused. Asking for replicas in vain is the smaller harm.
+	// A condition does not say whose Pods are rejected, so ignore it if there are canaries. Requesting replicas that
+	// cannot start is the lesser harm.
 	for _, c := range t.conditions {
 		isRefused := c.Type != workloadv1alpha1.ConditionRouteReady && slices.Contains(refusals, c.Reason)
 		if isRefused && !onTrial.exist {
 			causes = append(causes, c.Message)
 		}
 	}
-	// The conditions of a ModelServing name only its first problem, which can be a replica that loads.
+	// Check the status directly, because a ModelServing's conditions name only its first problem, which can be a
+	// replica that is still loading.
 	if ms := t.modelServing; ms != nil && ms.Status.Turn != nil && len(ms.Status.Turn.Withheld) > 0 {
 		causes = append(causes, "additional replicas are withheld while another model is swapped in")
 	}
@@ -66,10 +72,10 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 	return failing(gangwayv1alpha1.ReasonUnschedulable, message, slices.Min(causes)), unscheduledCanaries, nil
 }
 
-// listUnscheduled returns the Pods of a target that have not got a node in the normal time.
+// listUnscheduled returns a target's Pods that have not been scheduled within the normal time.
 func listUnscheduled(ctx context.Context, from client.Reader, t target, now time.Time) (pods []*corev1.Pod, _ error) {
 	selector := client.MatchingLabels{t.subject.Model.PodLabel(): t.subject.Model.Name}
-	if t.subject.Role != "" && t.serving > 0 { // A role that does not serve may wait for the Pods of another role.
+	if t.subject.Role != "" && t.serving > 0 { // A role that is not serving may be waiting for another role's Pods, so then all roles are listed.
 		selector[names.LabelRole] = t.subject.Role
 	}
 	var unscheduled corev1.PodList
@@ -84,7 +90,8 @@ func listUnscheduled(ctx context.Context, from client.Reader, t target, now time
 	return pods, nil
 }
 
-// whyUnscheduled returns nothing for a Pod that may still get its node in the normal time.
+// whyUnscheduled returns why a Pod has no node. It returns "" if the Pod is being deleted, or may still be scheduled
+// within the normal time.
 func whyUnscheduled(pod *corev1.Pod, now time.Time) string {
 	age := now.Sub(pod.CreationTimestamp.Time)
 	if pod.DeletionTimestamp != nil || age < gangTime {

@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 )
 
-// findRival returns a state if another autoscaler has the say.
+// findCompetitor returns a failing Ready condition if another autoscaler controls the same replicas, and nil otherwise.
 func findRival(ctx context.Context, from client.Reader, all modelautoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) (*readyCondition, error) {
 	rival, err := all.Competitor(ctx, from, a)
 	if rival == "" {

@@ -7,18 +7,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/autoscale"
 )
 
-// division is an entry of status.nameSplit.divisions, in the replicas of a target.
+// division is an entry of status.nameSplit.divisions, which says how replicas are divided between the earlier revision
+// and the update revision, together with the target's own replica counts.
 type division struct {
 	workloadv1alpha1.DivisionStatus
-	// wanted is the number in the spec. Replicas beyond it are a surge.
+	// wanted is the replica count in the spec. Replicas beyond it are surge replicas.
 	wanted int
-	// pools is the number of ServingGroups for the replicas of a role, and else 1. Each pool gets as many replicas as the others.
+	// pools is the number of ServingGroups if the target is a role, and 1 otherwise. All pools get the same number of
+	// replicas.
 	pools int
 }
 
 func (d division) poolSize(replicas int) int { return (replicas + d.pools - 1) / d.pools }
 
-// leastWith returns the lowest number of replicas that gives each pool a size.
+// leastWith returns the lowest total replica count that gives each pool the given size.
 func (d division) leastWith(size int) int { return max(0, (size-1)*d.pools+1) }
 
 func (d division) split() autoscale.Split {
@@ -31,18 +33,20 @@ func (d division) split() autoscale.Split {
 	return autoscale.Split{}
 }
 
-// divide is autoscale.Split.Divide.
+// divide predicts how many replicas the earlier revision and the update revision would each have at a given total. It
+// implements autoscale.Split.Divide.
 func (d division) divide(replicas int) [autoscale.Sides]float64 {
 	size, earlier, update := d.poolSize(replicas), int(d.Earlier), int(d.Update)
-	partition, _ := intstr.GetScaledValueFromIntOrPercent(d.Partition, size, true) // Without a partition, it is 0.
+	partition, _ := intstr.GetScaledValueFromIntOrPercent(d.Partition, size, true) // Without a partition, the result is 0.
 	all, held := size*d.pools, min(size, partition)*d.pools
 	if wanted := d.poolSize(d.wanted) * d.pools; all >= wanted {
-		all += max(0, earlier+update-wanted) // A surge serves beside the replicas that are added.
+		all += max(0, earlier+update-wanted) // Surge replicas keep serving alongside the added replicas.
 	}
 	added := all - earlier - update
 	switch {
 	case added < 0:
-		// Only the held replicas and the last replica of each side are sure to stay.
+		// In a scale-down, only the replicas that the partition holds back and the last replica of each revision are
+		// certain to remain.
 		earlier = max(0, min(max(1, held, earlier+added), earlier, all-min(1, update)))
 		update = min(max(1, update+added), update, all)
 	case d.Growth == workloadv1alpha1.GrowthUpdate:
@@ -56,7 +60,8 @@ func (d division) divide(replicas int) [autoscale.Sides]float64 {
 	return [...]float64{autoscale.Earlier: float64(earlier), autoscale.Update: float64(update)}
 }
 
-// inProportion is autoscale.Split.Divide for a target whose replicas grow on both sides at once.
+// inProportion implements autoscale.Split.Divide for a target that adds replicas to both revisions in proportion to
+// their current counts.
 func (d division) inProportion(replicas int) [autoscale.Sides]float64 {
 	part := float64(replicas) / float64(d.Earlier+d.Update)
 	return [...]float64{autoscale.Earlier: part * float64(d.Earlier), autoscale.Update: part * float64(d.Update)}

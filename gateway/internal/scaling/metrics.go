@@ -10,7 +10,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// metrics have the label autoscaler, which is NAMESPACE/NAME. Only the leader has values.
+// metrics are the per-autoscaler gauges. Their autoscaler label is NAMESPACE/NAME, and only the leader exports values.
 type metrics struct {
 	requests, desired, serving, ready, atMax, unschedulable *prometheus.GaugeVec
 }

@@ -13,17 +13,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// nameSplit is what follows for a target from revisions that know different names. It is zero at other times.
+// nameSplit describes the constraints on scaling a target while its revisions serve different model names. It is zero
+// at other times.
 type nameSplit struct {
-	// names has those that only one side knows.
+	// names lists, for each side of the rollout (earlier and update), the model names that only that side serves.
 	names [autoscale.Sides][]string
 	autoscale.Split
 	division division
-	// floor is the number of replicas that stay for the names. tooMany is a number that they need, and that maxReplicas forbids.
+	// floor is the replica count that must remain so that every name is served. If maxReplicas does not allow that
+	// count, floor is 0 and tooMany contains the count instead.
 	floor, tooMany int
 }
 
-// readNameSplit says how a rollout divides the names of a target, which may have up to most replicas.
+// readNameSplit reads from a target's status how a rollout divides its model names between revisions. most is the
+// target's maximum replica count.
 func readNameSplit(t target, most int) nameSplit {
 	ms := t.modelServing
 	if ms == nil || ms.Status.NameSplit == nil {
@@ -32,7 +35,7 @@ func readNameSplit(t target, most int) nameSplit {
 	s := nameSplit{names: [...][]string{autoscale.Earlier: ms.Status.NameSplit.Earlier, autoscale.Update: ms.Status.NameSplit.Update}}
 	divisions := ms.Status.NameSplit.Divisions
 	if len(divisions) == 0 {
-		// A manager of Gangway 0.6 does not say which replicas the names need, so all stay.
+		// A Gangway 0.6 manager does not report how many replicas the names need, so keep all replicas.
 		s.floor = min(t.replicas, most)
 		return s
 	}
@@ -50,7 +53,8 @@ func readNameSplit(t target, most int) nameSplit {
 	return s
 }
 
-// requestsFor returns how many of some requests only one side can answer. They are a target's part of the total.
+// requestsFor estimates how many of a target's requests can be served by only one side of the rollout. requests is the
+// target's part of total.
 func (s nameSplit) requestsFor(requests demand.Requests, total demand.Total) (only [autoscale.Sides]int) {
 	all := total.Demand()
 	if all == 0 {
@@ -66,7 +70,7 @@ func (s nameSplit) requestsFor(requests demand.Requests, total demand.Total) (on
 	return only
 }
 
-// describe returns the first name of each of some sides.
+// describe formats the first exclusive model name of each given side for a message, with the number of further names.
 func (s nameSplit) describe(sides ...autoscale.Side) (text string) {
 	for _, side := range sides {
 		names := s.names[side]

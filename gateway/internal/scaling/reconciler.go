@@ -1,5 +1,5 @@
-// Package scaling does the passes of the controller of ModelAutoscalers. Once a second it reads the target and its load from
-// caches, lets package autoscale decide, and writes what has changed.
+// Package scaling implements the reconciler for ModelAutoscalers. Once a second, it reads each autoscaler's target and
+// the target's load from caches, lets package autoscale decide on a replica count, and writes whatever has changed.
 package scaling
 
 import (
@@ -37,16 +37,16 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
 const (
-	// retryAfter is the time after which a rejected number is tried again.
+	// retryAfter is the delay before the next pass after an error, or after a replica count was rejected.
 	retryAfter = 10 * time.Second
-	// passTimeout ends a pass whose cache does not fill, for example for lack of a permission.
+	// passTimeout ends a pass that waits for a cache that never syncs, for example because a permission is missing.
 	passTimeout = 30 * time.Second
 )
 
-// Reconciler gives the target of each ModelAutoscaler its replicas.
+// Reconciler sets the replica count of each ModelAutoscaler's target.
 type Reconciler struct {
 	client client.Client
-	// The objects of cached must not be changed.
+	// cached returns shared objects, which must not be modified.
 	cached   client.Reader
 	loads    demand.Source
 	clock    clock.PassiveClock
@@ -57,15 +57,17 @@ type Reconciler struct {
 	memories map[types.NamespacedName]autoscalerHistory
 }
 
-// autoscalerHistory is of no use to another autoscaler of the same name.
+// autoscalerHistory is what one autoscaler remembers between passes. It includes the UID, because a new autoscaler with
+// the same name must not inherit the history.
 type autoscalerHistory struct {
 	uid types.UID
 	autoscale.History
 }
 
-// NewReconciler returns the Reconciler of a new leader. It reads ModelAutoscalers and writes with c. It reads all else from
-// cached, whose objects may have passed Strip, and whose only Pods are those without a node. Unless cached is an
-// modelautoscalers.Indexed reader, each pass lists all autoscalers in the namespace. The registry can be nil.
+// NewReconciler returns a Reconciler without any history, as a new leader needs. It uses c to read ModelAutoscalers and
+// for all writes. It reads everything else from cached, whose objects may have been transformed by Strip, and which
+// must contain only the Pods without a node. Unless cached is a modelautoscalers.Indexed reader, each pass lists all
+// autoscalers in the namespace. The registry can be nil.
 func NewReconciler(
 	c client.Client, cached client.Reader, loads demand.Source, clock clock.PassiveClock, recorder events.EventRecorder, registry prometheus.Registerer,
 ) *Reconciler {
@@ -75,7 +77,7 @@ func NewReconciler(
 	}
 }
 
-// Reconcile does one pass for an autoscaler.
+// Reconcile runs one pass for a ModelAutoscaler: it scales the target, updates the status, and schedules the next pass.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, passTimeout)
 	defer cancel()
@@ -91,7 +93,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		err = r.report(ctx, a, p)
 	}
 	if err != nil {
-		// The back-off of an error would grow to minutes, in which the load is not watched.
+		// Log the error instead of returning it. The controller's backoff would grow to minutes, during which the load
+		// is not monitored.
 		ctrl.LoggerFrom(ctx).Error(err, "Cannot follow the load")
 	}
 	if err != nil || p.rejection != nil {
@@ -100,26 +103,26 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	return ctrl.Result{RequeueAfter: demand.Interval}, nil
 }
 
-// pass is what a pass has seen and done.
+// pass records what one reconcile of an autoscaler has observed and done.
 type pass struct {
 	target
-	// missing says whose requests are not counted.
+	// missing says which proxy Pods' requests are not counted. It is empty if the load is complete.
 	missing string
-	// requests counts each once, whereas seen counts their sequences.
+	// requests counts each request once, whereas seen counts a request once for each of its sequences.
 	requests int
 	seen     autoscale.Observation
 	split    nameSplit
 	goal     requestTarget
 	decision autoscale.Decision
-	// schedule is empty without windows, and ignoredWindow says why a window does not count.
+	// schedule is empty if the autoscaler has no schedules. ignoredSchedule says why a schedule is being ignored.
 	schedule      gangwayv1alpha1.ScheduleStatus
 	ignoredWindow error
-	// scaled says that the target has got the replicas of the decision, and rejection why it has not.
+	// scaled is true if the target was scaled to the decided replica count. rejection is the error if scaling failed.
 	scaled    bool
 	rejection error
 }
 
-// follow gives the target the replicas that its load needs.
+// follow scales the autoscaler's target to the replica count that its load needs.
 func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler) (p pass, err error) {
 	now := r.clock.Now()
 	p.target, err = readTarget(ctx, r.cached, a, now)
@@ -133,7 +136,8 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	p.missing, p.requests = total.Missing, p.partOf(total.Requests).All()
 	p.seen = autoscale.Observation{
 		Time: now, Requests: p.partOf(total.InSequences()), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
-		// An adapter is also refused a number that is too low, which must not keep it from getting a higher one.
+		// A RoleScalingAdapter also reports a rejection for a count that is too low, which must not block scaling it
+		// up.
 		LacksCapacity: p.noRoom != nil && p.serving < p.replicas,
 		ScaledToZero:  meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
 	}
@@ -151,7 +155,8 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	if p.decision.Replicas != p.replicas {
 		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)
 	}
-	// A limit, such as the memory of the manager, may allow a part of the step. Later passes add what else fits.
+	// A limit, such as the manager's memory, may allow part of the increase, so try smaller steps. Later passes add
+	// whatever else fits.
 	for err, step := p.rejection, (p.decision.Replicas-p.replicas)/2; isRefusal(err) && step > 0; step /= 2 {
 		p.scaled, err = r.scale(ctx, p.target, p.replicas+step)
 		if p.scaled {
@@ -194,7 +199,8 @@ func (r *Reconciler) forget(name types.NamespacedName) {
 	r.metrics.forget(name)
 }
 
-// scale writes nothing if the target has changed since it was cached: the next pass decides again.
+// scale sets the target's replica count through its scale subresource. It writes nothing if the target has changed
+// since it was cached, because the next pass decides again.
 func (r *Reconciler) scale(ctx context.Context, t target, replicas int) (scaled bool, err error) {
 	scales, scale, object := r.client.SubResource("scale"), &autoscalingv1.Scale{}, t.object.DeepCopyObject().(client.Object)
 	if err := scales.Get(ctx, object, scale); err != nil || scale.UID != t.object.GetUID() || int(scale.Spec.Replicas) != t.replicas {
@@ -208,18 +214,19 @@ func (r *Reconciler) scale(ctx context.Context, t target, replicas int) (scaled 
 	return err == nil, err
 }
 
-// isRefusal reports whether a webhook or policy has judged a number, as opposed to one that is not available.
+// isRejection reports whether an error means that a webhook or policy has rejected the replica count, as opposed to the
+// webhook being unavailable.
 func isRefusal(err error) bool {
 	return apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err)
 }
 
-// report writes the status if it has changed, and then the Events.
+// report updates the metrics, writes the autoscaler's status if it has changed, and then emits the Events.
 func (r *Reconciler) report(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler, p pass) error {
 	updated := a.DeepCopy()
 	updated.Status = p.status(a, metav1.NewTime(r.clock.Now()))
 	r.metrics.record(updated, p)
 	if !equality.Semantic.DeepEqual(a.Status, updated.Status) {
-		// The default status lacks these numbers, so the patch must have them even if they are 0.
+		// The default status does not contain these fields, so the patch must include them even if they are 0.
 		before := a.DeepCopy()
 		before.Status.Requests, before.Status.ServingReplicas = -1, -1
 		if err := r.client.Status().Patch(ctx, updated, client.MergeFrom(before)); err != nil {

@@ -11,25 +11,32 @@ import (
 
 const fromSpec = "spec.targetRequests"
 
-// requestTarget is the number of requests for each replica: spec.targetRequests, or its default.
+// requestTarget is the number of concurrent requests per replica that the autoscaler aims for: spec.targetRequests, or
+// its default.
 type requestTarget struct {
-	// requests is 0 while it is not known. source says where it comes from.
+	// requests is 0 while the target is not known. source says where the value comes from.
 	requests int
 	source   string
 	// replica is how many sequences a replica runs at once.
 	replica demand.Size
 }
 
-// goalOf keeps the default that the status has while there is no news of the size. A missing data plane could be the one
-// that has measured it. While no replica serves, as when the model sleeps or wakes, only flags are known. But a model that
-// sleeps has no traffic that a measurement could hold for, and must not wake with the replicas of its last job. So it
-// has a guess, until the flags of its new Pods are known.
+// goalOf returns an autoscaler's request target: spec.targetRequests, or else a default that is derived from the
+// replica's size.
+//
+// It keeps the default that is stored in the status while there is no reliable new information about the size. A proxy
+// Pod whose report is missing could be the Pod that measured the size. While no replica is serving, as when the model
+// is scaled to zero or in a cold start, only the engine flags are known.
+//
+// However, a model that is scaled to zero has no traffic for which a measurement would be valid, and must not scale up
+// to the replica count that its last batch job needed. So a measured default that is lower than the guessed default is
+// replaced by the guess, until the flags of the model's new Pods are known.
 func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autoscale.Observation) requestTarget {
 	hasStoredDefault := a.Status.TargetRequests > 0 && a.Status.TargetRequestsSource != fromSpec
 	storedIs := func(o demand.Origin) bool { return strings.HasSuffix(a.Status.TargetRequestsSource, o.Describe()) }
 	hasNews := replica.Slots > 0 && seen.Complete && seen.Serving > 0
 	improvesOnGuess := storedIs(demand.Assumed) && replica.IsKnown()
-	// A measurement above the guess has found a large GPU, which the model will have again.
+	// A measurement above the guess is kept, because it indicates a large GPU, which the model will get again.
 	mayBeOfJob := storedIs(demand.Measured) && int(a.Status.TargetRequests) < autoscale.DefaultTarget(demand.Guess)
 	switch {
 	case a.Spec.TargetRequests > 0:
@@ -53,7 +60,8 @@ func describeReplica(size demand.Size) string {
 	return fmt.Sprintf("the %d slots of a replica, %s", size.Slots, size.Origin.Describe())
 }
 
-// applyTo sets the Target of a Policy. Without a number, the Policy keeps the replicas, as far as its limits allow.
+// applyTo returns the Policy with its Target set. If the request target is not known, the returned Policy keeps the
+// current replica count, within the Policy's limits.
 func (g requestTarget) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
 	p.Target = g.requests
 	if g.requests == 0 {
@@ -63,7 +71,7 @@ func (g requestTarget) applyTo(p autoscale.Policy, replicas int) autoscale.Polic
 	return p
 }
 
-// whyUnknown returns the state of an autoscaler that has no number.
+// whyUnknown returns the Ready condition for an autoscaler whose request target is not known.
 func (g requestTarget) whyUnknown() *readyCondition {
 	if g.replica.Origin == demand.Assumed {
 		return failing(gangwayv1alpha1.ReasonSizeUnknown,
@@ -76,13 +84,14 @@ func (g requestTarget) exceedsSlots() bool {
 	return g.replica.IsKnown() && g.requests > g.replica.Slots
 }
 
-// requestsWait reports whether some do, in the Gateway's queue or in the engines.
+// requestsWait reports whether any requests are waiting, either in the Gateway's queue or inside the engines.
 func (p pass) requestsWait() bool {
 	overfillEngines := p.goal.replica.IsKnown() && p.seen.Open > p.serving*p.goal.replica.Slots
 	return p.seen.Waiting > 0 || overfillEngines
 }
 
-// whyRequestsWait returns the state of an autoscaler whose number says that there are enough replicas, although requests wait.
+// whyRequestsWait returns the Ready condition for an autoscaler that has enough replicas according to its request
+// target, although requests are waiting.
 func (g requestTarget) whyRequestsWait() *readyCondition {
 	if g.exceedsSlots() {
 		return following(gangwayv1alpha1.ReasonRequestsWait, "requests are queued because the target of %d is more than %s: remove or lower spec.targetRequests",

@@ -15,14 +15,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// readyCondition is the condition Ready. Its message never has the number of requests, which changes all the time.
+// readyCondition is the content of a ModelAutoscaler's Ready condition. Its message never includes the current number
+// of requests, which changes all the time.
 type readyCondition struct {
 	status          metav1.ConditionStatus
 	reason, message string
 }
 
 func following(reason, format string, args ...any) *readyCondition {
-	// The API server refuses Events with longer messages, and those of schedulers can be.
+	// The API server rejects Events with longer messages, and a scheduler's message can be longer.
 	const limit = 1024
 	message := fmt.Sprintf(format, args...)
 	if len(message) > limit {
@@ -37,7 +38,7 @@ func failing(reason, format string, args ...any) *readyCondition {
 	return s
 }
 
-// state returns the first of the things that a user should know.
+// state returns the autoscaler's Ready condition, which reports the most important thing that a user should know.
 func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondition {
 	switch {
 	case p.inactive != nil:
@@ -65,7 +66,7 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondition {
 	}
 }
 
-// stateOfLoad returns the state of an autoscaler that nothing keeps from following the load.
+// stateOfLoad returns the Ready condition for an autoscaler that is free to scale with the load.
 func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondition {
 	d, noSide := p.decision, [autoscale.Sides]bool{}
 	enough := (d.Replicas - p.unusable) * p.goal.requests
@@ -97,20 +98,22 @@ func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondi
 
 func (p pass) isAtFloorOfWindow() bool { return p.decision.Replicas == int(p.schedule.MinReplicas) }
 
-// isAtFloorOfNames reports whether the target would have fewer replicas if its revisions knew the same names.
+// isAtFloorOfNames reports whether the target would have fewer replicas if all of its revisions served the same model
+// names.
 func (p pass) isAtFloorOfNames(spec *gangwayv1alpha1.ModelAutoscalerSpec) bool {
 	fewer := p.decision.Replicas - 1
 	least := max(p.least, int(*spec.MinReplicas), int(p.schedule.MinReplicas))
 	return p.decision.Replicas == p.split.floor && fewer >= least && p.decision.Peak <= fewer*p.goal.requests
 }
 
-// mayRemovePausedCanary reports whether the decision scales a paused rollout down, which can remove its canary. The autoscaler
-// keeps a replica for the canary only if the revisions know different names.
+// mayRemovePausedCanary reports whether the decision scales a paused rollout down, which can remove its canary. The
+// autoscaler keeps a replica for the canary only if the revisions serve different model names.
 func (p pass) mayRemovePausedCanary() bool {
 	return p.decision.Replicas < p.replicas && p.modelServing != nil && hasPausedRollout(p.modelServing) && p.split.floor == 0
 }
 
-// status returns the stored status unless it has news. A number of requests is news only if the stored one is far off.
+// status returns the autoscaler's new status. To avoid constant writes, the request count is updated only if something
+// else has changed too, or if the stored count is far off.
 func (p pass) status(a *gangwayv1alpha1.ModelAutoscaler, now metav1.Time) gangwayv1alpha1.ModelAutoscalerStatus {
 	status, ready := *a.Status.DeepCopy(), p.state(&a.Spec)
 	status.ObservedGeneration, status.DesiredReplicas, status.ServingReplicas = a.Generation, toInt32(p.decision.Replicas), toInt32(p.serving)
@@ -135,7 +138,7 @@ func (p pass) status(a *gangwayv1alpha1.ModelAutoscaler, now metav1.Time) gangwa
 
 type event struct{ kind, reason, message string }
 
-// events returns the Events that a pass causes. before is the condition Ready that was stored.
+// events returns the Events to emit for a pass. before is the previously stored Ready condition, or nil.
 func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Condition) (all []event) {
 	if p.scaled {
 		ref, reason := a.Spec.ScaleTargetRef, gangwayv1alpha1.EventScaledUp

@@ -14,12 +14,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// podLabels say to which replica and revision a Pod belongs.
+// podLabels are the labels that Strip keeps on a Pod. They identify the Pod's replica and revision.
 var podLabels = []string{
 	names.LabelModelServing, names.LabelGroup, names.LabelRole, names.LabelRoleID, names.LabelRevision, names.LabelVLLMService,
 }
 
-// Strip is the transform of the cache. It removes from an object, in place, what no pass reads.
+// Strip is the transform function for the autoscaler's cache. It modifies an object in place, and removes the fields
+// that the Reconciler does not read.
 func Strip(o any) (any, error) {
 	if object, ok := o.(metav1.Object); ok {
 		object.SetManagedFields(nil)

@@ -19,22 +19,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// target is what an autoscaler needs to know of the object that it scales, whatever its kind.
+// target is what an autoscaler needs to know about the object that it scales, independent of the object's kind.
 type target struct {
 	object  client.Object
 	subject modelautoscalers.Subject
 	// modelServing is nil for a VLLMService.
 	modelServing *workloadv1alpha1.ModelServing
-	// only is set for the prefill or the decode role, which follow their own requests.
+	// only is set if the target is the prefill or the decode role, each of which scales on its own requests only.
 	only              *demand.Role
 	replicas, serving int
-	// unusable counts the replicas of a new version that will not serve, because they fit no node or fail requests.
+	// unusable counts the replicas of a new revision that will not serve, because they do not fit on any node or
+	// because they fail requests.
 	unusable int
-	// least is the lowest number that the model accepts.
+	// least is the lowest replica count that the model accepts.
 	least int
-	// conditions are from the status of the model.
+	// conditions are the conditions in the model's status.
 	conditions []metav1.Condition
-	// inactive says why the autoscaler must do nothing, and noRoom why it must add nothing.
+	// inactive, if set, says why the autoscaler must not scale at all. capacityProblem, if set, says why it must not
+	// add replicas.
 	inactive, noRoom *readyCondition
 }
 
@@ -43,14 +45,15 @@ func (t target) partOf(load [demand.Roles]demand.Requests) demand.Requests {
 	if t.only != nil {
 		return load[*t.only]
 	}
-	// A request is in one role at a time, and finishes in the main one.
+	// A request is in only one role at a time, so the counts can be added. It always finishes in the main role.
 	all, prefill := load[demand.Main], load[demand.Prefill]
 	all.Open, all.Waiting = all.Open+prefill.Open, all.Waiting+prefill.Waiting
 	all.TurnedAway += prefill.TurnedAway
 	return all
 }
 
-// readTarget reads only objects in the namespace of the autoscaler.
+// readTarget reads the object that an autoscaler scales, and determines whether it can be scaled. It reads only objects
+// in the autoscaler's namespace.
 func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler, now time.Time) (target, error) {
 	all, err := modelautoscalers.ReadForAutoscaler(ctx, from, a)
 	if err != nil {
@@ -98,7 +101,8 @@ func roleTarget(adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha
 		replicas: int(ptr.Deref(adapter.Spec.Replicas, 0)), modelServing: ms, conditions: ms.Status.Conditions,
 	}
 	for _, r := range ms.Status.Roles {
-		// Requests also wait for the other roles, which can load for longer.
+		// The role's replicas count as serving only if the model serves, because requests also wait for the other
+		// roles, which can take longer to load.
 		if r.Name == role && ms.Status.ServingReplicas > 0 {
 			t.serving = int(r.ReadyReplicas)
 		}

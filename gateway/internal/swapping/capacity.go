@@ -13,8 +13,9 @@ import (
 // stuckTimeout is how long after its grace period a terminating Pod is still expected to stop.
 const stuckTimeout = time.Minute
 
-// expected returns the cluster that a waiting model will find once the terminating Pods and the given victims have stopped. It
-// also omits the Pending Pods that are withheld for the waiting model, so these do not count against its quota.
+// expected returns the cluster as a waiting model will find it once the terminating Pods and the given victims have
+// stopped. It also omits other models' Pending Pods that are withheld (deleted or not created) for the waiting model,
+// so that they do not count against its quota.
 func (p *pass) expected(waiting *modelState, victims []*modelState) *capacity.Cluster {
 	return p.expectedWithStandby(waiting, victims, nil)
 }
@@ -54,15 +55,17 @@ func (m *modelState) isAdditional(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(m.Additional, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
 }
 
-// willFit reports whether a model's first replica will fit beside the claims and the rivals once the victims have stopped. A rival
-// takes whichever GPU becomes free first, so it is not enough that some placement has capacity for all of them.
+// willFit reports whether a model's first replica will fit once the victims have stopped, next to the capacity that
+// other queued models have claimed and the competing replicas. A competitor takes whichever GPU becomes free first, so
+// it is not enough that some placement has capacity for all of them.
 func (p *pass) willFit(m *modelState, rivals []competitor, victims []*modelState) bool {
 	cluster := p.expected(m, victims)
 	rivals = p.rivalsThatFit(cluster, rivals, victims)
 	return cluster.HasRoom(p.withClaims(m, rivals)) && (len(rivals) == 0 || capacity.FitsAfter(cluster, podsOf(rivals), p.withClaims(m, nil)))
 }
 
-// withClaims returns the Pods that must fit together: the claimants' first replicas, some rivals, and a model's first replica.
+// withClaims returns the Pods that must fit together: the first replicas of the models that have claimed capacity, the
+// given competitors, and m's first replica.
 func (p *pass) withClaims(m *modelState, rivals []competitor) []*corev1.Pod {
 	pods := append(firstReplicas(p.claimants), podsOf(rivals)...)
 	if !slices.Contains(p.claimants, m) {

@@ -13,12 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// competitor is an unscheduled replica or role replica that is not withheld for a waiting model. It takes the next capacity that it
-// fits into. Its Pods may not exist yet.
+// competitor is an unscheduled replica or role replica that competes with a waiting model for capacity, because it is
+// not withheld for that model. It takes the next free capacity that it fits into. Its Pods may not exist yet.
 type competitor struct {
-	// index distinguishes the rivals of one waiting model.
+	// index distinguishes the competitors of one waiting model.
 	index int
-	// model is nil for the Pods of an unrelated workload.
+	// model is the model that the Pods belong to. It is nil for the Pods of an unrelated workload.
 	model *modelState
 	pods  []*corev1.Pod
 }
@@ -53,8 +53,8 @@ func (p *pass) rivalsOf(waiting *modelState) (rivals []competitor) {
 	return rivals
 }
 
-// withUnrelatedPods adds the Pending Pods that request GPUs and do not belong to a model with yieldSeconds. The Pods of a Volcano
-// gang form one rival, because they are scheduled only together.
+// withUnrelatedPods returns the competitors plus the Pending Pods that request GPUs and do not belong to a model with
+// yieldSeconds. The Pods of a Volcano gang form one competitor, because they are scheduled only together.
 func (p *pass) withUnrelatedPods(rivals []competitor) []competitor {
 	if p.unrelated == nil {
 		p.unrelated = map[string][]*corev1.Pod{}
@@ -89,7 +89,8 @@ func (m *modelState) isRecovering() bool {
 	return !m.LacksCapacity && !m.isQueued && !slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding)
 }
 
-// rivalsThatFit returns the rivals that would be scheduled in a cluster, one after the other, beside the claims.
+// competitorsThatFit returns the competitors that would be scheduled in a cluster, one after the other, next to the
+// capacity that queued models have claimed.
 func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []competitor, victims []*modelState) (scheduled []competitor) {
 	taken := firstReplicas(p.claimants)
 	for _, r := range rivals {
@@ -100,8 +101,9 @@ func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []competitor, vic
 	return scheduled
 }
 
-// extendForRivals changes a selection of victims until the waiting model fits beside the rivals that would take the freed
-// capacity. It counts only those rivals, because a large rival may not fit into what a few victims free.
+// extendForCompetitors changes a selection of victims until the waiting model fits next to the competitors that would
+// take the freed capacity. It counts only those competitors, because a large competitor may not fit into the capacity
+// that a few victims free.
 func (p *pass) extendForRivals(m *modelState, rivals []competitor, victims, candidates []candidate) (_ []candidate, fits bool) {
 	var counted []competitor
 	for !p.willFit(m, rivals, modelStatesOf(victims)) {
@@ -113,14 +115,16 @@ func (p *pass) extendForRivals(m *modelState, rivals []competitor, victims, cand
 		}
 		victims, fits = cheapestVictims(p.expected(m, nil), p.withClaims(m, counted), candidates)
 		if !fits || len(counted) == before {
-			// Swapping out a rival's model removes the rival too, which the greedy selection does not know.
+			// Swapping out a competitor's model removes the competitor too, which the greedy selection does not take
+			// into account.
 			return p.withRivalsAsVictims(m, rivals, candidates)
 		}
 	}
 	return p.withoutNeedless(m, rivals, victims), true
 }
 
-// withRivalsAsVictims selects the candidates that have rivals, and as many other candidates as are still needed.
+// withCompetitorsAsVictims selects as victims the candidates that have competing replicas, and as many other candidates
+// as are still needed.
 func (p *pass) withRivalsAsVictims(m *modelState, rivals []competitor, candidates []candidate) (_ []candidate, fits bool) {
 	hasRival := func(c candidate) bool {
 		return slices.ContainsFunc(rivals, func(r competitor) bool { return r.model == c.modelState })
@@ -131,7 +135,8 @@ func (p *pass) withRivalsAsVictims(m *modelState, rivals []competitor, candidate
 	others, fits := cheapestVictims(p.expected(m, modelStatesOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasRival))
 	victims := slices.Concat(others, owners)
 	if fits && !p.willFit(m, rivals, modelStatesOf(victims)) {
-		// The rivals could be scheduled on the nodes that the model needs, so more victims are required than with the best placement.
+		// The competitors could be scheduled on the nodes that the model needs, so more victims are required than with
+		// the best placement.
 		victims, fits = slices.Clone(candidates), p.willFit(m, rivals, all)
 	}
 	if !fits {
@@ -141,7 +146,8 @@ func (p *pass) withRivalsAsVictims(m *modelState, rivals []competitor, candidate
 	return p.withoutNeedless(m, rivals, victims), true
 }
 
-// withoutNeedless spares the victims that a waiting model does not need, starting with the least preferred.
+// withoutNeedless returns the victims without those whose GPUs the waiting model does not need. It tries to spare the
+// least preferred victims first.
 func (p *pass) withoutNeedless(m *modelState, rivals []competitor, victims []candidate) []candidate {
 	for i := len(victims) - 1; i >= 0; i-- {
 		if fewer := slices.Delete(slices.Clone(victims), i, i+1); p.willFit(m, rivals, modelStatesOf(fewer)) {

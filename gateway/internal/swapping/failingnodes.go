@@ -25,7 +25,8 @@ import (
 // A failure does not prove that the node is at fault. A model therefore excludes nodes only while other nodes are available to it, and
 // otherwise keeps trying the failing nodes. If it also fails on the GPUs that a swap has freed for it, a backoff delays the next swap.
 
-// exclusionTime is how long after a move a model excludes the node. A repaired node is in full use again after this time.
+// exclusionTime is how long a model excludes a node after it has moved away from that node. A repaired node is in full
+// use again after this time.
 const exclusionTime = time.Hour
 
 // failingNodesOf returns the nodes that a ModelServing has left after failed startups, according to its status. If the model is still
@@ -33,7 +34,8 @@ const exclusionTime = time.Hour
 func failingNodesOf(ms *workloadv1alpha1.ModelServing, startupFailure string) []workloadv1alpha1.MoveStatus {
 	nodes := slices.Clone(ms.Status.AvoidedNodes)
 	for _, record := range ms.Status.FailedStarts {
-		// A model that is scaled to zero keeps its record after an edit, although the edit may have fixed the cause.
+		// Skip the record of an outdated revision. A model that is scaled to zero keeps its record after an edit,
+		// although the edit may have fixed the cause.
 		if record.State == workloadv1alpha1.ReasonRevisionUnproven && record.Revision != ms.Status.UpdateRevision {
 			continue
 		}
@@ -103,7 +105,8 @@ func (p *pass) tryExclusion(m *modelState, nodes []string) {
 	if !isUnderWay && p.isBefore(m.failure.NextExclusion) {
 		return
 	}
-	// The estimate identifies a model by its member, so the restricted replica is tried in place and then taken back if necessary.
+	// The capacity estimate identifies a model by its modelState pointer, so the restricted replica is tried in place,
+	// and the change is undone if necessary.
 	unrestricted := m.Model
 	m.Model = unrestricted.excluding(nodes)
 	_, worst := p.selectVictims(m, p.rivalsOf(m))

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Names determine which other models serve a model's requests while it has no server.
+// Names are a model's routing names and its fallback. They determine which other models serve its requests while it has
+// no server.
 type Names struct {
 	sharedalias.Offer
 	Fallback string

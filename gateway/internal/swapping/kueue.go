@@ -27,10 +27,10 @@ import (
 //  2. a is swapped out, and b is Next. Its Workload stays in the queue, ahead of any Job that is submitted from now on.
 //  3. The Pod of a stops, and b is Activated. Kueue admits it.
 
-// submission is the state of a model whose Pods need Kueue's admission.
+// submission is the Kueue admission state of a model whose Pods need to be admitted by Kueue.
 type submission struct {
 	clusterQueue string
-	// workload belongs to the model's first replica. It is nil until Kueue has created it.
+	// workload is the Kueue Workload of the model's first replica. It is nil until Kueue has created it.
 	workload *kueuequota.Workload
 	verdict  kueuequota.AdmissionState
 	// shortfalls is the quota that the model lacks for the flavors that chooseOption has selected.
@@ -38,14 +38,16 @@ type submission struct {
 	lacking    []kueuequota.Quota
 	// lacksResourceQuota is true if a ResourceQuota would reject the Pods. Kueue never sees them, so the capacity estimate decides instead.
 	lacksResourceQuota bool
-	// resubmits is true if the model deletes its Pods to get a new verdict.
+	// resubmits is true if the model deletes its Pods, so that Kueue evaluates a new Workload and gives a fresh
+	// verdict.
 	resubmits bool
 }
 
 // UsesKueue reports whether the decision for a model depends on Cluster.Kueue. It is valid after Observe.
 func (m *Model) UsesKueue() bool { return slices.ContainsFunc(m.FirstReplica, kueuequota.IsSubmitted) }
 
-// readVerdicts sets the submission of each model that uses Kueue, and gives its first replica the flavors that it will probably get.
+// readVerdicts reads Kueue's admission decision into the submission of each model that uses Kueue. It also applies to
+// the model's first replica the ResourceFlavors that the replica will probably get.
 func (p *pass) readVerdicts() {
 	for _, m := range p.members {
 		if !m.UsesKueue() {
@@ -75,8 +77,8 @@ func (m *modelState) bypassesKueue() bool {
 	return len(m.replicas) > 0 && !kueue.ManagesAny(slices.Concat(m.replicas...))
 }
 
-// firstWorkloadOf returns the Workload of a model's first replica, or nil. It prefers a Workload with enough Pods for that replica, and
-// then the one that is closest to running.
+// firstWorkloadOf returns the Kueue Workload of a model's first replica, or nil. It prefers a Workload with enough Pods
+// for that replica, and then the Workload that is closest to running.
 func (p *pass) firstWorkloadOf(m *modelState) (first *kueuequota.Workload) {
 	size := func(w *kueuequota.Workload) int { return min(len(w.Pods), len(m.FirstReplica)) }
 	for i := range p.cluster.Kueue.Workloads {
@@ -101,7 +103,8 @@ func (p *pass) ownerOf(w *kueuequota.Workload) *modelState {
 	return nil
 }
 
-// chooseOption selects the flavors for which the victims are available soonest, and then those for which the fewest GPUs are freed.
+// chooseOption selects among the ResourceFlavor assignments with which Kueue could admit a model. It prefers the option
+// whose victims are available soonest, and then the option that frees the fewest GPUs.
 func (p *pass) chooseOption(m *modelState, options []kueuequota.Option) {
 	if len(options) == 0 {
 		return
@@ -202,7 +205,8 @@ func (p *pass) awaitsReleasedQuota(m *modelState) bool {
 	})
 }
 
-// hasOutdatedVerdict reports whether a model needs a new verdict before others are swapped out for it.
+// hasOutdatedVerdict reports whether the quota shortfall that Kueue reported for a model may be outdated, so that the
+// model needs a new verdict before other models are swapped out for it.
 func (p *pass) hasOutdatedVerdict(m *modelState) bool {
 	return m.kueue != nil && slices.ContainsFunc(m.kueue.lacking, func(q kueuequota.Quota) bool { return p.cluster.Kueue.IsOutdated(m.kueue.workload, q) })
 }
@@ -212,7 +216,8 @@ func (p *pass) needsReclaimedQuota(m *modelState) bool {
 	return m.kueue != nil && slices.ContainsFunc(m.kueue.lacking, func(q kueuequota.Quota) bool { return p.cluster.Kueue.IsReclaimed(m.kueue.clusterQueue, q) })
 }
 
-// timeoutNoticeTime is how long an eviction by waitForPodsReady counts as new. It is shorter than minBackoff, so it counts only once.
+// timeoutNoticeTime is how long an eviction by Kueue's waitForPodsReady counts as new. It is shorter than minBackoff,
+// so each eviction starts only one backoff.
 const timeoutNoticeTime = time.Minute
 
 // recordTimeout starts a backoff for a model that Kueue has just evicted because its Pods were not Ready in time. The manager sees no
@@ -225,7 +230,7 @@ func (p *pass) recordTimeout(m *modelState) {
 	if w := m.kueue.workload; w != nil {
 		last = w.TimedOutAt()
 	}
-	// A VLLMService's Workload is deleted together with its Pod.
+	// Check the terminating Pods too, because a VLLMService's Workload is deleted together with its Pod.
 	for i := range p.cluster.Pods {
 		if pod := &p.cluster.Pods[i]; pod.DeletionTimestamp != nil && capacity.OwnerOf(pod) == m.ID {
 			last = latest(last, kueuepod.TimedOutAt(pod))
@@ -247,7 +252,8 @@ func (p *pass) hasUnrelatedCompetitor(m *modelState) bool {
 // verdictTime is how long Kueue usually needs to evaluate new Pods, including the time that the manager needs to create them.
 const verdictTime = 10 * time.Second
 
-// kueueObstacle returns why no swap can be planned for a model, or the zero Cause if Kueue's verdict allows one.
+// kueueObstacle returns the Kueue-related reason why no swap can be planned for a model, or the zero Cause if Kueue's
+// verdict allows a swap.
 func (p *pass) kueueObstacle(m *modelState) swapstate.Cause {
 	s := m.kueue
 	switch {
@@ -273,11 +279,12 @@ func (p *pass) kueueObstacle(m *modelState) swapstate.Cause {
 	return kueueUndecided
 }
 
-// KueueEvaluates is the cause for a model that expects Kueue's verdict within seconds.
+// KueueEvaluates is the reported cause of waiting for a model whose Workload Kueue is expected to evaluate within
+// seconds.
 var KueueEvaluates = swapstate.Cause{Text: "Kueue has not evaluated its Workload yet", IsQuota: true}
 
-// These causes do not quote Kueue, because the model's GangSchedulingReady condition does. They never name another Workload, because it
-// could be in another namespace.
+// These are the Kueue-related causes of waiting. They do not quote Kueue's message, because the model's
+// GangSchedulingReady condition does. They never name another Workload, because it could be in another namespace.
 var (
 	kueueUndecided = swapstate.Cause{
 		Text: "no model is swapped out for it until Kueue has evaluated its Workload, which can be queued behind another model's Workload", IsQuota: true,

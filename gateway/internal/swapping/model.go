@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Model is a model with yieldSeconds.
+// Model is the input to Decide for one swappable model, which is a model with yieldSeconds.
 type Model struct {
 	modelinfo.ID
 	// Pool is the same for all models that can be swapped with each other.
@@ -31,13 +31,14 @@ type Model struct {
 	IsUnschedulable bool
 	// IsFreeingCapacity is true while a rollout or a recovery stops the model's last Pods, whose capacity its new Pods need.
 	IsFreeingCapacity bool
-	// FailsToStart is true if the manager reports swapstate.ReasonFailedToStart.
+	// FailsToStart is true if the manager reports that the model has failed to start (swapstate.ReasonFailedToStart).
 	FailsToStart bool
 
 	// Observe sets the remaining fields. Decide reads them only if it has a Cluster.
 	Workload
 	Names Names
-	// LacksCapacity is true if the manager reports swapstate.ReasonLacksCapacity.
+	// LacksCapacity is true if the manager reports that there is no capacity for the model's Pods
+	// (swapstate.ReasonLacksCapacity).
 	LacksCapacity bool
 	// StartupFailure is the manager's message for swapstate.ReasonFailedToStart.
 	StartupFailure string
@@ -49,7 +50,8 @@ type Model struct {
 
 // Demand combines what the proxy Pods and the autoscalers report about a model.
 type Demand struct {
-	// Use is Wanted, Diverted or Busy if any proxy Pod reports it, and Spare or Released only if all of them do.
+	// Use is the model's combined request state. It is Wanted, Diverted or Busy if any proxy Pod reports that state,
+	// and Spare or Released only if all of them do.
 	Use demand.Use
 	// Since is when requests began to wait or, for an idle model, when the last request ended.
 	Since time.Time
@@ -72,7 +74,8 @@ func (m *Model) isIdle() bool {
 	return m.Serves && (m.Use == demand.Spare || m.Use == demand.Released) && !m.IsKeptBySchedule
 }
 
-// idleSince is only meaningful for a model that isIdle.
+// idleSince returns when the model became idle, which is yieldSeconds after its last request. It is only meaningful if
+// isIdle is true.
 func (m *Model) idleSince() time.Time { return m.Since.Add(m.YieldAfter) }
 
 // hasFailed reports whether a model has failed to start. The proxy Pods can see a late startup before the manager does.

@@ -16,11 +16,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Cluster is the nodes and all unfinished Pods, including those that are not scheduled.
+// Cluster contains the nodes and all unfinished Pods, including Pods that are not scheduled.
 type Cluster struct {
 	*capacity.Cluster
 	Pods []corev1.Pod
-	// Kueue is read only if a model UsesKueue.
+	// Kueue contains Kueue's objects. They are read only if UsesKueue is true for some model.
 	Kueue kueuequota.Objects
 }
 
@@ -33,11 +33,12 @@ type pass struct {
 	owners map[*corev1.Pod]*modelState
 	// present is the cluster as it is now, without the Pods of the models in the queue.
 	present *capacity.Cluster
-	// unrelated caches the result of withUnrelatedPods.
+	// unrelated caches the Pending Pods of other workloads that withUnrelatedPods has found, grouped by gang.
 	unrelated map[string][]*corev1.Pod
-	// candidates are the members in the order in which they are preferred as victims.
+	// candidates are all models, in the order in which they are preferred as victims.
 	candidates []*modelState
-	// claimants are the models in the queue that have claimed capacity so far.
+	// claimants are the queued models that have claimed capacity so far in this pass, so that later models cannot count
+	// on it.
 	claimants []*modelState
 }
 
@@ -52,8 +53,8 @@ type modelState struct {
 	standbyNeeded time.Time
 	excluded      string
 
-	// replicas groups the model's Pods by replica. footprint is what these Pods hold, apart from the standby Pods, whose capacity is
-	// available without a swap.
+	// replicas groups the model's Pods by replica. footprint is the capacity that these Pods use, except for the
+	// standby Pods, whose capacity is available without a swap.
 	replicas  [][]*corev1.Pod
 	footprint capacity.Footprint
 	standby   []*corev1.Pod
@@ -65,11 +66,13 @@ type modelState struct {
 	isQueued bool
 	// isTooLarge is true if the model has left the queue because it would not fit even if it had the pool to itself.
 	isTooLarge bool
-	// nodes are those that could run one of its Pods if it had the pool to itself. Only a model that was queued has them.
+	// nodes are the nodes that could run one of the model's Pods if it had the pool to itself. The set is only computed
+	// for a model that is queued or is stuck on a failing node.
 	nodes sets.Set[string]
 	// victims are the models that this pass is swapping out for this model.
 	victims []*modelState
-	// reserved are the victims that this model pauses as they become idle, while it waits for the last of them.
+	// reserved are the victims that this model pauses one by one as they become idle, while it waits for the last of
+	// them.
 	reserved []*modelState
 	// loadingVictim is one of the models that this model waits for, if that model is still loading.
 	loadingVictim *modelState
@@ -125,7 +128,7 @@ func (p *pass) isBefore(deadline time.Time) bool {
 	return true
 }
 
-// enter moves a model to a phase other than None. The model keeps its place in the queue.
+// enter moves a model to a swap phase other than None. The model keeps its position in the queue.
 func (p *pass) enter(m *modelState, phase swapstate.Phase) {
 	next := &m.next.Swap
 	next.Phase, next.Began, next.Cause, next.Submitted = phase, p.now, swapstate.Cause{}, time.Time{}
@@ -140,8 +143,8 @@ func (m *modelState) isLeaving() bool {
 	return m.next.IsAtZero && (m.HasScaledToZero || m.next.Swap.Phase == swapstate.Yielded) || m.isLeavingFailingNode()
 }
 
-// isHolder reports whether a model keeps its capacity unless it is swapped out. During a recovery or a rollout, it can do so
-// without having any Pods.
+// isHolder reports whether a model keeps its capacity unless it is swapped out. During a recovery or a rollout, that
+// can be true although it has no Pods.
 func (m *modelState) isHolder() bool { return !m.isQueued && !m.isLeaving() }
 
 // hasReplica reports whether a model keeps a replica that serves or whose required Pods are scheduled.

@@ -13,12 +13,13 @@ import (
 )
 
 const (
-	// schedulerTimeout is how long an Activated model keeps its claim. During this time, it stays up even without requests.
+	// schedulerTimeout is how long an Activated model (one whose Pods are waiting for the scheduler) keeps its claim on
+	// capacity. During this time, it stays up even without requests.
 	schedulerTimeout = time.Minute
 	// rejectionTimeout replaces schedulerTimeout once the scheduler or a quota has rejected the model's Pods.
 	rejectionTimeout = 15 * time.Second
-	// retryGrace is how long a model keeps its place in the queue and its reservation after its last request has ended. OpenAI's
-	// and Anthropic's SDKs wait for up to 8 seconds before they retry.
+	// retryGrace is how long a model keeps its position in the queue and its reservation after its last request has
+	// ended. OpenAI's and Anthropic's SDKs wait for up to 8 seconds before they retry.
 	retryGrace = 10 * time.Second
 )
 
@@ -40,7 +41,7 @@ func (p *pass) needsCapacity(m *modelState) bool {
 	}
 }
 
-// enqueue gives a model a place in the queue, unless it already has one.
+// enqueue adds a model to the queue for capacity. A model that already has a position in the queue keeps it.
 func (p *pass) enqueue(m *modelState) {
 	next := &m.next.Swap
 	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, swapstate.Pause{}
@@ -55,7 +56,8 @@ func (p *pass) enqueue(m *modelState) {
 	case next.WaitsSince.IsZero() && m.isInDemand():
 		next.WaitsSince = p.unusedPlace(cmp.Or(m.Since, p.now))
 	}
-	// The victims' routes are written first, and the leader may have changed before this model's route was written.
+	// Recover a swap-out from the victims' state. Their routes are written first, and the leader may have changed
+	// before this model's route was written.
 	for _, other := range p.members {
 		stored := &other.Swap // Use the stored state, because enqueue clears For in the next state.
 		if other.next.Swap.Phase == swapstate.Yielded && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
@@ -70,7 +72,8 @@ func (p *pass) expectsRetry(m *modelState) bool {
 	return next.Phase == swapstate.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
 }
 
-// unusedPlace makes a place in the queue unique, because a victim identifies the waiting model by that time.
+// uniquePosition returns the first time from since on that no model uses as its queue position. Positions must be
+// unique, because a victim identifies the waiting model by that time.
 func (p *pass) unusedPlace(since time.Time) time.Time {
 	for slices.ContainsFunc(p.members, func(m *modelState) bool { return m.next.Swap.WaitsSince.Equal(since) }) {
 		since = since.Add(time.Nanosecond)
@@ -78,11 +81,11 @@ func (p *pass) unusedPlace(since time.Time) time.Time {
 	return since
 }
 
-// serve decides for the models in the queue, starting with the one that has waited longest.
+// processQueue makes the decisions for the models in the queue, starting with the model that has waited longest.
 func (p *pass) serve(queue []*modelState) {
 	p.present = p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
-		// A claim that has outlived its Pod counts as released. The scheduler waits for it anyway, and its
+		// A DRA ResourceClaim that has outlived its Pod counts as released. The scheduler waits for it anyway, and its
 		// release would not trigger another pass.
 		return m != nil && m.isQueued && !m.IsAtZero || capacity.IsPlaceholder(pod) && p.willStop(pod)
 	})
@@ -92,7 +95,8 @@ func (p *pass) serve(queue []*modelState) {
 	queue = p.removeTooLarge(queue)
 	slices.SortStableFunc(queue, func(a, b *modelState) int { return p.placeOf(a).Compare(p.placeOf(b)) })
 
-	// A model keeps its claim even against one that has waited longer, because the GPUs were not freed for that one.
+	// A model keeps its claim on capacity even against a model that has waited longer, because the GPUs were not freed
+	// for that other model.
 	var others []*modelState
 	for _, m := range queue {
 		if p.hadClaim(m) && p.willFit(m, nil, nil) {
@@ -145,7 +149,8 @@ func (p *pass) removeTooLarge(queue []*modelState) []*modelState {
 	return slices.DeleteFunc(queue, func(m *modelState) bool { return m.isTooLarge })
 }
 
-// placeOf returns the queue's sort key. A model goes last if it has no requests, or could not use the GPUs that it was given.
+// queuePosition returns the time by which the queue is sorted. A model goes last if it has no requests, or could not
+// use the GPUs that it was given.
 func (p *pass) placeOf(m *modelState) time.Time {
 	if m.next.Swap.WaitsSince.IsZero() || p.isOverdue(m) || p.isInBackoff(m) {
 		return p.now.Add(time.Hour)
@@ -167,7 +172,8 @@ func (p *pass) isOverdue(m *modelState) bool {
 	return m.Swap.Phase == swapstate.Activated && !p.isBefore(m.Swap.Began.Add(timeout))
 }
 
-// leaveToScheduler gives a model Pods without a claim, for as long as it may be in demand.
+// leaveToScheduler lets a model have Pods without claiming capacity for them, for as long as the model may be in
+// demand.
 func (p *pass) leaveToScheduler(m *modelState) {
 	if m.isInDemand() || m.LacksReports {
 		p.enter(m, swapstate.Activated)
@@ -177,7 +183,8 @@ func (p *pass) leaveToScheduler(m *modelState) {
 	p.enter(m, swapstate.Unneeded)
 }
 
-// claim keeps the capacity for a model's first replica from the models behind it in the queue.
+// claim sets capacity aside for a model's first replica, so that the models behind it in the queue cannot take that
+// capacity.
 func (p *pass) claim(m *modelState) {
 	p.claimants = append(p.claimants, m)
 	p.releaseStandbyFor(m)

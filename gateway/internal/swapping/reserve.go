@@ -22,21 +22,26 @@ import (
 // given up.
 
 const (
-	// idleMemory is how long a model counts as recently idle.
+	// idleMemory is how long a model still counts as recently idle after it was last seen idle.
 	idleMemory = 10 * time.Minute
-	// headStart is how long later models must leave an idle victim alone if it is not paused, in case the others become idle too.
+	// headStart is how long models further back in the queue must leave an idle, unpaused victim alone, in case the
+	// waiting model's other victims become idle too.
 	headStart = 20 * time.Second
-	// pauseAllowance is how long a pause may delay requests beyond the victims' yieldSeconds, which they need to become idle.
+	// pauseAllowance is how long a pause may delay requests in addition to the victims' yieldSeconds, which is the time
+	// that they need to become idle.
 	pauseAllowance = time.Minute
-	// minHoldToPause is the least holdSeconds that leaves time to resume a model before its buffered requests time out.
+	// minHoldToPause is the lowest holdSeconds with which a model can be paused. It leaves time to resume the model
+	// before its buffered requests time out.
 	minHoldToPause = 10 * time.Second
-	// minHoldToOvertake is the least holdSeconds that is assumed for a model that waits behind a reservation.
+	// minHoldToOvertake is the minimum that is assumed for the holdSeconds of a model that waits behind another model's
+	// reservation.
 	minHoldToOvertake = time.Minute
 	// reservationBackoff is how long a model that stayed busy throughout a reservation cannot cause another one.
 	reservationBackoff = 2 * time.Minute
 )
 
-// reserve keeps the victims of a waiting model for it while some of them are not available yet.
+// reserve keeps other queued models away from a waiting model's victims while some of the victims are not available
+// yet. If mayPause is true, it also pauses the victims that are already idle.
 func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 	isReserved := func(v *modelState) bool { return v.reservedFor != nil }
 	if mayPause && !slices.ContainsFunc(victims, isReserved) {
@@ -87,8 +92,8 @@ func (p *pass) canPause(v, waiting *modelState) bool {
 	return v.Serves && v.BufferTimeout >= minHoldToPause && p.availabilityFor(waiting, v) == available
 }
 
-// maxDelay returns how long a reservation of some victims may delay requests that time out after hold. The other half of that
-// time remains for the swaps that follow.
+// maxDelay returns how long a reservation of the victims may delay requests that time out after bufferTimeout. It is at
+// most half of that time, because the other half is needed for the swaps that follow.
 func maxDelay(hold time.Duration, victims []*modelState) time.Duration {
 	var yield time.Duration
 	for _, v := range victims {
@@ -125,7 +130,8 @@ func (p *pass) isReservedAgainst(m, holder *modelState) bool {
 	}
 }
 
-// takeOverReservations ends the reservations that include some victims, for a model that has waited long enough behind them.
+// takeOverReservations ends other models' reservations of the given victims, on behalf of a model that has waited long
+// enough behind them.
 func (p *pass) takeOverReservations(victims []*modelState) {
 	for _, v := range victims {
 		if owner := v.reservedFor; owner != nil {
@@ -134,7 +140,8 @@ func (p *pass) takeOverReservations(victims []*modelState) {
 	}
 }
 
-// giveUpReservation resumes a waiting model's victims, and starts a backoff for those that did not become idle in time.
+// giveUpReservation resumes a waiting model's victims, and starts a backoff for the victims that did not become idle in
+// time.
 func (p *pass) giveUpReservation(m *modelState, victims []*modelState) {
 	for _, v := range victims {
 		if v.hasRequests() && !v.isPausedFor(m) {
@@ -180,7 +187,8 @@ func (m *modelState) idleAt(waiting *modelState) time.Time {
 	case m.isIdle():
 		return m.idleSince()
 	case m.next.Swap.Phase == swapstate.Activated && m.next.Swap.WaitsSince.After(waiting.next.Swap.WaitsSince):
-		// It has overtaken the waiting model on idle GPUs. If that did not count, a stream of small models could do so forever.
+		// This model has overtaken the waiting model on idle GPUs. If that did not count as idleness, a stream of small
+		// models could do so forever.
 		return m.next.Swap.Began
 	}
 	return time.Time{}

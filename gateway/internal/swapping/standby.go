@@ -45,8 +45,9 @@ func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby
 	return standby
 }
 
-// continueRelease keeps a release in effect until the standby replicas are gone. If that takes long, for example because of an open
-// stream or minReadySeconds, their capacity no longer counts as free, so that a waiting model looks for an idle model instead.
+// continueRelease keeps the release of a model's standby replicas in effect until they are gone. If that takes long,
+// for example because of an open stream or minReadySeconds, their capacity no longer counts as free, so that a waiting
+// model looks for an idle model instead.
 func (p *pass) continueRelease(m *modelState) {
 	if len(m.Standby) == 0 {
 		return
@@ -69,7 +70,8 @@ func (m *modelState) offersStandbyTo(waiting *modelState) bool {
 	return m.Pool == waiting.Pool && (waiting.isInDemand() || waiting.Swap.Phase == swapstate.Next)
 }
 
-// releaseStandbyFor releases the standby replicas whose capacity a new claimant needs. The manager then deletes them.
+// releaseStandbyFor releases the standby replicas whose capacity is needed by a model that has just claimed capacity.
+// The manager then deletes them.
 func (p *pass) releaseStandbyFor(claimant *modelState) {
 	var kept []*modelState
 	for _, m := range p.members {

@@ -47,7 +47,7 @@ func (p *pass) submit() {
 	}
 }
 
-// canHavePods reports whether a waiting model can keep its Pods, or create them now.
+// canHavePods reports whether a model that waits in a Kueue queue can keep its gated Pods, or create them now.
 func (p *pass) canHavePods(m *modelState, earlier []*modelState) bool {
 	s := m.kueue
 	if s.resubmits || s.lacksResourceQuota || m.isLeavingFailingNode() || p.mustStepAside(m) {
@@ -89,7 +89,7 @@ func (p *pass) mustWithdrawFor(m, other *modelState) bool {
 	sharesQueue := other.kueue != nil && m.kueue.clusterQueue != "" && other.kueue.clusterQueue == m.kueue.clusterQueue
 	switch {
 	case sharesQueue && other.kueue.resubmits:
-		return m.kueue.verdict != kueuequota.Admitted // Its Pods would be ahead of the other model's new Pods.
+		return m.kueue.verdict != kueuequota.Admitted // This model's Pods would be ahead of the other model's new Pods in Kueue's queue.
 	case !sharesQueue && (other.Pool != m.Pool || m.isTooLarge):
 		return false
 	case other.victims != nil:
@@ -104,7 +104,8 @@ func (p *pass) mustWithdrawFor(m, other *modelState) bool {
 	return !p.cluster.Without(isGone).HasRoom(other.FirstReplica)
 }
 
-// needsFirstPlace reports whether other models' additional replicas must leave Kueue's queue so that Kueue evaluates or admits a model.
+// needsHeadOfQueue reports whether other models' additional replicas must leave Kueue's queue so that Kueue evaluates
+// or admits this model.
 func (p *pass) needsFirstPlace(m *modelState) bool {
 	isSkipped := !m.next.Swap.Submitted.IsZero() && m.kueue.workload != nil && m.kueue.verdict == kueuequota.Undecided && !p.hasUnrelatedCompetitor(m)
 	return isSkipped || m.victims != nil || slices.Contains(p.claimants, m) && m.kueue.verdict != kueuequota.Admitted

@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// swapIn scales up the claimants that fit now. The claims fit together, but the scheduler does not know about them. It could
-// put a Pod with one GPU on the node that is being emptied for a Pod with eight, so the largest Pods are created first.
+// swapIn scales up the models that have claimed capacity and fit now. Their claims fit together, but the scheduler does
+// not know about them. It could put a Pod with one GPU on the node that is being emptied for a Pod with eight, so the
+// largest Pods are created first.
 func (p *pass) swapIn() {
 	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), p.wouldTakeEarlierClaim)
 	slices.SortStableFunc(largestFirst, func(a, b *modelState) int {
@@ -35,8 +36,9 @@ func (p *pass) swapIn() {
 	}
 }
 
-// wouldTakeEarlierClaim reports whether a model must stay at zero because its additional replicas could take the capacity of an
-// earlier claimant, for which it does not withhold them.
+// wouldTakeEarlierClaim reports whether a model must stay at zero because its additional replicas could take the
+// capacity that an earlier model has claimed. This concerns only earlier models for which those replicas are not
+// withheld.
 func (p *pass) wouldTakeEarlierClaim(m *modelState) bool {
 	upToIt := p.claimants[:slices.Index(p.claimants, m)+1]
 	isAtRisk := func(other *modelState) bool {
@@ -70,7 +72,8 @@ func (p *pass) largestPodGPUs(m *modelState) (gpus int64) {
 	return gpus
 }
 
-// areInterchangeable reports whether the Pods of two models can take each other's places.
+// areInterchangeable reports whether the Pods of two models could use each other's GPUs, because they request the same
+// GPUs and have the same node constraints.
 func (p *pass) areInterchangeable(a, b *modelState) bool {
 	pods, dra := slices.Concat(a.FirstReplica, b.FirstReplica), p.cluster.DRA
 	return a.excluded == b.excluded && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {

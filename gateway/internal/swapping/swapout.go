@@ -21,7 +21,8 @@ func (p *pass) swapOut(m *modelState, victims []*modelState) (hasClaimed bool) {
 		lastPaused = latest(lastPaused, v.next.Swap.Began)
 	}
 	hasNotConfirmed := func(v *modelState) bool { return !v.next.Swap.Pause.IsConfirmed }
-	// The victims that are needed depend on where the scheduler puts a model that has just been swapped in.
+	// Which victims are needed depends on where the scheduler puts a model that has just been swapped in, so wait for
+	// that.
 	isBeingScheduled := func(other *modelState) bool {
 		return other.next.Swap.Phase == swapstate.Activated && overlap(other.nodes, m.nodes) && !p.areInterchangeable(other, m)
 	}

@@ -27,10 +27,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// managerTimeout is how long the manager has to act on a decision.
+// managerTimeout is how long the manager (the controller that creates and deletes the models' Pods) has to act on a
+// decision.
 const managerTimeout = 15 * time.Second
 
-// Decision is what to store in a model's HTTPRoute.
+// Decision is the outcome of a pass for one model, which the caller stores in the model's HTTPRoute.
 type Decision struct {
 	Swap swapstate.State
 	// IsAtZero tells the manager to scale the model to zero.
@@ -39,10 +40,11 @@ type Decision struct {
 	IsDiverted bool
 }
 
-// Decide returns a Decision for each model. They stay valid until the input changes or, if it is not zero, until recheckAt.
+// Decide returns a Decision for each model. The decisions stay valid until the input changes or, if recheckAt is not
+// zero, until recheckAt.
 //
-// The cluster can be nil if no model NeedsCluster, or if the nodes cannot be read. In that case no model is swapped out, and
-// requests scale their models up from zero.
+// The cluster can be nil if NeedsCluster is false for all models, or if the nodes cannot be read. In that case no model
+// is swapped out, and requests scale their models up from zero.
 func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, recheckAt time.Time) {
 	p := newPass(models, cluster, now)
 	for _, m := range p.members {
@@ -79,8 +81,9 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 	return decisions, p.recheckAt
 }
 
-// cancelIgnoredSwapOut resumes a victim that the manager has not scaled to zero, for example because a rollout has just begun.
-// The waiting model did not get any GPUs from it, so this does not count as a failed swap.
+// cancelIgnoredSwapOut resumes a victim (a model that was told to yield its GPUs) if the manager has not scaled it to
+// zero, for example because a rollout has just begun. The waiting model did not get any GPUs from it, so this does not
+// count as a failed swap.
 func (p *pass) cancelIgnoredSwapOut(m *modelState) {
 	if p.cluster == nil || m.Swap.Phase != swapstate.Yielded || m.HasScaledToZero {
 		return
@@ -109,8 +112,8 @@ func (p *pass) decideOutsideQueue(m *modelState) {
 	case phase == swapstate.Waiting || phase == swapstate.Next:
 		m.next = Decision{}
 		p.enter(m, swapstate.Unneeded)
-		// People ask why after a client has reported an error, so the cause outlives the requests. So does the place in
-		// the queue, in case the client retries.
+		// Keep the cause after the requests have ended, because users investigate only after a client has reported an
+		// error. Keep the position in the queue too, in case the client retries.
 		m.next.Swap.Cause = m.Swap.Cause
 		m.next.Swap.WaitsSince = m.Swap.WaitsSince
 	}

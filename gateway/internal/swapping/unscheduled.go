@@ -24,18 +24,19 @@ import (
 
 type wantedReplicas = workloadv1alpha1.WantedReplicas
 
-// modelServing is a ModelServing with the template of its spec.
+// modelServing is a ModelServing together with the revision template of its current spec.
 type modelServing struct {
 	*workloadv1alpha1.ModelServing
 	template revision.Template
 }
 
-// coldStart returns the list that the manager will publish when the model scales up from zero.
+// coldStart returns the list of wanted replicas that the manager will publish when the model scales up from zero.
 func (m modelServing) coldStart(groups int) []wantedReplicas {
 	return append(m.newGroups("0", false), m.newGroups(ordinalRange(1, groups), true)...)
 }
 
-// newGroups returns the role replicas of ServingGroups that are created from the spec.
+// newGroups returns the wanted role replicas for ServingGroups that are created from the current spec. groups is a list
+// of ordinal ranges.
 func (m modelServing) newGroups(groups string, areAdditional bool) (wanted []wantedReplicas) {
 	for i := range m.template.Roles {
 		role := &m.template.Roles[i]
@@ -49,7 +50,8 @@ func (m modelServing) newGroups(groups string, areAdditional bool) (wanted []wan
 	return wanted
 }
 
-// withheld returns the role replicas that status.turn.withheld names.
+// withheld returns the role replicas for the entries of status.turn.withheld, each of which names a ServingGroup or one
+// optional role replica.
 func (m modelServing) withheld(units []string) (wanted []wantedReplicas) {
 	for _, unit := range units {
 		group, roleID, isOptional := strings.Cut(unit, "/")
@@ -73,8 +75,9 @@ type schedulingUnit struct {
 	isAdditional bool
 }
 
-// unscheduled returns the wanted Pods that are Pending or missing. Where the list lags behind the Pods, the Pods take precedence:
-// a unit with a Pod on a node is urgent, and so is a Pending Pod that is not listed.
+// unscheduled returns the wanted Pods that are Pending or missing, grouped by schedulingUnit. Urgent units are never
+// withheld for another model, whereas additional units can be. Where the wanted list lags behind the Pods, the Pods
+// take precedence: a unit with a Pod on a node is urgent, and so is a Pending Pod that is not listed.
 func (m modelServing) unscheduled(wanted []wantedReplicas, pods []*corev1.Pod) (urgent, additional [][]*corev1.Pod) {
 	unlisted := make(map[children.PodID]*corev1.Pod, len(pods))
 	for _, pod := range pods {
@@ -113,7 +116,7 @@ func (m modelServing) unscheduled(wanted []wantedReplicas, pods []*corev1.Pod) (
 			}
 		}
 	}
-	clear(byID) // An unlisted Pod must not join an additional unit.
+	clear(byID) // A Pod that is not in the wanted list must not be added to a schedulingUnit that is marked as additional.
 	for _, pod := range pods {
 		if id, _ := m.idOf(pod); unlisted[id] == pod && isPending(pod) {
 			unit := unitOf(id, wantedReplicas{})
@@ -133,7 +136,8 @@ func (m modelServing) unscheduled(wanted []wantedReplicas, pods []*corev1.Pod) (
 	return urgent, additional
 }
 
-// idOf returns false for a Pod that belongs to no role replica, such as a download Job's Pod.
+// idOf parses a Pod's name into its position in the ModelServing. It returns false for a Pod that belongs to no role
+// replica, such as a download Job's Pod.
 func (m modelServing) idOf(pod *corev1.Pod) (id children.PodID, ok bool) {
 	id.Group, id.Role, id.Replica, id.Index, ok = names.ParsePod(m.Name, pod.Name)
 	return id, ok

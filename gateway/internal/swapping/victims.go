@@ -33,8 +33,9 @@ func byVictimPreference(a, b *modelState) int {
 	return cmp.Or(rankOfA-rankOfB, sinceOfA.Compare(sinceOfB))
 }
 
-// selectVictims returns the models whose GPUs a waiting model needs, and the worst availability among them. It selects a model
-// with a worse availability only if those with a better one are not enough. The result is nil if even all models are not enough.
+// selectVictims returns the models whose GPUs a waiting model needs, and the worst availability among them. It selects
+// a less available model only if the more available models are not enough. The result is nil if even all models
+// together are not enough.
 func (p *pass) selectVictims(m *modelState, rivals []competitor) ([]*modelState, availability) {
 	candidates, cluster := p.candidatesFor(m), p.expected(m, nil)
 	victims, fits := cheapestVictims(cluster, p.withClaims(m, nil), candidates)
@@ -81,7 +82,8 @@ func cheapestVictims(cluster *capacity.Cluster, pods []*corev1.Pod, candidates [
 	return preferred, true
 }
 
-// preferSingleVictim returns one candidate instead of several victims if it is enough, is available as soon, and frees no more GPUs.
+// preferSingleVictim replaces several victims with a single candidate if that candidate frees enough capacity, is
+// available at least as soon, and does not free more GPUs.
 func preferSingleVictim(fit *capacity.Fit, victims, candidates []candidate) []candidate {
 	for _, c := range candidates {
 		if c.availability > worstOf(victims) || c.cost() > costOf(victims) {
@@ -117,7 +119,8 @@ func greedyVictims(fit *capacity.Fit, candidates []candidate) (victims []candida
 	return victims, true
 }
 
-// cost is the number of working GPUs that swapping out a model frees. A failed model's GPUs do no work.
+// cost returns the number of working GPUs that swapping out a model frees. It is 0 for a failed model, whose GPUs do no
+// work.
 func (m *modelState) cost() int64 {
 	if m.hasFailed() {
 		return 0

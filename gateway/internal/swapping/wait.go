@@ -39,7 +39,8 @@ import (
 //   - Unneeded: the model's requests have ended before it was scheduled, so it stays at zero.
 //   - Yielded: the model is still scaling to zero after a swap, and joins the queue afterward.
 
-// claimOrWait decides for a model in the queue that has no claim yet.
+// claimOrWait decides for a queued model that has not claimed capacity yet: it claims free capacity, starts a swap,
+// waits, or is left to the scheduler.
 func (p *pass) claimOrWait(m *modelState) {
 	rivals, cause := p.rivalsOf(m), p.kueueObstacle(m)
 	fits := cause.Text == "" && p.willFit(m, rivals, nil)
@@ -104,8 +105,8 @@ func (p *pass) swapOrExplain(m *modelState, rivals []competitor) swapstate.Cause
 	return cause
 }
 
-// tooLargeForQuota is the only cause for a model that would not fit even with the pool to itself. Such a model normally has Pending
-// Pods instead of waiting, and the scheduler explains the problem.
+// tooLargeForQuota is the only cause of waiting for a model that would not fit even with the pool to itself. Such a
+// model normally has Pending Pods instead of waiting, and the scheduler explains the problem.
 var tooLargeForQuota = swapstate.Cause{Text: "it would not fit even if the other models scaled to zero, and its Pods would use quota that another model needs"}
 
 // availability says how soon a running model can be swapped out for a particular waiting model. Lower values are preferred.
@@ -133,13 +134,15 @@ type obstacle struct {
 }
 
 const (
-	// missingReport does not name the proxy Pod, which can be in another namespace.
+	// missingReport is the message for a missing report. It does not name the proxy Pod, which can be in another
+	// namespace.
 	missingReport = "no model is swapped out while a proxy Pod's report is missing or comes from an earlier release"
 	earlierModels = "other models are ahead of it in the queue"
 	swappingOut   = "other models have been asked to yield their GPUs"
 )
 
-// obstacles is ordered by severity. A holder is available if none of them applies.
+// obstacles lists the reasons why a running model does not yield its GPUs, with the most severe first. The model is
+// available if none of them applies.
 var obstacles = []obstacle{
 	{
 		availability: protected, holder: "a model with a higher priority", isLasting: true,
@@ -158,7 +161,8 @@ var obstacles = []obstacle{
 		applies: func(_ *pass, _, h *modelState) bool { return h.CannotYield },
 	},
 	{
-		// Requests that arrived while the holder was paused for the waiting model are buffered, and came later than its own.
+		// Requests that arrived while the holder was paused for the waiting model do not make it busy. They are
+		// buffered, and arrived later than the waiting model's requests.
 		availability: intermittent, holder: "a busy model",
 		applies: func(_ *pass, waiting, h *modelState) bool {
 			return h.Serves && h.hasRequests() && !h.isPausedFor(waiting)
@@ -202,7 +206,8 @@ func (p *pass) availabilityFor(waiting, holder *modelState) availability {
 	return available
 }
 
-// describeObstacle returns the most severe obstacle among the victims. It names only those in the waiting model's namespace.
+// describeObstacle returns the cause of waiting for the most severe obstacle among the victims. The message names only
+// victims in the waiting model's namespace.
 func (p *pass) describeObstacle(waiting *modelState, victims []*modelState) swapstate.Cause {
 	for _, o := range obstacles {
 		holders := slices.DeleteFunc(slices.Clone(victims), func(h *modelState) bool { return !o.applies(p, waiting, h) })
@@ -236,7 +241,7 @@ func (p *pass) describeMissingVictims(m *modelState) swapstate.Cause {
 			return flavorLacksNodes
 		}
 	}
-	// It does not fit beside the claims of earlier models and the Pending replicas that cannot be withheld.
+	// The model does not fit next to the claims of earlier models and the Pending replicas that cannot be withheld.
 	return swapstate.Cause{Text: earlierModels + p.describeFullLimit(m)}
 }
 

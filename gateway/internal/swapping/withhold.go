@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// withholdsFor reports whether a waiting model's first replica takes precedence over a model's additional replicas.
+// withholdsFor reports whether m withholds its additional replicas (all except the first) so that a waiting model's
+// first replica can start. That requires the same pool, and a priority that is not higher than the waiting model's.
 func (m *modelState) withholdsFor(waiting *modelState) bool {
 	return m != waiting && m.Pool == waiting.Pool && m.Priority <= waiting.Priority
 }
@@ -29,7 +30,8 @@ func (p *pass) withhold() {
 	}
 }
 
-// couldStartWithoutClaim reports whether a model is left to the scheduler, and fits within its quota beside the claimants.
+// couldStartWithoutClaim reports whether a queued model is left to the scheduler, and fits within its quota next to the
+// models that have claimed capacity.
 func (p *pass) couldStartWithoutClaim(m *modelState) bool {
 	return m.isQueued && m.next.Swap.Phase == swapstate.Activated && p.expected(m, nil).WithinLimits(p.withClaims(m, nil))
 }

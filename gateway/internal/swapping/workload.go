@@ -33,9 +33,10 @@ type Workload struct {
 	HasScaledToZero, CannotYield bool
 	// Serves is true if a replica serves requests. A ServingGroup can do so while some of its required Pods are not scheduled.
 	Serves bool
-	// Urgent contains the unscheduled replicas that a running model never withholds: its first replica, surges and replacements.
-	// Additional contains those that it can withhold. For a model at zero, these are all replicas except the first. Existing Pods
-	// are not copied, so they can be compared by pointer with the caller's Pods.
+	// Urgent contains the unscheduled replicas that a running model never withholds for another model: its first
+	// replica, surge replicas and replacements. Additional contains the replicas that it can withhold. For a model at
+	// zero, these are all replicas except the first. Existing Pods are not copied, so they can be compared by pointer
+	// with the caller's Pods.
 	Urgent, Additional [][]*corev1.Pod
 	// MayMove is true if a replica fails to start, and the manager is about to look for another node for it.
 	MayMove bool
@@ -45,7 +46,8 @@ type Workload struct {
 	Template string
 }
 
-// maxAdditional bounds the memory that a mistyped number of replicas takes.
+// maxAdditional limits the number of additional replicas that are considered, so that a mistyped replica count cannot
+// use up memory.
 const maxAdditional = 1000
 
 // OfModelServing returns the Workload of a ModelServing, including what its plugins add to the Pods. pods are its unfinished Pods.
@@ -99,7 +101,7 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 
 	active := slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil })
 	pending := slices.DeleteFunc(slices.Clone(active), func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" })
-	// A ReplicaSet that shrinks keeps its older Pods.
+	// Sort the oldest Pods first, because a ReplicaSet that shrinks keeps its older Pods.
 	slices.SortStableFunc(pending, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	placed := len(active) - len(pending)
 	urgent := max(1, int(ptr.Deref(v.Status.Turn, workloadv1alpha1.TurnStatus{}).UrgentReplicas))
@@ -119,7 +121,8 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 	return w
 }
 
-// templateHash is stored with backoffs, so an upgrade must not change it.
+// templateHash returns a hash that changes when a VLLMService's Pods are edited or restarted. It is stored with
+// backoffs, so an upgrade of Gangway must not change it.
 func templateHash(v *aiinfrav1alpha1.VLLMService) string {
 	template := vllm.StableTemplate(v)
 	template.Namespace = v.Namespace
@@ -130,8 +133,9 @@ func templateHash(v *aiinfrav1alpha1.VLLMService) string {
 	return swapstate.HashOfTemplate(hashed)
 }
 
-// replicasAfterScaleUp is 0 for a model that is being deleted, or whose first download has not finished. During a later
-// download, a model scales up with its earlier weights.
+// replicasAfterScaleUp returns how many replicas a model has once it scales up from zero. It returns 0 for a model that
+// is being deleted, or whose first download has not finished. During a later download, a model scales up with its
+// earlier weights.
 func replicasAfterScaleUp(model metav1.Object, replicas *int32, weights *workloadv1alpha1.WeightsSpec, downloads []workloadv1alpha1.WeightsStatus) int {
 	hasEnded := func(download workloadv1alpha1.WeightsStatus) bool { return download.Commit != "" }
 	if model.GetDeletionTimestamp() != nil || weights != nil && !slices.ContainsFunc(downloads, hasEnded) {

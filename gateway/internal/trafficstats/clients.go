@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// Clients returns those that have used tokens, sorted. With a namespace, only its models and its policies count.
+// Clients returns the token rates of the clients that have used tokens, sorted. If namespace is set, only usage whose
+// model or policy is in that namespace counts.
 func (s *Sum) Clients(namespace string) (clients []adminapi.Client) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

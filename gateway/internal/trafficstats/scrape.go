@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// The metrics of gangway-proxy.
+// These are the names of the gangway-proxy metrics that this package reads.
 const (
 	tokens       = "gen_ai_client_token_usage"
 	firstToken   = "gen_ai_server_time_to_first_token_seconds"
@@ -43,18 +43,20 @@ var (
 		Timeout: 3 * time.Second, Transport: &http.Transport{DisableKeepAlives: true},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
-	// scrapes limits the memory for responses that are being decoded.
+	// scrapes limits the number of concurrent requests to proxy Pods, and with it the memory for responses that are
+	// being decoded.
 	scrapes = make(chan struct{}, 8)
 )
 
-// series names a time series. kind is the type of its tokens or errors, its outcome or its priority.
+// series identifies a time series by its metric and labels. kind is the token type, error type, outcome or priority,
+// depending on the metric.
 type series struct{ metric, model, route, role, kind, client, policy string }
 
-// sample has the metrics of models of one data plane at one time.
+// sample contains one proxy Pod's per-model metrics at one point in time.
 type sample struct {
 	time   time.Time
 	series map[series]histogram
-	// checks are those that have not passed.
+	// checks are the health checks that have not passed.
 	checks []adminapi.Check
 }
 
@@ -66,7 +68,7 @@ func scrape(ctx context.Context, address string) (s sample, err error) {
 	return s, err
 }
 
-// get asks a data plane, and passes its answer to read.
+// get sends a GET request to a proxy Pod, and passes the response body to read.
 func get(ctx context.Context, url string, read func(io.Reader) error) error {
 	select {
 	case scrapes <- struct{}{}:
@@ -114,13 +116,13 @@ func (s *sample) add(metric string, m *dto.Metric) {
 		s.addCheck(m, "")
 	case metric == down && m.GetGauge().GetValue() > 0:
 		s.addCheck(m, adminapi.BackendIsDown)
-	case metric == fallbacks: // Its series exist also for models that have had no request.
+	case metric == fallbacks: // Skip this metric, because its series exist even for models that have not received any request.
 	case name.model != "":
 		s.series[name] = valueOf(m)
 	}
 }
 
-// addCheck takes the result from the labels, unless the caller has one.
+// addCheck records a health check unless it has passed. If result is empty, it is taken from the metric's labels.
 func (s *sample) addCheck(m *dto.Metric, result string) {
 	labels := map[string]string{}
 	for _, l := range m.GetLabel() {

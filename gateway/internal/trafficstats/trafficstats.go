@@ -1,4 +1,5 @@
-// Package trafficstats computes the current load of models from the metrics of data planes.
+// Package trafficstats computes the current traffic of models, such as request rates and latencies, by scraping the
+// proxy Pods' metrics. The admin API serves the results.
 package trafficstats
 
 import (
@@ -14,14 +15,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// Sum adds up the rates of several data planes. It is safe for concurrent use.
+// Sum adds up the traffic rates of several proxy Pods. It is safe for concurrent use.
 type Sum struct {
 	mu     sync.Mutex
 	rates  map[series]histogram
 	checks []adminapi.Check
 }
 
-// Measure adds what the data plane with the metrics at host:port handles from now until the end of the window.
+// Measure scrapes the proxy Pod at address (host:port) now and at the end of the window, and adds the Pod's rates
+// during that time to the sum.
 func (s *Sum) Measure(ctx context.Context, address string, window time.Duration) error {
 	first, err := scrape(ctx, address)
 	if err != nil {
@@ -50,7 +52,8 @@ func (s *Sum) add(first, last sample) {
 		factor := 1.0
 		if isGauge := slices.Contains([]string{openRequests, waiting, roleOpen, usedSlots}, name.metric); !isGauge {
 			factor /= last.time.Sub(first.time).Seconds()
-			// After a restart, it counts from 0.
+			// Subtract the first sample only if the counters have not decreased. After a restart, the proxy counts from
+			// 0 again.
 			if before := first.series[name]; before.count <= value.count && before.sum <= value.sum {
 				value = value.plus(before, -1)
 			}
@@ -59,7 +62,8 @@ func (s *Sum) add(first, last sample) {
 	}
 }
 
-// Models returns the models, sorted by name. With a namespace, only models and routes of this namespace count.
+// Models returns each model's traffic, sorted by name. If namespace is set, only traffic whose model or route is in
+// that namespace counts.
 func (s *Sum) Models(namespace string) []adminapi.Model {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -94,7 +98,8 @@ func (s *Sum) Models(namespace string) []adminapi.Model {
 		if used, hasQueue := byModel[name][[2]string{usedSlots, all}]; hasQueue {
 			models[len(models)-1].Queue = &adminapi.Queue{UsedSlots: int(used.sum), Wait: of(queueWait, all).latency()}
 		}
-		// A data plane keeps the series of a model whose roles are gone.
+		// Check for activity, because a proxy Pod keeps these series after a model's prefill and decode roles have been
+		// removed.
 		if of(roleOpen, all).sum+of(outcomes, all).sum > 0 {
 			models[len(models)-1].Roles = &adminapi.Roles{
 				PrefillOpen: int(of(roleOpen, balancing.Prefill).sum), DecodeOpen: int(of(roleOpen, balancing.Decode).sum),
@@ -109,7 +114,8 @@ func (s *Sum) Models(namespace string) []adminapi.Model {
 	return models
 }
 
-// Checks returns the checks that fail for some data plane, sorted. With a namespace, only those of its backends count.
+// Checks returns the health checks that fail on at least one proxy Pod, sorted. If namespace is set, only the checks of
+// its backends are included.
 func (s *Sum) Checks(namespace string) []adminapi.Check {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -123,7 +129,8 @@ func (s *Sum) Checks(namespace string) []adminapi.Check {
 	return slices.Compact(checks)
 }
 
-// histogram has cumulative counts by their finite upper bounds. A gauge or counter has only a sum.
+// histogram is the value of a time series. buckets maps each finite upper bound to a cumulative count. For a gauge or a
+// counter, only sum is set.
 type histogram struct {
 	count, sum float64
 	buckets    map[float64]float64
@@ -145,7 +152,8 @@ func (h histogram) latency() *adminapi.Latency {
 	return &adminapi.Latency{Mean: h.sum / h.count, P95: h.quantile(0.95)}
 }
 
-// quantile interpolates as histogram_quantile of Prometheus does, so that it agrees with dashboards.
+// quantile estimates a quantile by interpolating in the same way as Prometheus's histogram_quantile, so that the result
+// agrees with dashboards.
 func (h histogram) quantile(q float64) float64 {
 	rank, lower, below := q*h.count, 0.0, 0.0
 	for _, upper := range slices.Sorted(maps.Keys(h.buckets)) {

@@ -1,8 +1,8 @@
-// Package valkeyacl keeps the Gateways apart in the Valkey that is installed with Gangway. Each has a user that can run only
-// the commands of a data plane, and only on the keys that begin with the Gateway's name.
+// Package valkeyacl isolates Gateways from each other in the Valkey server that is installed with Gangway. Each Gateway
+// has a user that can run only the commands that proxy Pods need, and only on keys that begin with the Gateway's name.
 //
-// The server gets its users in two ways. It reads a file when it starts, so they are there as soon as its data is. And the
-// control plane sets them in the running server, because the kubelet takes a minute to update that file.
+// The server gets its users in two ways. It reads an ACL file at startup, so the users exist as soon as its data does.
+// The control plane also sets them in the running server, because the kubelet takes a minute to update that file.
 package valkeyacl
 
 import (
@@ -23,24 +23,26 @@ import (
 
 const timeout = 5 * time.Second
 
-// ErrWrongPassword means that the server has started with another password of the administrator.
+// ErrWrongPassword means that the server was started with a different administrator password.
 var ErrWrongPassword = errors.New("the Valkey server rejected the administrator's password")
 
-// Name returns the user of a Gateway.
+// Name returns the name of a Gateway's Valkey user.
 func Name(gateway types.NamespacedName) string { return gateway.String() }
 
-// Prefix returns what all keys of a Gateway begin with. Names have no colon, so no prefix is the start of another.
+// Prefix returns the prefix of all of a Gateway's keys. Kubernetes names cannot contain a colon, so no Gateway's prefix
+// is the beginning of another's.
 func Prefix(gateway types.NamespacedName) string { return gateway.String() + ":" }
 
-// Users are all who may use the store.
+// Users describes all users of the built-in Valkey.
 type Users struct {
-	// Administrator is the password of the user default.
+	// Administrator is the password of Valkey's "default" user.
 	Administrator string
-	// Gateways has the passwords of each. There are two while its data planes move to another GatewayClass.
+	// Gateways contains each Gateway's passwords. A Gateway has two while its proxy Pods move to another GatewayClass.
 	Gateways map[types.NamespacedName][]string
 }
 
-// rules returns the rules of each Gateway's user, by its name. They begin by taking back all earlier ones.
+// rules returns the ACL rules of each Gateway's user, by user name. Each list begins by resetting all of the user's
+// earlier rules.
 func (u Users) rules() map[string][]string {
 	all := map[string][]string{}
 	for gateway, passwords := range u.Gateways {
@@ -56,10 +58,11 @@ func (u Users) rules() map[string][]string {
 	return all
 }
 
-// hashed returns the rule for a password. The owner of a Gateway can edit that, but cannot make a hash say anything else.
+// hashed returns the ACL rule that adds a password by its hash. A Gateway's owner can edit the password, but cannot
+// inject other rules through a hash.
 func hashed(password string) string { return fmt.Sprintf("#%x", sha256.Sum256([]byte(password))) }
 
-// File returns the server's aclfile.
+// File returns the content of the server's ACL file.
 func (u Users) File() []byte {
 	file := fmt.Appendf(nil, "user default on %s ~* &* +@all\n", hashed(u.Administrator))
 	rules := u.rules()
@@ -69,8 +72,8 @@ func (u Users) File() []byte {
 	return file
 }
 
-// Apply gives a running server these users of Gateways, and deletes the others, which closes their connections. It leaves all
-// keys, so a Gateway that is created again finds its usage.
+// Apply sets the Gateways' users in a running server, and deletes the users of all other Gateways, which closes their
+// connections. It does not delete any keys, so a Gateway that is recreated keeps its usage data.
 func (u Users) Apply(ctx context.Context, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -26,7 +26,7 @@ func (l *Loader) guardedTransport(r Request) http.RoundTripper {
 func (l *Loader) fetch(ctx context.Context, r Request) ([]byte, error) {
 	file, err := get(ctx, &http.Client{Transport: l.transport(r), Timeout: fetchTimeout, CheckRedirect: checkRequest}, r.Spec.Wasm.URL)
 	if withURL, ok := errors.AsType[*url.Error](err); ok {
-		err = withURL.Err // A URL can have credentials.
+		err = withURL.Err // Drop the URL from the error, because it can contain credentials.
 	}
 	switch _, isOfProxy := errors.AsType[*egress.ProxyError](err); {
 	case err == nil, errors.Is(err, errTooLarge), isOfProxy:
@@ -37,7 +37,8 @@ func (l *Loader) fetch(ctx context.Context, r Request) ([]byte, error) {
 	return nil, fmt.Errorf("%w; the download will be retried; correct the URL or its server, or use a ConfigMap", err)
 }
 
-// checkRequest allows redirects, which hosts of releases use. The guard and the checksum apply to them too.
+// checkRequest validates a download request or a redirect. Redirects are allowed because release hosting sites use
+// them. The egress checks and the checksum still apply to them.
 func checkRequest(r *http.Request, before []*http.Request) error {
 	r.Header.Del("Referer")
 	switch {

@@ -5,14 +5,14 @@ import (
 	"sync"
 )
 
-// jobLimiter limits how many jobs do something at the same time. A job first waits among those of its own namespace, so a
-// namespace with many plugins delays another by only a few turns.
+// jobLimiter limits how many jobs run a step at the same time. A job first queues among the jobs of its own namespace,
+// so a namespace with many plugins delays another namespace by only a few jobs.
 type jobLimiter struct {
 	all          chan struct{}
 	perNamespace int
 
 	mu sync.Mutex
-	// lines has the namespaces with a job that waits or has its turn.
+	// queues contains a queue for each namespace that has a waiting or running job.
 	lines map[string]*namespaceQueue
 }
 
@@ -25,7 +25,7 @@ func newJobLimiter(total, perNamespace int) *jobLimiter {
 	return &jobLimiter{all: make(chan struct{}, total), perNamespace: perNamespace, lines: map[string]*namespaceQueue{}}
 }
 
-// take waits for a turn. Unless it returns the error of ctx, the caller must call end.
+// acquire waits until the job may run. Unless it returns ctx's error, the caller must call end when the job is done.
 func (t *jobLimiter) take(ctx context.Context, namespace string) (end func(), err error) {
 	l := t.join(namespace)
 	select {

@@ -1,4 +1,5 @@
-// Package wasmfetch fetches and checks the modules of WasmPlugins, in the background of the translation.
+// Package wasmfetch fetches and validates the modules of WasmPlugins. It works in the background, so that a slow
+// download does not block the translation.
 package wasmfetch
 
 import (
@@ -24,24 +25,25 @@ import (
 )
 
 const (
-	// Load waits this long for new plugins, because routes are closed while theirs is pending. At the start, data planes
-	// still have their configuration.
+	// Load waits up to loadWait for new plugins, because a route rejects requests while its plugin is pending. The
+	// first Load can wait for firstLoadWait, because at startup the proxy Pods still have their previous configuration.
 	patience, firstPatience = 500 * time.Millisecond, 15 * time.Second
 
 	firstRetry, maxRetry = time.Second, time.Minute
 
-	// A namespace whose servers are slow leaves fetches to the others.
+	// The limit per namespace ensures that a namespace with slow servers leaves download slots for other namespaces.
 	maxFetches, maxFetchesOfNamespace = 4, 2
 )
 
-// Request is a WasmPlugin with what it depends on.
+// Request is a WasmPlugin together with everything that loading its module depends on.
 type Request struct {
 	*gangwayv1alpha1.WasmPlugin
-	// ConfigMap is nil if it has none, or if that does not exist.
+	// ConfigMap is the ConfigMap that contains the module. It is nil if the plugin does not refer to a ConfigMap, or if
+	// the ConfigMap does not exist.
 	ConfigMap *corev1.ConfigMap
-	// Private are the ranges of private addresses that its URL may have.
+	// Private lists the private address ranges that the module's URL is allowed to resolve to.
 	Private []netip.Prefix
-	// Proxy is the way to its URL.
+	// Proxy is the HTTP proxy configuration for downloading the module.
 	Proxy egress.Proxy
 }
 
@@ -50,7 +52,8 @@ func (r Request) same(other Request) bool {
 		slices.Equal(r.Private, other.Private) && r.Proxy.Equal(other.Proxy)
 }
 
-// wasAccepted reports whether a control plane has given this spec to data planes.
+// wasAccepted reports whether the plugin's status shows that a control plane has already sent this generation of the
+// spec to proxy Pods.
 func (r Request) wasAccepted() bool {
 	return slices.ContainsFunc(r.Status.Ancestors, func(a gatewayv1.PolicyAncestorStatus) bool {
 		c := meta.FindStatusCondition(a.Conditions, string(gatewayv1.PolicyConditionAccepted))
@@ -62,38 +65,40 @@ func (r Request) name() types.NamespacedName {
 	return types.NamespacedName{Namespace: r.Namespace, Name: r.Name}
 }
 
-// Loader keeps the modules of the current plugins, as far as they have room. Of the others it keeps only the size.
+// Loader loads the modules of the current plugins, and keeps as many of them as fit into its memory budget. For the
+// other modules, it keeps only the size.
 type Loader struct {
 	changed   func()
 	transport func(Request) http.RoundTripper
 	cluster   atomic.Pointer[[]netip.Prefix]
-	// Both take much memory.
+	// fetches and checks limit the concurrent downloads and validations, because both use a lot of memory.
 	fetches, checks *jobLimiter
-	// progress wakes a Load that waits for results.
+	// progress notifies a Load call that is waiting for results.
 	progress signal
 
 	// mu guards jobs and their results.
 	mu sync.Mutex
-	// jobs are sorted by the age of their plugins. It is nil before the first Load.
+	// jobs has one job per plugin, with the oldest plugin first. It is nil before the first Load.
 	jobs []*job
 }
 
 // job loads one version of a plugin.
 type job struct {
 	Request
-	// inherited says that data planes have the module from an earlier control plane. They keep it while its server is down.
+	// inherited is true if the proxy Pods already have the module from an earlier control plane. They keep it while the
+	// module's server is down.
 	inherited bool
 	cancel    context.CancelFunc
-	// gotRoom asks for a module that was dropped to be loaded again.
+	// reload signals that a dropped module fits into the memory budget again, and must be loaded again.
 	gotRoom signal
 
 	result *policies.Plugin
-	// size is that of the module, also after it was dropped for lack of room.
+	// size is the module's size in bytes. It is kept after the module has been dropped for lack of space.
 	size      int
 	lacksRoom bool
 }
 
-// signal holds at most one notice, so its sender never waits.
+// signal is a channel that buffers at most one notification, so that sending never blocks.
 type signal chan struct{}
 
 func (s signal) send() {
@@ -110,7 +115,7 @@ func (s signal) clear() {
 	}
 }
 
-// NewLoader returns a Loader that calls changed when Load has another result.
+// NewLoader returns a Loader that calls changed whenever Load would return a different result.
 func NewLoader(changed func()) *Loader {
 	l := &Loader{changed: changed, fetches: newJobLimiter(maxFetches, maxFetchesOfNamespace), checks: newJobLimiter(1, 1), progress: make(signal, 1)}
 	l.transport = l.guardedTransport
@@ -118,10 +123,11 @@ func NewLoader(changed func()) *Loader {
 	return l
 }
 
-// SetClusterRanges names the addresses that later fetches treat as private.
+// SetClusterRanges sets the cluster's address ranges, which later downloads treat as private.
 func (l *Loader) SetClusterRanges(ranges []netip.Prefix) { l.cluster.Store(&ranges) }
 
-// Load returns what is known of these plugins, and forgets all others. The work goes on until ctx is done.
+// Load starts to load the requested plugins, forgets all other plugins, and returns each plugin's current result after
+// a short wait. Loading continues in the background until ctx is done.
 func (l *Loader) Load(ctx context.Context, requests []Request) map[types.NamespacedName]*policies.Plugin {
 	slices.SortFunc(requests, func(a, b Request) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.UID, b.UID))
@@ -145,7 +151,8 @@ func (l *Loader) Load(ctx context.Context, requests []Request) map[types.Namespa
 	return results
 }
 
-// update gives each request a job. It returns the new jobs, and how long to wait for them.
+// update makes sure that each request has a job, and cancels outdated jobs. It returns the new jobs, and how long to
+// wait for them.
 func (l *Loader) update(ctx context.Context, requests []Request) (started []*job, wait time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -182,7 +189,8 @@ func (l *Loader) anyIsPending(jobs []*job) bool {
 	return slices.ContainsFunc(jobs, func(j *job) bool { return j.result.Reason == policies.ReasonPending })
 }
 
-// start leaves the last version in force until the new one is checked. last can be nil.
+// start starts a job for a request. The plugin's previous version stays in effect until the new version has been
+// validated. last is the plugin's previous job, or nil.
 func (l *Loader) start(ctx context.Context, r Request, last *job) *job {
 	j := &job{Request: r, inherited: l.jobs == nil && r.wasAccepted(), gotRoom: make(signal, 1)}
 	j.result = j.pending()
@@ -210,7 +218,7 @@ func (j *job) pending() *policies.Plugin {
 func (l *Loader) run(ctx context.Context, j *job, known []byte) {
 	for delay := firstRetry; ; delay = min(2*delay, maxRetry) {
 		result := l.load(ctx, j.Request, known)
-		known = nil // Only the job may hold the module, so that dropping it frees its memory.
+		known = nil // Only the job may keep a reference to the module, so that dropping the module frees its memory.
 		if ctx.Err() != nil {
 			return
 		}
@@ -234,8 +242,8 @@ func (l *Loader) run(ctx context.Context, j *job, known []byte) {
 	}
 }
 
-// record stores the result of an attempt, and reports whether it is news. It divides the room at once: the next Load can be
-// many modules later.
+// record stores the result of an attempt, and reports whether the result has changed. It enforces the memory budget
+// immediately, because many more modules may be loaded before the next Load.
 func (l *Loader) record(j *job, result *policies.Plugin) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -248,7 +256,8 @@ func (l *Loader) record(j *job, result *policies.Plugin) bool {
 	return true
 }
 
-// divideRoom drops the modules that have no room, and has those loaded again that have got some. The caller holds mu.
+// allocateMemory drops the modules that do not fit into the memory budget, and reloads the dropped modules that fit
+// again. The caller must hold mu.
 func (l *Loader) divideRoom() {
 	claims := make([]memoryRequest, len(l.jobs))
 	for i, j := range l.jobs {

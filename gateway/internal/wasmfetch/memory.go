@@ -2,25 +2,28 @@ package wasmfetch
 
 import "fmt"
 
-// The modules in force are in the memory of the control plane, and can be in one message to a data plane, which accepts
-// 256 MiB.
+// These constants form the memory budget for modules. The active modules are kept in the control plane's memory, and
+// can all be in a single message to a proxy Pod, which accepts at most 256 MiB.
 const (
-	// commonRoom goes to the oldest plugins, whatever their namespace.
+	// sharedBudget is the number of bytes that go to the oldest plugins, regardless of their namespace.
 	commonRoom = 128 << 20
-	// reserve is for the plugins that find commonRoom full, so that one namespace cannot keep out all others.
+	// reserve is the additional number of bytes for plugins that do not fit into sharedBudget, so that one namespace
+	// cannot lock out all others.
 	reserve = 64 << 20
-	// namespaceShare is the size of all its modules up to which a namespace gets room in the reserve.
+	// namespaceShare limits who can use the reserve: a namespace can do so only while all of its modules together stay
+	// within this size.
 	namespaceShare = maxModuleSize
 )
 
-// memoryRequest is the memory that the module of a plugin needs.
+// memoryRequest is the memory that one plugin's module needs.
 type memoryRequest struct {
 	namespace string
 	size      int
 }
 
-// grant reports which claims get room. They are sorted by age. Nothing else counts, so all replicas decide alike,
-// in whatever order they have loaded the modules.
+// grant reports which requests fit into the memory budget. The requests must be sorted with the oldest plugin first.
+// The result depends on nothing else, so all replicas decide alike, regardless of the order in which they have loaded
+// the modules.
 func grant(claims []memoryRequest) []bool {
 	granted, held := make([]bool, len(claims)), map[string]int{}
 	free := commonRoom

@@ -41,18 +41,21 @@ func settingsOf(p *gangwayv1alpha1.WasmPlugin) settings.Plugin {
 	}
 }
 
-// load makes one attempt. module is nil unless it is known already.
+// load makes one attempt to read and validate a plugin's module. module is nil unless the module is already available
+// from an earlier version of the plugin.
 func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.Plugin {
 	s := settingsOf(r.WasmPlugin)
 	refuse := func(reason gatewayv1.PolicyConditionReason, format string, args ...any) *policies.Plugin {
-		// Parts of it come from servers and modules, and the API server limits a message.
+		// Sanitize and truncate the message, because parts of it come from servers and modules, and the API server
+		// limits its length.
 		return &policies.Plugin{Settings: s, Reason: reason, Message: fmt.Sprintf("%.2000s", strings.ToValidUTF8(fmt.Sprintf(format, args...), "?"))}
 	}
 	field, read := l.sourceOf(r)
 	var file []byte
 	if module == nil {
 		if r.Spec.Wasm.URL != "" {
-			// The turn lasts until the file is checked. Otherwise any number of files could wait for that in memory.
+			// Keep the download slot until the file has been validated. Otherwise any number of files could be waiting
+			// for validation in memory.
 			endFetch, err := l.fetches.take(ctx, r.Namespace)
 			if err != nil {
 				return refuse(policies.ReasonPending, "%s: %v", field, err)
@@ -68,7 +71,8 @@ func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.P
 			return refuse(policies.ReasonChecksumMismatch, "spec.wasm.sha256 is %s, but the checksum of the file from %s is %s; correct one of them", s.SHA256, field, sum)
 		}
 	}
-	// A small file can hold a large module, so it is decompressed only in its turn.
+	// A small file can contain a large module, so it is decompressed only after the job has acquired the validation
+	// slot.
 	endCheck, err := l.checks.take(ctx, r.Namespace)
 	if err != nil {
 		return refuse(policies.ReasonPending, "%s: %v", field, err)
@@ -123,10 +127,10 @@ func readConfigMap(_ context.Context, r Request) ([]byte, error) {
 	if file, err := decode(text); err == nil {
 		return file, nil
 	}
-	return []byte(text), nil // kubectl puts a file here if it happens to be UTF-8.
+	return []byte(text), nil // kubectl stores a file in Data rather than BinaryData if it happens to be valid UTF-8.
 }
 
-// decode reads base64 as tools and editors leave it.
+// decode decodes base64 leniently, ignoring the whitespace, padding and byte order mark that tools and editors leave.
 func decode(text string) ([]byte, error) {
 	text = strings.Join(strings.Fields(strings.TrimPrefix(text, "\ufeff")), "")
 	file, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(text, "="))

@@ -8,14 +8,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// Trigger adds objects to the queue of a controller. Before the controller runs, it does nothing: the controller starts
-// with all objects.
+// Trigger lets other code add requests to a controller's queue. It does nothing before the controller has started,
+// because the controller begins by reconciling all objects.
 type Trigger struct {
 	mu    sync.Mutex
 	queue requests
 }
 
-// Start implements source.Source.
+// Start connects the Trigger to the controller's queue. It implements source.Source.
 func (t *Trigger) Start(_ context.Context, queue requests) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -23,7 +23,7 @@ func (t *Trigger) Start(_ context.Context, queue requests) error {
 	return nil
 }
 
-// Add starts a pass for an object.
+// Add queues a reconcile request for an object.
 func (t *Trigger) Add(name types.NamespacedName) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

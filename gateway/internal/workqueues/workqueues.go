@@ -1,5 +1,5 @@
-// Package workqueues has the queues of the controllers with which the leader writes. Each controller has its own, so that none
-// waits for another, and their metrics are summed up by scope.
+// Package workqueues provides the work queues of the controllers through which the leader writes to the API server.
+// Each controller has its own queue, so that no controller waits for another. The queues' metrics are summed by Group.
 package workqueues
 
 import (
@@ -17,10 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// Group is a group of controllers.
+// Group is a group of controllers that share metrics. It is the value of the metrics' scope label.
 type Group string
 
-// The scopes.
+// These are the groups of controllers, named for what they write.
 const (
 	Infrastructure Group = "infrastructure"
 	GatewayStatus  Group = "gateway-status"
@@ -29,25 +29,26 @@ const (
 )
 
 const (
-	// settle is how long a pass waits for further triggers after the first.
+	// settle is how long a reconcile is delayed after its first trigger, so that further triggers can be merged into
+	// it.
 	settle = 20 * time.Millisecond
-	// The time until a failed pass is repeated doubles from minBackoff to maxBackoff.
+	// The delay before a failed reconcile is retried doubles from minBackoff up to maxBackoff.
 	minBackoff = 100 * time.Millisecond
 	maxBackoff = time.Minute
-	// urgent is the priority of triggers that do not settle.
+	// urgent is the queue priority of triggers that skip the settle delay.
 	urgent      = 100
 	concurrency = 4
 )
 
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// Options returns those of one controller.
+// Options returns the options for one controller in the group.
 func (s Group) Options() controller.Options {
-	// A replica that is not the leader has the metrics, too.
+	// Create the metrics here, so that replicas that are not the leader export them too.
 	m := metricsOf(s)
 	return controller.Options{
 		MaxConcurrentReconciles: concurrency,
-		CacheSyncTimeout:        math.MaxInt64, // A slow cache must not end a process that serves data planes.
+		CacheSyncTimeout:        math.MaxInt64, // A cache that is slow to sync must not stop a process that serves proxy Pods.
 		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minBackoff, maxBackoff),
 		NewQueue: func(name string, backoff workqueue.TypedRateLimiter[reconcile.Request]) requests {
 			return &queue{
@@ -58,7 +59,7 @@ func (s Group) Options() controller.Options {
 	}
 }
 
-// AtOnce returns a handler whose triggers neither settle nor wait for others.
+// AtOnce wraps an event handler so that its requests skip the settle delay and go ahead of other requests in the queue.
 func AtOnce(h handler.EventHandler) handler.EventHandler {
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) { h.Create(ctx, e, urgentQueue{q}) },
@@ -73,26 +74,28 @@ func (q urgentQueue) Add(r reconcile.Request) {
 	q.requests.(priorityqueue.PriorityQueue[reconcile.Request]).AddWithOpts(priorityqueue.AddOpts{Priority: ptr.To(urgent)}, r)
 }
 
-// queue adds settling and metrics to the methods that controllers and handlers call.
+// queue wraps a priority queue, and adds the settle delay and metrics to the methods that controllers and handlers
+// call.
 type queue struct {
 	priorityqueue.PriorityQueue[reconcile.Request]
 	metrics
 
 	mu sync.Mutex
-	// pending has the time of the first trigger. It is zero if an object only waits for a retry.
+	// pending maps each queued request to the time of its first trigger. The time is zero if the request is only
+	// waiting for a retry.
 	pending map[reconcile.Request]time.Time
 }
 
 func (q *queue) Add(r reconcile.Request) { q.AddWithOpts(priorityqueue.AddOpts{}, r) }
 
 func (q *queue) AddWithOpts(o priorityqueue.AddOpts, items ...reconcile.Request) {
-	// A pass that a controller plans for later is neither a trigger nor a retry.
+	// A reconcile that a controller schedules for later counts as neither a trigger nor a retry.
 	if o.After == 0 {
 		for _, r := range items {
 			q.count(r, o.RateLimited)
 		}
 		if !o.RateLimited && ptr.Deref(o.Priority, 0) < urgent {
-			o.After = settle // Of several times, the earliest applies.
+			o.After = settle // If a request is added several times, the earliest due time applies.
 		}
 	}
 	q.PriorityQueue.AddWithOpts(o, items...)

@@ -58,7 +58,7 @@ func (w *Workload) message() string {
 	return ""
 }
 
-// rejection is what Kueue says about one PodSet.
+// rejection is Kueue's explanation of why one PodSet does not fit.
 type rejection struct {
 	// flavors contains the flavors that Kueue has tried. The value is true if the PodSet would fit once enough quota is free.
 	flavors map[string]bool
@@ -66,7 +66,8 @@ type rejection struct {
 	missing map[Quota]int64
 }
 
-// rejections returns the rejection of each PodSet that the message names.
+// rejections parses the Workload's QuotaReserved message, and returns the rejection of each PodSet that the message
+// names.
 func (w *Workload) rejections() map[string]rejection {
 	all := map[string]rejection{}
 	for podSet, parsed := range kueue.ParseRejections(w.message()) {

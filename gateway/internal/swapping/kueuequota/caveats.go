@@ -9,7 +9,7 @@ import (
 // Kueue's verdict says how much quota was missing when Kueue last evaluated a Workload. This file finds the situations in which
 // freeing that amount would not be enough.
 
-// clusterQueue returns an empty ClusterQueue for a missing one.
+// clusterQueue returns the ClusterQueue with the given name, or an empty ClusterQueue if it does not exist.
 func (o *Objects) clusterQueue(name string) *ClusterQueue {
 	for i := range o.ClusterQueues {
 		if o.ClusterQueues[i].Name == name {
@@ -19,7 +19,8 @@ func (o *Objects) clusterQueue(name string) *ClusterQueue {
 	return &ClusterQueue{}
 }
 
-// mayShareQuota does not compare the names of cohorts, because cohorts can have a common parent.
+// mayShareQuota reports whether two ClusterQueues are the same, or both belong to a cohort. It does not compare the
+// cohorts' names, because different cohorts can have a common parent.
 func (o *Objects) mayShareQuota(a, b string) bool {
 	return a == b || o.clusterQueue(a).Spec.CohortName != "" && o.clusterQueue(b).Spec.CohortName != ""
 }
@@ -43,8 +44,8 @@ func (o *Objects) excess(clusterQueue string, quota Quota) (amount int64) {
 	return 0
 }
 
-// Overdraft returns how far a ClusterQueue without a cohort exceeds a quota, for example because that quota was lowered. Kueue reports
-// a shortfall as if the unused quota were 0 then.
+// Overdraft returns by how much a ClusterQueue without a cohort exceeds a quota, for example because that quota was
+// lowered. In that case, Kueue reports a shortfall as if the unused quota were 0.
 func (o *Objects) Overdraft(clusterQueue string, quota Quota) int64 {
 	if o.clusterQueue(clusterQueue).Spec.CohortName != "" {
 		return 0

@@ -25,7 +25,7 @@ import (
 // +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=localqueues;clusterqueues;resourceflavors,verbs=list
 // +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=workloads,verbs=list;watch
 
-// Objects are Kueue's objects in all namespaces. The zero value is a cluster without Kueue.
+// Objects contains Kueue's objects from all namespaces. The zero value represents a cluster without Kueue.
 type Objects struct {
 	LocalQueues   []LocalQueue
 	ClusterQueues []ClusterQueue
@@ -36,7 +36,7 @@ type Objects struct {
 	IsForbidden bool
 }
 
-// LocalQueue has the fields of Kueue's LocalQueue that swapping reads.
+// LocalQueue contains the fields of Kueue's LocalQueue that model swapping reads.
 type LocalQueue struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
@@ -47,7 +47,8 @@ type LocalQueue struct {
 	} `json:"status"`
 }
 
-// ClusterQueue has the resource groups of Kueue's ClusterQueue, which list the flavors that a PodSet can get.
+// ClusterQueue contains the cohort and the resource groups of Kueue's ClusterQueue. The resource groups list the
+// flavors that a PodSet can get.
 type ClusterQueue struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
@@ -88,7 +89,7 @@ func IsSubmitted(pod *corev1.Pod) bool {
 	return kueue.QueueOf(pod) != "" && pod.Spec.SchedulerName != podmeta.SchedulerVolcano
 }
 
-// Read lists Kueue's objects. Call Resolve next.
+// Read lists Kueue's objects in all namespaces. The caller must then call Resolve on the result.
 func Read(ctx context.Context, c client.Reader) (Objects, error) {
 	var o Objects
 	var err error

@@ -103,7 +103,8 @@ func (o *Objects) withFlavors(w *Workload, pods []*corev1.Pod, flavors flavorsBy
 	return admitted
 }
 
-// flavor returns an empty Flavor for a missing one. Kueue deactivates the ClusterQueues that refer to it.
+// flavor returns the ResourceFlavor with the given name, or an empty Flavor if it does not exist. Kueue deactivates the
+// ClusterQueues that refer to a missing flavor.
 func (o *Objects) flavor(name string) *Flavor {
 	for i := range o.Flavors {
 		if o.Flavors[i].Name == name {

@@ -13,7 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Workload has the fields of Kueue's Workload that swapping reads. The manager's kueue.Workload omits most of them to keep its cache small.
+// Workload contains the fields of Kueue's Workload that model swapping reads. The manager's kueue.Workload omits most
+// of them to keep its cache small.
 type Workload struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
@@ -33,11 +34,11 @@ type Workload struct {
 
 	// ClusterQueue is where the Workload holds quota or waits for it. It is empty if the Workload cannot join any queue.
 	ClusterQueue string `json:"-"`
-	// Pods are set only for the Workload of plain Pods, such as those of a model.
+	// Pods are the Workload's Pods. They are set only for a Workload that consists of plain Pods, such as a model's.
 	Pods []*corev1.Pod `json:"-"`
 }
 
-// PodSet is a number of Pods that request the same resources.
+// PodSet is a group of Pods in a Workload that request the same resources.
 type PodSet struct {
 	Name            string `json:"name"`
 	TopologyRequest struct {
