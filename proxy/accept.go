@@ -15,7 +15,8 @@ import (
 
 var errProxyHeader = &request.Error{Message: "the connection does not begin with a PROXY protocol header", Limit: request.LimitProxyProtocol}
 
-// acceptor returns the connections for HTTP, with TLS if the current configuration has it. It waits for no client.
+// acceptor is the net.Listener from which net/http accepts connections. It wraps them in TLS if the current
+// configuration requires that. Accept never waits for a client to send data.
 type acceptor struct {
 	net.Listener
 	server *server
@@ -40,7 +41,8 @@ func (a acceptor) Accept() (net.Conn, error) {
 	}
 }
 
-// dispatch returns the connection for net/http, or nil if the Listener does not have only HTTP.
+// dispatch returns the connection that net/http should serve. If the listener also forwards connections that are not
+// HTTP, dispatch handles the connection in a goroutine and returns nil.
 func (s *server) dispatch(c *clientConn) net.Conn {
 	switch config := s.config.Load(); {
 	case config.listener.Forwards:
@@ -52,12 +54,13 @@ func (s *server) dispatch(c *clientConn) net.Conn {
 	return c
 }
 
-// acceptProxied reads the address of the client from the header that a load balancer sends first.
+// acceptProxied reads the client's address from the PROXY protocol header that a load balancer sends first, and then
+// dispatches the connection.
 func (s *server) acceptProxied(c *clientConn) {
-	_ = c.SetReadDeadline(time.Now().Add(s.http.ReadHeaderTimeout)) // Then the read fails too.
+	_ = c.SetReadDeadline(time.Now().Add(s.http.ReadHeaderTimeout)) // If this fails, the read fails too.
 	reader := bufio.NewReader(c.Conn)
 	if _, err := reader.Peek(1); err != nil {
-		_ = c.Close() // A health check sends nothing.
+		_ = c.Close() // A load balancer's health check connects without sending data.
 		return
 	}
 	header, err := proxyproto.Read(reader)
@@ -70,19 +73,20 @@ func (s *server) acceptProxied(c *clientConn) {
 		c.setPeer(header.SourceAddr)
 	}
 	c.unread = make([]byte, reader.Buffered())
-	_, _ = reader.Read(c.unread) // They are in memory.
+	_, _ = reader.Read(c.unread) // Reading buffered bytes cannot fail.
 	if conn := s.dispatch(c); conn != nil {
 		s.handshaken.add(conn)
 	}
 }
 
-// refuse closes, counts and logs a connection.
+// reject logs and counts a rejected connection, and closes it.
 func (s *server) refuse(c *clientConn, err error) {
 	s.write(s.log("TCP", s.config.Load().listener, c.peerText), err)
-	_ = c.Close() // Nothing was sent.
+	_ = c.Close() // Nothing was sent, so nothing can be lost.
 }
 
-// track follows the states of the connections for HTTP.
+// track is the http.Server's ConnState hook. It counts the open HTTP connections, and records when each becomes active
+// or idle.
 func (s *server) track(conn net.Conn, state http.ConnState) {
 	switch c := unwrap(conn); state {
 	case http.StateNew:
@@ -101,7 +105,8 @@ func (s *server) track(conn net.Conn, state http.ConnState) {
 	}
 }
 
-// logUnhandled counts and logs a request that a limit ended before it reached the handler. net/http does not report them.
+// logUnhandled counts and logs a request that hit a limit before it reached the handler, because net/http does not
+// report these requests.
 func (s *server) logUnhandled(c *clientConn) {
 	var f *request.Error
 	switch read := c.read.Load(); {

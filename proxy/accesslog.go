@@ -9,33 +9,35 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
-// AccessLog writes a line of JSON for each request, each forwarded connection and each UDP session. Requests do not wait for it: if the writer is blocked, lines are
-// dropped.
+// AccessLog writes one line of JSON for each request, forwarded connection and UDP session. It never makes a request
+// wait: if the writer is blocked, lines are dropped.
 type AccessLog struct {
 	stop, stopped chan struct{}
 
 	mu sync.Mutex
-	// lines wait for the writer.
+	// lines holds the log lines that have not been written yet.
 	lines bytes.Buffer
 }
 
 const (
-	// maxWaiting is the size of the lines that can wait for the writer.
+	// maxPendingBytes is the size of the unwritten log lines at which further lines are dropped.
 	maxWaiting = 4 << 20
-	// maxField is the size at which the texts of clients are cut.
+	// maxField is the length in bytes at which client-controlled fields are truncated.
 	maxField = 2 << 10
-	// writeInterval collects lines. A write for each of them would cost a fifth of the requests per second.
+	// writeInterval is how long lines are batched before they are written. Writing each line separately would reduce
+	// the requests per second by a fifth.
 	writeInterval = 100 * time.Millisecond
 )
 
-// NewAccessLog returns an AccessLog that writes until it is closed.
+// NewAccessLog returns an AccessLog that writes to w in the background until it is closed.
 func NewAccessLog(w io.Writer) *AccessLog {
 	l := &AccessLog{stop: make(chan struct{}), stopped: make(chan struct{})}
 	go l.run(w)
 	return l
 }
 
-// add reports whether the record will be written.
+// add queues a record for writing, and truncates its long fields. It returns false if the buffer is full and the record
+// was dropped.
 func (l *AccessLog) add(r *accesslog.Record) bool {
 	for _, text := range [...]*string{&r.RequestID, &r.Method, &r.Host, &r.Path, &r.Model, &r.UserAgent, &r.Fallback, &r.Error} {
 		if len(*text) > maxField {
@@ -65,12 +67,12 @@ func (l *AccessLog) run(w io.Writer) {
 		l.mu.Lock()
 		batch, l.lines = l.lines, batch
 		l.mu.Unlock()
-		_, _ = batch.WriteTo(w) // Nobody can be told that stdout is closed.
+		_, _ = batch.WriteTo(w) // There is nowhere to report that stdout is closed.
 		batch.Reset()
 	}
 }
 
-// Close writes the lines of all requests that have ended.
+// Close writes the pending lines and stops the background writer.
 func (l *AccessLog) Close() {
 	close(l.stop)
 	<-l.stopped

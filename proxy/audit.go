@@ -8,10 +8,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// finalReportTimeout allows for reconnecting to another control plane replica, and ends within the Pod's grace period.
+// finalReportTimeout limits the wait for the audit log's final state to reach the control plane. It is long enough to
+// reconnect to another control plane replica, and ends within the Pod's grace period.
 const finalReportTimeout = 6 * time.Second
 
-// configureAuditLog passes on the destination in a Table. The caller has configured the providers.
+// configureAuditLog gives the audit log the destination from table. The caller must configure the providers first,
+// because the audit log uses their HTTP proxy.
 func (p *Proxy) configureAuditLog(table *routing.Table) {
 	var wanted *auditlog.Destination
 	for _, f := range table.Filters {
@@ -19,13 +21,15 @@ func (p *Proxy) configureAuditLog(table *routing.Table) {
 			wanted = auditlog.DecodeDestination(f.Secret)
 		}
 	}
-	// The first configuration arrives in stages, and an early one lacks the filters.
+	// The first configuration arrives in stages, and the early stages lack the filters. A missing destination therefore
+	// counts only once there are listeners.
 	if wanted != nil || len(table.Listeners) > 0 {
 		p.audit.Configure(wanted, p.providers.HTTPProxy())
 	}
 }
 
-// closeAuditLog exports the remaining records, and may use the rest of the drain for that.
+// closeAuditLog exports the remaining audit records, which may take until drainEnd. It then waits for the audit log's
+// final state to reach the control plane.
 func (p *Proxy) closeAuditLog(drainEnd time.Time) {
 	p.audit.Close(time.Until(drainEnd))
 	if p.audit == nil || !p.isReporting.Load() {

@@ -10,12 +10,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
-// ServeBacklogs answers with what prefix-aware picking knows of the servers of the backend in the query parameter "backend".
-// The parameters "model" and "alias" leave out the servers that a request with that name avoids.
-// At the path /backlogs/ranks, it answers with the open work of all data-parallel ranks instead, and at /backlogs/load with that of
-// the backend's servers, whatever its load balancing.
+// ServeBacklogs is an admin endpoint that returns the estimates of prefix-aware load balancing for each server of the
+// backend in the query parameter "backend". The parameters "model" and "alias" exclude the servers that a request with
+// that name would avoid. The path /backlogs/ranks returns the open work of all data-parallel ranks instead, and
+// /backlogs/load returns the open work of the backend's servers, for any type of load balancing.
 //
-// It takes no prompt. The admin port has no authentication, and the answer would tell anybody what other clients have sent.
+// The endpoint does not accept a prompt. The admin port has no authentication, so the response would reveal to anyone
+// what other clients have sent.
 func (p *Proxy) ServeBacklogs(w http.ResponseWriter, r *http.Request) {
 	if r.URL.Path == adminapi.RanksPath {
 		p.serveRanks(w)
@@ -44,7 +45,8 @@ func (p *Proxy) serveRanks(w http.ResponseWriter) {
 	var ranks []adminapi.Rank
 	if config := p.latest.Load(); config != nil {
 		for name, c := range config.Clusters {
-			// The name of a model's backend begins with KIND/NAMESPACE/NAME, and its Service has the name of the model.
+			// The name of a model's backend begins with KIND/NAMESPACE/NAME, and the model's Service is named after the
+			// model.
 			parts := strings.Split(name, "/")
 			for _, r := range c.Ranks() {
 				r.Model = strings.Join(parts[1:min(3, len(parts))], "/")
@@ -57,5 +59,5 @@ func (p *Proxy) serveRanks(w http.ResponseWriter) {
 
 func writeList[T any](w http.ResponseWriter, items []T) {
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(append([]T{}, items...)) // It fails only if the client is gone.
+	_ = json.NewEncoder(w).Encode(append([]T{}, items...)) // Encode fails only if the client has disconnected.
 }

@@ -42,48 +42,52 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.
+// newChain lists, in order, the middleware that a request passes through between route matching and its server. The
+// response passes through it in reverse order.
 func (p *Proxy) newChain() middleware.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
 	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
 	return middleware.Chain{
-		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
+		// Access control. CORS comes first, so that a web page can read the rejections of all other middleware.
 		{Middleware: middleware.Func(cors.Middleware), For: middleware.All, Filter: knownfilters.CORS},
 		{Middleware: middleware.Func(policycheck.Middleware), For: middleware.All},
 		{Middleware: auth.New(p.policies), For: middleware.All, Filter: knownfilters.TokenPolicy},
-		{Middleware: auditing.New(p.audit), For: middleware.All}, // It keeps the prompt as it was before any plugin.
+		{Middleware: auditing.New(p.audit), For: middleware.All}, // The audit log records the prompt before any plugin changes it.
 		{Middleware: modelaccess.New(p.policies, p.catalog), For: middleware.Forwarded | middleware.Local},
 		{Middleware: middleware.Func(memoryaccount.Middleware), For: middleware.All},
 		{Middleware: wasmplugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: middleware.All, Filter: knownfilters.Wasm},
 
-		// Which model answers? A request that goes to another model begins again with the first link, under that model's route.
+		// Model selection. A request that moves to another model restarts at the first middleware, under that model's
+		// route.
 		{Middleware: middleware.Func(modelalias.Restore), For: middleware.Balanced},
 		{Middleware: fallback.ToModels(func() *modelchoice.Chooser { return p.chooser }), For: middleware.Balanced},
 
-		// What is asked for? The gate follows the plugins, which can change the path. An alias is resolved before anything
-		// counts, so that a model has the same limits and prefix caches under all its names.
+		// Checks on what is requested. The path filter runs after the plugins, which can change the path. An alias is
+		// resolved before anything is counted, so that a model has the same limits and prefix caches under all its
+		// names.
 		{Middleware: responseaffinity.New(p.providers), For: middleware.Balanced, Filter: knownfilters.StoredResponses},
 		{Middleware: middleware.Func(pathfilter.Middleware), For: middleware.Forwarded | middleware.Local},
 		{Middleware: middleware.Func(modelalias.Resolve), For: middleware.Forwarded},
 
-		// What does it cost, and has the client room for it?
+		// Metering, and the client's budgets and limits.
 		{Middleware: metering.New(models, p.quarantine, p.ledger), For: middleware.Forwarded},
 		{Middleware: metering.Fetches(p.ledger), For: middleware.Forwarded},
 		{Middleware: budget.New(p.policies, p.ledger, o.Registry), For: middleware.Forwarded},
-		{Middleware: middleware.Func(keepalive.Middleware), For: middleware.Forwarded}, // Any later link can make the request wait.
+		{Middleware: middleware.Func(keepalive.Middleware), For: middleware.Forwarded}, // Any later middleware can make the request wait.
 		{Middleware: concurrencylimit.New(queues), For: middleware.Forwarded},
 		{Middleware: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: middleware.Forwarded},
-		{Middleware: queueing.ActivateAliasMembers(p.sleepers), For: middleware.Balanced}, // A request that is refused wakes no model.
+		{Middleware: queueing.ActivateAliasMembers(p.sleepers), For: middleware.Balanced}, // Runs after the limits, so that a rejected request does not activate a model.
 		{Middleware: middleware.Func(timeout.Middleware), For: middleware.Forwarded, Filter: knownfilters.Timeout},
 		{Middleware: fallback.ToServices(p.providers), For: middleware.Balanced},
 
-		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
+		// The following middleware runs once for each attempt. Sessions and hash keys are read before the route
+		// rewrites the headers.
 		{Middleware: middleware.Func(fallback.SkipIfDown), For: middleware.Balanced},
 		{Middleware: fallback.Count(o.Registry), For: middleware.Balanced | middleware.Fallback},
 		{Middleware: streamusage.Final(), For: middleware.Forwarded | middleware.Fallback},
 		{Middleware: streamusage.Running(p.policies, p.providers), For: middleware.Forwarded | middleware.Fallback},
 		{Middleware: cachesalt.Middleware{}, For: middleware.Forwarded},
-		{Middleware: promptbatch.New(queues), For: middleware.Balanced}, // Each part of a list of prompts passes the rest alone.
+		{Middleware: promptbatch.New(queues), For: middleware.Balanced}, // Each part of a prompt list passes through the later middleware separately.
 		{Middleware: middleware.Func(session.Middleware), For: middleware.Balanced},
 		{Middleware: middleware.Func(hashkey.Middleware), For: middleware.Forwarded},
 		{Middleware: uniquerequestid.New(), For: middleware.Forwarded},
@@ -91,20 +95,21 @@ func (p *Proxy) newChain() middleware.Chain {
 		{Middleware: middleware.Func(streamisolation.Middleware), For: middleware.Forwarded},
 		{Middleware: endpointpicker.New(o.PickerTimeout, o.Registry), For: middleware.Balanced | middleware.Continued, Filter: knownfilters.EndpointPicker},
 
-		// Which server, and when? The body is final from here on.
+		// Server selection and queueing. The body does not change after this point.
 		{Middleware: readprompt.New(p.policies), For: middleware.Forwarded},
 		{Middleware: middleware.Func(dataparallelrank.Middleware), For: middleware.Forwarded},
 		{Middleware: middleware.Func(prefill.Middleware), For: middleware.Forwarded},
 		{Middleware: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: middleware.Forwarded},
-		{Middleware: auditing.Admit(p.audit), For: middleware.Forwarded | middleware.Fallback}, // No backend gets a request before this.
+		{Middleware: auditing.Admit(p.audit), For: middleware.Forwarded | middleware.Fallback}, // No backend receives a request before this step.
 		{Middleware: mirror.New(models), For: middleware.Balanced, Filter: knownfilters.Mirror},
 		{Middleware: middleware.Func(retry.Middleware), For: middleware.Forwarded, Filter: knownfilters.Retry},
-		// An AIService is last, so that no mirror gets its credential.
+		// Dispatch to an AIService comes last, so that a mirror never gets the AIService's credential.
 		{Middleware: providerdispatch.New(p.providers), For: middleware.Forwarded | middleware.Fallback, Filter: knownfilters.Provider},
 	}
 }
 
-// endOfChain sends a request that has passed all links, or answers it.
+// endOfChain handles a request that has passed all middleware. It sends the request to its backend, or responds
+// directly if the request does not go to one.
 func endOfChain(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	switch {
 	case attempt.RespondForHost != nil:
@@ -112,7 +117,7 @@ func endOfChain(req *request.Request, attempt *request.Attempt, r *http.Request)
 	case attempt.Destination == nil:
 		return responseOfRoute(req, r), nil
 	case attempt.ToModel():
-		// The drain of a server may have ended while the body arrived, or since the last retry.
+		// A server may have finished draining while the body arrived, or since the last retry.
 		attempt.UseLatestServers(req.Config)
 		req.FollowAlias(attempt, r)
 		if err := req.NoteName(attempt, r); err != nil {
@@ -131,7 +136,7 @@ func responseOfRoute(req *request.Request, r *http.Request) *http.Response {
 		return req.Reply(route.Redirect.Status, h, "")
 	}
 	route.ResponseHeaders.Apply(h)
-	// This is how the control plane describes a rule whose backends are invalid.
+	// The control plane encodes a rule with invalid backends as a fixed 500 response without a body.
 	isBrokenRule := route.Response.Status == http.StatusInternalServerError && route.Response.Body == ""
 	if isBrokenRule && req.ExpectsAPIErrors() {
 		return req.ReplyError(&request.Error{Status: route.Response.Status, Code: "no_backend", Message: "the route has no valid backend", Header: h})

@@ -14,35 +14,41 @@ import (
 	"time"
 )
 
-// lingerTime is how long a client can continue to send after its response. Tests extend it.
+// lingerTime is how long a closing connection keeps discarding data from a client that is still sending after its
+// response. Tests extend it.
 var lingerTime = 2 * time.Second
 
-// clientConn is the connection of a client, below TLS.
+// clientConn is a client's TCP connection, underneath any TLS layer. It tracks the state that the connection and header
+// limits need.
 type clientConn struct {
 	net.Conn
 	direct io.ReadWriter
-	// outer is the connection as net/http has it: this one, or TLS around it.
+	// outer is the connection that net/http uses: either this clientConn, or a TLS connection that wraps it.
 	outer net.Conn
 	connSetEntry
-	// peer is the address of the other end, or that in its PROXY header.
+	// peer is the remote address, or the source address in the PROXY protocol header if there is one.
 	peer     netip.Addr
 	peerText string
-	// unread was received together with the PROXY header.
+	// unread holds the bytes that were buffered along with the PROXY protocol header. Read returns them first.
 	unread []byte
 
-	// linger says that the client may still be sending when the connection is closed.
+	// linger is true if the client may still be sending when the connection is closed. closed is true once Close has
+	// been called.
 	linger, closed atomic.Bool
 	http2          atomic.Bool
-	// incomplete says that the client would take an orderly close for the end of a response that has not ended.
+	// incomplete is true while a response is unfinished and the client would mistake an orderly close for its end.
 	incomplete atomic.Bool
-	// parsed says that net/http has read the headers of a request, and handled that it has reached the handler.
+	// parsed is true once net/http has read a request's headers. handled is true once the request has reached the
+	// handler.
 	parsed, handled atomic.Bool
-	// These describe the headers, and why net/http gave up on them. Lines inside TLS cannot be counted.
+	// read and lines count the header bytes and lines received so far, and charged is their share of the headerBudget.
+	// Lines cannot be counted inside TLS. timedOut and overBudget record why net/http stopped reading the headers.
 	read, lines, charged atomic.Int64
 	timedOut, overBudget atomic.Bool
 }
 
-// connKey is the one value in the context of a request, because net/http has no other way to tell a handler its connection.
+// connKey is the context key for a request's clientConn. It is the only value that is passed in the context, because
+// net/http has no other way to give a handler its connection.
 type connKey struct{}
 
 func withConn(ctx context.Context, c net.Conn) context.Context {
@@ -70,22 +76,23 @@ func (c *clientConn) setPeer(a net.Addr) {
 	}
 }
 
-// received notes that a request has reached the handler.
+// received records that a request on this connection has reached the handler.
 func (c *clientConn) received(r *http.Request) {
 	c.endHeaders()
 	c.handled.Store(true)
 	c.http2.Store(r.ProtoMajor == 2)
-	// net/http does not report a request that arrived together with the one before it.
+	// net/http reports no state change for a pipelined request, which arrives together with the previous request.
 	c.set.setIdle(c, false)
 }
 
-// endHeaders notes that the following bytes are not those of headers.
+// endHeaders records that the following bytes are not headers, and releases the connection's share of the header
+// budget.
 func (c *clientConn) endHeaders() {
 	c.parsed.Store(true)
 	c.set.headers.charge(&c.charged, 0)
 }
 
-// awaitsRequest notes that all responses are complete.
+// markIdle records that all responses are complete, and resets the header counters for the next request.
 func (c *clientConn) awaitsRequest() {
 	c.read.Store(0)
 	c.lines.Store(0)
@@ -98,7 +105,7 @@ func (c *clientConn) awaitsRequest() {
 func (c *clientConn) Read(p []byte) (n int, err error) {
 	if !c.parsed.Load() && !c.set.headers.charge(&c.charged, c.read.Load()+lineCost*c.lines.Load()) {
 		c.overBudget.Store(true)
-		_ = c.Close() // Else net/http blames the request.
+		_ = c.Close() // Close first, or net/http would respond that the request is malformed.
 		return 0, io.EOF
 	}
 	if len(c.unread) > 0 {
@@ -119,8 +126,9 @@ func (c *clientConn) Read(p []byte) (n int, err error) {
 
 func (c *clientConn) Write(p []byte) (int, error) { return c.direct.Write(p) }
 
-// resetOnClose is for a response that ends with its connection, as one without a length does in HTTP/1.0. While that response is
-// incomplete, the kernel resets the connection instead of closing it, also if the process is killed.
+// resetOnClose sets whether closing the connection sends a TCP reset, which then also happens if the process is killed.
+// It is enabled while a response that is delimited by the connection's end (HTTP/1.0 without a length) is incomplete,
+// so that the client notices a truncated response.
 func (c *clientConn) resetOnClose(incomplete bool) {
 	socket, isTCP := c.Conn.(interface{ SetLinger(seconds int) error })
 	if wasIncomplete := c.incomplete.Swap(incomplete); wasIncomplete == incomplete || !isTCP {
@@ -130,17 +138,18 @@ func (c *clientConn) resetOnClose(incomplete bool) {
 	if incomplete {
 		seconds = 0
 	}
-	_ = socket.SetLinger(seconds) // It fails only if the connection is closed.
+	_ = socket.SetLinger(seconds) // SetLinger fails only if the connection is closed.
 }
 
-// resetIfIncomplete comes before net/http closes the connection, since TLS would first announce an orderly end.
+// resetIfIncomplete resets the connection if it carries an unfinished response that only the connection's end delimits.
+// Call it before net/http closes the connection, because TLS would first announce an orderly close.
 func (c *clientConn) resetIfIncomplete() {
 	if c.incomplete.Load() {
-		_ = c.Close() // Nothing more is sent.
+		_ = c.Close() // Nothing more will be sent.
 	}
 }
 
-// CloseWrite sends the end of the data.
+// CloseWrite shuts down the sending side of the connection, so that the client reads EOF.
 func (c *clientConn) CloseWrite() error {
 	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {
 		return half.CloseWrite()
@@ -157,7 +166,8 @@ func (c *clientConn) Close() error {
 		c.set.remove(c)
 		return c.Conn.Close()
 	}
-	// Closing with unread data resets the connection, and the client would lose the response.
+	// Discard incoming data before closing. Closing with unread data resets the connection, and the client would lose
+	// the response.
 	err := c.CloseWrite()
 	go func() {
 		defer c.set.remove(c)

@@ -16,21 +16,22 @@ import (
 
 var errNoBackend = errors.New("no valid backend for the connection")
 
-// accept handles a connection of a Listener that does not have only HTTP.
+// accept handles a connection on a listener that forwards TCP or TLS traffic. It forwards the connection to a backend,
+// or hands it to net/http if the TLS server name selects HTTP routes.
 func (s *server) accept(conn *clientConn, c *config) {
-	// Without a wrapper, the kernel copies the data.
+	// Use the unwrapped connection, so that the kernel can copy the data directly.
 	client := conn.Conn
 	l, chain, first := s.log("TCP", c.listener, conn.peerText), c.listener.Chain(""), []byte(nil)
 	if c.listener.TLS {
 		l.Protocol = "TLS"
 		h := &handshake{Conn: conn}
 		secure := tls.Server(h, s.tls)
-		_ = client.SetDeadline(time.Now().Add(s.http.ReadHeaderTimeout)) // The handshake fails on a closed connection.
+		_ = client.SetDeadline(time.Now().Add(s.http.ReadHeaderTimeout)) // If this fails, the connection is closed and the handshake fails too.
 		err := secure.Handshake()
 		_ = client.SetDeadline(time.Time{})
 		l.Host = h.serverName
 		if h.config != nil {
-			c = h.config // The handshake can take longer than a change of the configuration.
+			c = h.config // The configuration may have changed during the handshake.
 		}
 		chain = h.chain
 		switch {
@@ -64,7 +65,8 @@ func (s *server) accept(conn *clientConn, c *config) {
 	s.ended(l, s.forward(client, first, chain.Connections, c, l))
 }
 
-// forward connects a client with a server of l.Cluster until both have sent all data. The first data of the client were read already.
+// forward connects client to a server of the backend cluster l.Cluster, and copies data in both directions until both
+// sides have finished. first holds the bytes that were already read from the client.
 func (s *server) forward(client net.Conn, first []byte, to *routing.Connections, c *config, l *accesslog.Record) error {
 	cluster := c.Clusters[l.Cluster]
 	if cluster == nil {
@@ -90,7 +92,8 @@ func (s *server) forward(client net.Conn, first []byte, to *routing.Connections,
 	return context.Cause(ctx)
 }
 
-// transfer sends all data of a connection to another one, and then its end. The other direction continues.
+// transfer copies all data from one connection to the other, and then closes the destination's sending side. The
+// opposite direction stays open. It returns the number of bytes copied, and passes any error to cancel.
 func transfer(to, from net.Conn, cancel context.CancelCauseFunc) int64 {
 	n, err := io.Copy(to, from)
 	if err == nil {
@@ -102,19 +105,21 @@ func transfer(to, from net.Conn, cancel context.CancelCauseFunc) int64 {
 	return n
 }
 
-// handshake is a connection whose Chain is selected by the first message of its TLS handshake.
+// handshake wraps a connection during the TLS handshake, whose ClientHello selects the listener's filter chain. It
+// records the ClientHello for TLS passthrough.
 type handshake struct {
 	net.Conn
-	// received are the bytes of this message. The server gets them if TLS is not terminated here.
+	// received holds the bytes read until the chain was selected, which contain the ClientHello. With TLS passthrough,
+	// they are forwarded to the server.
 	received []byte
 	selected bool
-	// config has the chain.
+	// config is the configuration from which chain was selected.
 	config     *config
 	chain      *routing.Chain
 	serverName string
 }
 
-// passthrough says that the server terminates TLS.
+// passthrough reports whether the backend server terminates TLS instead of the proxy.
 func (h *handshake) passthrough() bool { return h.chain != nil && h.chain.TLS == nil }
 
 func (h *handshake) Read(b []byte) (int, error) {
@@ -127,14 +132,14 @@ func (h *handshake) Read(b []byte) (int, error) {
 
 func (h *handshake) Write(b []byte) (int, error) {
 	if h.selected && (h.chain == nil || h.passthrough()) {
-		// It is the message that the handshake cannot continue here. A connection without a Chain is closed without it, as
-		// Envoy does.
+		// Discard the TLS alert that says the handshake cannot continue in the proxy. A connection without a matching
+		// chain is closed without an alert, as in Envoy.
 		return len(b), nil
 	}
 	return h.Conn.Write(b)
 }
 
-// acceptQueue is a net.Listener for connections that were accepted already.
+// acceptQueue is a net.Listener that hands connections that were already accepted to net/http.
 type acceptQueue struct {
 	address net.Addr
 	waiting chan net.Conn
@@ -152,7 +157,7 @@ func (q *acceptQueue) add(c net.Conn) {
 	select {
 	case q.waiting <- c:
 	case <-q.closed:
-		_ = c.Close() // No request was received.
+		_ = c.Close() // No request has been received, so none is lost.
 	}
 }
 

@@ -12,17 +12,20 @@ import (
 )
 
 const (
-	// maxSurplus is how many connections past the limit are read, to find out whose they are. More are closed at once. The
-	// same number holds for requests.
+	// maxSurplus is how many connections over the limit are read to find out which owner (namespace and model) they are
+	// for. Any more are closed immediately. The same allowance applies to requests.
 	maxSurplus = 128
-	// minIdleTime is how long a connection must have been without a request before any new one can take its place.
+	// minIdleTime is how long a connection must have been idle before it can be closed in favor of any new connection,
+	// whatever their owners.
 	minIdleTime = 5 * time.Second
 )
 
-// surplusTime is how long a connection stays open without a place in the pool. Tests extend it.
+// surplusTime is how long a connection can stay open without a slot in the connection pool, after arriving over the
+// limit or being evicted. Tests extend it.
 var surplusTime = 2 * time.Second
 
-// connSet counts the connections of clients. A connection counts for the owner of its latest request.
+// connSet limits the number of client connections, and shares the limit fairly between owners (namespaces and models).
+// A connection counts toward the owner of its latest request.
 type connSet struct {
 	limit   int
 	pool    *fairshare.Pool
@@ -31,39 +34,43 @@ type connSet struct {
 	surplus atomic.Int64
 
 	mu sync.Mutex
-	// idle has the *clientConn that are between requests, the oldest first.
+	// idle lists the *clientConn values that are between requests, with the longest idle first.
 	idle list.List
 }
 
-// connSetEntry is the state of a connection in its connSet.
+// connSetEntry is the state that a connSet keeps for each connection.
 type connSetEntry struct {
 	set   *connSet
 	claim fairshare.Reservation
-	// surplus says that it came past the limit and has got no place since. countsAsSurplus also ends when it is closed.
+	// surplus is true if the connection arrived over the limit and has not been given a slot since. countsAsSurplus is
+	// the same, except that it also becomes false when the connection is closed.
 	surplus, countsAsSurplus atomic.Bool
-	// closing says that it must be closed after its response.
+	// closing is true if the connection must be closed after its current response.
 	closing atomic.Bool
-	// request is the open one. It is nil with HTTP/2, which can have many.
+	// request is the connection's open request. It is nil with HTTP/2, where a connection can have many.
 	request atomic.Pointer[pooledResources]
 
-	// The mutex of the set guards the other fields.
+	// The connSet's mutex guards the following fields.
 	idle      *list.Element
 	idleSince time.Time
 	owner     fairshare.Owner
-	// shared says that it has HTTP/2 and has served several owners, as that of a load balancer does.
+	// shared is true for an HTTP/2 connection that has carried requests for several owners, as a load balancer's
+	// connection does.
 	shared bool
 }
 
-// add returns a connection that counts until it is closed. If !ok, it must be closed at once.
+// add wraps conn in a clientConn, which counts toward the connection limit until it is closed. If ok is false, the
+// caller must close it immediately.
 func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 	for idle := s.dispensable(); idle != nil; idle = s.dispensable() {
 		s.remove(idle)
-		_ = idle.Close() // Its client opens another one.
+		_ = idle.Close() // The client can open a new connection.
 	}
 	c = &clientConn{Conn: conn, direct: tcpconn.Direct(conn)}
 	c.setPeer(conn.RemoteAddr())
 	c.set, c.claim = s, s.pool.NewReservation(fairshare.Owner{}, c)
-	// Before its first request it could not be told why it is closed. The timeout for headers limits that time.
+	// Protect the connection from eviction until its first request, because until then the client could not be told why
+	// it was closed. The header timeout limits that period.
 	c.claim.SetState(fairshare.Protected)
 	if fits := c.claim.TryGrow(1); fits {
 		return c, true
@@ -81,7 +88,8 @@ func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 	return c, true
 }
 
-// dispensable returns a connection that has long been idle while the pool is full, or nil.
+// idleToClose returns the longest-idle connection if the pool is full and that connection has been idle for at least
+// minIdle. Otherwise it returns nil.
 func (s *connSet) dispensable() *clientConn {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -111,7 +119,7 @@ func (s *connSet) setIdle(c *clientConn, idle bool) {
 	}
 }
 
-// remove can be called again.
+// remove releases the connection's slot in the pool. It is safe to call more than once.
 func (s *connSet) remove(c *clientConn) {
 	s.setIdle(c, false)
 	s.endSurplus(c)
@@ -126,7 +134,8 @@ func (s *connSet) endSurplus(c *clientConn) {
 
 func (s *connSet) count() int { return int(s.pool.Used()) }
 
-// setOwner reports whether the pool lets the connection keep its place under an owner.
+// setOwner counts the connection toward owner, and reports whether the pool lets the connection keep its slot. An
+// HTTP/2 connection that serves a second owner keeps its first owner and is marked as shared.
 func (s *connSet) setOwner(c *clientConn, owner fairshare.Owner) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,7 +144,7 @@ func (s *connSet) setOwner(c *clientConn, owner fairshare.Owner) bool {
 		return true
 	}
 	if c.http2.Load() && c.owner != nobody {
-		// Closing it would end the streams of other teams. The pool of open requests still limits each team.
+		// Evicting this connection would end other teams' streams. The pool of open requests still limits each team.
 		c.shared = true
 		c.claim.SetState(fairshare.Protected)
 		return true
@@ -144,14 +153,14 @@ func (s *connSet) setOwner(c *clientConn, owner fairshare.Owner) bool {
 	return c.claim.MoveTo(owner)
 }
 
-// serves notes which request must be told if the connection is evicted.
+// setRequest records the request that must be ended if the connection is evicted. It does nothing for HTTP/2.
 func (c *clientConn) serves(request *pooledResources) {
 	if !c.http2.Load() {
 		c.request.Store(request)
 	}
 }
 
-// assign counts the connection for an owner, and reports whether the pool has a place for it.
+// assign counts the connection toward owner, and reports whether the pool has a slot for it.
 func (c *clientConn) assign(owner fairshare.Owner) bool {
 	fits := c.set.setOwner(c, owner)
 	if !fits || !c.surplus.Load() {
@@ -160,7 +169,7 @@ func (c *clientConn) assign(owner fairshare.Owner) bool {
 	if grown := c.claim.Grow(1); !grown {
 		return false
 	}
-	// Meanwhile another stream may have got the place, or the connection may have been closed.
+	// In the meantime, another HTTP/2 stream may have obtained the slot, or the connection may have been closed.
 	if isFirst := c.surplus.Swap(false); !isFirst || c.closed.Load() {
 		c.claim.Shrink(1)
 	}
@@ -168,7 +177,8 @@ func (c *clientConn) assign(owner fairshare.Owner) bool {
 	return true
 }
 
-// Evict implements fairshare.Holder. An open request with HTTP/1.1 first gets its refusal.
+// Evict implements fairshare.Holder by closing the connection. An open HTTP/1.1 request is first given time to send its
+// error response.
 func (c *clientConn) Evict(from *fairshare.Pool) {
 	c.closing.Store(true)
 	request := c.request.Load()

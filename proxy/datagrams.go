@@ -13,10 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
-// maxSessions limits the memory and the ports that datagrams with false sender addresses can use.
+// maxSessions limits the number of UDP sessions per listener, and therefore the memory and ports that datagrams with
+// spoofed source addresses can consume.
 const maxSessions = 65536
 
-// datagrams forwards the datagrams of one address. Those of a client go to the same server, and the responses go back.
+// datagrams is the UDP proxy for one listening address. It sends all datagrams from a client to the same server, and
+// forwards the server's replies to that client.
 type datagrams struct {
 	config atomic.Pointer[config]
 	conn   *net.UDPConn
@@ -24,17 +26,17 @@ type datagrams struct {
 	open sync.WaitGroup
 
 	mu sync.Mutex
-	// sessions by client. It is nil after close.
+	// sessions maps each client's address to its session. It is nil after close.
 	sessions map[netip.AddrPort]*udpSession
 }
 
-// udpSession has the datagrams of a client.
+// udpSession ties one UDP client to the server that receives its datagrams.
 type udpSession struct {
 	client  netip.AddrPort
 	server  *upstream.Connection
 	timeout time.Duration
 	record  *accesslog.Record
-	// config is the last one for which the server was valid.
+	// config is the most recent configuration under which the session's server was found to be valid.
 	config   *config
 	received atomic.Int64
 }
@@ -48,7 +50,8 @@ func (d *datagrams) serve() {
 		if errors.Is(err, net.ErrClosed) {
 			return
 		}
-		// A session whose server refuses datagrams reports it for the next one, which is sent to another server then.
+		// If a server rejects a datagram, the error appears only on the session's next send. That next datagram is then
+		// sent again in a new session, to another server.
 		for attempts := 2; err == nil && attempts > 0; attempts-- {
 			s := d.session(client)
 			if s == nil || s.send(buffer[:n]) == nil {
@@ -59,7 +62,8 @@ func (d *datagrams) serve() {
 	}
 }
 
-// session returns the session of a client, or nil if there is no server.
+// session returns the client's session, and starts a new one if needed. It returns nil if no server is available or the
+// listener is closed.
 func (d *datagrams) session(client netip.AddrPort) *udpSession {
 	c := d.config.Load()
 	d.mu.Lock()
@@ -97,16 +101,16 @@ func (d *datagrams) session(client netip.AddrPort) *udpSession {
 	return s
 }
 
-// validFor reports whether the server can be selected with a configuration.
+// validFor reports whether the session's server can still be selected under configuration c.
 func (s *udpSession) validFor(c *config) bool {
 	cluster := c.Clusters[s.record.Cluster]
 	return cluster != nil && c.listener.UDP.Includes(s.record.Cluster) && cluster.Serves(s.record.Endpoint)
 }
 
-// send returns an error if the server cannot get the datagram.
+// send forwards a datagram to the session's server, and extends the session's idle timeout.
 func (s *udpSession) send(datagram []byte) error {
 	s.received.Add(int64(len(datagram)))
-	_ = s.server.SetReadDeadline(time.Now().Add(s.timeout)) // The write returns the same error.
+	_ = s.server.SetReadDeadline(time.Now().Add(s.timeout)) // If this fails, the write returns the same error.
 	_, err := s.server.Write(datagram)
 	if errors.Is(err, syscall.ECONNREFUSED) {
 		s.server.Refused()
@@ -114,22 +118,22 @@ func (s *udpSession) send(datagram []byte) error {
 	return err
 }
 
-// remove ends a session, so that the next datagram of its client begins another one.
+// remove ends a session, so that the client's next datagram starts a new session.
 func (d *datagrams) remove(s *udpSession) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.end(s)
 }
 
-// end needs the lock.
+// end unregisters a session and closes its connection to the server. The caller holds the mutex.
 func (d *datagrams) end(s *udpSession) {
 	if d.sessions[s.client] == s {
 		delete(d.sessions, s.client)
 	}
-	_ = s.server.Close() // Nothing is buffered.
+	_ = s.server.Close() // Nothing is buffered, so nothing can be lost.
 }
 
-// respond sends the datagrams of the server to the client until the session ends.
+// respond forwards the server's datagrams to the client until the session ends, and then logs the session.
 func (d *datagrams) respond(s *udpSession) {
 	err := d.forward(s)
 	d.remove(s)
@@ -137,7 +141,7 @@ func (d *datagrams) respond(s *udpSession) {
 	if errors.Is(err, syscall.ECONNREFUSED) {
 		s.server.Refused()
 	} else {
-		// Sessions end when there are no datagrams, or by a change of the configuration.
+		// This is not a failure: sessions normally end through the idle timeout or a configuration change.
 		err = nil
 	}
 	s.record.Received = s.received.Load()
@@ -146,13 +150,13 @@ func (d *datagrams) respond(s *udpSession) {
 
 const maxDatagram = 65535
 
-// datagramBuffers are shared by the sessions, most of which wait.
+// datagramBuffers is a pool of read buffers. Sessions share them because most sessions are idle at any moment.
 var datagramBuffers = sync.Pool{New: func() any { return new([maxDatagram]byte) }}
 
 func (d *datagrams) forward(s *udpSession) error {
 	raw, err := s.server.Conn.(*net.UDPConn).SyscallConn()
 	for err == nil {
-		// Read would need a buffer while it waits.
+		// Use a raw read, because Read would occupy a buffer while it waits.
 		waitErr := raw.Read(func(fd uintptr) bool {
 			b := datagramBuffers.Get().(*[maxDatagram]byte)
 			defer datagramBuffers.Put(b)
@@ -163,8 +167,8 @@ func (d *datagrams) forward(s *udpSession) error {
 			}
 			if err == nil {
 				s.record.Bytes += int64(n)
-				_ = s.server.SetReadDeadline(time.Now().Add(s.timeout)) // The next read returns the same error.
-				_, _ = d.conn.WriteToUDPAddrPort(b[:n], s.client)       // Datagrams can be lost.
+				_ = s.server.SetReadDeadline(time.Now().Add(s.timeout)) // If this fails, the next read returns the same error.
+				_, _ = d.conn.WriteToUDPAddrPort(b[:n], s.client)       // UDP allows datagrams to be lost.
 			}
 			return true
 		})
@@ -175,9 +179,10 @@ func (d *datagrams) forward(s *udpSession) error {
 	return err
 }
 
-// close ends all sessions: their responses would have another sender address.
+// close releases the address and ends all sessions, because any further replies would come from a different source
+// address.
 func (d *datagrams) close() {
-	_ = d.conn.Close() // Nothing is buffered.
+	_ = d.conn.Close() // Nothing is buffered, so nothing can be lost.
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, s := range d.sessions {

@@ -8,35 +8,39 @@ import (
 )
 
 const (
-	// defaultLastRequestWait is how long a drain keeps connections without requests open.
+	// defaultLastRequestWait is how long a drain keeps idle connections open, in case their clients send one more
+	// request.
 	defaultLastRequestWait = 2 * time.Second
-	// drainPollInterval is how often a drain reads its counters. It polls, because a sync.WaitGroup must not grow again
-	// while somebody waits for it.
+	// drainPollInterval is how often a drain checks its counters. It polls instead of using a sync.WaitGroup, which
+	// must not be incremented from zero while a goroutine waits on it.
 	drainPollInterval = 10 * time.Millisecond
 )
 
-// drain waits until all requests are complete, and ends them after the timeout.
+// drain waits for all requests to finish, and ends any that remain after the timeout.
 func (s *server) drain(timeout time.Duration) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	defer s.cancel()
-	// The second half takes no new requests, since a client can repeat one that was reset, but not an answer that was cut.
+	// Accept new requests only in the first half of the timeout. A client can retry a request that was reset, but
+	// cannot recover a truncated response.
 	s.awaitLastRequests(time.Now().Add(timeout / 2))
 	context.AfterFunc(ctx, s.cancel)
 	if s.http.Shutdown(ctx) != nil {
 		s.cancel()
-		_ = s.http.Close() // All connections are closed, with or without an error.
+		_ = s.http.Close() // Close closes all connections even if it returns an error.
 	}
-	// Shutdown does not wait for WebSockets and forwarded connections. What was ended needs a moment to be logged.
+	// Shutdown does not wait for WebSockets and forwarded connections. The extra second lets the requests that were
+	// just ended write their log lines.
 	deadline, _ := ctx.Deadline()
 	awaitZero(&s.requests, deadline.Add(time.Second))
 }
 
-// awaitLastRequests gives clients the time to use their connections once more, and to learn from that response that they end.
-// Shutdown closes each connection as soon as it has no request, and so resets one that is on its way.
+// awaitLastRequests gives clients time to send one more request on their connections, whose response tells them that
+// the connection is closing. Shutdown alone closes each connection as soon as it is idle, and would reset a request
+// that is already in transit.
 //
-// A stream that began before the drain cannot say that its connection ends, and an agent asks again the moment that it is
-// complete. So the time counts from the end of the last such response.
+// A stream that began before the drain cannot announce that its connection is closing, and an agent sends its next
+// request as soon as the stream ends. The wait therefore starts when the last such response ends.
 func (s *server) awaitLastRequests(deadline time.Time) {
 	wait := cmp.Or(s.options.lastRequestWait, defaultLastRequestWait)
 	quietSince := time.Now()

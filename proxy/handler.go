@@ -20,7 +20,7 @@ var (
 	errBadMethod   = &request.Error{Status: http.StatusBadRequest, Code: "invalid_method", Message: "the request method is not a valid token, such as GET or POST"}
 )
 
-// exchange ties a request to the connection of its client. Links get only the request.
+// exchange ties a request to its client's connection and response writer. Middleware sees only the request.
 type exchange struct {
 	req    request.Request
 	server *server
@@ -29,20 +29,22 @@ type exchange struct {
 	// upload is nil if the request has no body.
 	upload *upload
 	claims pooledResources
-	// body is that of the response. answer takes its place once it may be read ahead, and is nil until then.
+	// body is the response body. readAhead wraps it once the body may be read ahead of a slow client, and is nil until
+	// then.
 	body   responseBody
 	answer *readahead.Reader
-	// stream is nil unless the response can be the stream of a model.
+	// stream tracks the events that are sent to the client. It is nil unless the response may be a model's stream.
 	stream *clientstream.Writer
-	// keepAlives is nil unless the request gets any. It then has the only access to out and stream.
+	// keepAlives is nil unless keep-alives are enabled for the request. While it runs, it has exclusive access to out
+	// and stream.
 	keepAlives *keepalive.Sender
-	// charged is its account in the headerBudget.
+	// charged is the number of bytes that the request's headers have taken from the headerBudget.
 	charged atomic.Int64
-	// keptAlive says that it counts in the server's number of that name.
+	// keptAlive is true if this response is counted in server.keptAlive.
 	keptAlive bool
 }
 
-// ServeHTTP handles a request as its Route says.
+// ServeHTTP matches a request to a route, runs the route's middleware, and sends the response to the client.
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c := s.config.Load()
 	e := s.begin(c, w, r)
@@ -78,7 +80,7 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 	req.Span = s.tracer.Start(r)
 	req.Begin(r)
 	req.Client.Connection = e
-	// net/http answers Expect itself.
+	// If the request has an Expect header, net/http sends the informational response itself.
 	if r.ProtoAtLeast(1, 1) && r.Header["Expect"] == nil {
 		req.Client.Inform = e.inform
 	}
@@ -87,10 +89,10 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 
 func (e *exchange) end() {
 	e.stopKeepAlives()
-	_ = e.upload.Stop() // If its error has ended the request, Cause has reported it.
+	_ = e.upload.Stop() // If the upload's error ended the request, Cause has already reported it.
 	e.req.End()
 	e.server.observe(&e.req, e.out.w)
-	// This limits the time for what net/http writes after the handler.
+	// The deadline limits the writes that net/http makes after the handler returns.
 	e.out.setDeadline()
 	e.server.limits.conns.headers.charge(&e.charged, 0)
 	e.claims.close()
@@ -101,20 +103,22 @@ func (e *exchange) end() {
 	e.server.requests.Add(-1)
 }
 
-// handle returns the response to a request.
+// handle matches a request to its route, applies the proxy's limits, and returns the response from the route's
+// middleware.
 func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	req := &e.req
-	// Limits are checked after the route is known, so that a refusal is counted for it and has the form for its clients.
+	// Match the route before checking the limits, so that a rejection is counted for that route and uses the error
+	// format that its clients expect.
 	routes, unmatched := e.match(c, r)
 	if req.Attempt.GRPC {
-		e.out.timeout = 0 // With gRPC, both sides can wait for each other for a long time.
+		e.out.timeout = 0 // With gRPC, either side may legitimately wait for the other for a long time.
 	}
 	if r.ContentLength != 0 {
 		e.upload = newUpload(r, &e.out, e.server.limits)
 		req.Body.Upload, e.claims.upload = e.upload, e.upload
 	}
-	// Answer preflights before the limits apply. A browser hides a refused preflight from the page, and the answer is as cheap
-	// as the refusal.
+	// Respond to CORS preflights before the limits apply. A browser hides a rejected preflight from the page, and the
+	// response is as cheap as a rejection.
 	var preflightAnswer http.Header
 	if routing.IsPreflight(r) {
 		preflightAnswer = modelrouter.AllowedByFilters(req, routes, r)
@@ -129,7 +133,7 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 		err = e.claims.open(req)
 		defer e.claims.responseBegins()
 	}
-	r = r.WithContext(req.Context) // net/http still needs the original.
+	r = r.WithContext(req.Context) // Use a copy, because net/http still needs the original request.
 	if err == nil {
 		err = e.receiveBody(r)
 	}
@@ -146,7 +150,8 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	return e.passLinks(c, routes, r)
 }
 
-// handle passes a request through the links of its route. On a host with many models, it first finds that route.
+// handle passes a request through its route's middleware. On a host that serves several models, it first selects the
+// route by the requested model.
 func (c *config) handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
 	if req.Model.SelectsRoute {
 		return c.models.Handle(req, routes, r)
@@ -154,16 +159,18 @@ func (c *config) handle(req *request.Request, routes *routing.Routes, r *http.Re
 	return c.handlers.Handle(req, r)
 }
 
-// receiveBody gives the request a body that links can share.
+// receiveBody replaces the request's body with a body.Body, which the middleware can share.
 func (e *exchange) receiveBody(r *http.Request) error {
-	// Trailers would bypass the rules for headers, and net/http fills their map while another attempt can be reading it.
+	// Drop trailers. They would bypass the header rules, and net/http fills their map while another attempt may be
+	// reading it.
 	r.Body, r.Trailer = nil, nil
 	if e.upload == nil {
 		return nil
 	}
 	content := body.New(e.upload, r.ContentLength, e.req.Body.Budget)
 	r.Body, e.req.Body.Received = content, content
-	// A small request goes to its server in one write. Without memory for it, it is streamed.
+	// Buffer a small request, so that it goes to its server in one write. If no memory is available, it is streamed
+	// instead.
 	if isSmall := r.ContentLength > 0 && r.ContentLength <= body.Small; isSmall && !e.req.Client.GRPC {
 		if isLoaded := content.TryLoad(); !isLoaded {
 			return content.Err()
@@ -172,7 +179,8 @@ func (e *exchange) receiveBody(r *http.Request) error {
 	return nil
 }
 
-// match finds the origin and the route of a request. It returns the routes of its listener, if there are any.
+// match determines a request's origin and route, and stores them in e.req. It returns the listener's routes, if there
+// are any, and an error if the request is invalid or matches no route.
 func (e *exchange) match(c *config, r *http.Request) (*routing.Routes, *request.Error) {
 	req, chain, trusted := &e.req, c.chain(r), e.server.trust
 	if chain != nil {
@@ -187,7 +195,8 @@ func (e *exchange) match(c *config, r *http.Request) (*routing.Routes, *request.
 	if chain == nil || chain.Routes == nil {
 		return nil, errMisdirected
 	}
-	// net/http checks this only for HTTP/1.1. A server would take what follows a space for the path.
+	// net/http validates the method only for HTTP/1.1. If the method contained a space, a server would read what
+	// follows as the path.
 	if !httpguts.ValidHeaderFieldName(r.Method) {
 		return chain.Routes, errBadMethod
 	}
@@ -204,8 +213,8 @@ func (e *exchange) match(c *config, r *http.Request) (*routing.Routes, *request.
 	return chain.Routes, nil
 }
 
-// chain returns the Chain of a request, or nil if another connection is needed: clients reuse one for all hosts of a
-// certificate.
+// chain returns the listener's filter chain for a request, or nil if the client must open another connection. That can
+// happen because clients reuse one connection for all hosts in a certificate.
 func (c *config) chain(r *http.Request) *routing.Chain {
 	if (r.TLS != nil) != c.listener.TLS {
 		return nil

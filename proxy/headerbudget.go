@@ -8,15 +8,17 @@ import (
 )
 
 const (
-	// lineCost is the memory of a parsed header beside its text. Thousands of short ones fit into the limit of a request.
+	// lineCost is the memory in bytes that a parsed header needs in addition to its text. It matters because thousands
+	// of short headers fit within one request's size limit.
 	lineCost = 128
-	// usualHeaders is the memory that the headers of any request may take.
+	// headerAllowance is the header memory that every request may use without drawing on the headerBudget.
 	usualHeaders = 32 << 10
 )
 
 var errHeaderBudget = request.Overloaded(request.LimitHeaderSize, "the gateway has no memory left for large headers; try again, or send smaller ones")
 
-// headerBudget limits the memory of all unusually large headers. There is not enough for the largest on each connection.
+// headerBudget limits the total memory of unusually large request headers. There is not enough memory for maximum-size
+// headers on every connection.
 type headerBudget struct {
 	total int64
 	used  atomic.Int64
@@ -26,14 +28,17 @@ func newHeaderBudget(connections int) *headerBudget {
 	return &headerBudget{total: max(int64(connections)*usualHeaders/2, 8<<20)}
 }
 
-// charge sets the account of a request or connection to what its headers cost, and reports whether the budget allows that.
+// charge records that a request's or connection's headers now cost the given number of bytes, and reports whether the
+// budget allows that. Only the excess over headerAllowance counts, and account holds the excess charged so far. A cost
+// of 0 releases it.
 func (b *headerBudget) charge(account *atomic.Int64, cost int64) bool {
 	excess := max(cost-usualHeaders, 0)
 	change := excess - account.Swap(excess)
 	return change == 0 || b.used.Add(change) <= b.total || change < 0
 }
 
-// headerSize returns the size of the request line and the headers in HTTP/1.1, and their cost in memory.
+// headerSize returns the size of the request line and headers in HTTP/1.1 format, and an estimate of the memory that
+// they use.
 func headerSize(r *http.Request) (size int, cost int64) {
 	size = len(r.Method) + len(r.RequestURI) + len(r.Host) + len("  HTTP/1.1\r\nHost: \r\n\r\n")
 	for name, values := range r.Header {

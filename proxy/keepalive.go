@@ -22,7 +22,8 @@ var (
 	}
 )
 
-// maxLateError is how much of the body of an error is read to make an event of it.
+// maxLateError is how many bytes of an error response are read to build an error event, when keep-alives have already
+// started the stream.
 const maxLateError = 64 << 10
 
 // KeepAlive implements request.Connection.
@@ -47,7 +48,8 @@ func (e *exchange) SendKeepAlive(form keepalive.Form) (sent bool, err error) {
 	return true, e.out.write(form.Text(e.stream.NextNumber()), true)
 }
 
-// write sends a part of the body of the response.
+// write sends part of the response body to the client, through the keep-alive sender or the stream writer if there is
+// one.
 func (e *exchange) write(p []byte, flush bool) error {
 	switch {
 	case e.keepAlives != nil:
@@ -58,7 +60,7 @@ func (e *exchange) write(p []byte, flush bool) error {
 	return e.out.write(p, flush)
 }
 
-// inform sends an informational response, unless it is too late for that.
+// inform sends an informational (1xx) response, unless the final headers have already been sent.
 func (e *exchange) inform(status int, h http.Header) {
 	if e.keepAlives != nil {
 		e.keepAlives.BeforeHeader(func() { e.out.inform(status, h) })
@@ -73,32 +75,34 @@ func (e *exchange) stopKeepAlives() {
 	}
 }
 
-// respondWithKeepAlives sends the headers and the body of a response. If a keep-alive has committed the status 200 before, any
-// response but a stream becomes an error event. Metrics and the access log have the status that the event stands for.
+// respondWithKeepAlives sends a response's headers and body. If a keep-alive has already sent status 200, any response
+// other than a stream becomes an error event. Metrics and the access log record the status that the event represents.
 func (e *exchange) respondWithKeepAlives(r *http.Response) error {
 	if inTime := e.keepAlives.SendHeader(r); inTime {
 		return e.endBody(e.copyBody(r))
 	}
 	if name := r.Header[modelrouting.RespondingModelHeader]; name != nil {
-		// The early headers could not know which model would answer. The end of the body replaces the trailers.
+		// The headers went out before the responding model was known, so name it in a trailer. This is deferred because
+		// reading the end of the body replaces the trailers.
 		defer func() { r.Trailer = http.Header{modelrouting.RespondingModelHeader: name} }()
 	}
 	if failure := e.lateFailure(r); failure != nil {
 		e.stopKeepAlives()
 		return e.sendFailure(*failure)
 	}
-	r.Header, r.Request, r.ContentLength = nil, nil, -1 // A stream would keep the first two for long.
+	r.Header, r.Request, r.ContentLength = nil, nil, -1 // Release the headers and the request, which a long stream would otherwise keep in memory.
 	return e.endBody(e.copyBody(r))
 }
 
-// lateFailure returns nil for a response that can continue the stream which keep-alives have begun.
+// lateFailure returns the error event to send in place of a response that arrives after keep-alives have started a
+// stream. It returns nil if the response can continue that stream.
 func (e *exchange) lateFailure(r *http.Response) *inference.Failure {
 	page, allowed := e.keepAlives.Page, r.Header.Get("Access-Control-Allow-Origin")
 	switch {
 	case page != "" && !e.req.Replied && allowed != "*" && allowed != page:
 		return e.withhold(errPageRefused)
 	case r.StatusCode >= http.StatusBadRequest:
-		text, _ := io.ReadAll(io.LimitReader(&e.body, maxLateError)) // Without it, the status still says enough.
+		text, _ := io.ReadAll(io.LimitReader(&e.body, maxLateError)) // If the body cannot be read, the status is informative enough.
 		return inference.ReadError(r.StatusCode, cmp.Or(strings.TrimSpace(string(text)), http.StatusText(r.StatusCode)))
 	case !e.keepAlives.Form.Fits(r):
 		return e.withhold(errNoStream)
@@ -106,7 +110,8 @@ func (e *exchange) lateFailure(r *http.Response) *inference.Failure {
 	return nil
 }
 
-// withhold records that the client gets an error in place of a response, and so does not pay for that.
+// withhold records that the client gets an error instead of the backend's response, so that the client is not charged
+// for that response. It returns the failure to send.
 func (e *exchange) withhold(reason *request.Error) *inference.Failure {
 	req := &e.req
 	failure := req.FailStream(reason)

@@ -18,20 +18,24 @@ var errSlowSender = &request.Error{
 	Message: "the client sent the request too slowly",
 }
 
-// limits keep the clients of all listeners from using up the memory.
+// limits holds the size limits and shared pools that keep clients from exhausting the proxy's memory. All listeners
+// share them.
 type limits struct {
 	maxHeader int
-	// maxBody is 0 without a limit.
+	// maxBody is the maximum size of a request body in bytes, or 0 for no limit.
 	maxBody int64
 	bodies  body.Budget
 	conns   connSet
-	// queues can use half of the memory for bodies and of the connections, so that other routes and clients keep working.
+	// queues can use at most half of the body memory and half of the connections, so that other routes and clients keep
+	// working.
 	queues *queue.Queues
-	// answers has memory of its own, so that slow readers cannot make requests fail.
+	// readAhead buffers responses for slow clients. It has its own memory budget, so that slow readers cannot make
+	// other requests fail.
 	answers *readahead.Watcher
-	// places is the pool of open requests. It has the same limit as connections, of which each can have many with HTTP/2.
+	// requestPool limits the number of open requests. It has the same limit as the connections, and is needed because
+	// one HTTP/2 connection can carry many requests.
 	places *fairshare.Pool
-	// requests counts the open ones, also those without a place.
+	// requests counts all open requests, including any without a slot in requestPool.
 	requests atomic.Int64
 
 	headersTooLarge, bodyTooLarge, tooManyConns, tooManyRequests *request.Error
@@ -61,12 +65,14 @@ func newLimits(o *Options) *limits {
 	}
 }
 
-// newPlaces returns a pool of connections or requests. Its last sixteenth is for those who do not hold the most.
+// newSlotPool returns a fair-share pool with limit slots, for connections or requests. The last sixteenth is reserved
+// for owners other than the largest.
 func newPlaces(limit int) *fairshare.Pool {
 	return fairshare.New(int64(limit), func(int64) int64 { return int64(limit / 16) })
 }
 
-// admit returns the limit of size that a request exceeds, or nil.
+// admit checks the size of a request's headers and body, and charges the headers to the header budget. It returns the
+// error for the limit that is exceeded, or nil.
 func (l *limits) admit(e *exchange, r *http.Request) error {
 	size, cost := headerSize(r)
 	switch {
@@ -80,5 +86,6 @@ func (l *limits) admit(e *exchange, r *http.Request) error {
 	return nil
 }
 
-// maxParsedHeader is where net/http stops reading. It is above the limit, so that the log usually says whose request it was.
+// maxParsedHeader returns the header size at which net/http stops reading. It is above the configured limit, so that an
+// oversized request can usually still be parsed and identified in the log.
 func (l *limits) maxParsedHeader() int { return l.maxHeader + 64<<10 }

@@ -27,7 +27,7 @@ type metrics struct {
 	refused   *prometheus.CounterVec
 	models    *modelmetrics.Metrics
 	unlogged  prometheus.Counter
-	// connections are those that are forwarded, and UDP sessions.
+	// connections holds the metrics for forwarded (non-HTTP) connections and UDP sessions.
 	connections struct {
 		total  *prometheus.CounterVec
 		active prometheus.Gauge
@@ -84,20 +84,20 @@ func (m *metrics) watchLimits(factory promauto.Factory, l *limits) {
 	gauge("gangway_proxy_buffered_body_bytes_limit", "Memory limit for buffered request bodies.", func() int64 { return l.bodies.Total })
 }
 
-// idleRoute is the time after which a route without requests has no series, so that routes that are replaced again and
-// again do not use more and more memory.
+// idleRouteExpiry is how long a route's metric series are kept after its last request. Without expiry, routes that are
+// replaced repeatedly would use more and more memory.
 const idleRoute = time.Hour
 
-// requestCounter counts responses by HTTPRoute and class of the status code.
+// requestCounter is a Prometheus collector that counts responses by HTTPRoute and status code class.
 type requestCounter struct {
 	description *prometheus.Desc
-	// routes have the *responses of each HTTPRoute.
+	// routes maps each HTTPRoute's name to its *responses.
 	routes sync.Map
 }
 
 type responses struct {
 	classes [6]atomic.Uint64
-	// last is the time of the last request in seconds since 1970.
+	// last is the time of the route's latest request, in Unix seconds.
 	last atomic.Int64
 }
 

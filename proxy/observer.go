@@ -14,10 +14,10 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// statusDisconnected is the status in metrics and logs of requests whose client did not wait for a response.
+// statusDisconnected is the status that metrics and logs record when the client disconnects before it gets a response.
 const statusDisconnected = 499
 
-// observation counts and logs what a server does.
+// observation records a listener's requests and connections in the metrics, the access log and the audit log.
 type observation struct {
 	metrics   *metrics
 	accessLog *AccessLog
@@ -28,13 +28,15 @@ func (p *Proxy) observation() observation {
 	return observation{p.metrics, p.options.AccessLog, p.audit}
 }
 
-// firstByte notes that the body of the response of a server begins. Model servers send the headers before they compute.
+// firstByte records the time to the first byte of a server's response body. The headers are not a useful signal,
+// because model servers send them before they start computing.
 func (s *observation) firstByte(l *accesslog.Record) {
 	l.FirstByte = l.Age()
 	s.metrics.firstByte.Observe(l.FirstByte)
 }
 
-// webSocketOpened ends the audit record of a WebSocket, which would otherwise stay in memory for as long as the connection.
+// webSocketOpened finishes a WebSocket's audit record, which would otherwise stay in memory for the lifetime of the
+// connection.
 func (s *observation) webSocketOpened(req *request.Request) {
 	if req.Audit != nil {
 		req.CompleteLog()
@@ -50,7 +52,7 @@ func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
 		h := w.Header()
 		l.GRPCStatus = cmp.Or(h.Get(request.GRPCStatusHeader), h.Get(http.TrailerPrefix+request.GRPCStatusHeader))
 	}
-	// A client without a key must not be able to fill the collector.
+	// Ignore the client's sampling decision, so that a client without a valid key cannot flood the trace collector.
 	if req.Replied && l.Status == http.StatusUnauthorized {
 		req.Span.IgnoreClient()
 	}
@@ -66,7 +68,7 @@ func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
 	s.metrics.requests.add(l.Route, req.CountedStatus(), time.Now())
 }
 
-// spanResult returns what the span of a request says of it.
+// spanResult returns the attributes of a finished request for its trace span and audit record.
 func spanResult(req *request.Request) spans.Result {
 	l := &req.Log
 	r := spans.Result{
@@ -85,12 +87,12 @@ func spanResult(req *request.Request) spans.Result {
 	return r
 }
 
-// log starts the record of a connection.
+// log returns a new access log record for a connection or UDP session.
 func (*observation) log(protocol string, l *routing.Listener, client string) *accesslog.Record {
 	return &accesslog.Record{Time: time.Now(), Protocol: protocol, Listener: l.Name, Client: client}
 }
 
-// ended counts and logs a connection.
+// ended counts and logs a forwarded connection or UDP session that has ended or was rejected.
 func (s *observation) ended(l *accesslog.Record, err error) {
 	result := "forwarded"
 	if l.Endpoint == "" {
@@ -100,7 +102,8 @@ func (s *observation) ended(l *accesslog.Record, err error) {
 	s.write(l, err)
 }
 
-// write completes and logs a record. If its error is a refusal at a limit, it is counted.
+// write completes a record and adds it to the access log. If err is a rejection caused by a limit, write also counts
+// the rejection.
 func (s *observation) write(l *accesslog.Record, err error) {
 	l.Duration = l.Age()
 	if err != nil {

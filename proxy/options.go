@@ -16,19 +16,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
 )
 
-// Options of a Proxy.
+// Options configures a Proxy. The zero value is valid.
 type Options struct {
-	// Listen opens an address. Default: net.Listen for TCP.
+	// Listen opens a TCP listening address. Default: net.Listen.
 	Listen func(address string) (net.Listener, error)
-	// ListenUDP opens an address for datagrams. Default: net.ListenUDP.
+	// ListenUDP opens a UDP listening address. Default: net.ListenUDP.
 	ListenUDP func(address string) (*net.UDPConn, error)
 	// DrainTimeout is how long open requests may continue after their listener was removed. Default: 10 min.
 	DrainTimeout time.Duration
 	// BodyTimeout is how long a client may stall while it sends a request or reads a response. Default: 1 min.
 	BodyTimeout time.Duration
-	// PickerTimeout is how long an endpoint picker may take to select a server. Default: any time, while it is alive.
+	// PickerTimeout is how long an endpoint picker may take to select a server. Default: no limit, as long as the
+	// endpoint picker is alive.
 	PickerTimeout time.Duration
-	// ErrorLog gets the errors of connections. Default: the standard logger.
+	// ErrorLog receives the connection errors that net/http logs. Default: the standard logger.
 	ErrorLog *log.Logger
 	Log      logr.Logger
 	// AccessLog and Registry are optional.
@@ -37,34 +38,40 @@ type Options struct {
 	// AuditLog is nil unless prompts and responses are recorded. gangway-proxy sets it from its flags.
 	AuditLog *auditlog.Settings
 
-	// UpstreamIdleTimeout closes connections to servers without requests, unless their cluster has its own. Default: 4 s.
+	// UpstreamIdleTimeout is how long an idle connection to a server stays open, unless its backend cluster sets its
+	// own timeout. Default: 4 s.
 	UpstreamIdleTimeout time.Duration
-	// AllowedPrivateRanges have the private addresses that providers of models may have.
+	// AllowedPrivateRanges lists the private address ranges in which the proxy may connect to model providers.
 	AllowedPrivateRanges []netip.Prefix
 
-	// TrustedHops is the number of proxies before this one whose X-Forwarded headers are believed.
+	// TrustedHops is the number of proxies in front of this proxy whose X-Forwarded headers are trusted.
 	TrustedHops int
-	// TrustedRanges have the addresses of such proxies.
+	// TrustedRanges lists the address ranges of the trusted proxies in front of this proxy.
 	TrustedRanges []netip.Prefix
-	// ProxyProtocol requires a PROXY header on the connections from the TrustedRanges, or on all if there are none.
+	// ProxyProtocol requires a PROXY protocol header on connections from TrustedRanges, or on all connections if
+	// TrustedRanges is empty.
 	ProxyProtocol bool
 
 	// MaxHeaderSize limits the bytes in the request line and the headers. Default: 60 KiB, as in Envoy.
 	MaxHeaderSize int
-	// MaxBodySize limits the bytes in the body of a request. Default: no limit.
+	// MaxBodySize is the maximum size of a request body in bytes. Default: no limit.
 	MaxBodySize int64
-	// MaxBufferedBodySize limits a body that is kept in memory, and BodyBufferBudget all. Defaults: 32 MiB and 256 MiB.
+	// MaxBufferedBodySize limits the size of one request body that is buffered in memory, and BodyBufferBudget limits
+	// the total. Defaults: 32 MiB and 256 MiB.
 	MaxBufferedBodySize, BodyBufferBudget int64
-	// MaxConnections limits the open connections of clients, and also the open requests. Default: 50,000.
+	// MaxConnections limits the number of open client connections, and separately the number of open requests. Default:
+	// 50,000.
 	MaxConnections int
 
-	// RateLimitStore is the URL of a Valkey or Redis server for the counters of TokenPolicies. Default: they are local.
+	// RateLimitStore is the URL of a Valkey or Redis server that holds the counters of TokenPolicies. Default: each
+	// proxy Pod counts in its own memory.
 	RateLimitStore string
-	// RateLimitStoreCredentials is a directory that can have the files username, password, ca.crt, tls.crt and tls.key.
+	// RateLimitStoreCredentials is a directory with the credentials for RateLimitStore. It can contain the files
+	// username, password, ca.crt, tls.crt and tls.key.
 	RateLimitStoreCredentials string
 
-	// ControlPlane is asked, in the name of the Node, when a token has a key that the configuration lacks. Without it, such a token
-	// is refused at once.
+	// ControlPlane is asked for an issuer's current keys when a token is signed with a key that the configuration
+	// lacks. Node identifies this proxy Pod in that request. If ControlPlane is nil, the token is rejected immediately.
 	ControlPlane grpc.ClientConnInterface
 	Node         string
 
@@ -72,7 +79,7 @@ type Options struct {
 	reservationWait time.Duration
 	// lastRequestWait lets a test replace defaultLastRequestWait.
 	lastRequestWait time.Duration
-	// listTrialTime lets a test replace requestquarantine.IsolationTime for lists of prompts.
+	// listIsolationTime lets a test replace requestquarantine.IsolationTime for prompt lists.
 	listTrialTime time.Duration
 	// minWatchPeriod lets a test replace health.MinWatchPeriod.
 	minWatchPeriod  time.Duration
@@ -82,7 +89,7 @@ type Options struct {
 // testHooksOption keeps the name of the embedded field unexported.
 type testHooksOption = testhooks.Option //nolint:unused // Options embeds it.
 
-// WithDefaults returns the Options with the default in each limit that is not set.
+// WithDefaults returns a copy of the Options in which unset limits and timeouts have their default values.
 func (o Options) WithDefaults() Options {
 	o.DrainTimeout = cmp.Or(o.DrainTimeout, 10*time.Minute)
 	o.BodyTimeout = cmp.Or(o.BodyTimeout, time.Minute)

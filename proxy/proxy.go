@@ -1,5 +1,6 @@
-// Package proxy is the data plane of Gangway's own Gateway. It knows only xDS resources, and serves HTTP requests as
-// they say.
+// Package proxy is the data plane of Gangway's own Gateway. It opens the listeners, routes their requests and
+// connections, and forwards them to backends. Its routing configuration consists of xDS resources, so it does not read
+// Kubernetes objects.
 package proxy
 
 import (
@@ -40,7 +41,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Proxy has a server for each Listener.
+// Proxy serves the listeners of an xDS configuration. It runs one server for each listener, and owns the state that
+// those servers share.
 type Proxy struct {
 	options  Options
 	limits   *limits
@@ -51,7 +53,7 @@ type Proxy struct {
 	chain    middleware.Chain
 	catalog  *modelcatalog.Catalog
 
-	// Several links use these, or a link and the Proxy.
+	// The following fields are shared between several middlewares, or between a middleware and the Proxy.
 	policies   *account.Policies
 	providers  *providerclient.Clients
 	sleepers   *coldstart.Models
@@ -60,35 +62,37 @@ type Proxy struct {
 	quarantine *requestquarantine.Records
 
 	mu sync.Mutex
-	// config is in force. Each server has a copy with its own listener.
+	// config is the active configuration. Each server gets a copy in which its own listener is set.
 	config  config
 	chooser *modelchoice.Chooser
 	servers map[string]socket
-	// failures are the reasons why Listeners are not open, by name.
+	// failures maps the name of each listener that could not be opened to the error message.
 	failures map[string]string
 	draining sync.WaitGroup
-	// stopping says that all servers drain, and closed that they have ended.
+	// stopping is true once Close has started to drain all servers. closed is true once the drain has finished.
 	stopping, closed bool
-	// latest has the backends in force, also for the servers of listeners that were removed.
+	// latest holds the most recent routes and backends. Requests on a removed listener also read it, although that
+	// listener's server gets no more updates.
 	latest atomic.Pointer[request.Config]
-	// reported passes the audit log's state from each delivered report to Close, if that is waiting. isReporting says that
-	// ReportLoad is running.
+	// reported passes the audit log's state from each delivered load report to Close, if Close is waiting for it.
+	// isReporting is true while ReportLoad is running.
 	reported    chan auditlog.State
 	isReporting atomic.Bool
 }
 
-// socket is an open address.
+// socket is an open TCP or UDP listening address, together with the server that handles its traffic.
 type socket interface {
-	// configure must be called before serve, and for each change.
+	// configure sets the configuration. It must be called before serve, and again after each change.
 	configure(*config)
 	serve()
-	// close closes the address at once, so that it can be opened again.
+	// close releases the address immediately, so that it can be opened again.
 	close()
-	// drain waits until what is open has ended, and ends it after the timeout.
+	// drain waits for the open requests, connections or sessions to finish, and ends any that remain after the timeout.
 	drain(timeout time.Duration)
 }
 
-// New returns a Proxy without Listeners. It traces requests if OpenTelemetry's SDK is the global provider of tracers.
+// New returns a Proxy that has no listeners until Apply is called. The Proxy traces requests if the global tracer
+// provider is the OpenTelemetry SDK.
 func New(o Options) *Proxy {
 	if o.Listen == nil {
 		o.Listen = func(address string) (net.Listener, error) { return net.Listen("tcp", address) }
@@ -137,8 +141,8 @@ func New(o Options) *Proxy {
 	return p
 }
 
-// Apply replaces the configuration. If it returns an error, the last one remains in force. Open requests and
-// connections are not interrupted.
+// Apply replaces the configuration without interrupting open requests and connections. If it returns an error, the
+// previous configuration stays active.
 func (p *Proxy) Apply(r *routing.Resources) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -150,7 +154,7 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 		return err
 	}
 	for _, c := range table.Clusters {
-		if c.IdleTimeout == 0 { // It is new, so that no request uses it yet.
+		if c.IdleTimeout == 0 { // Only a new cluster can lack a timeout, so no request is using it yet.
 			c.IdleTimeout = p.options.UpstreamIdleTimeout
 		}
 	}
@@ -162,7 +166,8 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 	return nil
 }
 
-// withoutQuarantine returns the backends whose BackendLBPolicy disables the quarantine.
+// withoutQuarantine returns the names of the backends whose BackendLBPolicy disables the quarantine of requests that
+// crash servers.
 func withoutQuarantine(table *routing.Table) map[string]bool {
 	backends := map[string]bool{}
 	for name, c := range table.Clusters {
@@ -173,7 +178,8 @@ func withoutQuarantine(table *routing.Table) map[string]bool {
 	return backends
 }
 
-// renewServers applies the configuration again, so that the ranks behind an address become one server.
+// renewServers is called when an engine turns out not to accept a request's data-parallel rank. It applies the current
+// configuration again, so that the ranks at that address are treated as one server.
 func (p *Proxy) renewServers(cluster, address string) {
 	p.options.Log.Info("An engine does not take the data-parallel rank of a request, so it chooses the rank itself", "backend", cluster, "server", address)
 	p.mu.Lock()
@@ -183,11 +189,13 @@ func (p *Proxy) renewServers(cluster, address string) {
 	}
 }
 
-// use gives new requests the routes and servers of a Table. The caller holds the mutex.
+// use makes new requests use the routes and servers in table, opens new listeners, and drains removed ones. The caller
+// holds the mutex.
 func (p *Proxy) use(table *routing.Table) {
 	clusters := upstream.Clusters(table, p.config.Clusters, p.upstream)
 	c := &request.Config{Table: table, Clusters: clusters, Latest: p.latest.Load, Seed: testhooks.Of(&p.options).Seed, ResponseKey: responseid.KeyOf(table)}
-	// This comes before the links, because the requests that a queue then lets go need the new servers.
+	// Store the configuration before configuring the middleware. A queue may then release requests, and they need the
+	// new servers.
 	p.latest.Store(c)
 	p.catalog.Configure(c)
 	p.chooser = modelchoice.NewChooser(c, p.policies)
@@ -202,8 +210,8 @@ func (p *Proxy) use(table *routing.Table) {
 	}
 }
 
-// open puts the Table into force. A listener whose address cannot be opened does not affect the others, and is tried
-// again later.
+// open passes the active configuration to each listener's server, and opens the listeners that are not open yet. A
+// listener whose address cannot be opened does not affect the others, and is retried later.
 func (p *Proxy) open() {
 	failures := map[string]string{}
 	for address, l := range p.config.Table.Listeners {
@@ -256,7 +264,8 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 	return newServer(listener, p), nil
 }
 
-// ReportLoad tells the control plane the load of this node once a second, and follows its advice, until ctx is done.
+// ReportLoad reports this proxy Pod's load to the control plane once a second, and applies the control plane's advice,
+// until ctx is done.
 func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInterface, node string) {
 	p.isReporting.Store(true)
 	defer p.isReporting.Store(false)
@@ -266,8 +275,9 @@ func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInte
 	p.upstream.Load().Report(ctx, controlPlane, node, load.State{Add: addState, Delivered: p.noteReport}, p.options.Log)
 }
 
-// SharePrompts tells the other data planes of the Gateway where this node sends prompts, and hears the same of them, until ctx is
-// done. Only hashes are shared. connect must return a new connection to the control plane each time.
+// SharePrompts tells the Gateway's other proxy Pods which servers this Pod sends prompts to, and receives the same
+// information from them, until ctx is done. Only hashes of the prompts are shared. connect must return a new connection
+// to the control plane on each call.
 func (p *Proxy) SharePrompts(ctx context.Context, connect func() (*grpc.ClientConn, error), node string) {
 	p.upstream.Peers().Run(ctx, connect, node, p.options.Log)
 }
@@ -276,7 +286,8 @@ func (p *Proxy) SharePrompts(ctx context.Context, connect func() (*grpc.ClientCo
 // the configuration is complete and SharePrompts has started. It returns within a few seconds, when the Pod should become Ready.
 func (p *Proxy) InheritPrompts(ctx context.Context) { p.upstream.Handoff.Inherit(ctx, p.options.Log) }
 
-// storeFailure returns why the store of rate limits cannot be used, for the status of TokenPolicies.
+// valkeyFailure returns why Valkey cannot be used for rate limits, or "" if there is no failure. The reason appears in
+// the status of TokenPolicies.
 func (p *Proxy) storeFailure() valkeyerror.Reason {
 	for _, step := range p.chain {
 		if limits, ok := step.Middleware.(*tokenlimit.Middleware); ok {
@@ -286,20 +297,23 @@ func (p *Proxy) storeFailure() valkeyerror.Reason {
 	return ""
 }
 
-// Demand returns whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
+// Demand returns the state (Active, Idle or Unknown) of each model that can scale to zero, keyed by
+// KIND/NAMESPACE/NAME.
 func (p *Proxy) Demand() map[string]string { return p.sleepers.Demand() }
 
-// DemandChanged has an element after Demand has changed for another reason than Apply.
+// DemandChanged returns a channel that is signaled when the result of Demand changes for any reason other than a call
+// to Apply.
 func (p *Proxy) DemandChanged() <-chan struct{} { return p.sleepers.Changed() }
 
-// Failures returns the reasons why listeners could not be opened, by name.
+// Failures maps the name of each listener that could not be opened to the error message.
 func (p *Proxy) Failures() map[string]string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.failures
 }
 
-// drain closes an address at once, and its connections when their requests are complete.
+// drain closes a socket's address immediately, and closes its connections in the background as their requests finish.
+// It does nothing once the Proxy is stopping.
 func (p *Proxy) drain(s socket) {
 	if !p.stopping {
 		s.close()
@@ -307,8 +321,8 @@ func (p *Proxy) drain(s socket) {
 	}
 }
 
-// Close closes all listeners and waits until the open requests are complete, at most for the DrainTimeout. Meanwhile, Apply
-// still updates the backends, so that waiting requests get servers. It also updates the audit log's endpoint.
+// Close closes all listeners and waits up to DrainTimeout for the open requests to finish. During that time, Apply
+// still updates the backends, so that queued requests can get servers, and it still updates the audit log's endpoint.
 func (p *Proxy) Close() {
 	drainEnd := time.Now().Add(p.options.DrainTimeout)
 	p.mu.Lock()
@@ -317,7 +331,8 @@ func (p *Proxy) Close() {
 	}
 	p.stopping = true
 	p.mu.Unlock()
-	// Those that wait until the end get an answer before their connection is closed.
+	// Stop the queues shortly before the timeout, so that requests that are still queued get a response before their
+	// connections are closed.
 	refusal := time.AfterFunc(p.options.DrainTimeout-min(p.options.DrainTimeout/2, time.Second), p.limits.queues.Stop)
 	p.draining.Wait()
 	refusal.Stop()
@@ -325,7 +340,7 @@ func (p *Proxy) Close() {
 	p.mu.Lock()
 	p.closed = true
 	p.mu.Unlock()
-	upstream.Clusters(&routing.Table{}, p.config.Clusters, nil) // It ends the health checks.
+	upstream.Clusters(&routing.Table{}, p.config.Clusters, nil) // Applying an empty table stops the health checks.
 	p.chain.Close()
 	p.ledger.Close()
 	p.providers.Configure(&routing.Table{})

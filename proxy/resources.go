@@ -9,26 +9,27 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// pooledResources is what a request has of the pools: its connection, a place among the open requests, and memory for its body.
-// It implements request.PooledResources and fairshare.Holder.
+// pooledResources is what one request holds in the fair-share pools: its connection, a slot among the open requests,
+// and memory for its body. It implements request.PooledResources and fairshare.Holder.
 type pooledResources struct {
 	limits *limits
 	conn   *clientConn
 	bodies *body.Budget
 	place  fairshare.Reservation
-	// hasPlace is false while the request is past the limit, and is only read to find its owner.
+	// hasSlot is true once the request has a slot in the pool of open requests. A request over the limit has none, and
+	// is read only to find its owner.
 	hasPlace bool
 
-	// cancel and upload end the request after an eviction. upload can be nil.
+	// cancel and upload are used to end the request when it is evicted. upload is nil if the request has no body.
 	cancel context.CancelCauseFunc
 	upload *upload
 }
 
-// open makes the claims of a request whose headers have been matched. It gives the request its Budget, and a Context that an
-// eviction ends.
+// open reserves pooled resources for a request whose headers have been matched. It gives the request its body Budget,
+// and a Context that is canceled if the request is evicted.
 func (c *pooledResources) open(req *request.Request) error {
 	owner, isKnown := ownerByHeaders(req)
-	// The context needs no other cancel, because it ends with that of net/http.
+	// Only an eviction needs to call cancel, because the context also ends with net/http's request context.
 	req.Context, c.cancel = context.WithCancelCause(req.Context)
 	c.bodies = c.limits.bodies.For(owner, c)
 	c.place = c.limits.places.NewReservation(owner, c)
@@ -37,7 +38,8 @@ func (c *pooledResources) open(req *request.Request) error {
 	if isKnown {
 		return c.takePlaces(owner)
 	}
-	// Nobody is evicted for a request that may turn out to be for the same model.
+	// The owner is still unknown, so do not evict anything: this request may turn out to be for the same model as its
+	// victim.
 	c.hasPlace = c.place.TryGrow(1)
 	if !c.hasPlace && c.limits.requests.Load() > int64(c.limits.conns.limit+maxSurplus) {
 		return c.limits.tooManyRequests
@@ -46,19 +48,21 @@ func (c *pooledResources) open(req *request.Request) error {
 	return nil
 }
 
-// Assign implements request.PooledResources.
+// Assign implements request.PooledResources. It moves the request's reservations to owner, and returns an error if a
+// pool has no capacity for that owner.
 func (c *pooledResources) Assign(owner fairshare.Owner) error {
 	if fits := c.bodies.Reservation().MoveTo(owner); !fits {
 		return request.ErrNoMemory
 	}
 	if fits := c.place.MoveTo(owner); !fits {
-		c.conn.closing.Store(true) // Connections are then as scarce, and this one has no owner.
+		c.conn.closing.Store(true) // Connections are then equally scarce, and this connection has not been assigned to the owner.
 		return c.limits.tooManyRequests
 	}
 	return c.takePlaces(owner)
 }
 
-// takePlaces counts the connection and the request for their owner.
+// takeSlots counts the connection and the request toward their owner. It returns an error if either pool has no slot
+// for them.
 func (c *pooledResources) takePlaces(owner fairshare.Owner) error {
 	if fits := c.conn.assign(owner); !fits {
 		c.conn.closing.Store(true)
@@ -73,8 +77,8 @@ func (c *pooledResources) takePlaces(owner fairshare.Owner) error {
 	return nil
 }
 
-// responseBegins protects the request from an eviction for the sake of memory. What is left of its body belongs to others,
-// such as a mirror, so cutting the response would free nothing.
+// responseBegins protects the request from being evicted to free body memory. Any of its body that is still in memory
+// is held by other users, such as a mirror, so aborting the response would free nothing.
 func (c *pooledResources) responseBegins() { c.bodies.Reservation().SetState(fairshare.Protected) }
 
 func (c *pooledResources) close() {
@@ -84,7 +88,7 @@ func (c *pooledResources) close() {
 	c.conn.request.CompareAndSwap(c, nil)
 }
 
-// Evict ends the request with the error that it would have got if the pool had been full when it came.
+// Evict ends the request with the error that it would have received if the pool had been full on its arrival.
 func (c *pooledResources) Evict(from *fairshare.Pool) {
 	switch from {
 	case c.limits.places:
@@ -97,7 +101,8 @@ func (c *pooledResources) Evict(from *fairshare.Pool) {
 	c.upload.interrupt()
 }
 
-// ownerByHeaders returns the owner of a request, unless its body can select one of several.
+// ownerByHeaders returns the owner (namespace and model) that a request counts toward. isKnown is false if the model
+// name in the body may select between several backends.
 func ownerByHeaders(req *request.Request) (owner fairshare.Owner, isKnown bool) {
 	if !req.Model.SelectsRoute {
 		return fairshare.OwnerOf(req.Attempt.Backend()), true
@@ -114,7 +119,7 @@ func ownerByHeaders(req *request.Request) (owner fairshare.Owner, isKnown bool) 
 	return fairshare.OwnerOf(backend), true
 }
 
-// onlyBackend returns the cluster of a route that has exactly one, or else "".
+// onlyBackend returns the name of the route's backend cluster if the route has exactly one, and "" otherwise.
 func onlyBackend(route *routing.Route) string {
 	if route.Forward == nil || len(route.Forward.Destinations()) != 1 {
 		return ""

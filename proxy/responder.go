@@ -13,21 +13,23 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// responder writes to a client, and gives up on one that does not read. It would occupy a model server.
+// responder writes a response to a client. It times out if the client stops reading, because that client would keep a
+// model server occupied.
 type responder struct {
 	w       http.ResponseWriter
 	control http.ResponseController
-	// http10 and http2 are false for HTTP/1.1.
+	// http10 and http2 identify the request's protocol. Both are false for HTTP/1.1.
 	http10, http2 bool
-	// timeout is how long a write may take. 0: any time.
+	// timeout is how long one write may take, or 0 for no limit.
 	timeout time.Duration
-	// extended is when the deadline of a connection with HTTP/1.1 was set.
+	// extended is when the write deadline was last extended.
 	extended time.Time
-	// chunks is the connection of the client. It is nil once it is known that the body will not consist of chunks.
+	// chunks is the client's connection, to which writeChunk writes directly. It is nil once the body is known not to
+	// use chunked encoding.
 	chunks net.Conn
-	// flushed says that net/http has sent the headers, and holds nothing back.
+	// flushed is true if net/http has sent the headers and has no buffered data.
 	flushed bool
-	// req has the audit record, which gets everything before the client does.
+	// req provides the audit record, to which all output is written before it goes to the client.
 	req *request.Request
 }
 
@@ -39,7 +41,7 @@ func newResponder(req *request.Request, w http.ResponseWriter, r *http.Request, 
 	return o
 }
 
-// inform sends an informational response.
+// inform sends an informational (1xx) response.
 func (o *responder) inform(status int, h http.Header) {
 	request.RemoveHopByHop(h)
 	maps.Copy(o.w.Header(), h)
@@ -75,7 +77,8 @@ func (o *responder) write(p []byte, flush bool) (err error) {
 		return request.ErrDisconnected
 	}
 	if o.http2 && o.timeout > 0 {
-		// Here a deadline also ends a stream that waits for its server.
+		// Clear the deadline between writes. With HTTP/2, it would also end a stream that is only waiting for its
+		// server.
 		_ = o.control.SetWriteDeadline(time.Time{})
 	}
 	return nil
@@ -92,13 +95,14 @@ func (o *responder) writeBuffered(p []byte, flush bool) (err error) {
 	return err
 }
 
-// chunkBuffer has room for a small part, its size and two line endings.
+// chunkBuffer holds one HTTP/1.1 chunk: up to smallBuffer bytes of data, the chunk size and two line endings.
 type chunkBuffer [smallBuffer + 8]byte
 
 var chunkBuffers = sync.Pool{New: func() any { return new(chunkBuffer) }}
 
-// writeChunk sends the same bytes as writeBuffered, which takes each event through two buffers and package fmt. net/http keeps no
-// state between chunks, so the two can take turns.
+// writeChunk writes p directly to the connection as an HTTP/1.1 chunk. It sends the same bytes as writeBuffered, but
+// avoids passing each event through two buffers and package fmt. net/http keeps no state between chunks, so calls to
+// the two methods can be mixed.
 func (o *responder) writeChunk(p []byte) error {
 	buffer := chunkBuffers.Get().(*chunkBuffer)
 	defer chunkBuffers.Put(buffer)
@@ -106,7 +110,8 @@ func (o *responder) writeChunk(p []byte) error {
 	chunk = append(append(chunk, p...), "\r\n"...)
 	_, err := o.chunks.Write(chunk)
 	if err != nil {
-		// net/http ends the request and gives up the connection only if a write of its own fails, as this one must.
+		// net/http ends the request and drops the connection only if one of its own writes fails, so force such a
+		// failure with an expired deadline.
 		_ = o.control.SetWriteDeadline(time.Unix(1, 0))
 		_ = o.writeBuffered(p, true)
 	}
@@ -114,9 +119,9 @@ func (o *responder) writeChunk(p []byte) error {
 }
 
 func (o *responder) setDeadline() {
-	// A little more time saves setting it for each event.
+	// Adding some slack to the deadline avoids having to set it for every event.
 	if slack := o.timeout / 64; o.timeout > 0 && (o.http2 || time.Since(o.extended) > slack) {
 		o.extended = time.Now()
-		_ = o.control.SetWriteDeadline(o.extended.Add(o.timeout + slack)) // Then the write fails too.
+		_ = o.control.SetWriteDeadline(o.extended.Add(o.timeout + slack)) // If this fails, the write fails too.
 	}
 }

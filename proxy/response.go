@@ -13,7 +13,7 @@ import (
 
 var errIncomplete = errors.New("the backend closed the connection before the end of the response")
 
-// respond sends a response to the client as it arrives.
+// respond streams a response to the client as it arrives, including its trailers.
 func (e *exchange) respond(r *http.Response) error {
 	e.req.Respond(r)
 	if r.StatusCode == http.StatusSwitchingProtocols {
@@ -25,7 +25,7 @@ func (e *exchange) respond(r *http.Response) error {
 	if len(r.Trailer) == 0 {
 		return nil
 	}
-	// Else net/http can send a length, after which there is no place for trailers.
+	// Flush first. Otherwise net/http may send a Content-Length, which rules out trailers.
 	if err := e.out.write(nil, true); err != nil {
 		return err
 	}
@@ -54,14 +54,15 @@ func (e *exchange) writeHeader(r *http.Response) {
 	}
 	h := e.out.w.Header()
 	maps.Copy(h, r.Header)
-	r.Header, r.Request = nil, nil // A stream would keep them for long.
+	r.Header, r.Request = nil, nil // Release the headers and the request, which a long stream would otherwise keep in memory.
 	if len(r.Trailer) > 0 {
 		h.Set("Trailer", strings.Join(slices.Sorted(maps.Keys(r.Trailer)), ", "))
 		if !e.out.http2 {
-			delete(h, "Content-Length") // Only chunks can have trailers.
+			delete(h, "Content-Length") // In HTTP/1.1, only a chunked body can have trailers.
 		}
 	}
-	// net/http would wait for the rest of an incomplete request, and take it away from the server.
+	// Close the connection after a response that begins before the request body is complete. Otherwise net/http would
+	// wait for the rest of the body and consume it, so the server would not receive it.
 	early := !e.out.http2 && e.upload.incomplete()
 	if early {
 		e.conn.linger.Store(true)
@@ -79,7 +80,8 @@ func (e *exchange) writeHeader(r *http.Response) {
 	e.out.writeHeader(r.StatusCode)
 }
 
-// A stream waits for its next event with a small buffer. A large one is used while there is more to read than that holds.
+// smallBuffer and largeBuffer are the sizes of the buffers that copy a response. A stream waits for its next event with
+// a small buffer, and uses a large buffer only while reads return at least smallBuffer bytes.
 const smallBuffer, largeBuffer = 512, 32 << 10
 
 var largeBuffers = sync.Pool{New: func() any { return new([largeBuffer]byte) }}
@@ -90,7 +92,8 @@ func (e *exchange) copyBody(r *http.Response) (err error) {
 		err = e.copyParts(r, 0)
 	} else {
 		small := make([]byte, smallBuffer)
-		// The first event can take long. One that has come goes out together with the headers.
+		// Flush the headers now, because the first event can take a long time. If it has already arrived, it is sent
+		// together with the headers instead.
 		call := e.req.Attempt.Call
 		err = e.write(nil, call == nil || !call.Begun)
 		for err == nil {
@@ -107,7 +110,7 @@ func (e *exchange) copyBody(r *http.Response) (err error) {
 	return err
 }
 
-// copyParts uses a large buffer as long as the parts have at least this size.
+// copyParts copies the response body with a large buffer, until a read returns fewer than size bytes or an error.
 func (e *exchange) copyParts(r *http.Response, size int) error {
 	large := largeBuffers.Get().(*[largeBuffer]byte)
 	defer largeBuffers.Put(large)
@@ -118,7 +121,7 @@ func (e *exchange) copyParts(r *http.Response, size int) error {
 	}
 }
 
-// copyPart forwards what one read returns.
+// copyPart reads from the response body once, and sends that data to the client.
 func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 	n, err := e.readBody(buffer)
 	complete := errors.Is(err, io.EOF)
@@ -130,7 +133,7 @@ func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 		if err == nil {
 			e.allowReadingAhead()
 		}
-		// net/http sends the last part together with the end of the response.
+		// Do not flush the last part, so that net/http sends it together with the end of the response.
 		if err := e.write(buffer[:n], !complete && e.req.Log.Bytes != r.ContentLength); err != nil {
 			return n, err
 		}
@@ -144,8 +147,8 @@ func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 	return n, fmt.Errorf("the response of the backend is incomplete: %w", err)
 }
 
-// responseBody closes its source as soon as that has ended. The call to a server counts until it is closed, and a slow client
-// can take long for the last bytes.
+// responseBody closes the upstream body as soon as a read returns EOF or an error. The call counts as load on its
+// server until the body is closed, and a slow client can take a long time to read the last bytes.
 type responseBody struct {
 	source io.ReadCloser
 	closed bool
@@ -162,7 +165,7 @@ func (b *responseBody) Read(p []byte) (int, error) {
 func (b *responseBody) close() {
 	if !b.closed {
 		b.closed = true
-		_ = b.source.Close() // Nothing more is read.
+		_ = b.source.Close() // Nothing more will be read.
 	}
 }
 
@@ -173,8 +176,9 @@ func (e *exchange) readBody(buffer []byte) (int, error) {
 	return e.body.Read(buffer)
 }
 
-// allowReadingAhead lets the rest of a model's answer go into memory if the next write blocks. The links then run on another
-// goroutine, so until stopReadingAhead this one uses nothing of the request but Log.Bytes.
+// allowReadingAhead lets the rest of a model's response be buffered in memory if the next write to the client blocks.
+// The middleware then runs on another goroutine, so until stopReadingAhead, the calling goroutine must not use any
+// field of the request except Log.Bytes.
 func (e *exchange) allowReadingAhead() {
 	if e.answer == nil {
 		attempt := e.req.Attempt

@@ -18,44 +18,49 @@ import (
 )
 
 const (
-	// headerTimeout limits the time for a TLS handshake, and for the headers of a request.
+	// headerTimeout limits the time for a TLS handshake, and the time for reading a request's headers.
 	headerTimeout = 10 * time.Second
-	// idleTimeout is longer than that of usual load balancers, which must close the connection first.
+	// idleTimeout is how long an idle client connection stays open. It is longer than the idle timeout of common load
+	// balancers, which must be the first to close the connection.
 	idleTimeout = 10 * time.Minute
-	// reopenDelay is the time between attempts to open an address.
+	// reopenDelay is the time between attempts to open a listener's address after a failure.
 	reopenDelay = 5 * time.Second
 )
 
-// errDrained is why a connection or request was ended.
+// errDrained is the cancellation cause for requests and connections that are still open when the drain timeout expires.
 var errDrained = &request.Error{Message: "the listener was closed, and the drain timeout has expired"}
 
-// server serves the connections of one address.
+// server serves the TCP connections of one listening address.
 type server struct {
 	config   atomic.Pointer[config]
 	listener net.Listener
-	// handshaken are connections for HTTP whose handshake is complete.
+	// handshaken passes HTTP connections to net/http after their TLS handshake or PROXY protocol header was handled
+	// outside it.
 	handshaken *acceptQueue
 	tls        *tls.Config
 	http       http.Server
-	// requests are the open requests, and the connections that are forwarded.
+	// requests counts the work that a drain waits for: open requests, forwarded connections and other goroutines
+	// started with Go.
 	requests atomic.Int64
-	// connections is the number of open connections for HTTP, without WebSockets.
+	// connections is the number of open HTTP connections, excluding WebSockets.
 	connections atomic.Int64
-	// draining says that the server closes each connection after its next response.
+	// draining is true once the server has stopped accepting connections. Each connection is then closed after its next
+	// response.
 	draining atomic.Bool
-	// keptAlive is the number of open responses whose headers let an HTTP/1.1 client use its connection again.
+	// keptAlive is the number of open responses whose headers allow an HTTP/1.1 client to reuse its connection.
 	keptAlive atomic.Int64
 	observation
 	options *Options
 	trust   request.Trust
 	limits  *limits
 	tracer  *spans.Tracer
-	// context is that of all requests.
+	// context is the parent context of all the server's requests.
 	context context.Context
 	cancel  context.CancelFunc
 }
 
-// config is what a server does.
+// config is one version of a server's configuration: its listener, and the routes, backends and handlers that all
+// listeners share.
 type config struct {
 	*request.Config
 	listener *routing.Listener
@@ -95,13 +100,14 @@ func (s *server) configure(c *config) { s.config.Store(c) }
 // close stops accepting connections. From then on, each connection ends after its next response.
 func (s *server) close() {
 	s.draining.Store(true)
-	_ = s.listener.Close() // It accepts no connections any more in any case.
+	_ = s.listener.Close() // The listener stops accepting connections even if Close fails.
 }
 
 func (s *server) serve() {
-	go func() { _ = s.http.Serve(s.handshaken) }() // It ends with the other one.
+	go func() { _ = s.http.Serve(s.handshaken) }() // This call ends at shutdown, and the Serve call below handles errors.
 	if err := s.http.Serve(acceptor{s.listener, s}); !errors.Is(err, http.ErrServerClosed) && !errors.Is(err, net.ErrClosed) {
-		// http.Server retries after temporary errors. Without this listener, clients get no response at all.
+		// http.Server retries temporary errors, so this error is permanent. Crash, because without this listener
+		// clients would get no response at all.
 		panic(fmt.Sprintf("proxy: accept connections at %s: %v", s.listener.Addr(), err))
 	}
 }
@@ -118,7 +124,7 @@ func (s *server) tlsConfig(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 	return nil, fmt.Errorf("no certificate for server name %q", hello.ServerName)
 }
 
-// Context ends when the drain timeout has expired.
+// Context returns a context that is canceled when the server's drain finishes or times out.
 func (s *server) Context() context.Context { return s.context }
 
 // Go runs f in a goroutine that drain waits for.

@@ -9,10 +9,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// passLinks returns the response that the links give to a request.
+// runMiddleware passes a request through its route's middleware, and returns the response.
 //
-// The links of a model need a stack of 16 KiB, and a stream would keep that stack to its end, although it needs half as much. So
-// a request that may become a stream borrows a stack for the links. Other requests save the CPU time of a second goroutine.
+// A model's middleware needs a 16 KiB goroutine stack. A stream would keep that stack until it ends, although it needs
+// only half as much. A request that may become a stream therefore runs its middleware on another goroutine's stack.
+// Other requests avoid the CPU cost of a second goroutine.
 func (e *exchange) passLinks(c *config, routes *routing.Routes, r *http.Request) (*http.Response, error) {
 	if toModel := e.req.Model.SelectsRoute || e.req.Attempt.ToModel(); !toModel || !mayAskForStream(body.Of(r)) {
 		return c.handle(&e.req, routes, r)
@@ -25,7 +26,8 @@ func (e *exchange) passLinks(c *config, routes *routing.Routes, r *http.Request)
 	return result.response, result.err
 }
 
-// mayAskForStream guesses without parsing or waiting for the body, which can be nil. A wrong guess costs only memory or CPU time.
+// mayAskForStream guesses whether a request asks for a streamed response, without parsing the body or waiting for it.
+// content can be nil. A wrong guess costs only memory or CPU time.
 func mayAskForStream(content *body.Body) bool {
 	if content == nil {
 		return false

@@ -14,20 +14,23 @@ var brokenStream = inference.Failure{
 	Status: http.StatusBadGateway, Code: "answer_cut", Message: "the backend's stream was interrupted before the response was complete; send the request again",
 }
 
-// followStream lets the body of the response pass through a clientstream.Writer.
+// followStream routes the response body through a clientstream.Writer, which tracks event boundaries and can end the
+// stream with an error event.
 func (e *exchange) followStream() {
 	req := &e.req
 	e.stream = clientstream.NewWriter(inference.Progress{Operation: req.Operation(), RequestID: req.Log.RequestID}, e.out.write)
 }
 
-// mayBeStreamOfModel reports whether a response can need an error event. The streams of other backends have no API that is known.
+// mayBeModelStream reports whether a response may be a model's stream, which needs an error event if it is interrupted.
+// Streams from other backends follow no known API, so they get no such event.
 func (e *exchange) mayBeStreamOfModel(r *http.Response) bool {
 	attempt := e.req.Attempt
 	return r.ContentLength < 0 && (attempt.Call != nil || attempt.ToModel())
 }
 
-// endBody follows the last part of the body. err says why the body is incomplete, or is nil. The result is nil unless the client
-// has to learn of that from its connection.
+// endBody finishes the response body. err is the reason why the body is incomplete, or nil, and is sent as an error
+// event where possible. endBody returns an error only if the connection must be aborted for the client to notice the
+// failure.
 func (e *exchange) endBody(err error) error {
 	e.stopKeepAlives()
 	if err == nil && e.stream != nil {
@@ -42,7 +45,7 @@ func (e *exchange) endBody(err error) error {
 	failure := e.req.FailStream(err)
 	switch {
 	case failure.Status == 0:
-		return err // Nobody waits for an event.
+		return err // The client is no longer waiting for an event.
 	case failure.Code == request.ErrNoResponse.Code:
 		failure = &brokenStream
 	}
@@ -55,7 +58,7 @@ func (e *exchange) endBody(err error) error {
 	return err
 }
 
-// sendFailure ends the stream with an error event. The keep-alives must have stopped.
+// sendFailure ends the stream with an error event. The caller must stop the keep-alives first.
 func (e *exchange) sendFailure(failure inference.Failure) error {
 	size, err := e.stream.Fail(failure, e.req.ModelName())
 	e.req.Log.Bytes += int64(size)

@@ -11,16 +11,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// timePerByte is the waiting time that a byte earns its client, who must send 500 of them a second in the long run.
+// timePerByte is the additional waiting time that a client earns for each byte of request body. On average, a client
+// must therefore send at least 500 bytes per second.
 const timePerByte = 2 * time.Millisecond
 
-// upload reads the body of a request from its client. It ends one that is too large or too slow.
+// upload reads a request body from the client, and fails if the body is too large or arrives too slowly.
 type upload struct {
 	source io.Reader
 	out    *responder
 	limits *limits
 
-	// reading is held during Read, which a transport can call after the end of the handler.
+	// reading is locked during Read, so that Stop can wait for it. A transport can call Read after the handler has
+	// returned.
 	reading  sync.Mutex
 	size     int64
 	patience time.Duration
@@ -43,7 +45,8 @@ func (u *upload) Read(p []byte) (int, error) {
 	}
 	n, err := u.source.Read(p)
 	if u.out.http2 {
-		// Here a deadline also expires between reads. With HTTP/1.1, net/http removes it at the end of the body.
+		// Clear the deadline, because with HTTP/2 it also expires between reads. With HTTP/1.1, net/http clears it at
+		// the end of the body.
 		u.setDeadline(time.Time{})
 	}
 	left := u.patience - time.Since(start)
@@ -67,17 +70,18 @@ func (u *upload) Read(p []byte) (int, error) {
 	return 0, u.err
 }
 
-// setDeadline reports whether the body may still be read.
+// setDeadline sets the read deadline if the body is still being read with a timeout. It returns false if the upload has
+// been stopped.
 func (u *upload) setDeadline(t time.Time) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if !u.stopped && !u.complete && u.out.timeout > 0 {
-		_ = u.out.control.SetReadDeadline(t) // Then the read fails too.
+		_ = u.out.control.SetReadDeadline(t) // If this fails, the read fails too.
 	}
 	return !u.stopped
 }
 
-// incomplete reports whether the client has more to send. u can be nil.
+// incomplete reports whether the request body has not been read to its end. u can be nil.
 func (u *upload) incomplete() bool {
 	if u == nil {
 		return false
@@ -87,7 +91,8 @@ func (u *upload) incomplete() bool {
 	return !u.complete
 }
 
-// interrupt makes a read that waits for the client fail. Any goroutine can call it, and u can be nil.
+// interrupt stops an unfinished upload, and fails any read that is waiting for the client. Any goroutine can call it,
+// and u can be nil.
 func (u *upload) interrupt() {
 	if u == nil {
 		return
@@ -96,11 +101,12 @@ func (u *upload) interrupt() {
 	defer u.mu.Unlock()
 	if !u.stopped && !u.complete {
 		u.stopped = true
-		_ = u.out.control.SetReadDeadline(time.Unix(1, 0)) // Then the connection is closed already.
+		_ = u.out.control.SetReadDeadline(time.Unix(1, 0)) // This fails only if the connection is already closed.
 	}
 }
 
-// Stop ends the reading, and returns what was wrong with the body. The handler must call it. u can be nil.
+// Stop prevents further reads, and returns the error that reading the body ran into, if any. The handler must call it
+// before returning. u can be nil.
 func (u *upload) Stop() error {
 	if u == nil {
 		return nil
@@ -109,7 +115,8 @@ func (u *upload) Stop() error {
 	u.stopped = true
 	u.mu.Unlock()
 	if !u.out.http2 && u.incomplete() {
-		// If a read is still open after the handler, net/http removes the deadline and waits for the rest without one.
+		// End any pending read now. If a read is still pending after the handler returns, net/http clears the deadline
+		// and waits indefinitely for the rest of the body.
 		_ = u.out.control.SetReadDeadline(time.Unix(1, 0))
 		u.reading.Lock()
 		defer u.reading.Unlock()

@@ -13,7 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
 )
 
-// ServeUsage answers the control plane with the usage of the Gateway in the query. The caller must know who asks.
+// ServeUsage responds to the control plane's request for the usage of the Gateway that the query names. The caller must
+// authenticate the request.
 func (p *Proxy) ServeUsage(w http.ResponseWriter, r *http.Request) {
 	q, err := adminapi.ParseUsageQuery(r.URL.Query())
 	if err != nil {
@@ -34,7 +35,8 @@ func (p *Proxy) ServeUsage(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// writeReport encodes one row at a time, because the text of all of them could take more memory than the requests of clients.
+// writeReport writes a usage report as JSON. It encodes one row at a time, because the JSON for all rows could take
+// more memory than the clients' requests.
 func writeReport(w http.ResponseWriter, report adminapi.Usage) {
 	w.Header().Set("Content-Type", "application/json")
 	if report.Stored {
@@ -42,9 +44,9 @@ func writeReport(w http.ResponseWriter, report adminapi.Usage) {
 	}
 	rows := report.Rows
 	report.Rows = []spending.Row{}
-	envelope, _ := json.Marshal(report) // It has only numbers, times and strings.
+	envelope, _ := json.Marshal(report) // Marshal cannot fail on numbers, times and strings.
 	rowsEnd := bytes.Index(envelope, []byte("[]")) + 1
-	// Writes fail only if the control plane is gone.
+	// Write errors are ignored, because they occur only if the control plane has disconnected.
 	out := bufio.NewWriterSize(w, 64<<10)
 	encoder := json.NewEncoder(out)
 	_, _ = out.Write(envelope[:rowsEnd])

@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// switchProtocols connects the client with the server until one of them closes its connection.
+// switchProtocols handles a 101 response, such as a WebSocket upgrade. It copies data between the client and the server
+// until either closes its connection.
 func (e *exchange) switchProtocols(r *http.Response) error {
 	server, ok := r.Body.(io.ReadWriteCloser)
 	if !ok || e.upload.incomplete() {
@@ -25,14 +26,14 @@ func (e *exchange) switchProtocols(r *http.Response) error {
 	defer context.AfterFunc(e.req.Context, func() { _ = client.Close() })()
 	e.server.firstByte(&e.req.Log)
 	e.server.webSocketOpened(&e.req)
-	// Flush reports their errors.
+	// Flush reports any error from these writes.
 	_, _ = buffered.WriteString("HTTP/1.1 101 Switching Protocols\r\n")
 	_ = r.Header.Write(buffered)
 	_, _ = buffered.WriteString("\r\n")
 	if buffered.Flush() != nil {
 		return request.ErrDisconnected
 	}
-	// An error is a usual end of a WebSocket.
+	// Copy errors are ignored, because WebSockets commonly end with an error.
 	go func() {
 		_, _ = io.Copy(server, buffered.Reader)
 		_ = server.Close()

@@ -1,4 +1,6 @@
-// Package ads receives the configuration of a data plane from the control plane, with the delta variant of xDS.
+// Package ads is the proxy's client for the xDS Aggregated Discovery Service (delta variant). It receives the
+// configuration from the control plane, saves it so that the proxy can restart while the control plane is down, and
+// reports the proxy's state back.
 package ads
 
 import (
@@ -25,32 +27,35 @@ import (
 const (
 	firstRetry = time.Second
 	maxRetry   = 10 * time.Second
-	// saveDelay collects changes, so that the file is not written for each of them.
+	// saveDelay is how long changes are batched, so that the configuration file is not rewritten for each change.
 	saveDelay = time.Second
-	// maxMessage is the maximum size of a response. The resources of a large Gateway have several MiB.
+	// maxMessage is the maximum size of a response in bytes. A large Gateway's resources take several MiB.
 	maxMessage = 256 << 20
 )
 
-// Client keeps the configuration of a data plane up to date.
+// Client keeps a proxy Pod's configuration in sync with the control plane.
 type Client struct {
-	// Node is the name of the data plane: NAMESPACE/GATEWAY/POD.
+	// Node identifies the proxy Pod, as NAMESPACE/GATEWAY/POD.
 	Node string
-	// Connection is that to the control plane, see Connect.
+	// Connection is the connection to the control plane. See Connect.
 	Connection *grpc.ClientConn
-	// Apply puts resources into force. If it returns an error, they are refused, and the last ones remain in force.
+	// Apply activates a set of resources. If it returns an error, the resources are rejected, and the previous ones
+	// stay active.
 	Apply func(*routing.Resources) error
-	// File has the last resources that were accepted, with private keys. They are used after a restart until the control
-	// plane responds. Empty: no file.
+	// File is the path at which the last accepted resources are saved, including private keys. After a restart, they
+	// are used until the control plane responds. If File is empty, nothing is saved.
 	File string
-	// Failures returns the reasons why listeners do not work, by name. They are reported to the control plane. Optional.
+	// Failures returns an error message for each failed listener, by name. The messages are reported to the control
+	// plane. Optional.
 	Failures func() map[string]string
-	// Demand returns the states of the models that scale to zero. They are reported at DemandChanged. Optional.
+	// Demand returns the state of each model that can scale to zero. The states are reported to the control plane when
+	// DemandChanged is signaled. Optional.
 	Demand        func() map[string]string
 	DemandChanged <-chan struct{}
 	// OnConfigured is called once, when Configured becomes true. It must not block. Optional.
 	OnConfigured func()
 	Log          logr.Logger
-	// Registry is optional.
+	// Registry receives the client's metrics. Optional.
 	Registry prometheus.Registerer
 
 	metrics    *metrics
@@ -58,10 +63,11 @@ type Client struct {
 	configured atomic.Bool
 }
 
-// Configured says that a complete configuration is in force.
+// Configured reports whether a complete configuration has been applied.
 func (c *Client) Configured() bool { return c.configured.Load() }
 
-// Run applies the resources of the File and then those of the control plane, until ctx is done.
+// Run applies the resources saved in File, and then the updates from the control plane, until ctx is done. It
+// reconnects after failures.
 func (c *Client) Run(ctx context.Context) {
 	c.metrics = newMetrics(c.Registry)
 	c.load()
@@ -75,7 +81,8 @@ func (c *Client) Run(ctx context.Context) {
 			c.Log.Info("No connection to the control plane; the last configuration remains in force", "reason", reason)
 			lastReason = reason
 		}
-		// gRPC has a delay of its own between attempts to connect.
+		// Do not back off after a response was received, or while gRPC applies its own backoff between connection
+		// attempts.
 		if received || c.Connection.GetState() == connectivity.TransientFailure {
 			retry = firstRetry
 		}
@@ -86,7 +93,8 @@ func (c *Client) Run(ctx context.Context) {
 	}
 }
 
-// stream applies the responses of one stream. received says that there was one.
+// stream opens one ADS stream, and applies its responses until the stream fails or ctx is done. received is true if at
+// least one response arrived.
 func (c *Client) stream(ctx context.Context) (received bool, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -99,7 +107,7 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 			Node:    &corev3.Node{Id: c.Node, UserAgentName: "gangway-proxy", ClientFeatures: append(knownfilters.Features(), xds.VirtualHostsFeature)},
 			TypeUrl: typeURL, ResourceNamesSubscribe: []string{"*"}, InitialResourceVersions: c.current.versions(typeURL),
 		}); err != nil {
-			// Recv returns the reason.
+			// Recv returns the reason for the failure.
 			break
 		}
 	}
@@ -159,14 +167,14 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 			} else if save == nil {
 				save = time.After(saveDelay)
 			}
-			if stream.Send(answer) == nil { // Else Recv returns the reason.
+			if stream.Send(answer) == nil { // If Send fails, Recv returns the reason.
 				reports.send(ctx)
 			}
 		}
 	}
 }
 
-// accept puts the changes of a response into force, or none of them.
+// accept applies either all the changes in a response, or none of them.
 func (c *Client) accept(r *discoveryv3.DeltaDiscoveryResponse) error {
 	next, err := c.current.change(r)
 	if err != nil {
@@ -176,7 +184,8 @@ func (c *Client) accept(r *discoveryv3.DeltaDiscoveryResponse) error {
 		return err
 	}
 	c.current = next
-	// The control plane responds to each type, also without resources.
+	// The configuration is complete once every type has had a response. The control plane responds even for a type
+	// without resources.
 	if len(next) == len(types) {
 		c.setConfigured()
 	}

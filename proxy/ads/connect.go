@@ -18,10 +18,10 @@ import (
 	"google.golang.org/grpc/keepalive"
 )
 
-// Connect returns a connection to the control plane. It is opened when it is needed, and again after a failure.
+// Connect returns a connection to the control plane. It connects on first use, and reconnects after a failure.
 //
-// tlsDir has the files tls.crt, tls.key and ca.crt. Without it, there is no TLS, and the control plane accepts only
-// clients on the same machine.
+// tlsDir is a directory with the files tls.crt, tls.key and ca.crt. If tlsDir is empty, TLS is not used, and the
+// control plane then accepts only clients on the same machine.
 func Connect(address, tlsDir string) (*grpc.ClientConn, error) {
 	c := insecure.NewCredentials()
 	if tlsDir != "" {
@@ -35,7 +35,8 @@ func Connect(address, tlsDir string) (*grpc.ClientConn, error) {
 	)
 }
 
-// files reads the certificates again for each connection, because the kubelet replaces them before they expire.
+// reloadingCredentials are TLS credentials that reread the certificate files for each connection, because the kubelet
+// replaces the files before they expire.
 type files struct {
 	credentials.TransportCredentials
 	directory string
@@ -51,8 +52,8 @@ func (f files) ClientHandshake(ctx context.Context, authority string, c net.Conn
 	if err != nil {
 		return nil, nil, err
 	}
-	// The server verifies the client's certificate after the handshake, and sends its settings first. Reading them before
-	// something is written returns the reason of a refusal, instead of the error that the connection is closed.
+	// The server verifies the client's certificate after the handshake, and then sends its HTTP/2 settings first.
+	// Reading before writing surfaces the reason for a rejection, instead of a generic error about a closed connection.
 	first := make([]byte, 1)
 	if _, err := io.ReadFull(secure, first); err != nil {
 		return nil, nil, fmt.Errorf("the control plane rejected the proxy's certificate: %w", err)
@@ -60,7 +61,7 @@ func (f files) ClientHandshake(ctx context.Context, authority string, c net.Conn
 	return &peeked{secure, first}, info, nil
 }
 
-// peeked is a connection of which some bytes were read.
+// peekedConn is a connection whose first bytes were already read. Read returns those bytes first.
 type peeked struct {
 	net.Conn
 	first []byte

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// decode returns the message of a resource. last is the earlier version, if there is one.
+// decode unmarshals an xDS resource. last is the previous version of the resource, or the zero item.
 func decode(r *discoveryv3.Resource, last item) (proto.Message, error) {
 	if r.GetResource().GetTypeUrl() == resource.VirtualHostType {
 		return decodeVirtualHost(r.GetResource().GetValue(), last)
@@ -18,8 +18,8 @@ func decode(r *discoveryv3.Resource, last item) (proto.Message, error) {
 	return r.GetResource().UnmarshalNew()
 }
 
-// decodeVirtualHost takes the Routes that did not change from last: a host can have thousands, and the proxy does not
-// compile the same message again.
+// decodeVirtualHost unmarshals a VirtualHost, and reuses the unchanged Route messages from last. A host can have
+// thousands of routes, and the proxy does not recompile a message that it has already compiled.
 func decodeVirtualHost(body []byte, last item) (*routev3.VirtualHost, error) {
 	rest, routes, err := splitRoutes(body)
 	if err != nil {
@@ -54,7 +54,7 @@ func decodeVirtualHost(body []byte, last item) (*routev3.VirtualHost, error) {
 
 var routesField = (&routev3.VirtualHost{}).ProtoReflect().Descriptor().Fields().ByName("routes").Number()
 
-// splitRoutes returns the encoded Routes of a VirtualHost, and its other fields.
+// splitRoutes splits an encoded VirtualHost into its encoded Routes and all its other fields, without decoding them.
 func splitRoutes(body []byte) (rest []byte, routes [][]byte, err error) {
 	for len(body) > 0 {
 		number, kind, size := protowire.ConsumeField(body)

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/egress"
 )
 
-// load applies the resources of the File, if there are any.
+// load applies the resources saved in File, if that file exists.
 func (c *Client) load() {
 	if c.File == "" {
 		return
@@ -33,7 +33,7 @@ func (c *Client) load() {
 	}
 }
 
-// read returns the state in a file, which has a response with resources of all types.
+// read loads the saved state from a file, which contains one DeltaDiscoveryResponse with the resources of all types.
 func read(file string) (state, error) {
 	b, err := os.ReadFile(file)
 	if err != nil {
@@ -61,7 +61,8 @@ func read(file string) (state, error) {
 	return s, nil
 }
 
-// save writes the File. An incomplete configuration or file never replaces a complete one.
+// save writes the current resources to File. It never replaces a complete file with an incomplete configuration or a
+// partly written file.
 func (c *Client) save() {
 	if c.File == "" || !c.Configured() {
 		return
@@ -69,7 +70,8 @@ func (c *Client) save() {
 	all := &discoveryv3.DeltaDiscoveryResponse{}
 	for _, items := range c.current {
 		for _, i := range items {
-			// The password of the HTTP proxy is the company's and not the team's. The control plane sends it again after a restart.
+			// Do not save the HTTP proxy's password, which belongs to the organization and not to the Gateway's team.
+			// The control plane sends it again after a restart.
 			if !strings.HasPrefix(i.GetName(), egress.LoginFilter+"/") {
 				all.Resources = append(all.Resources, i.Resource)
 			}
@@ -77,7 +79,7 @@ func (c *Client) save() {
 	}
 	b, err := proto.Marshal(all)
 	if err == nil {
-		// The file has private keys.
+		// Only the owner may read the file, because it contains private keys.
 		if err = os.WriteFile(c.File+".new", b, 0o600); err == nil {
 			err = os.Rename(c.File+".new", c.File)
 		}

@@ -13,7 +13,8 @@ type metrics struct {
 	connected prometheus.Gauge
 	version   *prometheus.GaugeVec
 	updates   *prometheus.CounterVec
-	// disconnectedAt is nil while the data plane is connected.
+	// disconnectedAt is when the proxy Pod lost its control plane connection, or when it started. It is nil while
+	// connected.
 	disconnectedAt atomic.Pointer[time.Time]
 }
 
@@ -46,7 +47,8 @@ func (m *metrics) setConnected() {
 	m.disconnectedAt.Store(nil)
 }
 
-// setDisconnected keeps the time of the loss through the failed attempts that follow it.
+// setDisconnected records that there is no connection. Failed reconnection attempts keep the time of the original
+// disconnect.
 func (m *metrics) setDisconnected() {
 	m.connected.Set(0)
 	m.disconnectedAt.CompareAndSwap(nil, new(time.Now()))
@@ -59,7 +61,7 @@ func (m *metrics) disconnectedSeconds() float64 {
 	return 0
 }
 
-// update counts a response.
+// update counts a response as accepted or rejected, and records the version of an accepted response.
 func (m *metrics) update(typeURL, version string, err error) {
 	name := typeURL[strings.LastIndex(typeURL, ".")+1:]
 	if err != nil {

@@ -10,13 +10,13 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds/report"
 )
 
-// reportInterval is the time after which a listener that has failed or works again is reported.
+// reportInterval is how often the proxy checks for changes to report, such as a listener that has failed or recovered.
 const reportInterval = 5 * time.Second
 
-// reports sends the state of the data plane to the control plane when it has changed.
+// reporter sends the proxy Pod's state to the control plane whenever that state has changed.
 type reports struct {
 	*Client
-	// stream is nil before the first report, and after a failure.
+	// stream is the open report stream. It is nil before the first report, and after a failure.
 	stream *report.Client
 	last   *report.Report
 	failed bool
@@ -43,7 +43,8 @@ func (r *reports) send(ctx context.Context) {
 	if err != nil && ctx.Err() == nil && !r.failed {
 		r.Log.Info("The control plane does not accept reports of this data plane", "reason", status.Convert(err).Message())
 	}
-	// The configuration is more important, so ADS goes on. The next call tries again: a model may wait to be woken.
+	// A failed report does not end the ADS stream, because the configuration matters more. The next call retries,
+	// because a model may be waiting to scale up from zero.
 	r.last, r.failed = next, err != nil
 	if r.failed {
 		r.last, r.stream = nil, nil

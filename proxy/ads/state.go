@@ -17,12 +17,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// types are those that a data plane uses.
+// types lists the xDS resource types that the proxy subscribes to.
 var types = []string{
 	resource.ClusterType, resource.EndpointType, resource.SecretType, resource.VirtualHostType, resource.ListenerType, resource.RouteType,
 }
 
-// state has the resources by type, sorted by name. It does not change.
+// state maps each type URL to its resources, sorted by name. A state is immutable.
 type state map[string][]item
 
 type item struct {
@@ -32,7 +32,7 @@ type item struct {
 
 func compareName(i item, name string) int { return cmp.Compare(i.GetName(), name) }
 
-// versions returns the versions by name.
+// versions maps the name of each resource of a type to its version.
 func (s state) versions(typeURL string) map[string]string {
 	versions := map[string]string{}
 	for _, i := range s[typeURL] {
@@ -41,13 +41,13 @@ func (s state) versions(typeURL string) map[string]string {
 	return versions
 }
 
-// change returns the state after a response.
+// change returns the state that results from applying a delta response to s. It does not modify s.
 func (s state) change(r *discoveryv3.DeltaDiscoveryResponse) (state, error) {
 	if !slices.Contains(types, r.GetTypeUrl()) {
 		return nil, fmt.Errorf("type %q was not requested", r.GetTypeUrl())
 	}
 	last := s[r.GetTypeUrl()]
-	// Removed items are empty.
+	// A removed resource is represented by the zero item.
 	changed := make(map[string]item, len(r.GetResources())+len(r.GetRemovedResources()))
 	for _, name := range r.GetRemovedResources() {
 		changed[name] = item{}
@@ -87,7 +87,7 @@ func (s state) change(r *discoveryv3.DeltaDiscoveryResponse) (state, error) {
 	return next, nil
 }
 
-// resources returns all resources, sorted by name.
+// resources returns all resources, grouped by type and sorted by name.
 func (s state) resources() *routing.Resources {
 	r := &routing.Resources{}
 	for _, items := range s {

@@ -2,7 +2,8 @@ package affinity
 
 import "github.com/cespare/xxhash/v2"
 
-// Hash returns the ID of a key or of the address of a server. It is the same in all data planes and versions, and 0 only for "".
+// Hash returns the ID for an affinity key or a server address. The result is the same in all proxy Pods and releases,
+// and is 0 only for "".
 func Hash(text string) uint64 {
 	if text == "" {
 		return 0
@@ -10,10 +11,10 @@ func Hash(text string) uint64 {
 	return max(1, xxhash.Sum64String(text))
 }
 
-// Score is for rendezvous hashing: a key belongs to the server with the highest score, so that only the keys of a server
-// move when it comes or goes.
+// Score returns the rendezvous hashing score of a key on a server. A key belongs to the server with the highest score,
+// so adding or removing a server moves only that server's keys.
 func Score(key, server uint64) uint64 {
-	// The finalizer of SplitMix64.
+	// Mix the bits with the SplitMix64 finalizer.
 	x := key ^ server
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
 	x = (x ^ x>>27) * 0x94d049bb133111eb

@@ -1,6 +1,7 @@
-// Package affinity reads and writes the tokens that keep the requests of a session on one server.
+// Package affinity provides the hashes and session tokens that keep related requests on one server.
 //
-// A token is encrypted and authenticated: a client can neither read a server from it, nor choose one, nor prolong its session.
+// A session token is encrypted and authenticated, so a client cannot use it to identify a server, choose a server, or
+// extend its session.
 package affinity
 
 import (
@@ -19,29 +20,31 @@ import (
 )
 
 const (
-	// plainSize has room for the ID of a server and the start of the session.
+	// plainSize is the size of a token's plaintext: 8 bytes for the server's ID, and 8 for the session's start time.
 	plainSize = 16
-	// maxTokens limits the work for a request. Browsers can have cookies with one name for several domains.
+	// maxTokens limits how many tokens are checked for one request. A request can carry several, because a browser can
+	// hold cookies with the same name for several domains.
 	maxTokens = 4
 )
 
-// Sessions are those with the servers of one cluster.
+// Sessions issues and verifies the session tokens for the servers of one backend cluster.
 type Sessions struct {
 	settings balancing.Session
 	cluster  []byte
 	aead     cipher.AEAD
 }
 
-// New returns Sessions that accept the tokens of all others with the same seed and cluster.
+// New returns the Sessions for a backend cluster. All Sessions with the same seed and cluster accept each other's
+// tokens.
 func New(settings balancing.Session, cluster string) *Sessions {
 	key := sha256.Sum256([]byte("gangway.dev/session/" + settings.Seed))
-	// Neither fails with a key of this size.
+	// Neither call can fail with a 32-byte key.
 	block, _ := aes.NewCipher(key[:])
 	aead, _ := cipher.NewGCMWithRandomNonce(block)
 	return &Sessions{settings, []byte(cluster), aead}
 }
 
-// Server returns the ID of the server of a request's session, or 0 if it has no valid token.
+// Server returns the ID of the server in a request's session token, or 0 if the request has no valid token.
 func (s *Sessions) Server(r *http.Request, now time.Time) uint64 {
 	server, _ := s.Find(r, now)
 	return server
@@ -74,7 +77,7 @@ func (s *Sessions) Find(r *http.Request, now time.Time) (server, session uint64)
 	return 0, 0
 }
 
-// Start sets the token of a new session in the headers of a response.
+// Start begins a session with a server, by adding a new token to the response headers h as a header or a cookie.
 func (s *Sessions) Start(h http.Header, server uint64, https bool, now time.Time) {
 	plain := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, server), uint64(now.UnixMilli()))
 	token := base64.RawURLEncoding.EncodeToString(s.aead.Seal(nil, nil, plain, s.cluster))

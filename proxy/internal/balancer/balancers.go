@@ -8,14 +8,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// Balancer is a type of load balancing. It outlives changes of the servers, and the mutex guards it.
+// Balancer is a load balancing algorithm. An instance is kept when the backend's servers change, and the Picker's mutex
+// guards it.
 type Balancer interface {
-	// Choose returns one of the candidates, of which there is at least one. It must not keep the list. The key is 0 and the
-	// prompt nil if the request has none.
+	// Choose returns one of the candidates, which must not be empty. It must not retain the slice. key is 0 if the
+	// request has no hash key, and prompt is nil if it has no prompt.
 	Choose(key uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate
 }
 
-// IsPrefixAware reports whether the type of load balancing is PrefixAware.
+// IsPrefixAware reports whether the backend uses PrefixAware load balancing, which is the default for models.
 func (p *Picker) IsPrefixAware() bool {
 	kind := p.config.Settings.Type
 	return kind == balancing.PrefixAware || kind == "" && p.config.IsModel
@@ -37,7 +38,7 @@ func (p *Picker) newBalancer() Balancer {
 	}
 }
 
-// leastRequest chooses the lowest load for the weight. Equal servers take turns.
+// leastRequest chooses the server with the lowest load relative to its weight. Ties are broken in round-robin order.
 type leastRequest struct{}
 
 func (leastRequest) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
@@ -79,7 +80,8 @@ func (consistentHash) Choose(key uint64, _ *prefix.Prompt, candidates []Candidat
 	if key == 0 {
 		return leastRequest{}.Choose(0, nil, candidates)
 	}
-	// The address comes first, so that a key has the same Pod in data planes that know no ranks.
+	// Score the address first and the rank second, so that a key maps to the same Pod in proxy Pods that do not know
+	// about data-parallel ranks.
 	best, highest := &candidates[0], uint64(0)
 	for i := range candidates {
 		c := &candidates[i]

@@ -11,25 +11,28 @@ import (
 )
 
 const (
-	// cacheInterval is the least time between two questions to an engine about its cache. The answers reveal a restart.
+	// cacheInterval is the minimum time between two polls of an engine's cache state. The polls also reveal an engine
+	// restart.
 	cacheInterval = time.Minute
-	// unknownInterval takes the place of cacheInterval for a server that has never answered such a question.
+	// unknownInterval replaces cacheInterval for a server that has never responded to a cache poll.
 	unknownInterval = 10 * time.Minute
 )
 
-// cacheWatch asks the engine at a port about its cache. Prompts set it off, so a model at rest gets no questions.
+// cacheWatch polls the engine at one address for the state of its prefix cache. Prompts trigger the polls, so an idle
+// model is not polled.
 type cacheWatch struct {
-	// asker belongs to the goroutine that asks. The mutex guards the rest.
+	// asker is used only by the polling goroutine. The Picker's mutex guards the other fields.
 	asker                 concurrency.Asker
 	next                  time.Time
 	isAsking, hasAnswered bool
-	// output is the engine's count of tokens at its last answer.
+	// output is the engine's count of generated tokens at the last poll. A lower count reveals a restart.
 	output float64
-	// reported is the size that the engine has reported, or zero. vLLM reports none.
+	// reported is the number of concurrent sequences that the engine says it can run, or zero. vLLM does not report it.
 	reported demand.Size
 }
 
-// watchCache is for a port that has accepted a prompt.
+// watchCache polls an engine's cache state in the background, if a poll is due. It is called when the engine has
+// accepted a prompt.
 func (p *Picker) watchCache(at *port) {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
@@ -71,12 +74,13 @@ func (m *SharedState) askForCache(at *port) {
 	}
 }
 
-// DescribeCache notes what an engine states of the cache of one server. The caller holds the mutex.
+// DescribeCache records what an engine reports about one server's prefix cache. The caller holds the mutex.
 func (m *SharedState) DescribeCache(r *Record, stated prefix.Engine) {
 	r.history.Describe(stated, &m.caches)
 }
 
-// ForgetCaches is for a server whose engine has ended. The next engine in its Pod begins with empty caches, maybe of another size.
+// ForgetCaches clears the cache index of a server whose engine has exited, and of the other ranks in its Pod. The Pod's
+// next engine starts with empty caches, which may have a different size.
 func (p *Picker) ForgetCaches(ended *Record) {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
@@ -93,8 +97,8 @@ func (r *Record) forgetCache() {
 	r.port.watch.next, r.port.watch.output = time.Time{}, 0
 }
 
-// Caches returns the size that is assumed for the cache of each server, and how well the pictures of the caches have predicted
-// the answers. With pairs, these are the caches of prefill.
+// Caches returns the assumed size of each server's prefix cache in tokens, and how accurately the cache index has
+// predicted the responses' cache hits. With prefill and decode, it describes the prefill servers.
 func (p *Picker) Caches() (tokens []int, _ prefix.Accuracy) {
 	p = cmp.Or(p.config.Prefill, p)
 	p.memory.mu.Lock()

@@ -1,48 +1,60 @@
-// Package balancer answers the question: which server gets a request?
+// Package balancer is the proxy's load balancer: it selects the server, or the prefill and decode pair, that gets a
+// request.
 //
-// # Why this server?
+// # How a server is selected
 //
-// Picker.Pick narrows the servers down in this order, and stops as soon as a step names one server:
+// Picker.Pick narrows down the servers in this order, and stops as soon as a step selects one server:
 //
-//  1. It leaves out the servers that the request has tried, that do not know the name of its model, or that are not the
-//     data-parallel rank for which its client has asked. A trial of the quarantine can keep it from further servers, and so
-//     can its failure at the new version of a rollout.
-//  2. It keeps the healthiest of the rest, by the faults of package health. Among these, a draining server comes last. So a
-//     request goes to an ejected server rather than to none. A version that has failed its rollout is left out while another
-//     server has room (versions.go).
-//  3. If a server has failed the request for an unknown reason, it leaves out the servers that have just failed any request.
-//  4. It takes the server on which the queue has given the request a slot, unless other data planes have filled it (slots.go).
-//  5. It takes the server of the request's stored response or session, or else the first healthy server that an endpoint picker
-//     has named. If all named servers have faults, it takes the first that is neither Lost nor Silent. If the address has several
-//     ranks, only these ranks go on.
-//  6. Otherwise it leaves out the role replicas that the request has tried, unless no other is left.
-//  7. The balancer of the BackendLBPolicy chooses. For a model, the default is the server on which the first token is expected
-//     soonest, which package prefix estimates. For other backends, it is the server with the least load.
+//  1. It excludes the servers that the request has tried, that do not serve the requested model name, or that are not
+//     the data-parallel rank that the client asked for. Isolation by the request quarantine can exclude more servers,
+//     and so can the request's failure on the new version of a rollout.
+//  2. It keeps the healthiest remaining servers, according to the failure modes of package health. Among equally
+//     healthy servers, draining servers come last. A request therefore goes to an ejected server rather than to no
+//     server. A version that has failed its rollout is excluded while another server has capacity (versions.go).
+//  3. If a server has failed the request for an unknown reason, it excludes the servers that have recently failed any
+//     request.
+//  4. It selects the server on which the queue has given the request a slot, unless other proxy Pods have filled that
+//     server (slots.go).
+//  5. It selects the server of the request's stored response or session, or else the first healthy server that an
+//     endpoint picker has named. If all named servers are unhealthy, it selects the first that is neither Lost nor
+//     Silent. If the address has several ranks, the selection continues among those ranks only.
+//  6. Otherwise it excludes the role replicas that the request has tried, unless no other is left.
+//  7. The balancer that the BackendLBPolicy specifies makes the final choice. For a model, the default is the server
+//     with the lowest expected time to first token, which package prefix estimates. For other backends, the default is
+//     the least loaded server.
 //
-// The load of a server is its open sequences and its recent failures. During a slow start, the load weighs more.
+// A server's load is the number of its open sequences plus its recent failures. During a slow start, the load weighs
+// more.
 //
-// With PrefixAware, an engine whose slots are taken gets no request that a server with a free slot would start sooner (slots.go).
-// Prefill servers have no slots.
+// With PrefixAware, an engine whose slots are all in use does not get a request that a server with a free slot would
+// start sooner (slots.go). Slots are not tracked for prefill servers.
 //
-// A request with several prompts or answers gets a rank like any other, and counts there. If all ranks of the address are
-// healthy and the request goes to no prefill server, the engine is not told that rank, and spreads the sequences (Record.CanSpread).
+// A request with several prompts or completions is assigned to a rank like any other request, and counts as load there.
+// If all ranks at the address are healthy and the request does not go to a prefill server, the engine is not told that
+// rank, and spreads the sequences itself (Record.CanSpread).
 //
-// A queue asks earlier, with Picker.Choose, which chooses among the servers that the queue offers, and asks no endpoint picker.
-// With prefill and decode, the balancer chooses the prefill server. Unless a slot or a session decides, the request then gets
-// the least busy decode server that can read the cache of that prefill server, by the sequences of all data planes.
+// A queue selects a server earlier, with Picker.Choose, which chooses among the servers that the queue offers and does
+// not consult an endpoint picker. With prefill and decode, the balancer chooses the prefill server. Unless a slot or a
+// session decides, the request then gets the least loaded decode server that can read that prefill server's cache,
+// counting the sequences of all proxy Pods.
 //
 // # Where to look
 //
-//   - pick.go has the steps, queued.go their form for a queue, and pairs.go their form for prefill and decode.
-//   - balancers.go has the types of load balancing, and prefix.go connects package prefix.
-//   - prompts.go and caches.go keep the picture of each server's cache up to date. handoff.go copies it to a new proxy Pod.
-//   - Package affinity has the hashes and tokens that tie a request to a server, and package dataparallel reads the rank of a request.
-//   - Package prefixsync tells the other data planes which server has got a prompt.
-//   - Package prefix lies beside this folder, because the released package proxy/upstream has its Prompt in a field.
+//   - pick.go implements the steps, queued.go their variant for a queue, and pairs.go their variant for prefill and
+//     decode.
+//   - balancers.go implements the load balancing algorithms, and prefix.go adapts package prefix.
+//   - prompts.go and caches.go keep the index of each server's prefix cache up to date. handoff.go copies the index to
+//     a new proxy Pod.
+//   - Package affinity provides the hashes and tokens that tie a request to a server, and package dataparallel reads
+//     the rank that a request asks for.
+//   - Package prefixsync tells the other proxy Pods which server has received a prompt.
+//   - Package prefix is outside this directory, because a field in the released package proxy/upstream uses its Prompt
+//     type.
 //
-// # The mutex
+// # Locking
 //
-// A server is chosen and its call begins in one step, or simultaneous requests would all choose the same idle server. So a
-// Picker uses the mutex of its owner, which also guards the health of the servers. A method takes that mutex itself, unless its
-// comment says that the caller holds it. The mutex of decode is taken before the mutex of prefill.
+// Choosing a server and starting the call must be one atomic step, or simultaneous requests would all choose the same
+// idle server. A Picker therefore uses its owner's mutex, which also guards the servers' health. A method locks that
+// mutex itself, unless its comment says that the caller holds it. The decode role's mutex is locked before the prefill
+// role's mutex.
 package balancer

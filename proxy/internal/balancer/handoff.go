@@ -8,8 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// IndexedServers returns the servers of this role whose caches a new proxy Pod copies from a peer. With data-parallel ranks, every
-// type of load balancing needs the index, because it also records which rank has a stored response.
+// IndexedServers returns the servers of this role whose cache index a new proxy Pod should copy from a peer. With
+// data-parallel ranks, every type of load balancing needs the index, because it also records which rank has a stored
+// response.
 func (p *Picker) IndexedServers() (servers []prefixsync.Server) {
 	hasChoice := len(p.config.Servers)+len(p.config.Unrouted) > 1
 	// Even with a single server, the index decides whether a prompt is short enough to go ahead of the waiting requests.
@@ -23,7 +24,8 @@ func (p *Picker) IndexedServers() (servers []prefixsync.Server) {
 	return servers
 }
 
-// findInRoles returns a nil Record if neither role has the server.
+// findInRoles looks up a server by ID in this role and then in the prefill role. It returns the server's Record and its
+// role's SharedState. The Record is nil if neither role has the server.
 func (p *Picker) findInRoles(id uint64) (*Record, *SharedState) {
 	r := p.recordsByID()[id]
 	if r == nil && p.config.Prefill != nil {

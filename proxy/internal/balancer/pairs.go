@@ -8,10 +8,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
-// A model with prefill and decode has a Picker for each role. A request that goes to both roles gets two servers of one pool.
+// A model with disaggregated prefill and decode has one Picker for each role. A request that uses both roles gets a
+// prefill server and a decode server from the same pool, which is a set of servers that can read each other's KV cache.
 
-// Pools returns Server.Pool for each server of a model with prefill and decode. A pool is one revision of a group. A group in
-// which no revision has both roles is one pool.
+// Pools returns the Server.Pool number for each server of a model with prefill and decode. Each revision in a
+// ServingGroup is a separate pool. If no revision in the group has both roles, the whole group is one pool.
 func Pools(all []balancing.Server) []int {
 	type key struct{ group, revision string }
 	prefills, matched := map[key]bool{}, map[string]bool{}
@@ -27,7 +28,7 @@ func Pools(all []balancing.Server) []int {
 	}
 	numbers, pools := map[key]int{}, make([]int, len(all))
 	for i, s := range all {
-		// Health plays no part: a server that fails for a moment is no reason to mix revisions.
+		// Health is ignored here, because a briefly failing server is no reason to mix revisions.
 		k := key{group: s.Group}
 		if matched[s.Group] {
 			k.revision = s.Revision
@@ -40,8 +41,8 @@ func Pools(all []balancing.Server) []int {
 	return pools
 }
 
-// PickPair returns the indexes of a prefill server and of a decode server, or None for both. needsPair says that decode cannot
-// answer alone. The caller holds the mutexes of both roles.
+// PickPair returns the indexes of a prefill server and a decode server, or None for both. needsPair is true if a decode
+// server cannot serve the request alone. The caller holds the mutexes of both roles.
 func (p *Picker) PickPair(r *Request, needsPair bool, now time.Time) (prefillIndex, decodeIndex int) {
 	prefill, decode := p.pairCandidates(r, needsPair, now)
 	if len(prefill) == 0 {
@@ -61,8 +62,8 @@ func (p *Picker) PickPair(r *Request, needsPair bool, now time.Time) (prefillInd
 	return int(chosen.index), int(partner.index)
 }
 
-// pairCandidates returns the best decode servers, and the best prefill servers that have a partner among them. The caller holds
-// both mutexes.
+// pairCandidates returns the best decode servers, and the best prefill servers that share a pool with one of them. Both
+// are nil if there is no suitable pair. The caller holds the mutexes of both roles.
 func (p *Picker) pairCandidates(r *Request, needsPair bool, now time.Time) (prefill, decode []Candidate) {
 	subset := p.serversForName(r.Affinity)
 	for skipped := slices.Clip(r.Tried); ; {
@@ -78,7 +79,8 @@ func (p *Picker) pairCandidates(r *Request, needsPair bool, now time.Time) (pref
 			decode = own
 		}
 		prefill = p.config.Prefill.partnersOf(decode, subset, r.TriedPrefill, now)
-		// Decode alone is better than a prefill server that fails, or that can exit before its cache is read.
+		// If possible, use a decode server alone rather than a prefill server that is failing, or that may exit before
+		// its cache is read.
 		switch {
 		case len(prefill) > 0 && (needsPair || prefill[0].tier(now) == 0):
 			return prefill, decode
@@ -91,8 +93,8 @@ func (p *Picker) pairCandidates(r *Request, needsPair bool, now time.Time) (pref
 	}
 }
 
-// partnersOf returns the prefill candidates that share a pool with one of the decode servers. Their load includes the mean load
-// of these decode servers, since the choice of a prefill server also chooses its pool.
+// partnersOf returns the prefill candidates that share a pool with one of the decode servers. Each candidate's load
+// includes the mean load of the decode servers in its pool, because choosing a prefill server also chooses the pool.
 func (p *Picker) partnersOf(decode []Candidate, among *modelrenames.Subset, tried []*Record, now time.Time) []Candidate {
 	pools := make([]struct {
 		servers, working int
@@ -123,7 +125,8 @@ func (p *Picker) partnersOf(decode []Candidate, among *modelrenames.Subset, trie
 	return prefill
 }
 
-// HasPair reports whether a request has an untried pair left, and whether both servers of that pair are healthy.
+// HasPair reports whether a request has an untried prefill and decode pair left, and whether both servers of that pair
+// are healthy.
 func (p *Picker) HasPair(r *Request, needsPair bool) (found, isHealthy bool) {
 	now := time.Now()
 	p.memory.mu.Lock()

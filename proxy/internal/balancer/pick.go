@@ -10,25 +10,27 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 )
 
-// minWeight is the weight of a server at the beginning of its slow start.
+// minWeight is a server's weight at the beginning of its slow start.
 const minWeight = 0.1
 
-// Candidate is a server that the request has not tried, and that is as healthy as any such server.
+// Candidate is a server that is eligible for a request: the request has not tried it, and it is among the healthiest of
+// the untried servers.
 type Candidate struct {
 	*Server
-	// Busy is its load: the number of its sequences and recent failures.
+	// Busy is the server's load: the number of its open sequences plus its recent failures.
 	Busy float64
-	// weight is 1, and less during a slow start.
+	// weight is normally 1, and lower during the server's slow start.
 	weight float64
-	// failing says that it has recent failures.
+	// failing is true if the server has failed requests recently.
 	failing bool
-	// index is its place in Config.Servers.
+	// index is the server's position in Config.Servers.
 	index int32
-	// slotWait is how long the request would wait in the queue for a slot of this server.
+	// slotWait is how long the request would wait in the queue for a slot on this server.
 	slotWait time.Duration
-	// own counts the sequences of the request itself that have their slots on this server.
+	// own is the number of the request's own sequences that already hold slots on this server.
 	own int
-	// slotsByQueue is the size of the engine as the queue knows it. It is set only if other data planes have filled that engine.
+	// slotsByQueue is the engine's number of slots according to the queue. It is set only if other proxy Pods have
+	// filled that engine.
 	slotsByQueue int
 }
 
@@ -41,7 +43,7 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 	discountOwnWork(r, candidates)
 	candidates = p.trusted(candidates, r.SlotsAt, now)
 	if r.AvoidsFailing {
-		// Servers that have just failed look idle, because they fail at once.
+		// Servers that have just failed look idle, because they fail requests immediately.
 		candidates = without(candidates, func(s Candidate) bool { return s.failing })
 	}
 	if first := withID(candidates, r.First); first != nil {
@@ -64,14 +66,16 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 	default:
 		candidates = inOtherReplicas(candidates, r.Tried)
 	}
-	// A retry, and a request for decode alone, have slots but no server from the queue.
+	// A retry, or a request that skips prefill, holds queue slots although the queue has not chosen its server. Prefer
+	// engines with a free slot.
 	if r.SlotsAt != 0 && p.IsPrefixAware() {
 		candidates = p.withRoom(candidates, 1, now)
 	}
 	return int(p.choose(p.balancer, r.Affinity, candidates).index)
 }
 
-// candidates returns the untried servers of the best tier, in a list that is valid until the mutex is released.
+// candidates returns the untried servers within the scope that are in the best health tier. The slice is reused, so it
+// is valid only until the next call or until the mutex is released.
 func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Candidate {
 	list, best, window := p.memory.scratch[:0], math.MaxInt, p.config.Settings.SlowStart
 	for i := range p.config.Servers {
@@ -89,7 +93,7 @@ func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Cand
 		}
 		failures := s.Health.RecentFailures(now)
 		busy := s.Load.Sequences() + failures
-		if isDecode := p.config.Prefill != nil; isDecode { // Nothing but its load decides, so all that its engine has counts.
+		if isDecode := p.config.Prefill != nil; isDecode { // A decode server is chosen by load alone, so count everything in its engine, including the sequences from other proxy Pods and ranks.
 			busy += s.history.OfPeers() + s.overflowOfSiblings(now)
 		}
 		list = append(list, Candidate{Server: s, index: int32(i), Busy: float64(busy), weight: weight, failing: failures > 0})
@@ -98,7 +102,8 @@ func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Cand
 	return list
 }
 
-// tier is lower for better servers.
+// tier ranks a server by health, and lower is better. Among equally healthy servers, draining or retired servers rank
+// worse. Tier 0 is healthy and neither draining nor retired.
 func (s *Server) tier(now time.Time) int {
 	tier := 2 * int(s.Health.AvoidedFor(now))
 	if s.Draining || s.Health.IsRetired() {
@@ -109,7 +114,7 @@ func (s *Server) tier(now time.Time) int {
 
 func (s *Server) isHealthy(now time.Time) bool { return s.Health.AvoidedFor(now) == health.Healthy }
 
-// without leaves out the unwanted candidates, unless all are unwanted.
+// without removes the unwanted candidates in place. If all are unwanted, it keeps them all.
 func without(candidates []Candidate, isUnwanted func(Candidate) bool) []Candidate {
 	if !slices.ContainsFunc(candidates, func(s Candidate) bool { return !isUnwanted(s) }) {
 		return candidates
@@ -117,7 +122,7 @@ func without(candidates []Candidate, isUnwanted func(Candidate) bool) []Candidat
 	return slices.DeleteFunc(candidates, isUnwanted)
 }
 
-// withID returns nil if no candidate has the ID.
+// withID returns the candidate with the given ID, or nil if there is none or id is 0.
 func withID(candidates []Candidate, id uint64) *Candidate {
 	for i := 0; id != 0 && i < len(candidates); i++ {
 		if candidates[i].ID == id {
@@ -127,8 +132,9 @@ func withID(candidates []Candidate, id uint64) *Candidate {
 	return nil
 }
 
-// ownOf returns the candidates to which a session or a stored response ties a request, or nil. If one rank of the address is
-// known to have made the response, it returns only that rank.
+// stickyCandidates returns the candidates at the address to which a session or a stored response ties a request, or
+// nil. If one rank at that address is known to have generated the stored response and is not failing, it returns only
+// that rank.
 func ownOf(a *Affinity, candidates []Candidate) []Candidate {
 	ranks := atPort(candidates, cmp.Or(a.Pinned, a.Session))
 	for i := 0; a.Response != 0 && i < len(ranks); i++ {
@@ -139,7 +145,8 @@ func ownOf(a *Affinity, candidates []Candidate) []Candidate {
 	return ranks
 }
 
-// atPort returns the candidates at the address with a hash, or nil. The result is a part of the list, in which they are neighbors.
+// atPort returns the candidates whose address has the hash id, or nil. The result is a subslice of candidates, in which
+// the ranks of one address are adjacent.
 func atPort(candidates []Candidate, id uint64) []Candidate {
 	for first := 0; id != 0 && first < len(candidates); first++ {
 		if p := candidates[first].port; p.id == id {
@@ -153,7 +160,8 @@ func atPort(candidates []Candidate, id uint64) []Candidate {
 	return nil
 }
 
-// firstOf returns the index of the first healthy server at the addresses, else of the first that is neither lost nor silent, or None.
+// firstOf returns the index of the first untried, healthy server in addresses. If there is none, it returns the first
+// untried server that is neither Lost nor Silent, or None.
 func (p *Picker) firstOf(addresses []string, tried []*Record, now time.Time) int {
 	servers, fallback := p.config.Servers, None
 	for _, address := range addresses {
@@ -171,8 +179,8 @@ func (p *Picker) firstOf(addresses []string, tried []*Record, now time.Time) int
 	return fallback
 }
 
-// inOtherReplicas leaves out the candidates in the role replicas that a request has tried, unless no other is left. The ranks
-// of a mixture of experts hang and die together.
+// inOtherReplicas removes the candidates in the role replicas that a request has already tried, unless that would leave
+// none. The ranks of a mixture-of-experts model hang and crash together.
 func inOtherReplicas(candidates []Candidate, tried []*Record) []Candidate {
 	if len(tried) == 0 {
 		return candidates
@@ -182,7 +190,8 @@ func inOtherReplicas(candidates []Candidate, tried []*Record) []Candidate {
 	})
 }
 
-// discountOwnWork keeps a request from avoiding a server only because its own slots are there.
+// discountOwnWork subtracts a request's own sequences from the load of the server where it holds queue slots. Otherwise
+// the request would avoid that server because of its own reservation.
 func discountOwnWork(r *Request, candidates []Candidate) {
 	for i := range candidates {
 		if s := &candidates[i]; s.ID == r.SlotsAt {
@@ -192,11 +201,12 @@ func discountOwnWork(r *Request, candidates []Candidate) {
 	}
 }
 
-// choose asks a balancer, and gives its choice the next turn. The caller holds the mutex.
+// choose selects a candidate with balancer b, and moves the selected server to the back of the round-robin order. The
+// caller holds the mutex.
 func (p *Picker) choose(b Balancer, a *Affinity, candidates []Candidate) *Candidate {
 	chosen := p.sampleForNewVersion(b.Choose(a.Key, a.Prompt, candidates), a.Prompt, candidates)
 	p.memory.turns++
-	// A server with less weight sits out some rounds.
+	// A server with a lower weight skips some rounds.
 	chosen.turn = p.memory.turns + int64((1/chosen.weight-1)*float64(len(candidates)-1))
 	return chosen
 }
@@ -213,7 +223,8 @@ func (p *Picker) HasAlternative(r *Request) bool {
 	})
 }
 
-// HasHealthyServer reports whether any server is healthy, or due for its probe, and stays in the backend.
+// HasHealthyServer reports whether any server that is neither draining nor retired is healthy or due for a recovery
+// probe.
 func (p *Picker) HasHealthyServer() bool {
 	now := time.Now()
 	p.memory.mu.Lock()
@@ -221,7 +232,7 @@ func (p *Picker) HasHealthyServer() bool {
 	return slices.ContainsFunc(p.config.Servers, func(s Server) bool { return s.tier(now) == 0 })
 }
 
-// HasTriedAll reports whether a request has no server left to try, whatever the health of the servers.
+// HasTriedAll reports whether a request has tried every server that could serve it, whether healthy or not.
 func (p *Picker) HasTriedAll(r *Request) bool {
 	within := p.scopeOf(r.Affinity)
 	if within == (scope{}) {
@@ -230,7 +241,8 @@ func (p *Picker) HasTriedAll(r *Request) bool {
 	return !slices.ContainsFunc(p.config.Servers, func(s Server) bool { return within.has(&s) && !slices.Contains(r.Tried, s.Record) })
 }
 
-// Continues reports whether the server that Affinity.Session names is healthy and stays in the backend.
+// Continues reports whether a session can stay on its server: the server is healthy, is not being removed, and does not
+// run a failed version. session is the value of Affinity.Session.
 func (p *Picker) Continues(session uint64) bool {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
@@ -239,7 +251,8 @@ func (p *Picker) Continues(session uint64) bool {
 	})
 }
 
-// PickAny returns the index of a random server that is not draining, or None. It prefers a server that works.
+// PickAny returns the index of a random server that is not draining, or None. It prefers an available server to an
+// unhealthy server.
 func (p *Picker) PickAny() int {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
@@ -257,8 +270,8 @@ func (p *Picker) PickAny() int {
 	return fallback
 }
 
-// CanSpread reports whether all ranks at the address of a server are healthy, so that the engine may choose among them. The caller
-// holds the mutex.
+// CanSpread reports whether all data-parallel ranks at this server's address are healthy, so that the engine may spread
+// a request's sequences among them. The caller holds the mutex.
 func (r *Record) CanSpread(now time.Time) bool {
 	return !slices.ContainsFunc(r.port.records, func(rank *Record) bool { return rank.Health.AvoidedFor(now) != health.Healthy })
 }

@@ -17,41 +17,43 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/random"
 )
 
-// None is the index of no server.
+// None is the index that is returned when no server can be selected.
 const None = -1
 
-// Config is one version of a backend, or of one of its roles.
+// Config is a snapshot of the servers and load balancing settings of a backend, or of its prefill or decode role.
 type Config struct {
-	// Name is the name of the cluster, by which peers know the backend.
+	// Name is the name of the backend cluster, which identifies the backend to other proxy Pods.
 	Name     string
 	IsModel  bool
 	Settings *balancing.Settings
-	// Servers are those that requests can select. A Picker returns indexes of this list, and keeps the list.
+	// Servers lists the servers that requests can be sent to. A Picker retains this slice, and returns indexes into it.
 	Servers []Server
-	// Unrouted are the servers that are not Ready. They get no requests, but keep their caches.
+	// Unrouted lists the servers that are not Ready. They get no requests, but their cache indexes are kept.
 	Unrouted []*Record
-	// Names is nil unless the servers differ in their names.
+	// Names records which servers serve which model names. It is nil unless the servers differ in their model names.
 	Names *modelrenames.Directory
-	// Prefill is nil unless the Servers are decode servers.
+	// Prefill is the Picker for the prefill role if Servers are decode servers, and nil otherwise.
 	Prefill *Picker
-	// Peers can be nil.
+	// Peers exchanges notices about prompts with the other proxy Pods. It can be nil.
 	Peers *prefixsync.Exchange
 	Seed  random.Seed
 }
 
-// Server is one server in a Config.
+// Server is a server's entry in a Config, together with its long-lived Record.
 type Server struct {
 	Address  string
 	Draining bool
 	Version  balancing.Version
-	// Pool is equal for the prefill and decode servers that can read each other's cache.
+	// Pool has the same value for the prefill and decode servers that can read each other's KV cache.
 	Pool int
 	*Record
 }
 
-// Record is what the Pickers of a backend know of one server, or of one data-parallel rank. It outlives changes of the Config.
+// Record is the load balancing state of one server, or of one data-parallel rank. It is kept when the backend's Config
+// changes.
 type Record struct {
-	// The exported fields and port do not change. ID is the ID of Load, and Rank the place among the servers of the port.
+	// ID is the ID of Load, and Rank is the server's index among the servers at its address. The exported fields and
+	// port never change.
 	ID     uint64
 	Rank   int
 	Load   *load.Server
@@ -59,17 +61,21 @@ type Record struct {
 	port   *port
 
 	history prefix.History
-	// slots is the result of slotsOf.
+	// slots is how many sequences the engine runs at once, or 0 if that is unknown or not needed. See slotsOf.
 	slots int
-	// turn is greater for servers that were chosen later.
+	// pickOrder is the server's position in the round-robin order. It increases when the server is chosen, and the
+	// lowest value goes next.
 	turn int64
-	// lastVersionError is when the server, as a new server, last returned an error that can count against its version.
+	// lastVersionError is when this server, as part of a rollout's new version, last returned an error that can count
+	// against that version.
 	lastVersionError time.Time
 }
 
-// port is what the servers at one address share.
+// port is the state shared by the servers at one address, which are the data-parallel ranks of one engine if there are
+// several.
 type port struct {
-	// id is the hash of the address. Sessions and stored responses name it, as they do in data planes that know no ranks.
+	// id is the hash of the address. Sessions and stored responses refer to this hash and not to a rank, as they do in
+	// proxy Pods that do not know about ranks.
 	id      uint64
 	address string
 	stated  balancing.PortRanks
@@ -80,14 +86,16 @@ type port struct {
 
 func (p *port) hasRanks() bool { return len(p.records) > 1 }
 
-// Port describes one address of a backend.
+// Port describes one address of a backend, and the servers (data-parallel ranks) behind it. It is the input to
+// NewRecords.
 type Port struct {
 	Address string
-	// Stated is zero for a model without data-parallel ranks, and for other backends.
+	// Stated describes the data-parallel ranks at this address according to the configuration. It is zero for a model
+	// without ranks, and for backends that are not models.
 	Stated balancing.PortRanks
-	// Engine is asked about its cache.
+	// Engine sends the requests that poll the engine's cache state.
 	Engine concurrency.Sender
-	// Loads and Health have an element for each server behind the address.
+	// Loads and Health each have one element per server behind the address.
 	Loads  []*load.Server
 	Health []*health.Server
 	Seed   random.Seed
@@ -98,32 +106,34 @@ func NewRecords(described Port) []*Record {
 	p := &port{id: affinity.Hash(described.Address), address: described.Address, stated: described.Stated, engine: described.Engine}
 	turns := described.Seed.For("turns at " + described.Address)
 	for rank, work := range described.Loads {
-		// The turn is random, so that data planes do not all begin with the same server.
+		// The initial order is random, so that the proxy Pods do not all start with the same server.
 		p.records = append(p.records, &Record{ID: work.ID(), Rank: rank, Load: work, Health: described.Health[rank], port: p, turn: -turns.Int64()})
 	}
 	return p.records
 }
 
-// AddressHash returns the hash by which a session or a stored response names the address of the server.
+// AddressHash returns the hash of the server's address, by which sessions and stored responses refer to it.
 func (r *Record) AddressHash() uint64 { return r.port.id }
 
-// GlobalRank returns the number of the server within its role replica. It reports false if the server is no single rank.
+// GlobalRank returns the server's data-parallel rank within its role replica. It returns false if the server does not
+// represent a single rank.
 func (r *Record) GlobalRank() (int, bool) {
 	return r.port.stated.First + r.Rank, r.port.stated.Count == len(r.port.records)
 }
 
-// SharedState is what the Pickers of one backend have in common, from one version to the next.
+// SharedState is the state that a backend's successive Pickers share, so that it survives configuration changes.
 type SharedState struct {
 	load *load.Backend
 
-	// mu guards the rest, the Records and the balancers.
+	// mu guards the following fields, the Records and the balancers.
 	mu *sync.Mutex
-	// latest are the servers of the latest version.
+	// latest lists the servers of the latest Config.
 	latest []Server
-	// settings are those of the latest version.
+	// settings are the load balancing settings of the latest Config.
 	settings  *balancing.Settings
 	isPrefill bool
-	// balancer is of the type balancerType. A version with the same type takes it over.
+	// balancer implements the algorithm that balancerType names. It is reused as long as new Configs specify the same
+	// algorithm.
 	balancer     Balancer
 	balancerType string
 	turns        int64
@@ -131,7 +141,7 @@ type SharedState struct {
 	samples      samples
 	// lastVersionError is the latest lastVersionError of any Record.
 	lastVersionError time.Time
-	// caches is what the pictures of the servers' caches have in common.
+	// caches holds the parameters that the cache indexes of all the backend's servers share.
 	caches prefix.Model
 }
 
@@ -146,11 +156,13 @@ type Picker struct {
 	memory   *SharedState
 	balancer Balancer
 	random   *rand.Rand
-	// recordsByID is for the notices of peers.
+	// recordsByID returns the Records of all servers, including unrouted ones, by ID. Messages from other proxy Pods
+	// identify servers by that ID.
 	recordsByID func() map[uint64]*Record
 }
 
-// NewPicker returns the Picker of the latest version. Requests can go on to use earlier Pickers.
+// NewPicker returns a Picker for config, which becomes the backend's latest Config. Open requests can keep using
+// earlier Pickers.
 func (m *SharedState) NewPicker(config Config) *Picker {
 	p := &Picker{config: config, memory: m, random: config.Seed.For(config.Name)}
 	p.recordsByID = sync.OnceValue(p.findRecords)
@@ -178,7 +190,8 @@ func (p *Picker) findRecords() map[uint64]*Record {
 	return records
 }
 
-// WithPod adds the whole Pod of a failed server to the servers that a request has tried, if the failed server is among them.
+// WithPod extends a request's tried servers with all other ranks in the Pod of a failed server. It returns tried
+// unchanged if tried does not contain the failed server.
 func (p *Picker) WithPod(tried []*Record, failed *Record) []*Record {
 	if !failed.Health.HasPod() || !slices.Contains(tried, failed) {
 		return tried

@@ -11,12 +11,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// prefixAware chooses the server that is expected to give the first token soonest.
+// prefixAware is the Balancer that chooses the server with the lowest expected time to first token.
 type prefixAware struct {
 	work   *load.Backend
 	caches *prefix.Model
 	peers  *prefixsync.Exchange
-	// picker is large, so it is made for the first prompt.
+	// picker is large, so it is allocated on first use.
 	picker  *prefix.Picker
 	servers []prefix.Server
 }
@@ -37,7 +37,7 @@ func (b *prefixAware) readyPicker() *prefix.Picker {
 	return b.picker
 }
 
-// describe returns a list that is valid until the next call.
+// describe converts the candidates into the input for prefix.Picker. The result is valid until the next call.
 func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
 	now := time.Now()
 	b.servers = b.servers[:0]
@@ -51,27 +51,28 @@ func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
 	return b.servers
 }
 
-// UsesPrompts reports whether Affinity.Prompt makes a difference with the present servers.
+// UsesPrompts reports whether Affinity.Prompt can affect the choice, which requires prefix-aware load balancing and
+// more than one server in a role.
 func (p *Picker) UsesPrompts() bool {
 	prefill := p.config.Prefill
 	return p.IsPrefixAware() && (len(p.config.Servers) > 1 || prefill != nil && len(prefill.config.Servers) > 1)
 }
 
-// Estimate says why prefix-aware picking would choose a server, or why not.
+// Estimate explains why prefix-aware load balancing would or would not choose a server.
 type Estimate struct {
 	Address string
 	// Rank is nil unless the server is one data-parallel rank.
 	Rank   *int
 	Chosen bool
-	// Ahead is the size of the uncached prompts that the server has to compute first.
+	// Ahead is the size in bytes of the uncached prompts that the server must process before a new request.
 	Ahead     int
 	Sequences int
-	// PassedOver says that it has just failed, or has no free slot.
+	// PassedOver is true if the server is skipped because it has just failed or has no free slot.
 	PassedOver bool
 }
 
-// Explain returns the estimates of the healthiest servers for a request that no cache helps, and records nothing. With pairs,
-// these are prefill servers. It returns nil unless UsesPrompts.
+// Explain returns an Estimate for each of the healthiest servers, for a request with no cached prefix. It does not
+// record a pick. With prefill and decode, it describes the prefill servers. It returns nil unless UsesPrompts is true.
 func (p *Picker) Explain(name modelrenames.Name) []Estimate {
 	prefill := p.config.Prefill
 	b, isPrefixAware := cmp.Or(prefill, p).balancer.(*prefixAware)

@@ -10,46 +10,54 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// Prefix-aware picking needs to know which prompts each server has got, which of them it has computed, and which answers have
-// ended. A data plane notes that for its own calls, and hears the same of the calls of its peers.
+// Prefix-aware load balancing needs to know which prompts each server has received, which of them it has processed, and
+// which responses have ended. A proxy Pod records these events for its own calls, and receives them from the other
+// proxy Pods (its peers) for theirs.
 
-// SentPrompt is what is known of the prompt of one call. It is zero for a call of which peers hear nothing, and belongs to the goroutine
-// of the call. Each open stream has one, so it leaves out what the call knows anyway, which is in a Target.
+// SentPrompt tracks the prompt of one call to a server. It is zero for a call that is not announced to other proxy
+// Pods, and belongs to the call's goroutine. Every open stream has a SentPrompt, so to save memory it omits what the
+// call already knows, which is passed in a Target.
 type SentPrompt struct {
 	id       uint64
 	forecast prefix.Forecast
-	// isAhead says that later prompts wait for this prompt. The mutex guards it.
+	// isPending is true while the prompt counts as unprocessed work that later prompts must wait for. The Picker's
+	// mutex guards it.
 	isAhead bool
-	// isPast says that further output does not show when the prompt was done, as after the first output or an error.
+	// ignoresOutput is true if further output does not show when the prompt was processed, for example after the first
+	// output or after an error.
 	isPast bool
-	// isRefused says that the server has not computed the prompt.
+	// isRejected is true if the server did not process the prompt, so the prompt is not in its cache.
 	isRefused bool
-	// waitsForSlot says that the engine was full, so the time of the first token does not show how fast it computes prompts.
+	// waitsForSlot is true if the engine was full when the call began, so the time to first token does not show how
+	// fast the engine processes prompts.
 	waitsForSlot bool
-	// onlyOccupies says that the peers know of the call, and that it has no prompt for a cache.
+	// onlyOccupies is true if the call was announced to other proxy Pods only because it occupies slots, and has no
+	// prompt to add to the cache index.
 	onlyOccupies bool
 }
 
-// Target is where a prompt has gone: to a server of a Picker, as a part of some work.
+// Target identifies where a prompt was sent: the server, the Picker that the server belongs to, and the work that the
+// prompt is part of.
 type Target struct {
 	Picker *Picker
 	Server *Record
 	Work   *load.Work
 }
 
-// Timing says when the first output of a call comes.
+// Timing says when a call's first output arrives, relative to the processing of its prompt.
 type Timing int
 
 const (
-	// WithResponse: the output is the whole answer.
+	// WithResponse means that the first output is the complete response.
 	WithResponse Timing = iota
-	// AfterPrompt: it comes as soon as the prompt is computed, as in a stream.
+	// AfterPrompt means that the first output arrives as soon as the prompt is processed, as in a stream.
 	AfterPrompt
-	// BeforePrompt: it is the receipt of a job in the background.
+	// BeforePrompt means that the first output only acknowledges a background job, before the prompt is processed.
 	BeforePrompt
 )
 
-// Begin notes that a server has to compute a prompt, however the server was chosen. The caller holds the mutex.
+// Begin records that a prompt was sent to a server, regardless of how the server was chosen, and tells the other proxy
+// Pods. The caller holds the mutex.
 func (s *SentPrompt) Begin(t Target, prompt *prefix.Prompt, output Timing, now time.Time) {
 	*s = SentPrompt{id: rand.Uint64() | 1, isAhead: true, isPast: output == BeforePrompt}
 	further := max(0, t.Work.SequencesAt(t.Server.Load)-1)
@@ -59,8 +67,9 @@ func (s *SentPrompt) Begin(t Target, prompt *prefix.Prompt, output Timing, now t
 	s.tellPeers(t, prefixsync.Notice{Prompt: prompt, TellsEnd: true, Further: further})
 }
 
-// Occupy takes the place of Begin for a call that can fill an engine without a prompt for its cache: the call to a decode server,
-// and all or part of a list of short prompts. The peers would otherwise take that engine for empty. The caller holds the mutex.
+// Occupy replaces Begin for a call that occupies engine slots but has no prompt for the cache index: a call to a decode
+// server, or all or part of a list of short prompts. Without it, the other proxy Pods would assume that the engine is
+// idle. The caller holds the mutex.
 func (s *SentPrompt) Occupy(t Target) {
 	if !t.Picker.IsPrefixAware() || !t.Picker.config.Peers.Joined() {
 		return
@@ -69,10 +78,11 @@ func (s *SentPrompt) Occupy(t Target) {
 	s.tellPeers(t, prefixsync.Notice{Occupies: true, Further: max(0, t.Work.SequencesAt(t.Server.Load)-1)})
 }
 
-// Uncached returns the size of the part of the prompt that the server was expected to compute.
+// Uncached returns how many bytes of the prompt the server was expected to process, because they were not in its cache.
 func (s *SentPrompt) Uncached() int { return s.forecast.Uncached }
 
-// Responded is for the status of the response.
+// Responded records the status of the call's response. A status other than 2xx marks the prompt as unprocessed, and a
+// success may trigger a poll of the engine's cache state.
 func (s *SentPrompt) Responded(t Target, status int) {
 	if status/100 != 2 {
 		s.isPast, s.isRefused = true, true // An error says nothing about the speed of the model.
@@ -81,10 +91,12 @@ func (s *SentPrompt) Responded(t Target, status int) {
 	}
 }
 
-// Failed is for a call that has failed. Without output, the prompt is taken not to be in the cache.
+// Failed records that the call has failed. If the call produced no output, its prompt is assumed not to be in the
+// server's cache.
 func (s *SentPrompt) Failed(hadOutput bool) { s.isRefused = !hadOutput }
 
-// Computed is for each output of the server, and takes the mutex only for the first.
+// Computed records that the server has processed the prompt. It is called for each output from the server, but locks
+// the mutex only for the first.
 func (s *SentPrompt) Computed(t Target) {
 	if s.isPast || s.id == 0 {
 		return
@@ -99,7 +111,7 @@ func (s *SentPrompt) Computed(t Target) {
 	}
 }
 
-// End is for the end of the call. The caller holds the mutex.
+// End records that the call has ended, and tells the other proxy Pods. The caller holds the mutex.
 func (s *SentPrompt) End(t Target) {
 	if s.id == 0 {
 		return
@@ -112,7 +124,7 @@ func (s *SentPrompt) End(t Target) {
 	s.tellPeers(t, prefixsync.Notice{Ended: true, Refused: s.isRefused})
 }
 
-// Learn corrects the picture of the server's cache with the tokens that the server has reported for the whole answer.
+// Learn corrects the server's cache index with the token usage that the server reported for the complete response.
 func (s *SentPrompt) Learn(t Target, u prefix.Usage) {
 	m := t.Picker.memory
 	m.mu.Lock()
@@ -120,7 +132,8 @@ func (s *SentPrompt) Learn(t Target, u prefix.Usage) {
 	t.Server.history.Learn(s.forecast, u, &m.caches)
 }
 
-// CachedShare is prefix.Cache.CachedShare for this prompt.
+// CachedShare returns the fraction of this prompt, from 0 to 1, that the server's response to the given API operation
+// is expected to report as cached.
 func (s *SentPrompt) CachedShare(t Target, operation string) float64 {
 	t.Picker.memory.mu.Lock()
 	defer t.Picker.memory.mu.Unlock()
@@ -132,9 +145,10 @@ func (s *SentPrompt) tellPeers(t Target, n prefixsync.Notice) {
 	t.Picker.config.Peers.Tell(n)
 }
 
-// NoteStoredResponse remembers which rank has made a response. A port keeps the response, but only one of its ranks has the cache
-// of the conversation. The request that continues it has only the new turn, and the id of the response names only the port, as
-// data planes without ranks expect.
+// NoteStoredResponse records which data-parallel rank generated a stored response, and tells the other proxy Pods. All
+// ranks at an address can retrieve the response, but only one has the conversation in its cache. A follow-up request
+// cannot find that rank by itself: it contains only the new messages, and the response ID encodes only the address, as
+// proxy Pods that do not know about ranks expect.
 func (p *Picker) NoteStoredResponse(server uint64, id string) {
 	if p.config.Settings.Ranks == nil {
 		return
@@ -146,7 +160,8 @@ func (p *Picker) NoteStoredResponse(server uint64, id string) {
 	}
 }
 
-// Hear takes the notice of a peer. It ignores a notice about a server that neither role has.
+// Hear applies a notice from another proxy Pod to the server's load and cache index. It ignores a notice about a server
+// that belongs to neither role.
 func (p *Picker) Hear(n prefixsync.Notice) {
 	r, m := p.recordsByID()[n.Server], p.memory
 	if r == nil {
@@ -175,7 +190,8 @@ func (p *Picker) Hear(n prefixsync.Notice) {
 	}
 }
 
-// LosePeers ends the calls of peers in the pictures of this role, since the notices of their ends may never come.
+// LosePeers marks all calls from other proxy Pods as ended on this role's servers, because the notices that would end
+// them may never arrive.
 func (p *Picker) LosePeers() {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()

@@ -9,27 +9,27 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// Usable is a server to which a queue should admit requests.
+// Usable is a server to which a queue should admit requests, with the conditions that restrict its use.
 type Usable struct {
 	*load.Server
-	// AwaitsProbe says that it is ejected, and gets one request to show that it has recovered.
+	// AwaitsProbe is true if the server is ejected, and is due one request to test whether it has recovered.
 	AwaitsProbe bool
-	// IsLastResort says that its version has failed requests.
+	// IsLastResort is true if the server runs a rollout version that has failed requests.
 	IsLastResort bool
 }
 
-// Offer is what a queue says of one server, for one request.
+// Offer is a queue's description of one server's availability for one request.
 type Offer struct {
-	// Now says that the request can begin there. ForPrompt says that it may go there for the sake of the cache, even if it
-	// has to wait.
+	// Now is true if the request can start on the server immediately. ForPrompt is true if the request may choose the
+	// server for its cached prefix, even if it has to wait.
 	Now, ForPrompt bool
-	// Waiting is the number of sequences that the server will get from the queue.
+	// Waiting is the number of queued sequences that are waiting for this server.
 	Waiting int
-	// SlotWait is how long it is expected to take until these sequences and the request have slots there.
+	// SlotWait is the expected time until the waiting sequences and this request have slots on the server.
 	SlotWait time.Duration
 }
 
-// AppendUsable appends the healthiest servers.
+// AppendUsable appends the servers in the best health tier to list. A queue admits requests to these servers.
 func (p *Picker) AppendUsable(list []Usable) []Usable {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
@@ -40,7 +40,7 @@ func (p *Picker) AppendUsable(list []Usable) []Usable {
 	return list
 }
 
-// AppendPrefill appends the prefill servers that are healthy and stay.
+// AppendPrefill appends to list the prefill servers that are healthy and neither draining nor retired.
 func (p *Picker) AppendPrefill(list []*load.Server) []*load.Server {
 	prefill := p.config.Prefill
 	if prefill == nil {
@@ -72,11 +72,11 @@ func (p *Picker) AppendPromptServers(list []*load.Server) []*load.Server {
 	return list
 }
 
-// AnyServer is the ID that makes Uncached use the server that has cached the largest part of a prompt.
+// AnyServer is the ID that makes Uncached use the server that has cached the largest part of the prompt.
 const AnyServer = 0
 
-// Uncached returns the size of the part of a prompt that the server with an ID is not expected to have in its cache. With prefill
-// and decode, it answers for the prefill server that has the most of the prompt.
+// Uncached returns how many bytes of a prompt the server with the given ID is not expected to have in its cache. With
+// prefill and decode, it ignores the ID and uses the prefill server that has cached the most.
 func (p *Picker) Uncached(id uint64, prompt *prefix.Prompt) int {
 	reader := cmp.Or(p.config.Prefill, p)
 	reader.memory.mu.Lock()
@@ -90,13 +90,14 @@ func (p *Picker) Uncached(id uint64, prompt *prefix.Prompt) int {
 	return least
 }
 
-// QueueCountsPrompts reports whether the backend has a queue that gives each server only a window of prompts.
+// QueueCountsPrompts reports whether the backend has a queue that limits the amount of unprocessed prompt data on each
+// server.
 func (p *Picker) QueueCountsPrompts() bool {
 	return p.config.Settings.Queue.RequestsPerServer > 0 && p.config.Settings.WatchesEngines()
 }
 
-// Choose returns the ID of the server for a request whose turn it is in a queue, or 0 if any server will do. only says that no
-// other server will do, whatever its Offer.
+// Choose selects a server for the request that a queue is about to admit. It returns the server's ID, or 0 if any
+// server will do. only is true if the request must use that server, regardless of the server's Offer.
 func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, only bool) {
 	within := p.scopeOf(&a)
 	p.memory.mu.Lock()
@@ -114,12 +115,14 @@ func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, onl
 	case a.Pinned != 0:
 		return a.Pinned, true
 	}
-	// The queue has a line for any server and a line for each server, but no line for some of the ranks. So a request that is tied
-	// to several ranks stays with the rank that it gets here, even if another rank has a slot sooner.
+	// The queue keeps one waiting list for any server and one for each server, but none for a subset of the ranks. A
+	// request that is tied to several ranks therefore stays with the rank that it gets here, even if another rank has a
+	// free slot sooner.
 	isTied := own != nil || a.Rank.Made && a.Rank.Rank >= 0 && p.config.Settings.Ranks != nil
 	b := p.balancer
 	if p.config.Prefill != nil {
-		// The key and the prompt choose the prefill server later. If that server is in another group, the slot moves there.
+		// This picks a decode server. The key and the prompt select the prefill server later, and the slot moves if
+		// that server is in another ServingGroup.
 		b, a = leastRequest{}, Affinity{}
 	}
 	byKey, byPrompt := a.Key != 0, p.IsPrefixAware() && a.Prompt != nil
@@ -131,7 +134,8 @@ func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, onl
 	return p.choose(b, &a, candidates).ID, byKey || isTied
 }
 
-// offered keeps the candidates that the request may take, and adds to their load what waits for them.
+// offered filters the candidates to those that the queue lets the request use, and adds each server's queued sequences
+// to its load.
 func offered(candidates []Candidate, offer func(id uint64) Offer, takesAny, byPrompt bool) []Candidate {
 	kept := candidates[:0]
 	for _, s := range candidates {

@@ -8,37 +8,42 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// An engine runs only so many sequences at once. A further request waits inside it until one of them ends, whatever its cache has.
+// An engine runs a limited number of sequences at once, and each running sequence occupies a slot. A further request
+// waits inside the engine for a free slot, regardless of what the engine has cached.
 
 const (
-	// noticeDelay is the longest that the notice of another data plane usually takes.
+	// noticeDelay is the longest time that a notice from another proxy Pod usually takes to arrive.
 	noticeDelay = 250 * time.Millisecond
-	// assumedAnswer stands for the time of an answer while that is unknown, as the bytes of prompts that are computed in that time.
+	// assumedResponseTime is used while the typical response time is unknown. Like other waits in a pick, it is
+	// expressed as the prompt bytes that an engine could process in that time.
 	assumedAnswer = 1 << 20
 )
 
-// resize sets the slots of a server. A prefill server has none, since its sequences end with their prompts. The caller holds the mutex.
+// updateSlots recomputes a server's number of slots. Slots are not tracked for a prefill server, because its sequences
+// end as soon as their prompts are processed. The caller holds the mutex.
 func (m *SharedState) resize(s *Record) {
 	if !m.isPrefill {
 		s.slots = slotsOf(s, m.settings)
 	}
 }
 
-// slotsOf returns how many sequences the engine of a server runs at once, or 0 if the pick need not or cannot know that.
+// slotsOf returns how many sequences a server's engine runs at once. It returns 0 if that is unknown, or if the queue
+// already keeps the engine from being overfilled.
 func slotsOf(s *Record, settings *balancing.Settings) int {
 	if settings.Queue.FollowsEngines {
 		return 0
 	}
 	slots := demand.BetterSize(settings.Flag(s.port.address), s.port.watch.reported).Slots
 	if limit := settings.Queue.RequestsPerServer; limit > 0 && limit <= slots {
-		return 0 // The queue overfills no engine.
+		return 0 // The queue's limit keeps the engine from being overfilled.
 	}
 	ranks := len(s.port.records)
 	return (slots + ranks - 1) / ranks
 }
 
-// sequencesOfPeers estimates how many sequences of other data planes a server has. Those that they have just sent are not known
-// yet. But a burst is spread over the data planes, and they choose alike. So each is taken to have done what this one has just done.
+// sequencesOfPeers estimates how many sequences the other proxy Pods have open on a server. The sequences that they
+// have only just sent are not known yet. However, a burst is spread across the proxy Pods, which all choose similarly,
+// so each peer is assumed to have just sent as many as this Pod.
 func (r *Record) sequencesOfPeers(peers int, now time.Time) int {
 	if peers == 0 {
 		return r.history.OfPeers()
@@ -47,8 +52,8 @@ func (r *Record) sequencesOfPeers(peers int, now time.Time) int {
 	return r.history.OfPeers() + max(0, peers*own-heard)
 }
 
-// overflowOfSiblings estimates how many sequences a rank has got from the other ranks of its port. A list of prompts counts for
-// one rank, but the engine spreads it over all of them.
+// overflowOfSiblings estimates how many sequences have spilled over to this rank from the other ranks at its address.
+// The proxy counts a prompt list against one rank, but the engine spreads it over all ranks.
 func (r *Record) overflowOfSiblings(now time.Time) (sequences int) {
 	if !r.port.hasRanks() || r.slots == 0 || !r.CanSpread(now) {
 		return 0
@@ -61,21 +66,23 @@ func (r *Record) overflowOfSiblings(now time.Time) (sequences int) {
 	return sequences / (len(r.port.records) - 1)
 }
 
-// inEngine estimates the sequences that are ahead of a request at a server.
+// inEngine estimates how many sequences are ahead of a request in the server's engine, including those from other proxy
+// Pods.
 func (c *Candidate) inEngine(peers int, now time.Time) int {
 	return c.Load.Sequences() - c.own + c.sequencesOfPeers(peers, now) + c.overflowOfSiblings(now)
 }
 
-// besidePeers returns the server on which the queue has given a request its slots, unless other data planes have filled that
-// engine and another answers sooner. The queue knows only its share: shares overlap while slots are free, and they assume that each
-// data plane spreads its requests evenly. The slots move with the request.
+// moveIfFull returns given, the server on which the queue has given a request its slots, unless other proxy Pods have
+// filled that engine and another server would respond sooner. The request's slots then move with it. The queue knows
+// only this Pod's share of each engine: shares overlap while slots are free, and they assume that each proxy Pod
+// spreads its requests evenly.
 func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidates []Candidate, now time.Time) *Candidate {
 	peers := p.config.Peers.Peers()
 	isTied := r.Pinned != 0 || r.Session != 0 || r.Preferred != nil
 	if peers == 0 || given.ID != r.SlotsAt || isTied || !p.IsPrefixAware() || given.inEngine(peers, now) < p.queueSlots(given) {
 		return given
 	}
-	full := *given // withRoom overwrites the candidates.
+	full := *given // Copy it, because withFreeSlots overwrites the candidates.
 	choices := p.withRoom(candidates, 1, now)
 	if len(choices) == len(candidates) {
 		if r.IsPart {
@@ -83,9 +90,11 @@ func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidate
 		}
 		return given
 	}
-	// If no engine has room for all sequences of the request, one free slot at least lets its answer begin.
+	// Prefer engines with capacity for all the request's sequences. If there are none, one free slot at least lets the
+	// response begin.
 	choices = p.withRoom(choices, full.own, now)
-	// The full engine may have the prompt in its cache, which the balancer weighs against the wait for a slot.
+	// Keep the full engine as an option. It may have the prompt cached, and the balancer weighs that against the wait
+	// for a slot.
 	if _, weighsCaches := b.(*prefixAware); weighsCaches && r.Prompt != nil {
 		full.slotsByQueue = p.queueSlots(&full)
 		choices = append(choices, full)
@@ -93,7 +102,8 @@ func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidate
 	return p.choose(b, r.Affinity, choices)
 }
 
-// withRoom is for a backend with a queue. It keeps the candidates whose engines have room for some sequences, unless none has.
+// withFreeSlots keeps the candidates whose engines have free slots for the given number of sequences. If none has, it
+// keeps them all. The backend must have a queue.
 func (p *Picker) withRoom(candidates []Candidate, sequences int, now time.Time) []Candidate {
 	peers := p.config.Peers.Peers()
 	return without(candidates, func(c Candidate) bool { return c.inEngine(peers, now)+sequences > p.queueSlots(&c) })
@@ -106,7 +116,8 @@ func (p *Picker) queueSlots(c *Candidate) int {
 	return p.memory.load.SlotsOf(c.Load)
 }
 
-// engineWait returns prefix.Server.SlotWait.
+// engineWait estimates how long a request would wait inside the engine for a free slot. The result is the value for
+// prefix.Server.SlotWait, and is expressed as the prompt bytes that the engine could process in that time.
 func (b *prefixAware) engineWait(c *Candidate, now time.Time) float64 {
 	slots := cmp.Or(c.slotsByQueue, c.slots)
 	if slots == 0 {
@@ -121,6 +132,7 @@ func (b *prefixAware) engineWait(c *Candidate, now time.Time) float64 {
 	if bytes == 0 {
 		return answers * assumedAnswer
 	}
-	// Sequences that have begun together also end together, and not before the oldest has had its time.
+	// Sequences that began together also end together, and no slot is expected to be free before the oldest sequence
+	// has run for the typical response time.
 	return bytes * max(answers, 1-now.Sub(c.history.FirstBegan()).Seconds()/took.Seconds())
 }

@@ -2,12 +2,13 @@ package balancer
 
 import "time"
 
-// aheadOfUnsent selects a server for a part of a list when the slots of all engines are taken. Some slots can belong to later parts
-// that wait for the list's trial to end. The part uses such a slot if its own engine is really full. Otherwise the first part would
-// wait in a full engine while the later parts keep the other engines idle.
+// borrowUnsentSlot selects a server for one part of a prompt list when the slots of all engines are taken. Some slots
+// can be reserved for later parts, which are not sent until the quarantine's isolation of the list ends. The part uses
+// such a slot if its own engine is really full. Otherwise the first part would wait in a full engine while the later
+// parts keep the other engines idle.
 //
-// Other requests must not do this. The slots that they would find usually belong to requests that are about to be sent, so they would
-// give up their cached prefix and still have to wait.
+// Other requests must not do this. The slots that they would find usually belong to requests that are about to be sent,
+// so they would give up their cached prefix and still have to wait.
 func (p *Picker) aheadOfUnsent(given *Candidate, candidates []Candidate, now time.Time) *Candidate {
 	peers := p.config.Peers.Peers()
 	freeSlots := func(c *Candidate) int {

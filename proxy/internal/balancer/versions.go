@@ -9,20 +9,24 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// This file has what the versions of a rollout change in a pick. Package upstream sends second tries to the old version.
+// This file implements how a rollout's old, new and failed versions affect server selection. Retries on the old version
+// are implemented in package upstream.
 
-// maxSamples limits the requests that lose their cache for the sake of one comparison.
+// maxSamples limits how many requests give up their cached prefix to test a new version, during one comparison of the
+// old and new versions.
 const maxSamples = 200
 
-// samples counts the requests that sampleForNewVersion has moved during a comparison.
+// samples counts the requests that sampleForNewVersion has redirected during the current comparison of a rollout's
+// versions.
 type samples struct {
 	comparison string
 	taken      int
 }
 
-// sampleForNewVersion returns a new server in place of an old server that has the prompt in its cache, as often as the new
-// version's share of the candidates says. Requests of one kind, such as all requests with tools, often share their prefix. They
-// would otherwise meet the new version only when the last old server has gone. The caller holds the mutex.
+// sampleForNewVersion sometimes replaces the chosen server, if it runs the old version and has the prompt cached, with
+// a server of the new version. The probability is the new version's fraction of the candidates. Requests of one kind,
+// such as all requests with tools, often share a prefix, and would otherwise reach the new version only after the last
+// old server is gone. The caller holds the mutex.
 func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
 	versions, count := p.config.Settings.Versions, &p.memory.samples
 	if versions == nil || prompt == nil || chosen.Version != balancing.OldVersion || !p.IsPrefixAware() {
@@ -42,18 +46,21 @@ func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, c
 	return drawn
 }
 
-// errorMemory is how long after its last server error a new server is sampled.
+// errorSampleWindow is how long after its last server error a new-version server can be returned by
+// DrawAvoidedNewServer.
 const errorMemory = time.Minute
 
-// NoteErrorOfNewServer records that a new server has returned an error that can count against its version.
+// NoteErrorOfNewServer records that a server of a rollout's new version has returned an error that can count against
+// that version.
 func (p *Picker) NoteErrorOfNewServer(r *Record, now time.Time) {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
 	r.lastVersionError, p.memory.lastVersionError = now, now
 }
 
-// DrawAvoidedNewServer draws a random server. It returns that server if it is new, has capacity, and is ejected or penalized for
-// recent server errors, and nil otherwise. An avoided server is therefore drawn about as often as with random load balancing.
+// DrawAvoidedNewServer draws a random server. It returns that server if it runs the rollout's new version, has
+// capacity, and is ejected or penalized for recent server errors. Otherwise it returns nil. An avoided server is
+// therefore drawn about as often as with random load balancing.
 func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
@@ -69,7 +76,8 @@ func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
 	return s.Record
 }
 
-// DrawNewServer returns a random new server that has capacity and is either healthy or avoided only for its errors, or nil.
+// DrawNewServer returns a random server of the rollout's new version that has capacity and is either healthy or avoided
+// only for its errors. It returns nil if there is none.
 func (p *Picker) DrawNewServer(now time.Time) *Record {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
@@ -87,7 +95,8 @@ func (p *Picker) canTakeSample(s *Server, now time.Time) bool {
 
 func hasFailedVersion(c Candidate) bool { return c.Version == balancing.FailedVersion }
 
-// withoutFailedVersion leaves out the servers of a version that has failed requests, if another candidate has room.
+// withoutFailedVersion removes the servers of a rollout version that has failed requests, provided that another
+// candidate has a free slot.
 func (p *Picker) withoutFailedVersion(candidates []Candidate, hasRoom func(Candidate) bool) []Candidate {
 	isBetter := func(c Candidate) bool { return !hasFailedVersion(c) && hasRoom(c) }
 	if p.config.Settings.Versions == nil || !slices.ContainsFunc(candidates, isBetter) {
@@ -96,8 +105,9 @@ func (p *Picker) withoutFailedVersion(candidates []Candidate, hasRoom func(Candi
 	return slices.DeleteFunc(candidates, hasFailedVersion)
 }
 
-// trusted leaves out the servers of a failed version while another engine has room. They stay if the queue has given the request
-// a slot at such a server (slotsAt), because the other servers then had no slot.
+// avoidFailedVersion removes the servers of a failed rollout version while another engine has a free slot. It keeps
+// them if the queue has given the request a slot on one of them (slotsAt), because that means the other servers had no
+// slot.
 func (p *Picker) trusted(candidates []Candidate, slotsAt uint64, now time.Time) []Candidate {
 	if p.config.Settings.Versions == nil {
 		return candidates
@@ -105,12 +115,14 @@ func (p *Picker) trusted(candidates []Candidate, slotsAt uint64, now time.Time) 
 	if given := withID(candidates, slotsAt); given != nil && hasFailedVersion(*given) {
 		return candidates
 	}
-	// A guess at what other data planes have just sent is no reason to choose a version that is known to fail.
+	// Pass 0 peers: a guess at what other proxy Pods have just sent is no reason to choose a version that is known to
+	// fail.
 	return p.withoutFailedVersion(candidates, func(c Candidate) bool { return p.hasRoom(&c, 0, now) })
 }
 
-// hasRoom reports whether an engine would begin a further request at once. An engine of unknown size always has room. peers is
-// the number of data planes that are assumed to have sent what this one has just sent.
+// hasFreeSlot reports whether an engine would start another request immediately. It is always true if the engine's
+// number of slots is unknown. peers is the number of other proxy Pods that are assumed to have just sent as much as
+// this Pod.
 func (p *Picker) hasRoom(c *Candidate, peers int, now time.Time) bool {
 	slots := c.slots
 	if slots == 0 && !p.memory.isPrefill && p.config.Settings.Queue.RequestsPerServer > 0 {

@@ -16,14 +16,15 @@ import (
 const (
 	firstRetry = 100 * time.Millisecond
 	maxRetry   = 10 * time.Second
-	// quietFailures is how many attempts in a row can fail without a line in the log. Some do until the leader is found.
+	// quietFailures is the number of consecutive failed attempts at which a message is logged. A few failures are
+	// normal until an attempt reaches the leader.
 	quietFailures = 15
 )
 
-// Run keeps the Exchange connected until ctx is done.
+// Run keeps the Exchange connected to the control plane's relay until ctx is done.
 //
-// All data planes must meet at one replica of the control plane, so only the leader relays. The Service sends a connection to any
-// replica, and so each attempt has a new one.
+// All proxy Pods must use the same control plane replica, so only the leader relays messages. The Service sends a
+// connection to any replica, so each attempt opens a new connection.
 func (e *Exchange) Run(ctx context.Context, connect func() (*grpc.ClientConn, error), node string, log logr.Logger) {
 	retry, failures := firstRetry, 0
 	for ctx.Err() == nil {
@@ -44,8 +45,8 @@ func (e *Exchange) Run(ctx context.Context, connect func() (*grpc.ClientConn, er
 	}
 }
 
-// awaitRelay returns when the Exchange has joined or the control plane is down. While it waits, Run looks for the leader without
-// backing off.
+// awaitRelay waits until the Exchange has joined the relay, the control plane is found to be unreachable, or ctx is
+// done. While it waits, Run looks for the leader without backing off.
 func (e *Exchange) awaitRelay(ctx context.Context) {
 	e.isAwaited.Store(true)
 	defer e.isAwaited.Store(false)
@@ -56,7 +57,7 @@ func (e *Exchange) awaitRelay(ctx context.Context) {
 	}
 }
 
-// awaitChange reports false if ctx is done first.
+// awaitChange waits until e.changed is signaled. It returns false if ctx is done first.
 func (e *Exchange) awaitChange(ctx context.Context) bool {
 	select {
 	case <-e.changed:

@@ -1,9 +1,10 @@
-// Package prefixsync lets the data planes of a Gateway tell each other which prompts they send to which server. With that, each of them
-// picks nearly as well as a single one would.
+// Package prefixsync lets a Gateway's proxy Pods tell each other which prompts they send to which server. With that
+// information, each Pod balances load nearly as well as a single proxy would.
 //
-// Notices are hints. No request waits for one, and they are dropped rather than queued without a limit.
+// These notices are only hints. Requests never wait for them, and they are dropped rather than queued without a limit.
 //
-// A new proxy Pod has missed all earlier notices, so it copies the index of a peer over the same stream (Handoff).
+// A new proxy Pod has missed all earlier notices, so it copies the prefix cache index of another Pod over the same
+// stream (Handoff).
 package prefixsync
 
 import (
@@ -20,74 +21,84 @@ import (
 const (
 	// outboxSize is how many notices can wait to be sent.
 	outboxSize = 256
-	// A message takes no further notice at fullMessage. The rest of peerrelay.MaxMessage is room for the largest one.
+	// fullMessage is the size at which no more notices are added to a message. The remainder of peerrelay.MaxMessage
+	// leaves space for the largest notice.
 	fullMessage = peerrelay.MaxMessage / 2
-	// pause follows each message, so that a busy data plane sends few large ones.
+	// pause is the delay after each message, so that a busy proxy Pod batches its notices into a few large messages.
 	pause = 5 * time.Millisecond
 )
 
-// Notice says that a server has got a prompt, has computed it, or has ended its answer. A release ignores the fields of later ones.
+// Notice tells the other proxy Pods that a server has received a prompt, has processed it, or has finished its
+// response. Older releases ignore the fields that newer releases add.
 type Notice struct {
-	// Cluster is the name of the backend, and Server the ID of the load.Server.
+	// Cluster is the name of the backend, and Server is the ID of the load.Server.
 	Cluster string `json:"cluster"`
 	Server  uint64 `json:"server"`
-	// ID is the same in all notices about a prompt.
+	// ID identifies the call, and is the same in all notices about its prompt.
 	ID uint64 `json:"id"`
-	// Prompt is nil if the server is done with it.
+	// Prompt is set in the notice that announces a prompt. It is nil once the server has finished processing the
+	// prompt.
 	Prompt *prefix.Prompt `json:"prompt,omitempty"`
-	// TellsEnd comes with a Prompt, and promises a notice with Ended. Gangway 0.4.0 sends neither.
+	// TellsEnd accompanies a Prompt, and promises a later notice with Ended. Gangway 0.4.0 sends neither TellsEnd nor
+	// Ended.
 	TellsEnd bool `json:"tellsEnd,omitempty"`
-	// Occupies takes the place of a Prompt, for a call that matters only for its slots. It also promises a notice with Ended.
+	// Occupies is set instead of Prompt for a call that matters only because it occupies engine slots. It also promises
+	// a later notice with Ended.
 	Occupies bool `json:"occupies,omitempty"`
-	// Further comes with a Prompt or with Occupies, and is the number of the call's sequences after the first.
+	// Further is the number of sequences that the call has in addition to its first. It accompanies Prompt or Occupies.
 	Further int `json:"further,omitempty"`
-	// Ended says that the call has ended, and Refused that the server has not computed its prompt.
+	// Ended is true if the call has ended. Refused is true if the server did not process the call's prompt.
 	Ended   bool `json:"ended,omitempty"`
 	Refused bool `json:"refused,omitempty"`
-	// Response is the hash of the id under which the server stores an answer. Such a notice is about no prompt.
+	// Response is the hash of the ID under which the server has stored a response. A notice with this field does not
+	// refer to a prompt.
 	Response uint64 `json:"response,omitempty"`
-	// Dropped comes alone, and says that the sender has dropped earlier notices.
+	// Dropped is true if the sender has dropped earlier notices. It is sent in a notice of its own.
 	Dropped bool `json:"dropped,omitempty"`
-	// If Handoff is set, all other fields are empty, and the notice is not passed to the Listener.
+	// Handoff is a message for copying the cache index to a new Pod. If it is set, all other fields are empty, and the
+	// notice is not passed to the Listener.
 	Handoff *handoffMessage `json:"handoff,omitempty"`
 }
 
-// Listener gets the news of the other data planes.
+// Listener receives the notices from the other proxy Pods.
 type Listener interface {
 	Hear(Notice)
-	// LosePeers says that one of them is out of reach or has dropped notices, so that their calls may end without a Notice.
+	// LosePeers is called when another proxy Pod has become unreachable or has dropped notices. The calls of other Pods
+	// may then end without a Notice.
 	LosePeers()
 }
 
-// Stream is a peerrelay.Stream.
+// Stream is the part of peerrelay.Stream that an Exchange uses to talk to the control plane's relay.
 type Stream interface {
 	Send(message []byte) error
 	NextDelivery() (peerrelay.Delivery, error)
 }
 
-// Exchange sends and receives the notices of one data plane.
+// Exchange sends one proxy Pod's notices to the other proxy Pods, and receives theirs, through a relay in the control
+// plane.
 type Exchange struct {
 	listener Listener
 	outbox   chan Notice
 	peers    atomic.Int64
 	joined   atomic.Bool
-	// hasDropped says that the others have yet to learn of a notice that did not fit into the outbox.
+	// hasDropped is true if a notice did not fit into the outbox, and the other proxy Pods have not been told yet.
 	hasDropped atomic.Bool
 
-	// handoff can be nil.
+	// handoff handles the messages that copy the cache index to a new Pod. It can be nil.
 	handoff *Handoff
 	// changed is signaled after the Exchange has joined, gained a peer, or failed to reach the control plane.
 	changed chan struct{}
-	// isAwaited says that the Pod's readiness waits for the relay. isUnreachable says that the last attempt found no control plane.
+	// isAwaited is true while the Pod's readiness waits for the relay. isUnreachable is true if the last attempt could
+	// not reach the control plane.
 	isAwaited, isUnreachable atomic.Bool
 }
 
-// NewExchange returns an Exchange that has not joined yet.
+// NewExchange returns an Exchange that passes received notices to l. Call Run to connect it to the relay.
 func NewExchange(l Listener) *Exchange {
 	return &Exchange{listener: l, outbox: make(chan Notice, outboxSize), changed: make(chan struct{}, 1)}
 }
 
-// Peers returns the number of the other data planes that it is in touch with. The Exchange can be nil.
+// Peers returns the number of other proxy Pods that are connected to the relay. The Exchange can be nil.
 func (e *Exchange) Peers() int {
 	if e == nil {
 		return 0
@@ -95,10 +106,11 @@ func (e *Exchange) Peers() int {
 	return int(e.peers.Load())
 }
 
-// Joined reports whether the relay has accepted it, with or without peers. The Exchange can be nil.
+// Joined reports whether the relay has accepted this Exchange, whether or not there are peers. The Exchange can be nil.
 func (e *Exchange) Joined() bool { return e != nil && e.joined.Load() }
 
-// Tell sends a Notice to the others, if there are any. It never blocks. The Exchange can be nil.
+// Tell sends a Notice to the other proxy Pods, if there are any. It never blocks, and drops the notice if the outbox is
+// full. The Exchange can be nil.
 func (e *Exchange) Tell(n Notice) {
 	if !e.Joined() || e.Peers() == 0 {
 		return
@@ -110,7 +122,8 @@ func (e *Exchange) Tell(n Notice) {
 	}
 }
 
-// Serve uses a Stream until it fails. joined says that the relay had accepted it.
+// Serve sends and receives notices over stream until the stream fails. joined is true if the relay had accepted the
+// stream.
 func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer e.clearOutbox()
@@ -134,7 +147,8 @@ func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ err
 	}
 }
 
-// clearOutbox drops the notices that a stream has not sent. They can begin calls that end while there is no stream to tell that.
+// clearOutbox drops the notices that a failed stream has not sent. They could announce calls that end while there is no
+// stream to announce their end.
 func (e *Exchange) clearOutbox() {
 	for {
 		select {
@@ -149,7 +163,7 @@ func (e *Exchange) receive(line []byte) {
 	var n Notice
 	err := json.Unmarshal(line, &n)
 	switch {
-	case err != nil: // One that this release cannot read is as good as lost.
+	case err != nil: // A notice that this release cannot parse is treated as lost.
 	case n.Dropped:
 		e.listener.LosePeers()
 	case n.Handoff != nil:
@@ -172,7 +186,7 @@ func (e *Exchange) send(ctx context.Context, stream Stream) {
 			return
 		case first := <-e.outbox:
 			if err := stream.Send(e.messageFrom(first)); err != nil {
-				return // NextDelivery returns the reason.
+				return // NextDelivery returns the reason for the failure.
 			}
 		}
 		select {
@@ -183,12 +197,13 @@ func (e *Exchange) send(ctx context.Context, stream Stream) {
 	}
 }
 
-// messageFrom returns a line of JSON for a Notice, and for each further one that waits and fits.
+// messageFrom builds a message from n and as many waiting notices as fit, with one line of JSON for each.
 func (e *Exchange) messageFrom(n Notice) []byte {
 	var message bytes.Buffer
 	for lines := json.NewEncoder(&message); ; {
-		_ = lines.Encode(n) // No field can fail.
-		// The notices that wait are older than the dropped one, and can begin the call that it would have ended.
+		_ = lines.Encode(n) // Encoding a Notice cannot fail.
+		// Report a drop only when the outbox is empty. The waiting notices are older than the dropped notice, and could
+		// announce the call that it would have ended.
 		if len(e.outbox) == 0 && e.hasDropped.Swap(false) {
 			_ = lines.Encode(Notice{Dropped: true})
 		}

@@ -23,11 +23,12 @@ import (
 const (
 	// handoffVersion identifies the format of the messages and segments. A Pod ignores other versions.
 	handoffVersion = 1
-	// maxServers is the number of servers in one request.
+	// maxServers is the maximum number of servers in one handoff request.
 	maxServers = 32
-	// maxResponse limits the JSON of the segments in a response, so that the response fits into a message that is almost full.
+	// maxResponse limits the JSON size of the segments in a response, so that the response fits into a message that is
+	// almost full.
 	maxResponse = peerrelay.MaxMessage - fullMessage - 1<<10
-	// segmentOverhead is more than the JSON of a Segment without its Data.
+	// segmentOverhead is an upper bound on the JSON size of a Segment without its Data.
 	segmentOverhead = 96
 	// maxOffers is how many responses can wait for the new Pod to read them.
 	maxOffers = 64
@@ -39,7 +40,7 @@ type Server struct {
 	ID      uint64 `json:"id"`
 }
 
-// Segment is a part of the index of one server.
+// Segment is one part of a server's prefix cache index, as it is sent in a handoff.
 type Segment struct {
 	// Data is an encoded prefix.Segment.
 	Data []byte `json:"data"`
@@ -53,25 +54,30 @@ type Segment struct {
 type Index interface {
 	// Servers returns the servers whose caches affect load balancing.
 	Servers() []Server
-	// Export reports false if the server is unknown or has no segment with that number.
+	// Export returns one segment of a server's index. It returns false if the server is unknown or has no segment with
+	// that number.
 	Export(server Server, number int) (Segment, bool)
-	// Import returns the number of prefixes in the segment. It changes nothing if it returns an error.
+	// Import merges a segment into a server's index, and returns the number of prefixes in the segment. It changes
+	// nothing if it returns an error.
 	Import(Server, Segment) (prefixes int, _ error)
 }
 
-// handoffMessage is a request or a response. A request without Servers asks all peers for offers.
+// handoffMessage is a request or a response in a handoff. A request without Servers asks all peers to offer their
+// indexes.
 type handoffMessage struct {
 	Version int `json:"version"`
-	// From and To are the IDs of Handoffs. To is 0 in a request for offers.
+	// From and To are the IDs of the sending and the receiving Handoff. To is 0 in a request for offers, which goes to
+	// all peers.
 	From uint64 `json:"from"`
 	To   uint64 `json:"to,omitempty"`
-	// Number is the same in a request and its responses.
+	// Number matches responses to their request.
 	Number     int  `json:"number"`
 	IsResponse bool `json:"isResponse,omitempty"`
 
-	// Since is the offer: the start of the sender's index, in Unix nanoseconds.
+	// Since is set in an offer. It is the time at which the sender's index begins, in Unix nanoseconds.
 	Since int64 `json:"since,omitempty"`
-	// Servers are the requested servers. The request begins at the segment First of the first server.
+	// Servers lists the servers whose segments are requested. First is the number of the segment at which to start for
+	// the first server.
 	Servers []Server `json:"servers,omitempty"`
 	First   int      `json:"first,omitempty"`
 	// Segments holds consecutive segments for each server that the response covers. Complete is the number of those servers, counted
@@ -93,7 +99,8 @@ type Handoff struct {
 	requests int
 }
 
-// NewHandoff must be called before the Exchange runs. The registry can be nil.
+// NewHandoff returns a Handoff for index, and attaches it to e. It must be called before the Exchange runs. The
+// registry can be nil.
 func NewHandoff(e *Exchange, index Index, registry prometheus.Registerer) *Handoff {
 	h := &Handoff{exchange: e, index: index, id: rand.Uint64() | 1, responses: make(chan *handoffMessage, maxOffers)}
 	h.since.Store(time.Now().UnixNano())
@@ -114,7 +121,8 @@ func (h *Handoff) send(m *handoffMessage) {
 	h.exchange.Tell(Notice{Handoff: m})
 }
 
-// receive never blocks, because that would delay the notices from all peers. The Handoff can be nil.
+// receive responds to a handoff request, or passes a response to the waiting transfer. It never blocks, because that
+// would delay the notices from all peers. The Handoff can be nil.
 func (h *Handoff) receive(m *handoffMessage) {
 	switch {
 	case h == nil, m.Version != handoffVersion, m.To != 0 && m.To != h.id:

@@ -17,20 +17,20 @@ const (
 	maxDelay = 5 * time.Second
 	// responseTimeout is how long a Pod waits for offers or for one response.
 	responseTimeout = time.Second
-	// tries is how many times a request is sent to one peer, because the relay can lose messages.
+	// maxAttempts is how many times a request is sent to one peer, because the relay can lose messages.
 	tries = 2
 	// handoffPeriod is how long a handoff can continue or begin after the Pod is Ready. In an upgrade, the control plane has just
 	// elected a new leader, and a new Pod can reach that leader before the old Pods have reconnected.
 	handoffPeriod = time.Minute
 )
 
-// result is the value of a metric label.
+// result is the outcome of a handoff attempt, as it appears in the metric's result label.
 type result string
 
 const (
 	complete   result = "complete"
 	incomplete result = "incomplete"
-	// notOffered means that no peer has responded, as with peers of release 0.7.0.
+	// notOffered means that no peer has offered its index, as with peers of release 0.7.0.
 	notOffered result = "not_offered"
 	// notNeeded means that no model uses the index, or that no peer has an older index.
 	notNeeded      result = "not_needed"
@@ -43,14 +43,14 @@ var (
 	errBadResponse = errors.New("the response of the peer does not match the request")
 )
 
-// transfer is the progress of one attempt.
+// transfer tracks the progress of one handoff attempt.
 type transfer struct {
 	// left lists the servers that are not fully copied yet, and next is the next segment to request for left[0].
 	left []Server
 	next int
 	// prefixes is the number of imported prefixes.
 	prefixes int
-	// err is why the last peer has failed.
+	// err is the error from the last peer that was tried.
 	err error
 }
 
@@ -90,7 +90,7 @@ func (h *Handoff) report(r result, t transfer, began time.Time, log logr.Logger)
 
 func (h *Handoff) attempt(ctx context.Context) (result, transfer) {
 	select {
-	case <-h.exchange.changed: // This attempt covers the change, which must not cause another.
+	case <-h.exchange.changed: // This attempt covers the pending change, so clear the signal to avoid another attempt.
 	default:
 	}
 	t := transfer{left: h.index.Servers()}
@@ -130,7 +130,7 @@ func (h *Handoff) collectOffers(ctx context.Context) (offers []*handoffMessage) 
 	return offers
 }
 
-// ask sends a request, and passes its responses to isEnough until that returns true or the time is up.
+// ask sends a request, and passes each response to isEnough until isEnough returns true or responseTimeout expires.
 func (h *Handoff) ask(ctx context.Context, request *handoffMessage, isEnough func(*handoffMessage) bool) {
 	ctx, cancel := context.WithTimeout(ctx, responseTimeout)
 	defer cancel()
@@ -170,8 +170,8 @@ func (h *Handoff) copyFrom(ctx context.Context, peer uint64, t *transfer) (err e
 	return err
 }
 
-// accept imports only segments of the requested servers, and only as many as a table can have. Each response must make progress,
-// so every transfer ends.
+// accept validates a response and imports its segments. It accepts only segments of the requested servers, and at most
+// prefix.MaxSegments for each. Each response must make progress, so every transfer ends.
 func (h *Handoff) accept(response *handoffMessage, servers []Server, t *transfer) error {
 	covered := len(response.Segments)
 	if covered == 0 || covered > len(servers) || response.Complete != covered && response.Complete != covered-1 ||

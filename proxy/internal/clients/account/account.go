@@ -1,5 +1,6 @@
-// Package account says who a client is under the TokenPolicies of its route. Find gives the accounts of a request. Limits, the
-// queue and metering read them, and know nothing of its credentials.
+// Package account identifies a request's client under the TokenPolicies of its route. Find returns the request's
+// accounts, one for each policy. Rate limits, queueing and metering work with these accounts, and never see the
+// request's credentials.
 package account
 
 import (
@@ -12,33 +13,35 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
-// Account is a client under one TokenPolicy.
+// Account is a request's client and user as one TokenPolicy sees them, together with that policy.
 type Account struct {
 	*Policy
 	Identity
-	// User is the canonical name of the person within the client. It can be empty.
+	// User is the canonical name of the individual user on whose behalf the client sent the request. It can be empty.
 	User string
-	// spelling is User as the credential or the header spelled it.
+	// spelling is the user's name exactly as it appears in the credential or the header, before canonicalization.
 	spelling string
-	// Subject is ISSUER#SUBJECT of a token, and KeyEnds has the last characters of an API key if they are known.
+	// Subject is ISSUER#SUBJECT if the client used a token. KeyEnds holds the last characters of the client's API key,
+	// if they are known.
 	Subject, KeyEnds string
 }
 
-// MaxOpen returns how many requests the client may have open, or 0 for any number.
+// MaxOpen returns how many requests the client may have open at once, or 0 for no limit.
 func (a Account) MaxOpen() int { return int(a.TermsOf(a.Client).MaxOpenRequests) }
 
-// ReadsBodies reports whether the limits of the account depend on what a request says.
+// ReadsBodies reports whether enforcing the account's limits requires reading the request body.
 func (a Account) ReadsBodies() bool {
 	isLimited := a.Limits() || a.MaxOpen() > 0
 	scopeIsInBody := a.Scope == tokenpolicy.ScopeModel || a.Scope == tokenpolicy.ScopeUser && a.Subject == "" && a.User == ""
 	return a.LimitsTokens() || isLimited && scopeIsInBody
 }
 
-// Counter returns the key under which the limits count a request to a cluster. The payload can be nil.
+// Counter returns the key of the rate limit counter for a request to a backend cluster. The payload can be nil.
 func (a Account) Counter(cluster string, isModel bool, p *payload.Request) ratelimit.Key {
 	if a.Scope == tokenpolicy.ScopeModel {
 		key := ratelimit.Key{Owner: a.Name + ":" + modelCounter(cluster)}
-		// The server of one model may answer to any name, so there a client could invent names to get new counters.
+		// Use the body's model name only if the backend is not a model. A model's server may accept any name, so a
+		// client could invent names to get fresh counters.
 		if p != nil && !isModel {
 			key.Part = ratelimit.PartOf(p.Text(payload.Model))
 		}
@@ -48,10 +51,11 @@ func (a Account) Counter(cluster string, isModel bool, p *payload.Request) ratel
 	switch {
 	case a.Scope != tokenpolicy.ScopeUser:
 	case a.Subject != "":
-		// The holder of a token must not get new counters by naming other users in the body.
+		// Use the token's subject, so that its holder cannot get fresh counters by naming other users in the body.
 		key.Part = ratelimit.PartOf(a.Subject)
 	case a.User != "":
-		// The prefix keeps this counter apart from the counters of users named in a body, so nobody can use it up by naming this user.
+		// The prefix separates this counter from the counters of users named in a body, so that another caller cannot
+		// exhaust it by naming this user.
 		key.Part = "user-" + ratelimit.PartOf(a.User)
 	case p != nil:
 		key.Part = ratelimit.PartOf(UserInBody(p))
@@ -59,7 +63,8 @@ func (a Account) Counter(cluster string, isModel bool, p *payload.Request) ratel
 	return key
 }
 
-// modelCounter is the same for a model and its Service, but not for an AIService of that name.
+// modelCounter returns the counter name for a backend cluster. A model and its Service share a counter, but an
+// AIService with the same name has its own.
 func modelCounter(cluster string) string {
 	if xdsname.IsProvider(cluster) {
 		return "AIService/" + xdsname.Model(cluster)
@@ -67,11 +72,11 @@ func modelCounter(cluster string) string {
 	return xdsname.Model(cluster)
 }
 
-// Accounts has one Account for each TokenPolicy of a route, that of the Gateway first.
+// Accounts holds one Account for each TokenPolicy that applies to a route, starting with the Gateway's policy.
 type Accounts []Account
 
-// Verified returns the first account with a client, or the zero Account. Only the first identifies the client, so that a
-// policy further down cannot split one client into many.
+// Verified returns the first account that has a client, or the zero Account. Only the first account identifies the
+// client, so that a lower-level policy cannot split one client into many.
 func (all Accounts) Verified() Account {
 	for _, a := range all {
 		if a.Client != "" {
@@ -81,10 +86,12 @@ func (all Accounts) Verified() Account {
 	return Account{}
 }
 
-// Payer returns the account under which a request is recorded, once for all its policies. There must be one.
+// Payer returns the single account under which a request is recorded, however many policies apply: the first with a
+// client, or else the first. all must not be empty.
 func (all Accounts) Payer() Account { return cmp.Or(all.Verified(), all[0]) }
 
-// Priority returns the lowest priority that a policy gives the client, or 0. So no policy can raise what another has set.
+// Priority returns the lowest priority that any policy gives the client, or 0 if none sets a priority. A policy
+// therefore cannot raise a priority that another policy has set.
 func (all Accounts) Priority() int {
 	lowest, found := 0, false
 	for _, a := range all {
@@ -95,7 +102,7 @@ func (all Accounts) Priority() int {
 	return lowest
 }
 
-// ReadBodies reports whether the limits or the usage of any account depend on what a request says.
+// ReadBodies reports whether any account needs the request body, to enforce its limits or to record usage.
 func (all Accounts) ReadBodies() bool {
 	return slices.ContainsFunc(all, Account.ReadsBodies) || all.KeepUsage()
 }

@@ -9,10 +9,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Budget returns the budget of the client, or nil.
+// Budget returns the client's spending budget under this policy, or nil.
 func (a Account) Budget() *spending.Limit { return a.Spending.BudgetOf(a.Client) }
 
-// UserBudget returns the budget of the user, or nil.
+// UserBudget returns the user's spending budget under this policy. It returns nil if there is no user or no such
+// budget.
 func (a Account) UserBudget() *spending.Limit {
 	if a.User == "" {
 		return nil
@@ -20,17 +21,20 @@ func (a Account) UserBudget() *spending.Limit {
 	return a.Spending.UserBudgetOf(a.Client)
 }
 
-// InLedger returns the client and its user as the ledger knows them. The ledger needs the original spelling of the user's name.
+// InLedger returns the client and its user as a ledger.Client. It uses the original spelling of the user's name, which
+// the ledger needs.
 func (a Account) InLedger() ledger.Client {
 	return ledger.Client{FoundBy: a.FoundBy, Name: a.Client, User: a.spelling}
 }
 
-// KeepUsage reports whether any policy has prices, a budget or usage.
+// KeepUsage reports whether usage must be recorded in the ledger, because a policy configures prices, a budget or usage
+// tracking.
 func (all Accounts) KeepUsage() bool {
 	return slices.ContainsFunc(all, func(a Account) bool { return a.Spending != nil })
 }
 
-// PriceCacheOf reports whether the policy of any filter has a price for a cluster that depends on what its servers have cached.
+// PriceCacheOf reports whether the policy of any of the filters has a price for the backend cluster that depends on how
+// many tokens were cached.
 func (all *Policies) PriceCacheOf(filters []*routing.Filter, cluster string) bool {
 	return slices.ContainsFunc(all.OfAll(filters), func(p *Policy) bool {
 		if p.Spending == nil {
@@ -41,7 +45,8 @@ func (all *Policies) PriceCacheOf(filters []*routing.Filter, cluster string) boo
 	})
 }
 
-// Bill returns who pays for a request that a cluster has answered, without its tokens. It requires KeepUsage.
+// Bill returns the bill for a request that the backend cluster has served, with the payers and prices but no token
+// counts yet. Call it only if KeepUsage is true.
 func (all Accounts) Bill(arrived time.Time, cluster string) ledger.Bill {
 	b := ledger.Bill{Arrived: arrived, Model: spending.ModelOf(cluster)}
 	pricing := spending.Pricing{Model: b.Model}

@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// chargeback counts tokens by client and model. It has series only for the clients and backends of the configuration in
-// force, so that neither requests nor the passing of time can add labels.
+// chargeback is the metric that counts tokens by client and model. It has series only for the clients and backends in
+// the active configuration, so that neither requests nor configuration changes over time can make the label set grow.
 type chargeback struct {
 	tokens *prometheus.CounterVec
 
@@ -22,7 +22,7 @@ type chargeback struct {
 	series  map[clientAndModel]tokenSeries
 }
 
-// client includes the policy that has its key, because two teams can use the same name.
+// client identifies a client by its name and the policy that defines its key, because two teams can use the same name.
 type client struct{ policy, name string }
 
 type clientAndModel struct {
@@ -47,7 +47,7 @@ func (c *chargeback) add(who client, cluster string, t usage.Tokens) {
 	series, found := c.series[key]
 	if !found {
 		if !c.exists(key) {
-			return // The request has outlived its client or its model.
+			return // The client or the model was removed while the request was open.
 		}
 		ofType := func(name string) prometheus.Counter {
 			return c.tokens.WithLabelValues(key.policy, key.name, key.model, name)
@@ -101,7 +101,8 @@ func (c *chargeback) removeStaleSeries() {
 	}
 }
 
-// LabelOf returns the value of the label client, and whether the configuration in force has that client.
+// LabelOf returns the value of the "client" metric label for an identity, and whether the active configuration contains
+// that client. An empty label always exists.
 func (all *Policies) LabelOf(who Identity) (label string, exists bool) {
 	c := all.Metrics.chargeback
 	c.mu.Lock()

@@ -13,30 +13,35 @@ import (
 var KeyHeaders = [...]string{"Authorization", "X-Api-Key", "Api-Key"}
 
 const (
-	// ProtocolHeader has the subprotocols of a WebSocket.
+	// ProtocolHeader is the header that lists the subprotocols of a WebSocket.
 	ProtocolHeader = "Sec-Websocket-Protocol"
-	// ProtocolPrefix is how OpenAI's client offers a key where a WebSocket cannot have headers, as in a browser.
+	// ProtocolPrefix marks a subprotocol that carries an API key. OpenAI's client uses it where a WebSocket cannot set
+	// headers, as in a browser.
 	ProtocolPrefix = "openai-insecure-api-key."
 )
 
-// places counts where a request can have a credential: the KeyHeaders, and the subprotocols.
+// credentialSources is the number of locations in which a request can carry a credential: the KeyHeaders, and the
+// WebSocket subprotocols.
 const places = len(KeyHeaders) + 1
 
-// Credentials are what a request has sent to say who it is from. They belong to that request.
+// Credentials holds the API keys and tokens that one request has sent to identify its sender. It must not be shared
+// between requests.
 type Credentials struct {
 	isRead bool
-	// values has a credential or "" for each of the places, and hashes the tokenpolicy.Hash of each credential.
+	// values holds the credential from each of the credentialSources, or "". hashes holds the tokenpolicy.Hash of each
+	// credential.
 	values, hashes [places]string
 	// verified is the last token that a policy has accepted.
 	verified string
 	signIn   oidc.Request
-	// keepsUser says that the user of a token counts also under policies that do not ask for users.
+	// keepsUser is true if a token's user must be recorded even under policies that do not track users. See KeepUserOf.
 	keepsUser bool
-	// header belongs to the request, and userHeaders has the values that policies have read from it.
+	// header is the request's header. userHeaders caches the user name headers that policies have read from it.
 	header, userHeaders http.Header
 }
 
-// Read takes the credentials from the headers. Only the first call counts, so a host with many models hashes a key once.
+// Read extracts and hashes the credentials in the request headers. Later calls do nothing, so a key is hashed only once
+// on a host with many models.
 func (c *Credentials) Read(h http.Header) {
 	if c.isRead {
 		return
@@ -60,7 +65,7 @@ func (c *Credentials) Read(h http.Header) {
 
 func (c *Credentials) isEmpty() bool { return c.values == [places]string{} }
 
-// KeyProtocol returns the first subprotocol that has a key, or "".
+// KeyProtocol returns the first WebSocket subprotocol that carries an API key, or "".
 func KeyProtocol(h http.Header) string {
 	offered := Protocols(h)
 	if i := slices.IndexFunc(offered, func(p string) bool { return strings.HasPrefix(p, ProtocolPrefix) }); i >= 0 {
@@ -69,7 +74,7 @@ func KeyProtocol(h http.Header) string {
 	return ""
 }
 
-// Protocols returns the subprotocols that a request offers.
+// Protocols returns the WebSocket subprotocols that a request offers.
 func Protocols(h http.Header) (offered []string) {
 	for _, list := range h[ProtocolHeader] {
 		for protocol := range strings.SplitSeq(list, ",") {

@@ -10,23 +10,26 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/oidc"
 )
 
-// Identity says who a request is from. It is empty if no policy asks.
+// Identity names the client that sent a request. It is empty if no policy requires authentication.
 type Identity struct {
-	// Client is the name of the client, and FoundBy the policy that knows it, as NAMESPACE/NAME. Two policies can have
-	// different clients of one name.
+	// Client is the client's name, and FoundBy is the NAMESPACE/NAME of the policy that identified it. Two policies can
+	// have different clients with the same name.
 	FoundBy, Client string
 }
 
-// Label returns the client as metrics have it. The unlisted clients of an issuer can be any number, so they share its URL.
+// Label returns the client's name for use in metrics. An OIDC issuer can have any number of clients that the policy
+// does not list, so they all use the issuer's URL.
 func (i Identity) Label() string { return oidc.GroupOf(i.Client) }
 
-// Refusal says why a policy knows no client for a request. The Message is for the client.
+// Refusal is the error with which a policy rejects a request's credentials or user name. Message is meant to be shown
+// to the client.
 type Refusal struct {
 	Code, Message string
 	insight       credentialMatch
 }
 
-// credentialMatch is how much of a request's credentials a policy has recognised.
+// credentialMatch ranks how much of a request's credentials a policy has recognized. It selects the most helpful of
+// several rejections.
 type credentialMatch int
 
 const (
@@ -38,11 +41,11 @@ const (
 
 func (r *Refusal) Error() string { return r.Message }
 
-// IsAboutUser reports whether the credential is valid, and only the name of the user is not.
+// IsAboutUser reports whether the credential is valid, and the request was rejected only for an invalid user name.
 func (r *Refusal) IsAboutUser() bool { return r.Code == codeInvalidUser }
 
-// SaysMoreThan reports whether a refusal is of more use to the client than another, which can be nil. A credential is wrong for
-// all policies but its own, and only that one can say that it has expired.
+// SaysMoreThan reports whether r is more helpful to the client than other, which can be nil. Every policy except a
+// credential's own rejects it as unknown, and only its own policy can explain, for example, that it has expired.
 func (r *Refusal) SaysMoreThan(other *Refusal) bool {
 	if other == nil {
 		return r.insight > knowsNothing
@@ -55,15 +58,17 @@ var (
 	errWrongKey = &Refusal{"invalid_api_key", "the API key is not valid for this route", knowsNothing}
 )
 
-// Find is the one place that says who a request is from, and whether the policies of a route admit that client. It returns an
-// account for each of the policies.
+// Find determines who sent a request, and whether the route's policies admit that client. No other code makes this
+// decision. It returns one account for each policy.
 //
-// If a policy refuses the request, Find returns the accounts under the policies before it, and a *Refusal. If a private
-// policy does not list the client, Find returns the account under that policy too, and ErrNotAllowed. A policy refuses the name of a user
-// only for a client that it admits. Find then returns that account too, so that the access log can name the client. Any other error
-// says that a policy cannot be enforced. Find counts nothing, so it can be asked about routes that the request does not take.
+// If a policy rejects the request, Find returns the accounts of the preceding policies, and a *Refusal. If a private
+// policy does not list the client, Find also returns that policy's account, with ErrNotAllowed. A policy rejects a user
+// name only for a client that it admits. Find then also returns that account, so that the access log can name the
+// client. Any other error means that a policy cannot be enforced. Find does not update any counters, so it can be
+// called for routes that the request does not take.
 func Find(ctx context.Context, policies []*Policy, sent *Credentials) (Accounts, error) {
-	// A policy without keys has the client of the one above it. Keys from below would let a route multiply a limit.
+	// A policy without keys inherits the client from the policy above it. Using the keys of a policy below it would let
+	// a route multiply a limit.
 	var who Account
 	accounts := make(Accounts, 0, len(policies))
 	for _, policy := range policies {
@@ -89,7 +94,7 @@ func Find(ctx context.Context, policies []*Policy, sent *Credentials) (Accounts,
 	return accounts, nil
 }
 
-// identify returns the account for the first credential that the policy knows. Keys come before tokens.
+// identify returns the account for the first credential that the policy recognizes. It checks API keys before tokens.
 func (p *Policy) identify(ctx context.Context, sent *Credentials, ofRoute []*Policy) (Account, *Refusal) {
 	client, key, refusal := p.findKey(sent)
 	if refusal == nil {
@@ -107,7 +112,8 @@ func (p *Policy) identify(ctx context.Context, sent *Credentials, ofRoute []*Pol
 	return who, refusal
 }
 
-// findKey reads the data plane's own clock, so a key expires on time without a control plane.
+// findKey returns the first unexpired API key in the request that the policy knows, and its client. It checks expiry
+// with the proxy's own clock, so keys expire on time even while the control plane is down.
 func (p *Policy) findKey(sent *Credentials) (client string, _ tokenpolicy.Key, _ *Refusal) {
 	if sent.isEmpty() {
 		return "", tokenpolicy.Key{}, errNoKey

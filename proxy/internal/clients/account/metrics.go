@@ -7,10 +7,10 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
-// Action is what a policy has done with a request that it did not simply admit.
+// Action is what a policy did with a request that it did not simply admit.
 type Action string
 
-// The values of the label action.
+// These are the values of the "action" metric label.
 const (
 	Unauthorized Action = "unauthorized"
 	Rejected     Action = "rejected"
@@ -18,7 +18,7 @@ const (
 	Warned       Action = "warned"
 )
 
-// Metrics are those by policy and client.
+// Metrics holds the TokenPolicy metrics, which are labeled by policy and client.
 type Metrics struct {
 	Actions, Tokens *prometheus.CounterVec
 	chargeback      *chargeback
@@ -39,12 +39,13 @@ func newMetrics(registry prometheus.Registerer) *Metrics {
 	}
 }
 
-// Count counts an action of the policy against the client.
+// Count records in the metrics that the policy has taken an action on one of the client's requests.
 func (a Account) Count(action Action) {
 	a.metrics.Actions.WithLabelValues(a.Name, a.Label(), string(action)).Inc()
 }
 
-// CountTokens counts what a request has used of the cluster that has answered it: under each policy, and once for its model.
+// CountTokens adds a request's tokens to the metrics: once under each policy, and once under the model of the backend
+// cluster that served it.
 func (all Accounts) CountTokens(cluster string, t usage.Tokens) {
 	if len(all) == 0 {
 		return
@@ -63,8 +64,8 @@ func (a Account) countTokens(t usage.Tokens) {
 	a.metrics.Tokens.WithLabelValues(a.Name, label, "cached").Add(float64(t.Cached))
 }
 
-// forget removes the series of the policies and clients that are gone. A client stays while any policy has its key, because
-// policies also count the clients of those above them.
+// removeStaleSeries removes the series of policies and clients that no longer exist. A client's series stay while any
+// policy defines the client, because a policy also counts the clients of the policies above it.
 func (m *Metrics) forget(last, current byFilter) {
 	policies, clients := map[string]bool{}, map[string]bool{}
 	for _, p := range current {

@@ -2,12 +2,13 @@ package account
 
 import "slices"
 
-// LimitsModels reports whether any policy lists the models of the client.
+// LimitsModels reports whether any policy restricts the client to a list of models.
 func (all Accounts) LimitsModels() bool {
 	return slices.ContainsFunc(all, func(a Account) bool { return a.Models[a.Client] != nil })
 }
 
-// MayUse reports whether the client can ask for a name. Each list must have it, so that a route cannot widen that of its Gateway.
+// MayUse reports whether the client may request a model name. Every policy with a list must include the name, so that a
+// route's policy cannot extend the Gateway's list.
 func (all Accounts) MayUse(name string) bool {
 	return !slices.ContainsFunc(all, func(a Account) bool {
 		listed := a.Models[a.Client]
@@ -15,7 +16,8 @@ func (all Accounts) MayUse(name string) bool {
 	})
 }
 
-// Models returns the names that a client can ask for, if LimitsModels.
+// Models returns the model names that the client may request, possibly with duplicates. The result is meaningful only
+// if LimitsModels is true.
 func (all Accounts) Models() (names []string) {
 	for _, a := range all {
 		names = append(names, a.Models[a.Client]...)

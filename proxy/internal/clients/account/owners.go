@@ -6,10 +6,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Owners has, for the hash of each key, the namespaces whose policies know it.
+// Owners maps the hash of each API key to the namespaces whose policies define that key.
 type Owners map[string][]string
 
-// Add notes the keys of a policy.
+// Add records that a policy in namespace defines the given keys.
 func (o Owners) Add(namespace string, keys tokenpolicy.Keys) {
 	for hash := range keys {
 		if !slices.Contains(o[hash], namespace) {
@@ -18,7 +18,8 @@ func (o Owners) Add(namespace string, keys tokenpolicy.Keys) {
 	}
 }
 
-// Foreign reports whether a key is known, and one of the namespaces does not have it.
+// Foreign reports whether a key is defined by some policy, but is not defined in at least one of the given namespaces.
+// Such a key must not be forwarded to backends in those namespaces.
 func (o Owners) Foreign(hash string, namespaces []string) bool { return isBeyond(o[hash], namespaces) }
 
 func isBeyond(owners, namespaces []string) bool {

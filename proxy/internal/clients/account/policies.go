@@ -18,25 +18,27 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Policy is a TokenPolicy as it is enforced.
+// Policy is a parsed TokenPolicy, ready to be enforced.
 type Policy struct {
 	tokenpolicy.Config
-	// Name is NAMESPACE/NAME.
+	// Name is the policy's NAMESPACE/NAME.
 	Name string
 	Keys tokenpolicy.Keys
-	// Err says why the policy cannot be read. Its routes are closed then.
+	// Err is set if the policy cannot be parsed. Its routes then reject all requests.
 	Err error
 
 	metrics *Metrics
-	// keyDetails has, by hash, what is known of the Keys beside their clients.
+	// keyDetails maps each key's hash to its other attributes, such as its expiry time and user.
 	keyDetails map[string]tokenpolicy.Key
-	// verifier is nil without issuers.
+	// verifier verifies OIDC tokens. It is nil if the policy has no issuers.
 	verifier *oidc.Verifier
-	// byClient has a copy of the policy for each client with limits of its own, so that a request need not merge them.
+	// byClient holds a copy of the policy for each client that has its own limits, so that the limits need not be
+	// merged for each request.
 	byClient map[string]*Policy
 }
 
-// For returns the policy with the limits of a client. It has the same name, and so the same counters.
+// For returns the policy with the client's own limits applied, if the client has any. The result has the same name, and
+// therefore uses the same counters.
 func (p *Policy) For(client string) *Policy {
 	if own := p.byClient[client]; own != nil {
 		return own
@@ -44,7 +46,7 @@ func (p *Policy) For(client string) *Policy {
 	return p
 }
 
-// names returns the names of the clients that the policy can find, and so the names that metrics have. A name can repeat.
+// names returns the client names that the policy can produce as metric labels. A name can appear more than once.
 func (p *Policy) names() iter.Seq[string] {
 	names := slices.Collect(maps.Values(p.Keys))
 	for _, issuer := range p.Issuers {
@@ -60,10 +62,10 @@ func (p *Policy) names() iter.Seq[string] {
 
 type byFilter = map[*routing.Filter]*Policy
 
-// Policies are the TokenPolicies of the configuration in force.
+// Policies holds the parsed TokenPolicies of the active configuration.
 type Policies struct {
 	Metrics *Metrics
-	// OIDC verifies the tokens of all policies.
+	// OIDC is the token verification state that all policies share.
 	OIDC oidc.Shared
 
 	parsed      atomic.Pointer[byFilter]
@@ -71,7 +73,7 @@ type Policies struct {
 	tokenOwners atomic.Pointer[TokenOwners]
 }
 
-// NewPolicies returns Policies without a configuration. The registry can be nil.
+// NewPolicies returns an empty set of Policies, for Configure to fill. The registry can be nil.
 func NewPolicies(registry prometheus.Registerer) *Policies {
 	all := &Policies{Metrics: newMetrics(registry)}
 	all.parsed.Store(&byFilter{})
@@ -80,7 +82,8 @@ func NewPolicies(registry prometheus.Registerer) *Policies {
 	return all
 }
 
-// Configure parses the policies that have changed.
+// Configure replaces the policies with the TokenPolicies in table, and removes stale metric series. It parses only the
+// policies that have changed.
 func (all *Policies) Configure(table *routing.Table) {
 	last, next := *all.parsed.Load(), byFilter{}
 	for _, f := range table.Filters {
@@ -110,13 +113,13 @@ func (all *Policies) Configure(table *routing.Table) {
 	all.Metrics.chargeback.setClients(next)
 }
 
-// Owners returns the namespaces of all API keys.
+// Owners returns, for each API key, the namespaces whose policies define it.
 func (all *Policies) Owners() Owners { return *all.owners.Load() }
 
-// TokenOwners returns the namespaces of all policies with issuers.
+// TokenOwners returns the verifiers of all policies that have OIDC issuers, by namespace.
 func (all *Policies) TokenOwners() TokenOwners { return *all.tokenOwners.Load() }
 
-// OfAll returns the policies of the filters of a route.
+// OfAll returns the Policy for each of a route's TokenPolicy filters.
 func (all *Policies) OfAll(filters []*routing.Filter) []*Policy {
 	policies := make([]*Policy, len(filters))
 	for i, f := range filters {
@@ -125,7 +128,8 @@ func (all *Policies) OfAll(filters []*routing.Filter) []*Policy {
 	return policies
 }
 
-// Of returns the policy of a filter, also for a request that began under an earlier configuration.
+// Of returns the Policy for a filter. It parses the filter if it is not in the active configuration, so it also works
+// for a request that began under an earlier configuration.
 func (all *Policies) Of(f *routing.Filter) *Policy {
 	if p := (*all.parsed.Load())[f]; p != nil {
 		return p

@@ -6,16 +6,18 @@ import (
 	"slices"
 )
 
-// ErrNotAllowed says that a route is private, and does not exist for the client. Only the access log may show it.
+// ErrNotAllowed means that a private route does not list the client. The route must appear not to exist for that
+// client, so only the access log may show this error.
 var ErrNotAllowed = errors.New("the client is not in the allowedClients")
 
-// checkAllowed returns an error unless the policy lets a client use its targets.
+// checkAllowed returns an error if the policy has an allowedClients list that does not include the client.
 func (p *Policy) checkAllowed(client string) error {
 	switch {
 	case p.AllowedClients == nil:
 		return nil
 	case client == "":
-		// The control plane closes such a route too, but a policy that has lost its keys arrives before the routes.
+		// The control plane also closes such a route, but the update that removes a policy's keys arrives before the
+		// updated routes.
 		return fmt.Errorf("TokenPolicy %s has allowedClients, but no policy identifies the client", p.Name)
 	case slices.Contains(p.AllowedClients, client):
 		return nil

@@ -14,7 +14,8 @@ var (
 	errNotToken = &Refusal{errWrongKey.Code, "the API key is not valid for this route, and it is not a JWT either", knowsNothing}
 )
 
-// userOfToken returns the user of the first token that the policy accepts. ofKey is why the request has no valid key.
+// userOfToken returns the user of the first token that the policy accepts. ofKey is the reason why the request has no
+// valid API key, and is used if no token gives a more helpful rejection.
 func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refusal) (oidc.User, *Refusal) {
 	var reason *Refusal
 	for i, value := range sent.values {
@@ -29,7 +30,8 @@ func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refu
 		if errors.Is(err, oidc.ErrUserName) {
 			return user, invalidUser("%v", err)
 		}
-		// Of several tokens, one may be for another policy, and its reason would mislead.
+		// Keep the most helpful rejection. One of several tokens may be meant for another policy, and its error would
+		// mislead the client.
 		if refusal := refusalOfToken(err); refusal.SaysMoreThan(reason) {
 			reason = refusal
 		}
@@ -56,18 +58,19 @@ func refusalOfToken(err error) *Refusal {
 	return refusal
 }
 
-// OIDCIdentity returns the issuer and the subject of the first token that a policy has accepted. Both are empty without a token.
+// OIDCIdentity returns the issuer and the subject of the first token that a policy has accepted. Both are empty if no
+// token was accepted.
 func (all Accounts) OIDCIdentity() (issuer, subject string) {
 	for _, a := range all {
 		if a.Subject != "" {
-			issuer, subject, _ = strings.Cut(a.Subject, "#") // The URL of an issuer has no fragment.
+			issuer, subject, _ = strings.Cut(a.Subject, "#") // An issuer's URL has no fragment, so the first "#" is the separator.
 			break
 		}
 	}
 	return issuer, subject
 }
 
-// IsVerifiedToken reports whether a policy has accepted a credential as a token.
+// IsVerifiedToken reports whether credential is the token that a policy most recently accepted for this request.
 func (c *Credentials) IsVerifiedToken(credential string) bool {
 	return credential != "" && credential == c.verified
 }
@@ -77,15 +80,16 @@ func (p *Policy) HasIssuerOf(t *oidc.Token) bool {
 	return p.verifier != nil && p.verifier.HasIssuerOf(t)
 }
 
-// TokenOwners has the policies with issuers, by their namespace.
+// TokenOwners maps each namespace to the verifiers of its policies that have OIDC issuers.
 type TokenOwners map[string][]*oidc.Verifier
 
-// Foreign reports whether a token is meant for a policy, and one of the namespaces has no such policy.
+// Foreign reports whether a token is meant for some policy, but at least one of the given namespaces has no policy that
+// the token is meant for.
 func (o TokenOwners) Foreign(t *oidc.Token, namespaces []string) bool {
 	return isBeyond(o.Of(t), namespaces)
 }
 
-// Of returns the namespaces with a policy for which a token is meant.
+// Of returns the namespaces that have a policy whose issuer and audience match the token. It does not verify the token.
 func (o TokenOwners) Of(t *oidc.Token) (owners []string) {
 	for namespace, verifiers := range o {
 		if slices.ContainsFunc(verifiers, func(v *oidc.Verifier) bool { return v.IsAudienceOf(t) }) {

@@ -13,11 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// codeInvalidUser refuses a request whose credential is valid, but whose user has no usable name.
+// codeInvalidUser is the error code for a request whose credential is valid, but whose user name is not.
 const codeInvalidUser = "invalid_user"
 
-// userOfKey returns the user of a request with a key of a client as it was spelled, or "". Only an application's key may name a user
-// in a header, so the holder of another key cannot charge a colleague.
+// userOfKey returns the user of a request that was authenticated with an API key, in the original spelling, or "". Only
+// an application's key (ForUsers) may name the user in a header, so that the holder of any other key cannot charge a
+// colleague.
 func (p *Policy) userOfKey(client string, key tokenpolicy.Key, sent *Credentials) (string, *Refusal) {
 	if !key.ForUsers {
 		return key.User, nil
@@ -28,7 +29,8 @@ func (p *Policy) userOfKey(client string, key tokenpolicy.Key, sent *Credentials
 		return "", nil
 	}
 	if len(values) > 1 {
-		// No value can be trusted: the user may have sent a false name, to which a proxy has appended the true name.
+		// None of the values can be trusted: the user may have sent a false name, to which a proxy has appended the
+		// true name.
 		return "", invalidUser("the request contains the header %s %d times; send it once, with the user's name", header, len(values))
 	}
 	name := values[0]
@@ -40,7 +42,8 @@ func (p *Policy) userOfKey(client string, key tokenpolicy.Key, sent *Credentials
 		name, _ = charmap.ISO8859_1.NewDecoder().String(name)
 	}
 	if spending.NamesNobody(name) {
-		// The request is not rejected, because an application also sends its placeholder when it lists models on nobody's behalf.
+		// Do not reject the request, because an application also sends a placeholder name when it is not acting for a
+		// user, such as when it lists models.
 		return "", nil
 	}
 	return name, nil
@@ -62,8 +65,8 @@ func invalidUser(format string, args ...any) *Refusal {
 	return &Refusal{codeInvalidUser, fmt.Sprintf(format, args...), knowsCredential}
 }
 
-// userHeader returns the values that the client has sent in a header. It remembers them, since the policies of a fallback ask
-// again after the header was removed from the request.
+// userHeader returns the values that the client has sent in a header. It caches them, because a fallback model's
+// policies need them again after the header has been removed from the request.
 func (c *Credentials) userHeader(name string) []string {
 	values, isRead := c.userHeaders[name]
 	if !isRead {
@@ -76,7 +79,7 @@ func (c *Credentials) userHeader(name string) []string {
 	return values
 }
 
-// UserHeaders returns the headers that name users under any of the policies.
+// UserHeaders returns the sorted names of the headers in which any of the policies expects a user name.
 func UserHeaders(policies []*Policy) (names []string) {
 	for _, p := range policies {
 		for _, name := range p.UserHeaders {
@@ -87,13 +90,14 @@ func UserHeaders(policies []*Policy) (names []string) {
 	return slices.Compact(names)
 }
 
-// KeepUserOf lets a request that leaves a route keep the user which it has there, so that a fallback's answer is on that user's bill.
+// KeepUserOf makes a request keep its user when it moves from the route of accounts to another route, so that a
+// fallback model's response is billed to that user.
 func (c *Credentials) KeepUserOf(accounts Accounts) {
 	c.keepsUser = c.keepsUser || accounts.Verified().User != ""
 }
 
-// asksForUsers reports whether usage is counted by the users that tokens name. Their names are personal data, so they are
-// stored only if a policy of the request has a userClaim or a userBudget.
+// asksForUsers reports whether the policy tracks usage by the users that tokens name. User names are personal data, so
+// they are stored only if one of the request's policies has a userClaim or a userBudget.
 func (p *Policy) asksForUsers() bool {
 	return p.HasUserClaim() || p.Spending != nil && p.Spending.UserBudgets.Exist()
 }

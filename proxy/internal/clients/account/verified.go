@@ -2,7 +2,8 @@ package account
 
 import "slices"
 
-// Verified returns the credentials that identified the accounts. The others are only text that the client has chosen.
+// Verified returns the credentials that identified the accounts. The request's other credentials are unverified text
+// that the client has chosen.
 func (c *Credentials) Verified(accounts Accounts) (verified []string) {
 	for i, credential := range c.values {
 		isKey := slices.ContainsFunc(accounts, func(a Account) bool { return a.Keys[c.hashes[i]] != "" })

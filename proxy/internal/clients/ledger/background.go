@@ -10,33 +10,35 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
-// A response in the background has its usage only when a client fetches it, which can happen many times, on any data plane, and
-// days later. So the data plane that creates the response keeps its Bill in the store. The first fetch claims that bill, and enters
-// the difference for the day and at the prices of the creation. Without a store, a data plane has only its own bills.
+// A background response reports its usage only when a client fetches it, which can happen many times, on any proxy Pod,
+// and days later. The Pod that creates the response therefore saves its Bill in Valkey. The first fetch claims that
+// bill, and records the difference from the estimate under the original day and prices. Without Valkey, a proxy Pod can
+// correct only its own bills.
 
 const (
-	// keepTime is how long the store has a bill that nobody claims. OpenAI keeps a response for as long.
+	// billRetention is how long Valkey keeps an unclaimed bill. OpenAI keeps a response for the same time.
 	keepTime = 30 * 24 * time.Hour
-	// maxBackground limits the bills in memory, and the commands that wait for the store. What does not fit stays an estimate.
+	// maxBackground limits the number of bills in memory, and the number of commands waiting for Valkey. A bill that
+	// does not fit remains an estimate.
 	maxBackground = 20_000
-	// catchUpTime is how long other data planes may need to send their bills, once the store is back.
+	// catchUpTime is how long other proxy Pods may need to send their pending bills after Valkey has recovered.
 	catchUpTime = 10 * syncInterval
 )
 
-// background has what a Ledger keeps for such responses.
+// background is the Ledger's state for correcting the estimated bills of background responses.
 type background struct {
 	mu sync.Mutex
-	// recent and earlier have the bills by their keys, if there is no store. When recent is full, it replaces earlier.
+	// recent and earlier hold the bills by key when Valkey is not configured. When recent is full, it replaces earlier.
 	recent, earlier map[string]*Bill
-	// waiting has the commands that the store has not taken yet.
+	// waiting holds the commands that have not yet completed in Valkey.
 	waiting []command
 }
 
-// command is sent to the store until it is done.
+// command is a Valkey operation that is retried at each sync until it reports that it is done.
 type command func(now time.Time) (isDone bool, _ error)
 
-// Keep lets Correct find a bill that was entered. A bill that is no estimate still replaces an earlier one with its id, since a client
-// of vLLM can use an id twice.
+// Keep saves a bill that was passed to Enter, so that Correct can find it by its response ID. A bill that is not an
+// estimate still replaces an earlier bill with the same ID, because a vLLM client can reuse an ID.
 func (l *Ledger) Keep(id string, b *Bill) {
 	key := backgroundKey(id)
 	if l.store == nil {
@@ -49,7 +51,8 @@ func (l *Ledger) Keep(id string, b *Bill) {
 	}
 }
 
-// Correct replaces the estimate of the bill with an id by what the server has reported, unless that has happened before.
+// Correct replaces the estimated tokens in the bill for response id with the tokens that the server has reported. A
+// bill is corrected at most once.
 func (l *Ledger) Correct(id string, reported usage.Tokens) {
 	key := backgroundKey(id)
 	if l.store == nil {
@@ -78,7 +81,8 @@ func (l *Ledger) Correct(id string, reported usage.Tokens) {
 	}
 }
 
-// trySending reports whether the store has answered a command. A client waits for that, unless the store is known to fail.
+// trySending runs a command once, and reports whether Valkey replied without an error. A client waits for this call, so
+// it returns false immediately if Valkey is known to be failing.
 func (l *Ledger) trySending(send command) bool {
 	if l.store.Failure() != "" {
 		return false
@@ -87,7 +91,8 @@ func (l *Ledger) trySending(send command) bool {
 	return err == nil
 }
 
-// sendWaiting requires the turn.
+// sendWaiting retries the waiting commands until one fails, and keeps those that are not done. The caller holds
+// store.writeMu.
 func (l *Ledger) sendWaiting(now time.Time) (err error) {
 	left := slices.DeleteFunc(l.background.takeWaiting(), func(send command) (isDone bool) {
 		if err == nil {
@@ -127,7 +132,7 @@ func (g *background) put(key string, b *Bill) {
 	g.recent[key] = b
 }
 
-// take returns nil if there is no such bill.
+// take removes and returns the bill with the given key, or returns nil if there is none.
 func (g *background) take(key string) *Bill {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -7,13 +7,14 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
-// Bill says who pays for a request, and at which prices. The store keeps the bills of background responses in this form.
+// Bill says who pays for a request, and at which prices. The bills of background responses are stored in Valkey in this
+// form.
 type Bill struct {
 	Arrived time.Time `json:"arrived"`
-	// Model is a result of spending.ModelOf.
+	// Model is the model's name as spending.ModelOf returns it.
 	Model string `json:"model"`
-	// Usage is the charge in the usage of the Gateway. Budgets has a charge for each policy, also for one without a budget, so that a
-	// new or changed budget knows what was used before.
+	// Usage is the charge for the Gateway's usage report. Budgets has a charge for each policy that records usage, even
+	// if it has no budget, so that a new or changed budget includes earlier spending.
 	Usage   Charge   `json:"usage"`
 	Budgets []Charge `json:"budgets"`
 
@@ -21,9 +22,10 @@ type Bill struct {
 	Estimated bool         `json:"estimated"`
 }
 
-// Charge is a client, with its user if there is one, and a price, as a Gateway or a policy knows them.
+// Charge says which client, and which user if there is one, a Gateway or a policy charges for a request, and at what
+// price.
 type Charge struct {
-	// Owner is NAMESPACE/NAME of that Gateway or policy.
+	// Owner is the NAMESPACE/NAME of the Gateway or policy that records the charge.
 	Owner  string         `json:"owner"`
 	Client Client         `json:"client"`
 	Price  spending.Price `json:"price"`
@@ -33,7 +35,7 @@ func (c *Charge) totals(t usage.Tokens) spending.Totals {
 	return spending.Totals{Requests: 1, Input: t.Input, Cached: t.Cached, Output: t.Output, Cost: c.Price.Cost(t.Input, t.Cached, t.CacheWrite, t.Output)}
 }
 
-// Enter counts a request.
+// Enter adds a request's bill to the usage and to the budgets.
 func (l *Ledger) Enter(b *Bill) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -44,8 +46,8 @@ func (l *Ledger) Enter(b *Bill) {
 	}
 }
 
-// correct replaces the estimate of a bill that any data plane has entered. It enters only the differences, so that a data plane of
-// 0.5.0, which knows no refunds, does not count the request twice.
+// correct replaces the estimate in a bill, which any proxy Pod may have entered, with the reported tokens. It records
+// only the differences, so that a proxy Pod of release 0.5.0, which ignores refunds, does not count the request twice.
 func (l *Ledger) correct(b *Bill, reported usage.Tokens) {
 	if !b.Estimated {
 		return
@@ -58,8 +60,8 @@ func (l *Ledger) correct(b *Bill, reported usage.Tokens) {
 	l.record(b, corrected, b.Usage.totals(b.Tokens))
 }
 
-// post adds some tokens to a figure of the usage and of all budgets of a bill. Unless less is nil, it adds only what exceeds these
-// other tokens. It requires the lock.
+// post adds tokens and their cost to figure f of the bill's usage and of all its budgets. If less is not nil, it adds
+// only the amount by which tokens exceeds less. The caller holds the lock.
 func (l *Ledger) post(b *Bill, f figure, tokens usage.Tokens, less *usage.Tokens) {
 	amount := func(c *Charge) spending.Totals {
 		if less == nil {
@@ -77,14 +79,14 @@ func (l *Ledger) post(b *Bill, f figure, tokens usage.Tokens, less *usage.Tokens
 	}
 }
 
-// record adds to a figure of the usage. It requires the lock.
+// record adds t to figure f of the bill's usage, without affecting budgets. The caller holds the lock.
 func (l *Ledger) record(b *Bill, f figure, t spending.Totals) {
 	if t != (spending.Totals{}) {
 		l.charge(usagePage(b.Usage.Owner, b.Arrived).of(f), row{b.Usage.Client, b.Model}, t)
 	}
 }
 
-// charge adds to the row of a client on a page, and to the row of its user if there is one. It requires the lock.
+// charge adds t to a client's row on a page, and to its user's row if there is a user. The caller holds the lock.
 func (l *Ledger) charge(p page, r row, t spending.Totals) {
 	clients, whole := l.sheet(p), row{r.Whole(), r.model}
 	l.count(clients, whole, t)
@@ -93,18 +95,19 @@ func (l *Ledger) charge(p page, r row, t spending.Totals) {
 	}
 	user := l.enroll(p.month(), r.Client)
 	if !p.forBudget && !p.end().After(l.namesSince) {
-		user = user.others() // A late correction must follow its estimate, which forgetOldNames has moved.
+		user = user.others() // A late correction must follow its estimate, which forgetOldNames has moved to spending.OtherUsers.
 	}
 	users := l.sheet(p.holding(user))
 	if clients.entries[whole] == nil {
-		users.spend(user, t) // The rows of users are parts of their client's row, so a client without a row has none.
+		users.spend(user, t) // User rows break down their client's row, so a client without its own row gets no user rows.
 		return
 	}
 	l.count(users, row{users.storedAs(user, r.User), r.model}, t)
 }
 
-// recordCacheWrites leaves out writes without a price of their own. vLLM reports some for nearly each request, which would double the
-// size of the store. It requires the lock.
+// recordCacheWrites records the tokens written to a prompt cache, but only if cache writes have their own price. vLLM
+// reports cache writes for nearly every request, and recording them would double the data in Valkey. The caller holds
+// the lock.
 func (l *Ledger) recordCacheWrites(b *Bill, tokens int64) {
 	if b.Usage.Price.CacheWrite != nil {
 		l.record(b, cacheWrites, spending.Totals{Input: tokens})

@@ -5,32 +5,32 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/oidc"
 )
 
-// Client is a whole client, or one of its users.
+// Client identifies a client as a whole, or one of its users.
 type Client struct {
-	// FoundBy is NAMESPACE/NAME of the policy that has found the client.
+	// FoundBy is the NAMESPACE/NAME of the policy that identified the client.
 	FoundBy string `json:"foundBy"`
 	Name    string `json:"name"`
-	// User is empty for the whole client.
+	// User is the user's name, or empty for the client as a whole.
 	User string `json:"user,omitempty"`
 }
 
-// Whole returns the client of a user.
+// Whole returns c without its user, which stands for the client as a whole.
 func (c Client) Whole() Client { return Client{FoundBy: c.FoundBy, Name: c.Name} }
 
-// others returns the users of the same client who do not count under their names.
+// others returns the catch-all user (spending.OtherUsers) for the client's users who are not tracked by name.
 func (c Client) others() Client { return Client{c.FoundBy, c.Name, spending.OtherUsers} }
 
-// size returns the memory of the names that can come from a request.
+// size returns the bytes in the client and user names, which can come from a request.
 func (c Client) size() int { return len(c.Name) + len(c.User) }
 
 func (c Client) isNamedUser() bool { return c.User != "" && c.User != spending.OtherUsers }
 
-// isUnlisted reports whether the client is not listed in a policy, and has its name from the token of an issuer.
+// isUnlisted reports whether the client's name comes from an OIDC token, because the policy does not list the client.
 func (c Client) isUnlisted() bool { return oidc.GroupOf(c.Name) != c.Name }
 
-// shareOf returns how much of a memory limit may be in use before c gets no new row. Unlisted clients and named users get less
-// than the whole limit, because there can be very many of them. The rest is for the clients of the configuration. A client's row
-// for spending.OtherUsers is always granted.
+// memoryLimit returns how much of the given memory may be in use before c is denied a new row. Unlisted clients and
+// named users get only seven eighths, because there can be very many of them. The remainder is reserved for the clients
+// in the configuration. A client's row for spending.OtherUsers is always granted.
 func (c Client) shareOf(memory int) int {
 	if c.isUnlisted() || c.isNamedUser() {
 		return memory / 8 * 7

@@ -11,33 +11,37 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// This file has the format in the store. Data planes of all releases share it, and it is read 400 days later.
+// This file defines the data format in Valkey. Proxy Pods of all releases share it, and the data is still read 400 days
+// later.
 //
-// A page is a hash:
+// A page holds the sums for one period, and is stored as a hash:
 //
-//	gangway:usage:{GATEWAY:2026-12-29}          the usage of a day
-//	gangway:usage:spent:{POLICY:2026-12-29}     what has counted for the budgets of a policy on a day
-//	gangway:usage:spent:{POLICY:2026-12}        the same in a month
+//	gangway:usage:{GATEWAY:2026-12-29}        the usage of a day
+//	gangway:usage:spent:{POLICY:2026-12-29}   the spending against a policy's budgets on a day
+//	gangway:usage:spent:{POLICY:2026-12}      the same for a month
 //
-// It has two kinds of fields:
+// A page has two kinds of fields:
 //
-//	POLICY CLIENT    a line break, and for each model the line MODEL REQUESTS INPUT CACHED OUTPUT UNITS PICOS
-//	#WRITER          the version of the last write of that writer
+//	POLICY CLIENT   a line break, and for each model the line MODEL REQUESTS INPUT CACHED OUTPUT UNITS PICOS
+//	#WRITER         the version of that writer's last write
 //
-// One field has all models of a client, so that a month can be read in few steps. In the pages of budgets, MODEL is empty.
+// One field holds all of a client's models, so that a month can be read in few steps. In budget pages, MODEL is empty.
 //
-// The hash PAGE:WRITER has the running totals that the store has last seen of a writer, in the fields MODEL POLICY CLIENT.
+// The hash PAGE:WRITER holds the running totals that Valkey last saw from a writer, in the fields MODEL POLICY CLIENT.
 //
-// Data planes of 0.5.0 accept exactly these six numbers, and all data planes rely on sums that only grow. So each further figure has
-// pages of its own in the same form, with its name after gangway:usage:, such as gangway:usage:refunded:{GATEWAY:2026-12-29}.
+// Proxy Pods of release 0.5.0 accept exactly these six numbers, and all proxy Pods rely on sums that only grow. Each
+// additional figure therefore has its own pages in the same format, with its name after gangway:usage:, such as
+// gangway:usage:refunded:{GATEWAY:2026-12-29}.
 //
-// Each page has a twin for users, which earlier data planes never read, such as gangway:usage:users:refunded:{GATEWAY:2026-12-29}. Its
-// fields are POLICY USER CLIENT, where USER is escaped as in the path of a URL. The roster gangway:usage:users:roster:{2026-12} has
-// such a field without a value for each named user of a month, and the number of a client's users in the field #POLICY CLIENT. If
-// the listed spelling is not canonical, the field #=POLICY USER CLIENT marks the canonical name as listed.
+// Each page has a counterpart for users, which earlier releases never read, such as
+// gangway:usage:users:refunded:{GATEWAY:2026-12-29}. Its fields are POLICY USER CLIENT, where USER is escaped as in a
+// URL path. The roster gangway:usage:users:roster:{2026-12} has such a field, with an empty value, for each named user
+// of a month. Its field #POLICY CLIENT holds the number of a client's users. If the listed spelling is not canonical,
+// the field #=POLICY USER CLIENT marks the canonical name as listed.
 //
-// The hash gangway:usage:background:{ID} has the Bill of a background response in the field bill, as JSON. Once a fetch has
-// corrected that bill, the field claim has the token of the correction. A bill with a user is in the field userBill instead.
+// The hash gangway:usage:background:{ID} holds the Bill of a background response as JSON, in the field bill. Once a
+// fetch has corrected that bill, the field claim holds the correction's token. A bill with a user is stored in the
+// field userBill instead.
 
 const (
 	keyPrefix     = "gangway:usage:"
@@ -46,24 +50,26 @@ const (
 	counterPrefix = "#"
 )
 
-// figure says what the numbers of a page count. It is a part of the key.
+// figure names the quantity that a page counts, such as charges or refunds. It is part of the page's Valkey key.
 type figure string
 
 const (
-	// Usage, and what is spent of a budget, is what was charged less what was refunded.
+	// charged and refunded make up usage and budget spending, which are charged minus refunded.
 	charged  figure = ""
 	refunded figure = "refunded:"
-	// The estimated part of usage is what was estimated less the estimates that were corrected.
+	// estimated and corrected track estimates: the part of the usage that is still an estimate is estimated minus
+	// corrected.
 	estimated figure = "estimated:"
 	corrected figure = "corrected:"
-	// cacheWrites has only INPUT.
+	// cacheWrites counts the tokens written to a prompt cache. It uses only the INPUT number.
 	cacheWrites figure = "cache-writes:"
 )
 
-// figures has each figure before the one that is subtracted from it.
+// figures lists all figures. Each figure comes before the figure that is subtracted from it.
 var figures = [...]figure{charged, refunded, estimated, corrected, cacheWrites}
 
-// addTo enters the numbers of a line in a row of a report.
+// addTo applies the totals from a page of this figure to a report row, by adding or subtracting them as the figure
+// requires.
 func (f figure) addTo(r *spending.Row, t spending.Totals) {
 	switch f {
 	case charged:
@@ -83,8 +89,9 @@ func backgroundKey(id string) string {
 	return fmt.Sprintf("%sbackground:{%.16x}", keyPrefix, sha256.Sum256([]byte(id)))
 }
 
-// field hides a bill with a user from data planes of 0.6.0. They would correct only the client, whose users would then have more than
-// the client itself.
+// field returns the hash field in which the bill is stored. A bill with a user has a separate field, which hides it
+// from proxy Pods of release 0.6.0. They would correct only the client, whose users could then add up to more than the
+// client itself.
 func (b *Bill) field() string {
 	if b.Usage.Client.User != "" || slices.ContainsFunc(b.Budgets, func(c Charge) bool { return c.Client.User != "" }) {
 		return "userBill"
@@ -96,15 +103,16 @@ func rosterKey(month time.Time) string {
 	return usersPrefix + "roster:{" + month.Format("2006-01") + "}"
 }
 
-// page names the sums of one period.
+// page identifies one Valkey hash of sums: one figure of a Gateway's usage or of a policy's budget spending, for one
+// day or month.
 type page struct {
 	figure figure
-	// owner is a Gateway for usage, and a policy for budgets.
+	// owner is the Gateway for a usage page, and the policy for a budget page.
 	owner     string
 	forBudget bool
 	ofUsers   bool
 	per       spending.Period
-	// start is in seconds since 1970.
+	// start is the beginning of the period, in Unix seconds.
 	start int64
 }
 
@@ -116,13 +124,14 @@ func budgetPage(policy string, per spending.Period, at time.Time) page {
 	return page{owner: policy, forBudget: true, per: per, start: per.Start(at).Unix()}
 }
 
-// of returns the page of the same owner and period for a figure.
+// withFigure returns the page for figure f with the same owner and period as p.
 func (p page) of(f figure) page {
 	p.figure = f
 	return p
 }
 
-// holding returns the page or its twin for users, whichever has the rows of c.
+// forClient returns the variant of p that holds the rows of c: the users' page if c has a user, and the clients' page
+// otherwise.
 func (p page) holding(c Client) page {
 	p.ofUsers = c.User != ""
 	return p
@@ -132,7 +141,7 @@ func (p page) month() time.Time { return spending.Month.Start(time.Unix(p.start,
 
 func (p page) end() time.Time { return p.per.End(time.Unix(p.start, 0)) }
 
-// expires returns the time at which the page is of no more use.
+// expires returns the time after which the page is no longer needed and can be deleted.
 func (p page) expires() time.Time {
 	if p.forBudget {
 		return p.end().Add(2 * mendingTime)
@@ -169,7 +178,7 @@ func clientOf(field string) Client {
 func userOf(field string) Client {
 	policy, rest, _ := strings.Cut(field, " ")
 	escaped, client, _ := strings.Cut(rest, " ")
-	user, _ := url.PathUnescape(escaped) // Only a data plane writes the field.
+	user, _ := url.PathUnescape(escaped) // Only proxy Pods write this field, so it is correctly escaped.
 	return Client{policy, client, user}
 }
 
@@ -177,7 +186,8 @@ func formatTotals(t spending.Totals) string {
 	return fmt.Sprintf("%d %d %d %d %d %d", t.Requests, t.Input, t.Cached, t.Output, t.Cost.Units, t.Cost.Picos)
 }
 
-// parseTotals is written out, because a month can have millions of them.
+// parseTotals parses the six numbers that formatTotals writes. It is hand-written for speed, because a month can
+// contain millions of these lines.
 func parseTotals(text string) (spending.Totals, error) {
 	var n [6]int64
 	at, isValid := 0, true
@@ -197,7 +207,7 @@ func parseTotals(text string) (spending.Totals, error) {
 	return spending.Totals{Requests: n[0], Input: n[1], Cached: n[2], Output: n[3], Cost: spending.Money{Units: n[4], Picos: n[5]}}, nil
 }
 
-// parseField calls a function for each row in a field of the page.
+// parseField calls each for every row in one field of the page's hash. It skips the fields that hold writer versions.
 func (p page) parseField(field, value string, each func(row, spending.Totals)) error {
 	if strings.HasPrefix(field, writerPrefix) {
 		return nil

@@ -1,25 +1,28 @@
-// Package ledger keeps what clients have used: by day and model for bills, and by day and month for budgets.
+// Package ledger records what clients have used: by day and model for billing, and by day and month for budgets.
 //
-// A request only adds to running totals in memory. Once a second, the data plane sends the totals that have changed to the
-// store, which remembers those that it saw last, and adds the difference to the sums of all data planes in the same step. So:
+// A request only adds to running totals in memory. Once a second, the proxy Pod sends the totals that have changed to
+// Valkey. Valkey remembers the totals that it last saw from that Pod, and atomically adds the difference to the sums of
+// all proxy Pods. This has several consequences:
 //
-//   - A write can be repeated, and nothing counts twice. One without an answer is simply sent again.
-//   - A restart or a failover takes the sums and the remembered totals back together. The version of the last write shows that,
-//     and the data plane sends all its totals again. It can do so until a day after the end of their period.
-//   - An outage needs memory for each client and model, not for each request.
-//   - Readers find finished sums, however many data planes there have been. The remembered totals are deleted when their data
-//     plane stops, or expire a day after it was killed.
+//   - A write can be repeated without counting anything twice. A write that gets no reply is simply sent again.
+//   - A Valkey restart or failover rolls back the sums and the remembered totals together. The version of the last
+//     write reveals that, and the proxy Pod sends all its totals again. It can do so until a day after the end of their
+//     period.
+//   - During an outage, memory grows with the number of clients and models, not with the number of requests.
+//   - Readers get finished sums, however many proxy Pods have contributed. The remembered totals are deleted when their
+//     Pod stops, or expire a day after it was killed.
 //
-// A budget is checked against the last sum from the store, plus what this data plane has counted since. So it costs a request
-// no round trip, and other data planes learn of a request up to two seconds after its end.
+// A budget is checked against the last sum from Valkey, plus what this proxy Pod has counted since. The check therefore
+// needs no round trip, and other proxy Pods learn of a request up to two seconds after it ends.
 //
-// Without a store the running totals are all there is.
+// Without Valkey, the running totals in memory are the only record.
 //
-// A request with a user counts twice in this way: for its client, and on pages of their own for the user. So the numbers of clients do
-// not depend on users, and the requests without a user are the difference. roster.go limits the number of users, and spellings.go
-// combines the spellings of a user's name.
+// A request with a user is counted twice: once for its client, and once for the user, on separate pages. A client's
+// totals therefore do not depend on its users, and the difference between the two is the usage without a user.
+// roster.go limits the number of users, and spellings.go combines the spellings of a user's name.
 //
-// A response in the background is first billed with an estimate. background.go says how a fetch corrects that bill once.
+// A background response is first billed with an estimate. background.go describes how fetching the response corrects
+// that bill, at most once.
 package ledger
 
 import (
@@ -38,55 +41,63 @@ import (
 )
 
 const (
-	// maxMemory holds about 130,000 rows. All clients together get this much, and all users together get it again, so that users
-	// never cost a client its row.
+	// maxMemory is the memory limit for rows, and is enough for about 130,000. It applies once to all clients and
+	// separately to all users, so that per-user rows never displace a client's row.
 	maxMemory = 32 << 20
-	// rowSize is the memory of a row without the names of its client and user.
+	// rowSize is the memory in bytes that a row uses, excluding the names of its client and user.
 	rowSize = 232
-	// otherClients takes the usage of new clients while the memory is full. No client can have this name.
+	// otherClients is the name under which new clients are counted while the memory is full. No real client can have
+	// this name.
 	otherClients = "(others)"
 
-	// minTimeout replaces a shorter timeout of the store, which is meant for commands that a request waits for.
+	// minTimeout is the lower bound for the ledger's Valkey timeout. The configured timeout can be shorter, because it
+	// is meant for commands that a request waits for.
 	minTimeout = 3 * time.Second
 )
 
-// row is a client or a user and, in usage, a model.
+// row identifies one line of totals: a client or a user, and a model. The model is empty in budgets.
 type row struct {
 	Client
 	model string
 }
 
-// Ledger has the usage and the budgets of a data plane.
+// Ledger records a proxy Pod's usage and budget spending, and shares them with the other proxy Pods through Valkey.
 type Ledger struct {
-	// store is nil without one.
+	// store is nil if Valkey is not configured.
 	store *valkeyStore
 	log   logr.Logger
 
 	mu     sync.Mutex
 	sheets map[page]*sheet
-	// clientMemory and userMemory are the bytes of the rows in the sheets.
+	// clientMemory and userMemory are the bytes used by the rows of clients and of users. maxMemory is the limit for
+	// each.
 	clientMemory, userMemory, maxMemory int
-	// since is the time from which the sheets are complete. The days before namesSince have lost the names of their users.
+	// since is the time from which the in-memory usage is complete. For days before namesSince, the users have been
+	// merged into spending.OtherUsers.
 	since, namesSince time.Time
-	// policies are those that keep usage, by NAMESPACE/NAME.
+	// policies holds the rules of the TokenPolicies that record usage, by NAMESPACE/NAME.
 	policies map[string]*spending.Rules
-	// rosters are by the start of their month. maxUsers is for each client in a roster.
+	// rosters holds each month's named users, keyed by the start of the month. maxUsers is the limit per client in a
+	// roster.
 	rosters  map[time.Time]*roster
 	maxUsers int
-	// claims is replaced and never modified, so a copy can be used without the lock.
+	// claims determines the canonical form of user names. It is replaced and never modified, so a copy can be used
+	// without the lock.
 	claims          spending.UserClaims
 	storedSpellings map[policyMonth]rosterSpellings
 
 	background background
 
-	// start runs the task of the Ledger, which a data plane without such policies never needs.
+	// start launches the background sync loop when it is first needed. A proxy Pod without policies that record usage
+	// never runs the loop.
 	start sync.Once
 	open  context.Context
 	stop  context.CancelFunc
 	tasks sync.WaitGroup
 }
 
-// New returns a Ledger that uses the store at a URL, or only its memory without a valid one. credentials is a directory.
+// New returns a Ledger that uses the Valkey server at storeURL, or only memory if the URL is empty or invalid.
+// credentials is the directory with the Valkey credentials.
 func New(storeURL, credentials string, log logr.Logger) *Ledger {
 	l := &Ledger{
 		log: log, sheets: map[page]*sheet{}, maxMemory: maxMemory, since: time.Now(),
@@ -102,15 +113,15 @@ func New(storeURL, credentials string, log logr.Logger) *Ledger {
 
 var periods = [...]spending.Period{spending.Day, spending.Month}
 
-// Spent returns what is known to have counted for a budget in the day or month that contains at. For a user, pass the Client
-// that CountsAs returns.
+// Spent returns the known spending of c against a policy's budget, in the day or month that contains at. For a user,
+// pass the Client that CountsAs returns.
 func (l *Ledger) Spent(at time.Time, policy string, per spending.Period, c Client) spending.Totals {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.spent(budgetPage(policy, per, at).holding(c), c)
 }
 
-// spent requires the lock.
+// spent returns what c has been charged on budget page p, minus refunds. The caller holds the lock.
 func (l *Ledger) spent(p page, c Client) (sum spending.Totals) {
 	if s := l.sheets[p]; s != nil {
 		sum = s.spent[c]
@@ -121,7 +132,7 @@ func (l *Ledger) spent(p page, c Client) (sum spending.Totals) {
 	return sum
 }
 
-// sheet requires the lock.
+// sheet returns the in-memory sheet for a page, and creates it if needed. The caller holds the lock.
 func (l *Ledger) sheet(p page) *sheet {
 	s := l.sheets[p]
 	if s == nil {
@@ -131,18 +142,20 @@ func (l *Ledger) sheet(p page) *sheet {
 	return s
 }
 
-// count adds to a row of a sheet. It requires the lock.
+// count adds t to a row's running total, and to its known spending if the sheet is for a budget. The caller holds the
+// lock.
 func (l *Ledger) count(s *sheet, r row, t spending.Totals) {
 	s.spend(r.Client, t)
 	if s.forBudget && l.store == nil {
-		return // A budget needs running totals only to send them.
+		return // A budget needs running totals only in order to send them to Valkey.
 	}
 	e := l.entry(s, r)
 	e.total = e.total.Plus(t)
 	s.markUnsent(e)
 }
 
-// entry returns the entry of a row. While the memory is full, new users and new clients share entries. It requires the lock.
+// entry returns a row's entry, and creates it if needed. While the memory is full, new users share the entry for
+// spending.OtherUsers, and new clients share the entry for otherClients. The caller holds the lock.
 func (l *Ledger) entry(s *sheet, r row) *entry {
 	if e := s.entries[r]; e != nil {
 		return e
@@ -162,7 +175,8 @@ func (l *Ledger) entry(s *sheet, r row) *entry {
 	return s.entries[r]
 }
 
-// memoryOf returns the counter of the memory to which the rows of a sheet belong. It requires the lock.
+// memoryOf returns the memory counter that a sheet's rows count toward: userMemory or clientMemory. The caller holds
+// the lock.
 func (l *Ledger) memoryOf(s *sheet) *int {
 	if s.ofUsers {
 		return &l.userMemory
@@ -172,14 +186,15 @@ func (l *Ledger) memoryOf(s *sheet) *int {
 
 func (r row) size() int { return rowSize + r.Client.size() }
 
-// remove requires the lock.
+// remove deletes a sheet and releases its memory. The caller holds the lock.
 func (l *Ledger) remove(s *sheet) {
 	delete(l.sheets, s.page)
 	*l.memoryOf(s) -= s.size()
 }
 
-// oldestFirst returns the sheets, with clients before users in each period. If users were sent first, a request that ends in between
-// would appear in the store as a request without a user until the next sync. It requires the lock.
+// oldestFirst returns the sheets ordered by the start of their period, with clients before users in each period. If
+// users were sent first, a request that ends in between would appear in Valkey as a request without a user until the
+// next sync. The caller holds the lock.
 func (l *Ledger) oldestFirst() []*sheet {
 	position := func(s *sheet) int64 {
 		if s.ofUsers {

@@ -14,20 +14,22 @@ import (
 )
 
 const (
-	// maxRows bounds the memory that a report takes from a data plane, which also serves requests.
+	// maxRows limits the rows in a report, and therefore the memory that the report takes from a proxy Pod that is also
+	// serving requests.
 	maxRows = 600_000
-	// clientsPerRead is how many clients one command reads, each with all its models.
+	// clientsPerRead is roughly how many clients one Valkey scan command reads, each with all its models.
 	clientsPerRead = 500
 )
 
 var (
-	// ErrValkey says that the store cannot be read.
+	// ErrValkey means that usage cannot be read from Valkey.
 	ErrValkey = errors.New("usage cannot be read from Valkey")
-	// ErrTooManyRows says that a query must be split.
+	// ErrTooManyRows means that the report is too large, so the query must be split or aggregated.
 	ErrTooManyRows = fmt.Errorf("the usage report has more than %d rows; request fewer days, or aggregate over days, clients, users or models", maxRows)
 )
 
-// Read returns the usage of all data planes from the store, or without one that of this data plane.
+// Read returns the usage report for a query. With Valkey, it covers all proxy Pods. Without Valkey, it covers only this
+// Pod.
 func (l *Ledger) Read(ctx context.Context, q spending.Query) (spending.Report, error) {
 	days, err := q.Days()
 	if err != nil {
@@ -36,10 +38,10 @@ func (l *Ledger) Read(ctx context.Context, q spending.Query) (spending.Report, e
 	report, readPage := spending.Report{Stored: l.store != nil}, l.readOwn
 	switch {
 	case report.Stored && q.Client != "":
-		readPage = l.readStoredClient // Any client can ask for this, so it causes no write.
+		readPage = l.readStoredClient // Any client can request its own usage, so this must not cause a write.
 	case report.Stored:
 		readPage = l.readStored
-		_ = l.sync(time.Now()) // A store that takes no writes can still be read.
+		_ = l.sync(time.Now()) // Ignore errors, because a Valkey server that rejects writes can still be read.
 	default:
 		l.mu.Lock()
 		report.Since = l.since
@@ -98,10 +100,11 @@ func (l *Ledger) readStored(ctx context.Context, p page, into *sums) error {
 	return ctx.Err()
 }
 
-// readStoredClient reads single fields, so its cost does not depend on the usage of other clients.
+// readStoredClient reads one client's or user's rows of a page from Valkey. It reads individual fields, so its cost
+// does not depend on the usage of other clients.
 func (l *Ledger) readStoredClient(ctx context.Context, p page, into *sums) error {
 	if into.figure != charged && !into.dayHasRows {
-		return nil // The other figures are parts of what was charged.
+		return nil // Nothing was charged on this day, and the other figures are only parts of what was charged.
 	}
 	spellings := []string{""}
 	if into.only.User != "" {
@@ -127,14 +130,15 @@ func (l *Ledger) readStoredClient(ctx context.Context, p page, into *sums) error
 	return nil
 }
 
-// readError leaves the text of the error to the log, since it can quote a password.
+// readError logs err, and returns an ErrValkey with only the general reason, because the text of err can contain a
+// password.
 func (l *Ledger) readError(p page, err error) error {
 	l.log.Error(err, "Cannot read usage", "key", p.key())
 	return fmt.Errorf("%w: %s", ErrValkey, valkeyerror.ExplainUsage(ratelimit.ReasonOf(err)))
 }
 
-// Budgets returns the budgets of the clients, and if wanted of the users, that have used something in the current day or month
-// of their budget.
+// Budgets iterates over the budgets of the clients that have spent something in their budget's current day or month. If
+// withUsers is true, it includes the users' budgets.
 func (l *Ledger) Budgets(now time.Time, withUsers bool) iter.Seq[spending.Budget] {
 	return func(yield func(spending.Budget) bool) {
 		l.mu.Lock()
@@ -151,7 +155,7 @@ func (l *Ledger) Budgets(now time.Time, withUsers bool) iter.Seq[spending.Budget
 					continue
 				}
 				spent := l.spent(s.page, c)
-				l.mu.Unlock() // Requests must not wait for a loop over all clients.
+				l.mu.Unlock() // Release the lock, so that requests do not wait for a loop over all clients.
 				goesOn := yield(spending.Budget{Policy: s.owner, FoundBy: c.FoundBy, Client: c.Name, User: c.User, Limit: *limit, Spent: spent, Resets: resets})
 				l.mu.Lock()
 				if !goesOn {

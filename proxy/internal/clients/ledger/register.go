@@ -9,15 +9,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// This file keeps the rosters of a data plane in step with the rosters in the store.
+// This file keeps a proxy Pod's rosters (the users who are tracked by name in each month) in sync with the rosters in
+// Valkey.
 
-// registration is a user under the canonical name, and the spelling that the stored roster should list.
+// registration is a user to add to the roster in Valkey. Client has the canonical name, and spelling is the form that
+// the roster should list.
 type registration struct {
 	Client
 	spelling string
 }
 
-// registerUsers returns nil when the store has decided on all users who were unregistered at the call. It requires the turn.
+// registerUsers sends the unregistered users to the rosters in Valkey. If it returns nil, Valkey has accepted or
+// rejected every user who was unregistered at the time of the call. The caller holds store.writeMu.
 func (l *Ledger) registerUsers(now time.Time) error {
 	waiting := map[time.Time][]registration{}
 	l.mu.Lock()
@@ -71,8 +74,8 @@ func (l *Ledger) register(month time.Time, users []registration, now time.Time) 
 	return err
 }
 
-// registerAgain marks the users of a sheet that the store has lost, so that they are registered again. It leaves out the rest
-// of the roster, so that the names which an operator has erased in the store stay erased. It requires the lock.
+// registerAgain queues a sheet's users for registration after Valkey has lost their rows. It does not queue the other
+// users in the roster, so that names that an operator has erased from Valkey stay erased. The caller holds the lock.
 func (l *Ledger) registerAgain(s *sheet) {
 	for lost := range s.entries {
 		if lost.isNamedUser() {
@@ -82,9 +85,10 @@ func (l *Ledger) registerAgain(s *sheet) {
 	}
 }
 
-// readRoster tells a new data plane who the named users are, for each client whose other users have spent from a budget in the
-// sheets. The data plane would otherwise grant each of these other users a budget of their own, until its first registration.
-// It skips all other names, which can belong to other Gateways with the same store. It requires the turn.
+// readRoster loads a month's named users from Valkey into a new proxy Pod, for each client whose spending.OtherUsers
+// has spent from one of the budgets. Otherwise the Pod would grant each of those other users a separate budget until
+// its first registration. It skips all other names, which can belong to other Gateways that share the Valkey server.
+// The caller holds store.writeMu.
 func (l *Ledger) readRoster(month time.Time, budgets []*sheet) error {
 	budgets = slices.DeleteFunc(slices.Clone(budgets), func(s *sheet) bool { return !s.ofUsers })
 	if len(budgets) == 0 {
@@ -120,7 +124,7 @@ func (l *Ledger) readRoster(month time.Time, budgets []*sheet) error {
 	return err
 }
 
-// scanRoster calls a function for each user that the store has for a month.
+// scanRoster calls each for every user in the month's roster in Valkey.
 func (l *Ledger) scanRoster(month time.Time, each func(user Client)) error {
 	for cursor := firstCursor; ; {
 		fields, next, err := l.store.scan(rosterKey(month), cursor, clientsPerSync)
@@ -136,8 +140,9 @@ func (l *Ledger) scanRoster(month time.Time, each func(user Client)) error {
 	}
 }
 
-// adoptRoster is for clients that have no room for more users. named are all users that the store has registered for these
-// clients. What their unregistered users have used so far moves to spending.OtherUsers.
+// adoptRoster applies Valkey's final roster for clients that have reached their user limit. named lists all users that
+// Valkey has registered for these clients. The usage of their remaining unregistered users moves to
+// spending.OtherUsers.
 func (l *Ledger) adoptRoster(month time.Time, clients map[Client]bool, named []Client) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -9,15 +9,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ratelimit"
 )
 
-// This file ends running totals: when their period is long over, when memory is short, and when the data plane stops.
+// This file discards running totals: when their period is long over, when memory is short, and when the proxy Pod
+// stops.
 
-// closeWait is how long a data plane that stops waits for a store that may only be restarting.
+// closeWait is how long a stopping proxy Pod waits for Valkey, which may only be restarting.
 const closeWait = time.Minute
 
-// isShortOfMemory leaves room for the rows that arrive until the next sync. It requires the lock.
+// isShortOfMemory reports whether more than three quarters of the memory for a sheet's kind of rows is in use. The
+// margin is for the rows that arrive before the next sync. The caller holds the lock.
 func (l *Ledger) isShortOfMemory(s *sheet) bool { return *l.memoryOf(s) > l.maxMemory/4*3 }
 
-// dropOld removes the rosters and sheets that have expired. Without a store, the oldest days also make room for new ones.
+// dropOld removes the rosters and sheets that have expired. Without Valkey, it also drops the oldest days when memory
+// is short.
 func (l *Ledger) dropOld(now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -27,7 +30,7 @@ func (l *Ledger) dropOld(now time.Time) {
 		l.forgetOldNames(now)
 	}
 	for _, s := range l.oldestFirst() {
-		isOfDroppedDay := !s.forBudget && !s.end().After(l.since) // The figures of a day are right only together.
+		isOfDroppedDay := !s.forBudget && !s.end().After(l.since) // A day's figures are only correct together, so drop all of them.
 		clientsLackRoom := !s.ofUsers && l.isShortOfMemory(s)
 		makesRoom := l.store == nil && now.After(s.end()) && (clientsLackRoom || isOfDroppedDay)
 		if !makesRoom && now.Before(s.expires()) {
@@ -40,21 +43,23 @@ func (l *Ledger) dropOld(now time.Time) {
 	}
 }
 
-// forgetOldNames makes room for today's users by merging the users of the oldest days into spending.OtherUsers. It requires the lock.
+// forgetOldNames frees memory for today's users by merging the users of the oldest days into spending.OtherUsers. The
+// caller holds the lock.
 func (l *Ledger) forgetOldNames(now time.Time) {
 	forgotten := l.namesSince
 	for _, s := range l.oldestFirst() {
 		hasOldNames := s.ofUsers && !s.forBudget && s.end().After(forgotten) && now.After(s.end())
-		isOfMergedDay := s.end().Equal(l.namesSince) // The figures of a day are right only together.
+		isOfMergedDay := s.end().Equal(l.namesSince) // A day's figures are only correct together, so merge all of them.
 		if hasOldNames && (l.isShortOfMemory(s) || isOfMergedDay) {
 			l.moveToOthers(s, Client.isNamedUser)
-			s.entries, s.unsent = maps.Collect(maps.All(s.entries)), slices.Clone(s.unsent) // Only copies free the memory.
+			s.entries, s.unsent = maps.Collect(maps.All(s.entries)), slices.Clone(s.unsent) // The memory is freed only by copying the map and the slice.
 			l.namesSince = s.end()
 		}
 	}
 }
 
-// retireOld requires the turn, and that all sheets were just flushed.
+// retireOld retires the sheets whose period ended more than recoveryWindow ago, and other sheets while memory is short.
+// The caller holds store.writeMu, and must have just flushed all sheets.
 func (l *Ledger) retireOld(now time.Time) error {
 	l.mu.Lock()
 	sheets := l.oldestFirst()
@@ -78,7 +83,8 @@ func (l *Ledger) retireOld(now time.Time) error {
 	return nil
 }
 
-// retire ends the running totals of a sheet that was just flushed, here and in the store. It requires the turn.
+// retire discards the running totals of a sheet that was just flushed, both in memory and in Valkey. The sums in Valkey
+// are kept. The caller holds store.writeMu.
 func (l *Ledger) retire(s *sheet, now time.Time) error {
 	if s.version == 0 {
 		return nil
@@ -92,7 +98,8 @@ func (l *Ledger) retire(s *sheet, now time.Time) error {
 	return err
 }
 
-// Close returns when the store has all usage, or will not take it. No request may be open any more.
+// Close sends the remaining usage to Valkey. It gives up after closeWait, or at once on an error that only an
+// administrator can fix. All requests must have ended.
 func (l *Ledger) Close() {
 	l.stop()
 	l.tasks.Wait()

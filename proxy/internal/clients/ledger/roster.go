@@ -7,32 +7,37 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// An application can send any number of names, so only the first users of a client in a month count under their names. All data planes
-// must agree on who these are, and no request may wait for the store. So a data plane counts a new user by name at once, but holds the
-// user's rows back until the store has registered the name. When the store has no more room for a client, that client's names are final.
-// The data plane then reads them once, and moves the rows of the users who came too late to spending.OtherUsers.
+// An application can send any number of user names, so only a client's first users in each month are tracked by name.
+// All proxy Pods must agree on who these are, and requests must not wait for Valkey. A Pod therefore counts a new user
+// by name immediately, but does not send the user's rows until Valkey has registered the name. When a client reaches
+// its user limit in Valkey, its set of names is final. The Pod then reads those names once, and moves the rows of the
+// users who came too late to spending.OtherUsers.
 
 const (
-	// maxRosterMemory holds about 130,000 email addresses, for all clients together.
+	// maxRosterMemory limits the memory of a roster, for all clients together. It is enough for about 130,000 email
+	// addresses.
 	maxRosterMemory = 16 << 20
-	// nameSize is the memory of a user in a roster, without the names of the user and the client.
+	// nameSize is the memory in bytes that a user takes in a roster, excluding the user's and the client's names.
 	nameSize = 100
 )
 
-// roster has the users who count under their names in one month, as far as this data plane knows them. It requires the lock of the Ledger.
+// roster lists the users who are tracked by name in one month, as far as this proxy Pod knows them. The Ledger's lock
+// guards it.
 type roster struct {
-	// users has canonical names, as does unregistered.
+	// users is keyed by canonical names, and so is unregistered.
 	users map[Client]bool
-	// counts has the number of users of each client.
+	// counts holds the number of named users of each client.
 	counts map[Client]int
-	// full has the clients whose stored roster is full. Their count here can be lower, because release 0.7.0 registers each spelling.
+	// full marks the clients that have reached their user limit in Valkey. Their count here can be lower, because
+	// release 0.7.0 registers each spelling separately.
 	full map[Client]bool
-	// unregistered has the first spelling of each user whom Valkey has not confirmed yet.
+	// unregistered holds the first spelling of each user whom Valkey has not confirmed yet.
 	unregistered map[Client]string
-	// mayBeLost are the users whose rows the store has lost. They are registered again, but their rows are not held back.
+	// mayBeLost lists the users whose rows Valkey has lost. They are registered again, but their rows are sent without
+	// waiting for that.
 	mayBeLost []registration
 	memory    int
-	// isRead says that the users of other data planes were read once.
+	// isRead is true once the users that other proxy Pods registered have been read from Valkey.
 	isRead bool
 }
 
@@ -50,14 +55,15 @@ func (r *roster) remove(user Client) {
 	r.memory -= nameSize + user.size()
 }
 
-// CountsAs returns under which name a user counts at a time: the user's canonical name, or spending.OtherUsers.
+// CountsAs returns the name under which a user is counted in the month that contains at: the user's canonical name, or
+// spending.OtherUsers if no more users can be tracked by name.
 func (l *Ledger) CountsAs(at time.Time, user Client) Client {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.countsAs(l.roster(at), user.canonical(l.claims))
 }
 
-// countsAs requires the lock and a canonical name.
+// countsAs implements CountsAs for a user whose name is already canonical. The caller holds the lock.
 func (l *Ledger) countsAs(r *roster, user Client) Client {
 	client := user.Whole()
 	if r.users[user] || !r.full[client] && r.counts[client] < l.maxUsers && r.memory < client.shareOf(maxRosterMemory) {
@@ -66,7 +72,7 @@ func (l *Ledger) countsAs(r *roster, user Client) Client {
 	return user.others()
 }
 
-// enroll is like CountsAs, but also gives a new user a place in the roster. It requires the lock.
+// enroll is like CountsAs, but also adds a new user to the roster if there is capacity. The caller holds the lock.
 func (l *Ledger) enroll(at time.Time, sent Client) Client {
 	r, user := l.roster(at), sent.canonical(l.claims)
 	if r.users[user] {
@@ -82,7 +88,7 @@ func (l *Ledger) enroll(at time.Time, sent Client) Client {
 	return counted
 }
 
-// roster returns the roster of the month that contains at. It requires the lock.
+// roster returns the roster for the month that contains at, and creates it if needed. The caller holds the lock.
 func (l *Ledger) roster(at time.Time) *roster {
 	month := spending.Month.Start(at)
 	r := l.rosters[month]
@@ -93,7 +99,8 @@ func (l *Ledger) roster(at time.Time) *roster {
 	return r
 }
 
-// heldBack returns the users whose rows of a sheet must not be sent yet. It requires the lock.
+// unregisteredUsers returns the users whose rows in a sheet must not be sent yet, because Valkey has not registered
+// them. The caller holds the lock.
 func (l *Ledger) heldBack(s *sheet) map[Client]string {
 	if !s.ofUsers {
 		return nil
@@ -101,10 +108,12 @@ func (l *Ledger) heldBack(s *sheet) map[Client]string {
 	return l.roster(s.month()).unregistered
 }
 
-// rosterExpiry leaves time to correct the last background responses of a month under the names that were charged.
+// rosterExpiry returns when a month's roster can be deleted. It leaves time to correct the month's last background
+// responses under the names that were charged.
 func rosterExpiry(month time.Time) time.Time { return spending.Month.End(month).Add(keepTime) }
 
-// moveToOthers adds the rows of some users to spending.OtherUsers. It requires the lock, and that none of these rows was ever sent.
+// moveToOthers merges the rows of the users for which moves returns true into spending.OtherUsers. The caller holds the
+// lock, and none of these rows may have been sent to Valkey.
 func (l *Ledger) moveToOthers(s *sheet, moves func(user Client) bool) {
 	s.unsent = slices.DeleteFunc(s.unsent, func(e *entry) bool { return moves(e.canonical(s.claims)) })
 	for r, e := range s.entries {

@@ -7,35 +7,39 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// maxBudgetClients is the number of clients from which on a sheet does not learn what further unlisted ones have spent.
+// maxBudgetClients is the number of entries in sheet.spent at which a sheet stops tracking the spending of additional
+// unlisted clients (clients that are named by an OIDC token instead of a policy).
 const maxBudgetClients = 200_000
 
-// sheet is what this data plane has of a page. It requires the lock of the Ledger.
+// sheet is this proxy Pod's in-memory state for one page: its own running totals and, for a budget, the known sums of
+// all Pods. The Ledger's lock guards it.
 type sheet struct {
 	page
 	entries map[row]*entry
-	// unsent are the entries whose totals the store may not have.
+	// unsent lists the entries whose latest totals may not have reached Valkey.
 	unsent []*entry
-	// spent has the sums of all data planes, as far as they are known. It is nil for usage. Users appear under their canonical names,
-	// whereas entries use the stored spellings.
+	// spent holds the known budget spending across all proxy Pods. It is nil for a usage page. Users appear under their
+	// canonical names, whereas entries uses the stored spellings.
 	spent    map[Client]spending.Totals
 	variants map[Client]variants
 	claims   spending.UserClaims
 
-	// writer names these running totals in the store. version numbers their last write, and confirmed the last
-	// write that got an answer.
+	// writer is the ID of these running totals in Valkey. version is the number of their last write, and confirmed is
+	// the number of the last write that Valkey acknowledged.
 	writer             string
 	version, confirmed int64
-	// checked is when the store was last seen to have the confirmed version. It is zero after a failure.
+	// checked is when Valkey was last seen to have the confirmed version. It is zero after a failure.
 	checked time.Time
-	// cursor is where the reading of spent goes on, and isRead says that it has once reached the end.
+	// cursor is the HSCAN cursor at which reading spent from Valkey continues. isRead is true once the whole page has
+	// been read.
 	cursor string
 	isRead bool
 }
 
 type entry struct {
 	row
-	// total is all that was counted, and sent the most that the store can have of it.
+	// total is everything that has been counted. sent is the last total that was sent, and therefore the most that
+	// Valkey can have received.
 	total, sent spending.Totals
 	isUnsent    bool
 }
@@ -64,8 +68,8 @@ func (s *sheet) markUnsent(e *entry) {
 	}
 }
 
-// takeUnsent returns at most n entries, which count as sent from now on, and what was sent of them before. The entries of the users in
-// heldBack stay unsent.
+// takeUnsent marks up to n unsent entries as sent, and returns them with their previous sent values. The entries of the
+// users in unregistered stay unsent.
 func (s *sheet) takeUnsent(n int, heldBack map[Client]string) (taken []*entry, sentBefore []spending.Totals) {
 	n = min(n, len(s.unsent))
 	first := s.unsent[:n]
@@ -81,20 +85,22 @@ func (s *sheet) takeUnsent(n int, heldBack map[Client]string) (taken []*entry, s
 	return taken, sentBefore
 }
 
-// spend adds to what is known to have counted for a budget. A sheet of usage has no such sums.
+// spend adds t to the known budget spending of c. It does nothing for a usage sheet.
 func (s *sheet) spend(c Client, t spending.Totals) {
 	if s.forBudget {
 		s.addSpent(c.canonical(s.claims), c.User, t)
 	}
 }
 
-// raiseSpent never lowers a sum. The store has less than was known only while data planes mend what it has lost.
+// raiseSpent raises the known spending of c to t, and never lowers it. Valkey has a lower sum only temporarily, while
+// the proxy Pods resend data that it has lost.
 func (s *sheet) raiseSpent(c Client, t spending.Totals) {
 	user := c.canonical(s.claims)
 	s.addSpent(user, c.User, t.Minus(s.spentAs(user, c.User)))
 }
 
-// learn takes a sum from the store, which lacks what was counted here since the last write.
+// learn updates a row's known budget spending with a sum from Valkey, plus what this Pod has counted since its last
+// write.
 func (s *sheet) learn(r row, stored spending.Totals) {
 	if !s.forBudget {
 		return
@@ -105,7 +111,8 @@ func (s *sheet) learn(r row, stored spending.Totals) {
 	s.raiseSpent(r.Client, stored)
 }
 
-// startAnew begins new running totals with only what was never sent. The data plane can no longer mend the rest.
+// restartTotals starts new running totals under a new writer ID, and keeps only the amounts that were never sent. The
+// amounts already sent can then no longer be resent if Valkey loses them.
 func (s *sheet) startAnew() {
 	old := s.entries
 	s.entries, s.unsent = map[row]*entry{}, nil

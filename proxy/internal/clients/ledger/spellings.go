@@ -18,8 +18,8 @@ import (
 //   - The roster lists the first spelling of each user, and further spellings do not count toward spending.MaxUsers.
 
 const (
-	// maxSpellings is how many non-canonical spellings of a user get their own row in a budget. Further spellings use the canonical
-	// row, because an address with 20 letters has a million spellings.
+	// maxSpellings is how many non-canonical spellings of a user get their own row in a budget. Further spellings use
+	// the canonical row, because an address with 20 letters has a million spellings.
 	maxSpellings = 4
 	// spellingsLifetime is how long the spellings from a roster are reused, so that clients cannot keep Valkey busy with scans.
 	spellingsLifetime = 30 * time.Second
@@ -49,13 +49,13 @@ func (c Client) canonical(claims spending.UserClaims) Client {
 
 func (c Client) spelled(spelling string) Client { return Client{c.FoundBy, c.Name, spelling} }
 
-// variants is the part of a user's spending that is stored under non-canonical spellings.
+// variants is the part of a user's budget spending that is stored under non-canonical spellings of the user's name.
 type variants struct {
 	total      spending.Totals
 	bySpelling map[string]spending.Totals
 }
 
-// spentAs returns the part of a user's spending that is stored under one spelling.
+// spentAs returns the part of a user's budget spending that is stored under one spelling of the user's name.
 func (s *sheet) spentAs(user Client, spelling string) spending.Totals {
 	v := s.variants[user]
 	if spelling == user.User {
@@ -64,7 +64,8 @@ func (s *sheet) spentAs(user Client, spelling string) spending.Totals {
 	return v.bySpelling[spelling]
 }
 
-// addSpent adds to the spending of a user or a client, which is stored under a spelling.
+// addSpent adds t to the known spending of a user or a client, and tracks which spelling of the user's name it is
+// stored under.
 func (s *sheet) addSpent(user Client, spelling string, t spending.Totals) {
 	known, found := s.spent[user]
 	if !found && len(s.spent) >= maxBudgetClients && user.isUnlisted() {
@@ -82,7 +83,8 @@ func (s *sheet) addSpent(user Client, spelling string, t spending.Totals) {
 	s.variants[user] = v
 }
 
-// storedAs returns the name under which the sheet stores a request that used a spelling.
+// storedAs returns the name under which the sheet stores a request that spelled the user's name as spelling. Only
+// budget sheets keep non-canonical spellings, up to maxSpellings.
 func (s *sheet) storedAs(user Client, spelling string) Client {
 	if !s.forBudget || !user.isNamedUser() || spelling == user.User {
 		return user
@@ -94,7 +96,7 @@ func (s *sheet) storedAs(user Client, spelling string) Client {
 	return user
 }
 
-// regroup assigns the stored spellings to users again after a userClaim has changed.
+// regroup recomputes which user each stored spelling belongs to, after a policy's userClaim has changed.
 func (s *sheet) regroup(claims spending.UserClaims) {
 	before := *s
 	s.claims = claims
@@ -112,20 +114,20 @@ func (s *sheet) regroup(claims spending.UserClaims) {
 	}
 }
 
-// policyMonth identifies the users that one policy has identified in a month.
+// policyMonth is the key for the users that one policy has identified in one month.
 type policyMonth struct {
 	foundBy string
 	month   time.Time
 }
 
-// rosterSpellings has the non-canonical names in a stored roster, by user.
+// rosterSpellings caches the non-canonical spellings in a Valkey roster, by user.
 type rosterSpellings struct {
 	byUser  map[Client][]string
 	expires time.Time
 }
 
-// spellingsOf returns each name under which Valkey can hold a user's usage for a month. The roster has all names that release
-// 0.7.0 has used.
+// spellingsOf returns every name under which Valkey can hold a user's usage for a month. It finds them in the roster,
+// which lists all spellings that release 0.7.0 has used.
 func (l *Ledger) spellingsOf(month time.Time, user Client) ([]string, error) {
 	key := policyMonth{user.FoundBy, month}
 	l.mu.Lock()

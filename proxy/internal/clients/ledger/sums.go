@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// sums adds up rows as a query asks for them.
+// sums builds the rows of a usage report, aggregated as the query requests.
 type sums struct {
 	query  spending.Query
 	claims spending.UserClaims
@@ -19,11 +19,12 @@ type sums struct {
 	figure     figure
 	dayHasRows bool
 	rows       []spending.Row
-	// positions has the index in rows for each client and model. Rows arrive by client, so most need only the small inner map.
+	// positions maps each client and model to its index in rows. Rows arrive grouped by client, so most lookups need
+	// only the small inner map, which ofClient caches.
 	positions map[Client]map[string]int
 	client    Client
 	ofClient  map[string]int
-	// models has a copy of each name, so that a row does not keep the whole reply of the store.
+	// models holds a copy of each model name, so that a row does not keep Valkey's whole reply in memory.
 	models map[string]string
 }
 
@@ -32,8 +33,8 @@ func newSums(q spending.Query, claims spending.UserClaims) *sums {
 	return &sums{query: q, claims: claims, only: only, positions: map[Client]map[string]int{}, models: map[string]string{}}
 }
 
-// pagesOf returns the pages of a day that the query needs. Clients come before users, so that a request which is stored in between does
-// not appear as a request without a user.
+// pagesOf returns the pages of a day that the query needs. Clients are read before users, so that a request that is
+// stored in between does not appear as a request without a user.
 func (s *sums) pagesOf(day time.Time) (pages []page) {
 	for _, f := range figures {
 		p := usagePage(s.query.Gateway, day).of(f).holding(s.only)
@@ -86,7 +87,8 @@ func (s *sums) add(r row, t spending.Totals) {
 	s.figure.addTo(&s.rows[len(s.rows)-1], t)
 }
 
-// sorted returns the rows. In a report by user, the row of a whole client keeps only the requests without a user, if there are any.
+// sorted returns the report's rows in order. In a report by user, a client's own row keeps only the requests without a
+// user, and is omitted if there are none.
 func (s *sums) sorted() []spending.Row {
 	slices.SortFunc(s.rows, spending.Row.Compare)
 	if !s.query.ByUser {

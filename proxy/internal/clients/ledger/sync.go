@@ -11,20 +11,25 @@ import (
 
 const (
 	syncInterval = time.Second
-	// checkInterval is how soon a data plane without requests notices that the store has lost something, or has other settings.
+	// checkInterval is how often an idle proxy Pod checks whether Valkey has lost data or changed its settings.
 	checkInterval = 5 * time.Second
-	// mendingTime is how long a sheet stays after its period, and how long the store remembers a writer that is silent.
+	// recoveryWindow is how long a sheet is kept after its period ends, so that lost data can be resent. It is also how
+	// long Valkey remembers the totals of an inactive writer.
 	mendingTime = 24 * time.Hour
-	// batchSize keeps the store from delaying the commands of limits by more than a few milliseconds.
+	// batchSize is the maximum number of rows or users in one Valkey command. It keeps the ledger from delaying rate
+	// limit commands by more than a few milliseconds.
 	batchSize = 200
-	// clientsPerSync is how many sums of a budget are read each time. Those of clients with requests come with each write.
+	// clientsPerSync is roughly how many of a budget's sums are read from Valkey in each sync. The sums of clients with
+	// recent requests also come back with each write.
 	clientsPerSync = 2000
 
-	// configureWait is how long a configuration with a new budget waits for what was spent.
+	// configureWait is how long a configuration with a new budget waits for the existing spending to be read from
+	// Valkey.
 	configureWait = time.Second
 )
 
-// Configure sets the policies that keep usage, by NAMESPACE/NAME.
+// Configure sets the policies that record usage, by NAMESPACE/NAME. If there is a new budget, it waits briefly for that
+// budget's spending to be read from Valkey.
 func (l *Ledger) Configure(policies map[string]*spending.Rules) {
 	l.mu.Lock()
 	l.policies = policies
@@ -35,7 +40,7 @@ func (l *Ledger) Configure(policies map[string]*spending.Rules) {
 	}
 	l.start.Do(func() { l.tasks.Go(l.run) })
 	if hasNewBudget && l.store != nil && l.store.Failure() == "" {
-		// Otherwise each new data plane would serve the clients whose budgets are spent for a moment.
+		// Sync now. Otherwise each new proxy Pod would briefly serve clients whose budgets are exhausted.
 		done := make(chan error, 1)
 		l.tasks.Go(func() { done <- l.sync(time.Now()) })
 		select {
@@ -45,14 +50,16 @@ func (l *Ledger) Configure(policies map[string]*spending.Rules) {
 	}
 }
 
-// budgetSheets returns those against which requests are checked at a time. It requires the lock.
+// budgetSheets returns the sheets against which requests are checked at time now, and creates any that are missing. The
+// caller holds the lock.
 func (l *Ledger) budgetSheets(now time.Time) (sheets []*sheet) {
 	for policy, rules := range l.policies {
 		for _, per := range periods {
 			p := budgetPage(policy, per, now)
 			for _, p.ofUsers = range [...]bool{false, true} {
 				if budgetsOn(p, rules).Contain(func(b *spending.Limit) bool { return b.Per == per }) {
-					// Refunds are read first, so that a new data plane refuses nobody for an estimate that was taken back.
+					// Refunds are read first, so that a new proxy Pod does not reject a client because of an estimate
+					// that has been refunded.
 					sheets = append(sheets, l.sheet(p.of(refunded)), l.sheet(p))
 				}
 			}
@@ -61,7 +68,8 @@ func (l *Ledger) budgetSheets(now time.Time) (sheets []*sheet) {
 	return sheets
 }
 
-// budgetsOn returns the budgets of a policy that are checked against a page.
+// budgetsOn returns the policy's budgets that apply to a page: user budgets for a users' page, and client budgets
+// otherwise.
 func budgetsOn(p page, rules *spending.Rules) spending.Budgets {
 	if p.ofUsers {
 		return rules.UserBudgets
@@ -69,7 +77,8 @@ func budgetsOn(p page, rules *spending.Rules) spending.Budgets {
 	return rules.Budgets
 }
 
-// ValkeyState returns what the status of policies should say about the store.
+// ValkeyState returns the Valkey problems that affect usage data, for the status of TokenPolicies. It is zero if Valkey
+// is not configured or no policy records usage.
 func (l *Ledger) ValkeyState() valkeyerror.Usage {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -87,12 +96,13 @@ func (l *Ledger) run() {
 		case <-l.open.Done():
 			return
 		case <-ticker.C:
-			_ = l.sync(time.Now()) // The status has the error.
+			_ = l.sync(time.Now()) // ValkeyState reports the error.
 		}
 	}
 }
 
-// sync writes all sheets, reads the sums for budgets, and frees memory.
+// sync writes all sheets to Valkey, reads the current budget sums, and frees memory. Without Valkey, it only frees
+// memory.
 func (l *Ledger) sync(now time.Time) error {
 	if l.store == nil {
 		l.dropOld(now)
@@ -103,8 +113,9 @@ func (l *Ledger) sync(now time.Time) error {
 	l.dropOld(now)
 	err := l.exchange(now)
 	if reason := ratelimit.ReasonOf(err); reason == valkeyerror.OutOfMemory || reason == valkeyerror.ReadOnly {
-		// The store still knows what was spent. A new data plane would otherwise grant every budget anew.
-		_ = l.readBudgets(now) // The status has the first error.
+		// Valkey rejects writes, but can still report what was spent. Without that, a new proxy Pod would grant every
+		// budget again.
+		_ = l.readBudgets(now) // The status reports the earlier error.
 	}
 	switch changed := l.store.Diagnose(err); {
 	case changed && err != nil:
@@ -118,7 +129,8 @@ func (l *Ledger) sync(now time.Time) error {
 	return err
 }
 
-// exchange requires the turn.
+// exchange performs one round of synchronization with Valkey: it sends waiting commands, new users and changed totals,
+// reads the budgets, and retires old sheets. The caller holds store.writeMu.
 func (l *Ledger) exchange(now time.Time) error {
 	if err := l.sendWaiting(now); err != nil {
 		return err
@@ -146,7 +158,8 @@ func (l *Ledger) exchange(now time.Time) error {
 	return l.retireOld(now)
 }
 
-// distrust makes the next exchange begin with checks, since the store may come back with less than it had.
+// requireRecheck makes the next exchange check Valkey's settings and each sheet's version, because Valkey may come back
+// from a failure with data missing.
 func (l *Ledger) distrust() {
 	l.store.inspected = time.Time{}
 	l.mu.Lock()
@@ -156,7 +169,8 @@ func (l *Ledger) distrust() {
 	}
 }
 
-// flush returns nil when the store has all that the sheet had at the call, except the rows of unregistered users.
+// flush sends a sheet's unsent rows in batches. If it returns nil, Valkey has everything that the sheet held at the
+// time of the call, except the rows of unregistered users.
 func (l *Ledger) flush(s *sheet, now time.Time) error {
 	l.mu.Lock()
 	needsCheck := s.version > 0 && now.Sub(s.checked) >= checkInterval
@@ -181,7 +195,8 @@ func (l *Ledger) flush(s *sheet, now time.Time) error {
 	return nil
 }
 
-// write sends up to size unsent rows, and does what the result asks for. It requires the turn.
+// write sends up to size unsent rows of a sheet to Valkey, and returns the result of write.lua. If Valkey has lost
+// data, write prepares the sheet to send again. The caller holds store.writeMu.
 func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Duration) (result string, _ error) {
 	l.mu.Lock()
 	s.version++
@@ -226,14 +241,15 @@ func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Durati
 	return r.result, nil
 }
 
-// startAnew requires the lock.
+// restartTotals calls sheet.restartTotals, and updates the memory counter. The caller holds the lock.
 func (l *Ledger) startAnew(s *sheet) {
 	*l.memoryOf(s) -= s.size()
 	s.startAnew()
 	*l.memoryOf(s) += s.size()
 }
 
-// readBudgets requires the turn.
+// readBudgets reads the spending for all current budgets from Valkey, and the month's roster if needed. The caller
+// holds store.writeMu.
 func (l *Ledger) readBudgets(now time.Time) error {
 	l.mu.Lock()
 	sheets := l.budgetSheets(now)
@@ -246,7 +262,8 @@ func (l *Ledger) readBudgets(now time.Time) error {
 	return l.readRoster(spending.Month.Start(now), sheets)
 }
 
-// readSpent reads a whole page the first time, and later the next part of it. It requires the turn.
+// readSpent reads a budget page's sums from Valkey: the whole page on the first call, and the next portion on each
+// later call. The caller holds store.writeMu.
 func (l *Ledger) readSpent(s *sheet) error {
 	for {
 		fields, next, err := l.store.scan(s.key(), s.cursor, clientsPerSync)

@@ -34,35 +34,36 @@ var (
 	registerScript = redis.NewScript(1, registerSource)
 )
 
-// The results of write.lua.
+// These are the results that write.lua returns.
 const (
 	written = "ok"
-	// behind says that the store has lost writes that it had confirmed.
+	// behind means that Valkey has lost writes that it had confirmed.
 	behind = "behind"
-	// forgotten says that it has the sums, but no longer the totals that it saw last. They were evicted, or have expired.
+	// forgotten means that Valkey has the sums, but no longer the writer's last totals, which were evicted or have
+	// expired.
 	forgotten = "forgotten"
 )
 
-// firstCursor begins and ends an HSCAN.
+// firstCursor is the cursor that starts an HSCAN, and that Valkey returns when the scan is complete.
 const firstCursor = "0"
 
-// valkeyStore has the commands to the Valkey or Redis server.
+// valkeyStore implements the ledger's commands to the Valkey or Redis server.
 type valkeyStore struct {
 	*ratelimit.Client
-	// turn is held for a series of writes. It guards inspected.
+	// writeMu serializes the ledger's sequences of writes to Valkey. It also guards inspected.
 	turn      sync.Mutex
 	inspected time.Time
 
 	volatile, evicts atomic.Bool
 }
 
-// batch is one run of write.lua. Without rows it only compares the versions.
+// batch holds the arguments for one run of write.lua. A batch without rows only compares the versions.
 type batch struct {
 	writer            string
 	expected, version int64
-	// keepSums and keepTotals are how long the store keeps the page and the writer's totals.
+	// keepSums is how long Valkey keeps the page, and keepTotals is how long it keeps the writer's totals.
 	keepSums, keepTotals time.Duration
-	// rows has three arguments for each.
+	// rows holds three script arguments for each row: its field, its model and its totals.
 	rows []any
 }
 
@@ -73,7 +74,7 @@ func (b *batch) add(r row, total spending.Totals) {
 type receipt struct {
 	result  string
 	version int64
-	// sums has one for each row that was written.
+	// sums holds the new sum across all proxy Pods for each row that was written.
 	sums []spending.Totals
 }
 
@@ -106,14 +107,15 @@ func (s *valkeyStore) write(key string, b *batch) (r receipt, _ error) {
 }
 
 func (s *valkeyStore) keepBill(key string, b *Bill) error {
-	text, _ := json.Marshal(b) // It has only numbers, a time and strings.
+	text, _ := json.Marshal(b) // Marshal cannot fail on numbers, a time and strings.
 	return s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		_, err := keepScript.DoContext(ctx, conn, key, text, int64(keepTime.Seconds()), b.field())
 		return err
 	})
 }
 
-// claimBill returns nil if the store has no such bill, or another token has claimed it.
+// claimBill claims a background response's bill for the correction that token identifies, and returns the bill. It
+// returns nil if Valkey has no such bill, or another token has already claimed it.
 func (s *valkeyStore) claimBill(key, token string) (*Bill, error) {
 	var text []byte
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
@@ -121,14 +123,15 @@ func (s *valkeyStore) claimBill(key, token string) (*Bill, error) {
 		return err
 	})
 	b := &Bill{}
-	// A bill that cannot be read is as good as none. As an error, it would hold up all later commands.
+	// Treat an unreadable bill as missing. Returning an error would block all later commands.
 	if hasBill := err == nil && json.Unmarshal(text, b) == nil; !hasBill {
 		return nil, err
 	}
 	return b, nil
 }
 
-// register adds users to a roster, and reports for each user whether the client has room for more. If it has, the user is in the roster.
+// register adds users to a roster in Valkey. For each user, it reports whether the client is still below maxUsers
+// afterward. If so, the user is in the roster.
 func (s *valkeyStore) register(key string, users []registration, maxUsers int, keep time.Duration) (hasRoom []bool, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		args := []any{key, maxUsers, int64(keep.Seconds())}
@@ -147,7 +150,8 @@ func (s *valkeyStore) register(key string, users []registration, maxUsers int, k
 	return hasRoom, err
 }
 
-// scan returns about count fields of a page, each followed by its value, and the next cursor. A field can come twice.
+// scan returns about count fields of a hash, each followed by its value, and the next cursor. A scan can return the
+// same field twice.
 func (s *valkeyStore) scan(key, cursor string, count int) (fields []string, next string, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		reply, err := redis.Values(redis.DoContext(conn, ctx, "HSCAN", key, cursor, "COUNT", count))
@@ -178,8 +182,9 @@ func (s *valkeyStore) field(key, name string) (value string, _ error) {
 	return value, err
 }
 
-// inspect tries all commands, so that the status tells of an access list before the first request, and reads the settings of
-// the server. In a cluster, one server speaks for all.
+// inspect tries the ledger's write and scan commands, so that the status reports a restrictive access list before the
+// first request. It also reads the server's persistence and eviction settings. In a Valkey cluster, one server is taken
+// to represent all.
 func (s *valkeyStore) inspect() error {
 	probe := &batch{writer: newWriter(), version: 1, keepSums: time.Minute, keepTotals: time.Minute}
 	probe.add(row{}, spending.Totals{})
@@ -187,7 +192,7 @@ func (s *valkeyStore) inspect() error {
 	if _, err := s.write(key, probe); err != nil {
 		return err
 	}
-	probe.version, probe.keepSums, probe.keepTotals = 2, 0, 0 // This removes both keys.
+	probe.version, probe.keepSums, probe.keepTotals = 2, 0, 0 // An expiry of 0 deletes both probe keys.
 	if _, err := s.write(key, probe); err != nil {
 		return err
 	}
@@ -197,7 +202,7 @@ func (s *valkeyStore) inspect() error {
 	return s.Do(key, func(ctx context.Context, conn redis.Conn, _ string) error {
 		info, err := redis.String(redis.DoContext(conn, ctx, "INFO"))
 		if _, isRefused := errors.AsType[redis.Error](err); isRefused {
-			return nil // Usage works without it.
+			return nil // Recording usage does not need the INFO command.
 		}
 		if err == nil {
 			has := func(line string) bool { return strings.Contains(info, "\n"+line) }

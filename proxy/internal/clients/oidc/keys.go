@@ -12,41 +12,45 @@ import (
 )
 
 const (
-	// maxWait is how long a request waits for unknown keys.
+	// maxWait is how long a request waits for an unknown signing key to arrive.
 	maxWait = 5 * time.Second
-	// minFetchTime is what a fetch and the new configuration are expected to take. A request with less time left is refused at once.
+	// minFetchTime is the expected time for the control plane to fetch keys and deliver the new configuration. A
+	// request that would have less time left at the next refresh is rejected immediately.
 	minFetchTime = 500 * time.Millisecond
-	// minPause is the least time between two questions about an issuer, whatever the control plane answers.
+	// minRefreshInterval is the minimum time between two key refresh requests for an issuer, even if the control plane
+	// suggests a shorter one.
 	minPause = 250 * time.Millisecond
 )
 
-// Shared is what the Verifiers of a data plane have in common. The zero value has no keys.
+// Shared is the state that all Verifiers in a proxy Pod share: the issuers' current keys, and the cache of verified
+// tokens. The zero value has no keys.
 type Shared struct {
-	// Refresh asks the control plane to fetch the keys of an issuer. Without it, an unknown key is refused at once. It must be set
-	// before the first request.
+	// Refresh asks the control plane to fetch an issuer's keys. If it is nil, a token with an unknown key is rejected
+	// immediately. It must be set before the first request.
 	Refresh func(ctx context.Context, keySetID string) (jwks.Answer, error)
 
 	memory   memory
 	versions atomic.Uint64
 
 	mu sync.Mutex
-	// keySets are those of the configuration in force, by ID.
+	// keySets holds the key sets of the active configuration, by ID.
 	keySets map[string]*keySet
-	// news is closed and replaced when a keySet changes.
+	// changed is closed and replaced when a keySet changes, to wake the requests that wait for a key.
 	news chan struct{}
 }
 
-// keySet has the keys of an issuer, and the state of the one question about them that all requests share.
+// keySet holds an issuer's signing keys, and the state of the single key refresh that all waiting requests share.
 type keySet struct {
 	keys     jwks.Set
 	isAsking bool
-	// coming are the key IDs of the last answer, and nextQuestion is when another is worth asking.
+	// pending lists the key IDs that the last refresh announced, but that have not yet arrived in a configuration.
+	// nextRefresh is the earliest time at which another refresh is worthwhile.
 	coming       []string
 	nextQuestion time.Time
 	answers      int
 }
 
-// Configure passes the keys of the Verifiers in force to the requests that wait for them.
+// Configure records the keys of the active Verifiers, and wakes the requests that are waiting for a key.
 func (s *Shared) Configure(verifiers []*Verifier) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -58,7 +62,8 @@ func (s *Shared) Configure(verifiers []*Verifier) {
 			}
 			set := cmp.Or(s.keySets[i.KeySetID], &keySet{})
 			set.keys = i.keys
-			// A key that has arrived is no longer coming, so nobody waits for it once it is removed.
+			// A key that has arrived is no longer pending. Otherwise requests would wait for it again after it is
+			// removed.
 			set.coming = slices.DeleteFunc(set.coming, func(id string) bool { return slices.Contains(i.keys.IDs(), id) })
 			next[i.KeySetID] = set
 		}
@@ -74,7 +79,8 @@ func (s *Shared) announce() {
 	s.news = make(chan struct{})
 }
 
-// awaitKey returns the keys with an ID as soon as a configuration has them.
+// awaitKey returns the keys with ID keyID as soon as a configuration contains them, and asks the control plane for a
+// refresh if needed. It returns an error at the deadline, or earlier if the key is not expected to arrive.
 func (s *Shared) awaitKey(ctx context.Context, keySetID, keyID string, deadline time.Time) (jwks.Set, error) {
 	ctx, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
@@ -116,7 +122,7 @@ func (s *Shared) awaitKey(ctx context.Context, keySetID, keyID string, deadline 
 func (s *Shared) ask(keySetID string, set *keySet) {
 	ctx, cancel := context.WithTimeout(context.Background(), maxWait)
 	defer cancel()
-	answer, _ := s.Refresh(ctx, keySetID) // No key comes from a control plane that is down, which the ADS client reports.
+	answer, _ := s.Refresh(ctx, keySetID) // Ignore the error. A control plane that is down delivers no keys, and the ADS client reports the outage.
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	set.isAsking, set.nextQuestion = false, time.Now().Add(max(answer.NextFetch, minPause))

@@ -5,11 +5,13 @@ import (
 	"time"
 )
 
-// generationSize bounds the memory, which has two generations. An entry takes about 500 bytes, whatever the size of its token.
+// generationSize is the maximum number of entries in each of the tokenCache's two generations. An entry takes about 500
+// bytes, regardless of its token's size.
 const generationSize = 1 << 14
 
-// memory has the tokens that were verified lately, by their hash. When the newer generation is full, the older one is dropped.
-// An entry that is used moves to the newer one, so most lookups only read.
+// tokenCache holds the results for recently verified tokens, by their hash. When the newer generation is full, the
+// older generation is dropped. An entry that is used moves to the newer generation, so most lookups need only the read
+// lock.
 type memory struct {
 	mu           sync.RWMutex
 	newer, older map[entryName]entry
@@ -22,7 +24,7 @@ type entryName struct {
 
 type entry struct {
 	user User
-	// err says why the token belongs to no client.
+	// err is set if the token is validly signed, but yields no client or no valid user name.
 	err        error
 	validUntil time.Time
 }

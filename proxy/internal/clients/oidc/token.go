@@ -18,25 +18,26 @@ var (
 	errType      = errors.New("the token's type (typ) is not accepted; send an access token or an ID token")
 )
 
-// otherTypes are signed with the same keys, and can have the same audience, but say nothing about who sends them. All other
-// types are accepted, since issuers call their tokens JWT, at+jwt, JOSE and more.
+// rejectedTypes lists the JWT types that are signed with the same keys, and can have the same audience, but do not
+// identify their sender. All other types are accepted, because issuers label their tokens JWT, at+jwt, JOSE and more.
 var otherTypes = []string{"logout+jwt", "secevent+jwt"}
 
 // Token is a JWT that has not been verified.
 type Token struct {
 	signed     *jwt.JSONWebToken
 	registered jwt.Claims
-	// claims returns all claims. It reads them only if a policy asks, and once for all policies.
+	// claims returns all of the token's claims. It decodes them on first use, and only once for all policies.
 	claims func() (map[string]any, error)
 }
 
-// IsToken tells a JWT from an API key by its form: three parts, of which the first is a JSON object in Base64.
+// IsToken reports whether a credential looks like a JWT rather than an API key: it has three parts, and the first is a
+// Base64-encoded JSON object.
 func IsToken(credential string) bool {
 	beginsWithBrace := strings.HasPrefix(credential, "ey") || strings.HasPrefix(credential, "ew")
 	return beginsWithBrace && strings.Count(credential, ".") == 2
 }
 
-// Parse reads a token.
+// Parse decodes a JWT and checks its algorithm and type. It does not verify the signature.
 func Parse(text string) (*Token, error) {
 	signed, err := jwt.ParseSigned(text, jwks.Algorithms)
 	if _, isAlgorithm := errors.AsType[*jose.ErrUnexpectedSignatureAlgorithm](err); isAlgorithm {
@@ -59,7 +60,8 @@ func Parse(text string) (*Token, error) {
 
 func (t *Token) keyID() string { return t.signed.Headers[0].KeyID }
 
-// isSignedBy uses only the given keys, never one that the header of the token offers.
+// isSignedBy reports whether one of the keys verifies the token's signature. It never uses a key that is embedded in
+// the token's header.
 func (t *Token) isSignedBy(keys jwks.Set) bool {
 	return slices.ContainsFunc(keys, func(key jose.JSONWebKey) bool {
 		fits := key.Algorithm == "" || key.Algorithm == t.signed.Headers[0].Algorithm

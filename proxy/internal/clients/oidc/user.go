@@ -10,11 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// maxName is the length of a subject that OpenID Connect allows. It also holds for the value that names an unlisted client, and
-// so bounds the size of an entry in the memory.
+// maxName is the maximum length of a subject that OpenID Connect allows. It also applies to the claim value that names
+// an unlisted client, and so bounds the size of a tokenCache entry.
 const maxName = 255
 
-// ErrUserName says that a valid token has a UserClaim that cannot name a user.
+// ErrUserName means that a token is valid, but the value of its UserClaim cannot be used as a user name.
 var ErrUserName = errors.New("the user's name in the token")
 
 var (
@@ -24,16 +24,18 @@ var (
 
 // User is the sender of a verified token.
 type User struct {
-	// Client is the name of a client of the policy. That of an unlisted client is ISSUER#VALUE, which no entry of a Secret can have.
+	// Client is the name of one of the policy's clients. A client that the policy does not list is named ISSUER#VALUE,
+	// which cannot collide with the name of an entry in a Secret.
 	Client string
 	// ID is ISSUER#SUBJECT, because a subject is unique only for its issuer.
 	ID string
-	// Name is ISSUER#VALUE with the value of the UserClaim. It is empty for a token that names nobody. VALUE is canonical unless it
-	// is the subject, whereas Spelling has it exactly as in the token.
+	// Name is ISSUER#VALUE, where VALUE comes from the UserClaim. It is empty if the token does not name a user. VALUE
+	// is in canonical form unless it is the subject, whereas Spelling contains it exactly as in the token.
 	Name, Spelling string
 }
 
-// GroupOf returns the issuer of an unlisted client, and the name of any other.
+// GroupOf returns the issuer's URL for an unlisted client (one that is named after a claim in its token), and the
+// unchanged name for any other client.
 func GroupOf(client string) string {
 	if end := strings.IndexAny(client, "#?"); end >= 0 {
 		return client[:end]
@@ -41,7 +43,8 @@ func GroupOf(client string) string {
 	return client
 }
 
-// userOf finds the client and the user of a token whose signature is valid. With ErrUserName, only the name is missing.
+// userOf returns the client and the user of a token whose signature is valid. If the error is ErrUserName, the result
+// lacks only the user's name.
 func (i *issuer) userOf(t *Token) (User, error) {
 	claims, err := t.claims()
 	if err != nil {
@@ -62,13 +65,15 @@ func (i *issuer) userOf(t *Token) (User, error) {
 	return User{Client: client, ID: i.qualified(subject), Name: name, Spelling: spelling}, err
 }
 
-// qualified returns a value of a claim in a form that no other issuer can produce.
+// qualified prefixes a claim value with the issuer's URL, so that no other issuer can produce the same name.
 func (i *issuer) qualified(value string) string { return i.URL + "#" + value }
 
-// bySubject names the holder of a token that lacks a claim. An issuer's URL has no query, so no qualified value looks the same.
+// bySubject returns the name for the holder of a token that lacks the configured claim. An issuer's URL has no query,
+// so the name cannot collide with a result of qualified.
 func (i *issuer) bySubject(subject string) string { return i.URL + "?sub=" + subject }
 
-// isUnverified reports whether a claim is an address that its user may have made up. Some issuers write the flag as a string.
+// isUnverified reports whether claim is "email" and the token marks the address as unverified, so the user may have
+// made it up. Some issuers send email_verified as a string.
 func isUnverified(claims map[string]any, claim string) bool {
 	verified := claims["email_verified"]
 	return claim == "email" && (verified == false || verified == "false")
@@ -86,7 +91,8 @@ func (i *issuer) clientOf(claims map[string]any, subject string) (string, error)
 	case first < len(i.Clients):
 		return i.Clients[first].Name, nil
 	case len(values) == 0 && find(claims, "_claim_names."+i.ClientClaim) != nil:
-		// Entra ID does this beyond 200 groups. The user may well be listed, and must not get the terms of the others.
+		// Entra ID omits the claim for a user with more than 200 groups. The user may well be in a listed group, and
+		// must not be treated as an unlisted client.
 		return "", fmt.Errorf("the issuer omitted the claim %q from the token because it is too long; configure the issuer to list only this application's groups", i.ClientClaim)
 	case len(values) == 0 && (!i.AllowUnlisted || subject == ""):
 		return "", fmt.Errorf("the token has no claim %q, which identifies its client; configure the issuer to add it", i.ClientClaim)
@@ -95,7 +101,7 @@ func (i *issuer) clientOf(claims map[string]any, subject string) (string, error)
 	case len(values) == 0:
 		return i.bySubject(subject), nil
 	}
-	// The least value is the same in whatever order the issuer lists them.
+	// Use the smallest value, which does not depend on the order in which the issuer lists the values.
 	value := slices.Min(values)
 	if len(value) > maxName {
 		return "", errLongName
@@ -103,7 +109,8 @@ func (i *issuer) clientOf(claims map[string]any, subject string) (string, error)
 	return i.qualified(value), nil
 }
 
-// nameOf falls back to the subject, so that a token without a usable claim still counts against a user's budget.
+// nameOf returns the canonical name and the original spelling of a token's user. It falls back to the subject, so that
+// a token without a usable claim still counts against a user's budget.
 func (i *issuer) nameOf(claims map[string]any, subject string) (name, spelling string, _ error) {
 	claim := cmp.Or(i.UserClaim, "sub")
 	values := texts(find(claims, claim))
@@ -128,8 +135,8 @@ func (i *issuer) nameOf(claims map[string]any, subject string) (name, spelling s
 	return spelling, spelling, nil
 }
 
-// find returns a claim by its name, or by a path with dots. The names on the way can have dots themselves, as in
-// kubernetes.io.namespace.
+// find returns a claim by its name, or a nested claim by a dotted path. The names in the path can contain dots
+// themselves, as in kubernetes.io.namespace.
 func find(claims map[string]any, path string) any {
 	if value, exists := claims[path]; exists {
 		return value
@@ -142,7 +149,7 @@ func find(claims map[string]any, path string) any {
 	return nil
 }
 
-// texts returns a string, or those of a list, without empty ones.
+// texts returns the non-empty strings in a claim that is either a string or a list.
 func texts(claim any) (all []string) {
 	list, isList := claim.([]any)
 	if !isList {

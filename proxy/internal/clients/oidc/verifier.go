@@ -1,7 +1,7 @@
-// Package oidc finds the client of a bearer token from an OpenID Connect issuer.
+// Package oidc verifies bearer tokens from OpenID Connect issuers, and maps each token to a client and a user.
 //
-// The data plane never talks to an issuer. It has their keys from its configuration, and asks the control plane when a token
-// names a key that is not among them (keys.go).
+// The proxy never contacts an issuer. It gets the issuers' keys from its configuration, and asks the control plane for
+// a refresh when a token names a key that is not among them (keys.go).
 package oidc
 
 import (
@@ -19,17 +19,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// clockSkew is how far the clock of an issuer may differ from ours.
+// clockSkew is how far an issuer's clock may differ from the proxy's clock.
 const clockSkew = time.Minute
 
-// The errors have nothing of a token, because they are written to the access log.
+// These errors contain no part of a token, because they are written to the access log.
 var (
-	// ErrIssuer says that a token may be meant for another policy.
+	// ErrIssuer means that the policy does not list the token's issuer, so the token may be meant for another policy.
 	ErrIssuer = errors.New("the token's issuer (iss) is not accepted on this route")
-	// ErrAudience says the same of a token whose issuer the policy has.
+	// ErrAudience means that the policy lists the token's issuer but not its audience, so the token may be meant for
+	// another policy.
 	ErrAudience = errors.New("the token's audience is not accepted on this route")
 
-	// The discovery document of AD FS names only the issuer of its ID tokens as the issuer.
+	// errIssuerOfADFS adds a hint for AD FS, whose discovery document names only the issuer of its ID tokens. Its
+	// access tokens have a different issuer.
 	errIssuerOfADFS = fmt.Errorf("%w; AD FS access tokens have a separate issuer, which the TokenPolicy must list with a jwksURL", ErrIssuer)
 
 	errExpired    = errors.New("the token has expired; get a new one")
@@ -40,24 +42,24 @@ var (
 	errSignature  = errors.New("the token's signature is not valid")
 )
 
-// Verifier has the issuers of one version of a policy.
+// Verifier verifies tokens against the issuers of one version of a policy.
 type Verifier struct {
 	shared  *Shared
 	issuers []*issuer
-	// version tells its entries in the memory from those of all other Verifiers. So a token is verified again after each change
-	// of the policy or of its issuers' keys.
+	// version keeps this Verifier's entries in the tokenCache separate from other Verifiers' entries. A token is
+	// therefore verified again after each change to the policy or to its issuers' keys.
 	version uint64
 }
 
-// issuer is a tokenpolicy.Issuer that is ready for lookups.
+// issuer is a tokenpolicy.Issuer with its keys parsed and its clients indexed.
 type issuer struct {
 	tokenpolicy.Issuer
 	keys jwks.Set
-	// firstClient has the position in Clients for each listed value.
+	// firstClient maps each listed claim value to the index in Clients of the first client that lists it.
 	firstClient map[string]int
 }
 
-// NewVerifier returns nil without issuers.
+// NewVerifier returns a Verifier for a policy's issuers, or nil if there are none.
 func (s *Shared) NewVerifier(issuers []tokenpolicy.Issuer) *Verifier {
 	if len(issuers) == 0 {
 		return nil
@@ -65,7 +67,7 @@ func (s *Shared) NewVerifier(issuers []tokenpolicy.Issuer) *Verifier {
 	v := &Verifier{shared: s, version: s.versions.Add(1)}
 	for _, configured := range issuers {
 		i := &issuer{Issuer: configured, firstClient: map[string]int{}}
-		i.keys, _ = jwks.Parse(configured.KeySet) // There may be none yet.
+		i.keys, _ = jwks.Parse(configured.KeySet) // The issuer's keys may not have been fetched yet.
 		for position, client := range slices.Backward(configured.Clients) {
 			for _, value := range client.Values {
 				i.firstClient[value] = position
@@ -76,21 +78,21 @@ func (s *Shared) NewVerifier(issuers []tokenpolicy.Issuer) *Verifier {
 	return v
 }
 
-// Request is what the Verifiers share for one request, which on a host with many models can meet many of them. The zero value
-// is a new request.
+// Request is the state that all Verifiers share for one request. On a host with many models, a request can be checked
+// by many Verifiers. The zero value is ready for a new request.
 type Request struct {
-	// deadline ends its waiting for keys.
+	// deadline is when the request stops waiting for unknown keys.
 	deadline time.Time
-	// tokens are those that have been read, by their hash.
+	// tokens holds the request's tokens that have already been parsed, by their hash.
 	tokens map[string]*sentToken
 }
 
-// sentToken is the result of Parse.
+// sentToken caches the result of Parse for one of a request's tokens.
 type sentToken struct {
 	*Token
 	err error
-	// refusals say by KeySetID why an issuer's keys do not verify it. Otherwise a forged token would cost a check of its signature
-	// for each model of the host.
+	// rejections records, by KeySetID, why an issuer's keys did not verify the token. Without it, a forged token would
+	// cost one signature check for each model on the host.
 	refusals map[string]error
 }
 
@@ -107,7 +109,8 @@ func (r *Request) parse(text, hash string) *sentToken {
 	return t
 }
 
-// Verify returns who a token is from, or an error for its sender. hash is the tokenpolicy.Hash of the token.
+// Verify verifies the token in text, and returns its user. An error is suitable for showing to the token's sender. hash
+// is the tokenpolicy.Hash of the token.
 func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (User, error) {
 	name := entryName{v.version, hash}
 	if e, found := v.shared.memory.get(name); found {
@@ -117,7 +120,7 @@ func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (U
 	if t.err != nil {
 		return User{}, t.err
 	}
-	// The claims come before the key, so that only a token that could be accepted can cause a fetch.
+	// Check the claims before looking up the key, so that only a token that could be accepted can trigger a key fetch.
 	i, err := v.issuerOf(t.Token)
 	if err != nil {
 		return User{}, err
@@ -138,8 +141,9 @@ func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (U
 		t.refusals[i.KeySetID] = err
 		return User{}, err
 	}
-	// Only what an issuer has signed is remembered, so strangers cannot fill the memory. A key that was awaited belongs to a later
-	// Verifier, and only that one is replaced when the key is removed.
+	// Only tokens that an issuer has signed are cached, so unauthenticated callers cannot fill the cache. A token whose
+	// key had to be awaited is not cached: that key belongs to a later Verifier, and only that Verifier is replaced
+	// when the key is removed.
 	user, err := i.userOf(t.Token)
 	if isOwnKey {
 		v.shared.memory.put(name, entry{user, err, t.registered.Expiry.Time().Add(clockSkew)})
@@ -147,12 +151,12 @@ func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (U
 	return user, err
 }
 
-// HasIssuerOf reports whether a token claims to be from one of the issuers. It verifies nothing.
+// HasIssuerOf reports whether a token claims to be from one of the policy's issuers. It does not verify the token.
 func (v *Verifier) HasIssuerOf(t *Token) bool {
 	return slices.ContainsFunc(v.issuers, func(i *issuer) bool { return i.hasIssued(t) })
 }
 
-// IsAudienceOf reports whether a token claims to be meant for the policy. It verifies nothing.
+// IsAudienceOf reports whether a token's issuer and audience match the policy. It does not verify the token.
 func (v *Verifier) IsAudienceOf(t *Token) bool {
 	_, err := v.issuerOf(t)
 	return err == nil
@@ -174,7 +178,8 @@ func (v *Verifier) issuerOf(t *Token) (*issuer, error) {
 	return nil, ErrIssuer
 }
 
-// checkAudience reads one claim only. With an AudienceClaim, a fitting aud counts for nothing.
+// checkAudience returns an error unless the token names one of the issuer's configured audiences. It reads only one
+// claim, so if an AudienceClaim is set, a matching aud is ignored.
 func (i *issuer) checkAudience(t *Token) error {
 	claim, audiences := "aud", t.registered.Audience
 	if i.HasOwnAudienceClaim() {
@@ -195,7 +200,7 @@ func (i *issuer) checkAudience(t *Token) error {
 }
 
 func (i *issuer) hasIssued(t *Token) bool {
-	// Google documents that its tokens can have either spelling.
+	// Google documents that its tokens can name the issuer with or without "https://".
 	const google = "accounts.google.com"
 	return t.registered.Issuer == i.URL || t.registered.Issuer == google && i.URL == "https://"+google
 }

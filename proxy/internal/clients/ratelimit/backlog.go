@@ -8,18 +8,20 @@ import (
 	"time"
 )
 
-// backlog has the changes of a counter that the store has missed. Without them, the estimates of the requests that ended
-// during an outage would stay there, and lock their client out.
+// backlog holds the changes to a counter that Valkey has missed during an outage. Without it, the estimates of requests
+// that ended during the outage would stay in Valkey, and lock their client out.
 type backlog struct {
-	// sending is held while the store gets them. New changes wait for that, so that none overtakes its own estimate.
+	// sending is locked while the backlog is sent to Valkey. New changes wait for it, so that a correction cannot
+	// overtake its own estimate.
 	sending sync.Mutex
 
-	// The other fields require the lock of the Limiter.
+	// The Limiter's lock guards the following fields.
 
-	// owed is their sum, so that an outage of any length needs no more memory.
+	// owed is the sum of the missed changes, so its memory does not grow with the length of an outage.
 	owed   buckets
 	limits Limits
-	// unanswered has the commands without an answer. A server that has paused executes them after their timeout.
+	// unconfirmed lists the commands that got no reply. A paused Valkey server can still execute them after they have
+	// timed out.
 	unanswered []*noResponseError
 }
 
@@ -31,12 +33,13 @@ func (b *buckets) add(other buckets, factor float64) {
 	}
 }
 
-// owe notes a change that was made only locally, and its command if that is unanswered. It requires the lock.
+// addToBacklog records a change that was applied only locally. d is the change's command if that was sent but got no
+// reply, and nil otherwise. The caller holds the lock.
 func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *noResponseError) {
 	b := &c.backlog
 	b.owed.add(made, 1)
 	for i, rate := range limits.Rates {
-		if rate > 0 { // A request from before a change of the limits does not know all buckets.
+		if rate > 0 { // A request that began before the limits changed may not know all current limits.
 			b.limits.Rates[i] = rate
 		}
 	}
@@ -47,7 +50,7 @@ func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *noResponseErro
 	l.behind = true
 }
 
-// catchUp sends the backlog of a counter, and reports whether the store has all of it.
+// catchUp sends a counter's backlog to Valkey, and reports whether all of it was delivered.
 func (l *Limiter) catchUp(k Key) bool {
 	l.mu.Lock()
 	c := l.counter(k, time.Now())
@@ -75,8 +78,9 @@ func (l *Limiter) catchUp(k Key) bool {
 	}
 }
 
-// nextStep returns an unanswered command, or else takes what is owed. It leaves out what has drained since: after
-// an hour without the store, a client must not pay that hour from its limit for a minute.
+// nextStep returns the counter's first unconfirmed command, or else removes and returns the sum of its missed changes.
+// It omits what has drained since: after an hour without Valkey, a client must not pay for that hour out of its
+// per-minute limit.
 func (l *Limiter) nextStep(c *counter) (d *noResponseError, owed buckets, limits Limits) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -93,7 +97,8 @@ func (l *Limiter) nextStep(c *counter) (d *noResponseError, owed buckets, limits
 	return nil, owed, b.limits
 }
 
-// resolve finds out what has become of the first unanswered command. It returns false if the store does not answer.
+// resolve asks Valkey whether it executed the first unconfirmed command, and if so, subtracts that command's change
+// from the backlog. It returns false if Valkey does not respond.
 func (l *Limiter) resolve(c *counter, d *noResponseError) bool {
 	executed, err := l.store.withdraw(d)
 	if err != nil {
@@ -108,7 +113,7 @@ func (l *Limiter) resolve(c *counter, d *noResponseError) bool {
 	return true
 }
 
-// catchUpAll sends all backlogs, since the next request of a client can go to another process.
+// catchUpAll sends the backlogs of all counters to Valkey, because a client's next request can go to another proxy Pod.
 func (l *Limiter) catchUpAll(ctx context.Context) {
 	for _, k := range l.takeBehind() {
 		sent := ctx.Err() == nil && l.catchUp(k)

@@ -2,10 +2,10 @@ package ratelimit
 
 import "time"
 
-// Limit names one of the buckets of a counter.
+// Limit identifies one of a counter's rate limits, each of which has its own bucket.
 type Limit int
 
-// The limits are those of a TokenPolicy.
+// These are the rate limits that a TokenPolicy can set.
 const (
 	RequestsPerMinute Limit = iota
 	TokensPerMinute
@@ -19,11 +19,11 @@ func (l Limit) String() string {
 	return [...]string{"requests per minute", "tokens per minute", "tokens per hour"}[l]
 }
 
-// Limits are those of one counter.
+// Limits holds the rate limits of one counter.
 type Limits struct {
-	// Rates are indexed by Limit. 0: no limit.
+	// Rates holds the allowance per period, indexed by Limit. 0 means no limit.
 	Rates [limitCount]int64
-	// Burst is the number of minutes whose allowance can be used at once. 0: one.
+	// Burst is how many minutes' worth of a per-minute limit can be used at once. 0 means one minute.
 	Burst float64
 }
 
@@ -36,7 +36,7 @@ func (l Limits) capacity(i Limit) float64 {
 	return max(1, float64(l.Rates[i])*l.Burst)
 }
 
-// drainTime returns how long it takes until an amount is available again.
+// drainTime returns how long the bucket for limit i takes to drain by amount, up to a year.
 func (l Limits) drainTime(i Limit, amount float64) time.Duration {
 	if amount <= 0 || l.Rates[i] == 0 {
 		return 0
@@ -45,7 +45,8 @@ func (l Limits) drainTime(i Limit, amount float64) time.Duration {
 	return time.Duration(min(amount/l.perSecond(i), year) * float64(time.Second))
 }
 
-// bucket has what was used and has not drained yet. So it keeps its meaning when its limit changes.
+// bucket is a leaky bucket. It stores the usage that has not drained yet, rather than the remaining allowance, so it
+// stays valid when its limit changes.
 type bucket struct {
 	// used includes the estimates of open requests, and settled does not.
 	used, settled float64
@@ -53,14 +54,15 @@ type bucket struct {
 
 type buckets [limitCount]bucket
 
-// change is added to buckets, to all or none.
+// change is an update to a counter's buckets. It is applied either to all of them or to none.
 type change struct {
 	add buckets
-	// needs are the buckets that must have room for one more unit.
+	// needs marks the buckets that must have capacity for one more request or token, or the change is not applied.
 	needs [limitCount]bool
 }
 
-// apply drains the buckets, and makes a change if they have room. The script of the ValkeyStore does the same.
+// apply drains the buckets for the elapsed time, and then applies c if they have capacity. It reports whether c was
+// applied. apply.lua does the same in Valkey.
 func (b *buckets) apply(l Limits, elapsed time.Duration, c change) bool {
 	ok := true
 	for i := range limitCount {
@@ -70,7 +72,7 @@ func (b *buckets) apply(l Limits, elapsed time.Duration, c change) bool {
 	}
 	for i := range limitCount {
 		if ok && l.Rates[i] > 0 {
-			// Taking back an estimate that has drained must not erase what others have used since.
+			// Releasing an estimate that has already drained must not erase what other requests have used since.
 			settled := max(0, b[i].settled+c.add[i].settled)
 			b[i] = bucket{max(settled, b[i].used+c.add[i].used), settled}
 		}
@@ -82,7 +84,7 @@ func (b *buckets) blocks(l Limits, c change, i Limit) bool {
 	return c.needs[i] && l.Rates[i] > 0 && b[i].used+1 > l.capacity(i)
 }
 
-// lifetime returns the time until the buckets are like new ones.
+// lifetime returns the time until all buckets have drained completely.
 func (b *buckets) lifetime(l Limits) (d time.Duration) {
 	for i := range limitCount {
 		d = max(d, l.drainTime(i, b[i].used))
@@ -90,15 +92,15 @@ func (b *buckets) lifetime(l Limits) (d time.Duration) {
 	return d
 }
 
-// Balance is the state of one limit.
+// Balance describes how much of one rate limit is left.
 type Balance struct {
-	// Limit is 0 if there is none.
+	// Limit is the configured rate, or 0 if there is no limit. Remaining is the amount that is available now.
 	Limit, Remaining int64
-	// Reset is the time until all of it is available.
+	// Reset is the time until the full allowance is available again.
 	Reset time.Duration
 }
 
-// Tighter returns the Balance of which less remains.
+// Tighter returns whichever Balance has less remaining. It ignores a Balance without a limit.
 func (b Balance) Tighter(other Balance) Balance {
 	if b.Limit == 0 || other.Limit > 0 && other.Remaining < b.Remaining {
 		return other
@@ -106,24 +108,26 @@ func (b Balance) Tighter(other Balance) Balance {
 	return b
 }
 
-// Decision is the answer to a Request.
+// Decision is the result of checking a Request against its rate limits.
 type Decision struct {
 	Requests, Tokens Balance
-	// Exceeded says that Limit had no room. It may have after RetryAfter.
+	// Exceeded is true if the limit that Limit names had no capacity for the request. It may have capacity after
+	// RetryAfter.
 	Exceeded   bool
 	Limit      Limit
 	RetryAfter time.Duration
-	// UsedUp says that Limit would have no room even without the reservations of open requests.
+	// UsedUp is true if Limit would have no capacity even without the reservations of open requests.
 	UsedUp bool
-	// Earliest is the time until no limit is used up.
+	// Earliest is the time until none of the exceeded limits is used up, ignoring the reservations of open requests.
 	Earliest time.Duration
 }
 
-// retryWhileOpen is the most that a client is told to wait for the estimates of open requests. They are mostly too high,
-// and clients sleep for as long as they are told.
+// retryWhileOpen is the longest that a client is told to wait because of the estimates of open requests. These
+// estimates are usually too high, and clients sleep for as long as they are told.
 const retryWhileOpen = 5 * time.Second
 
-// decision judges a request by the buckets. added says that they have taken the request in, so that they had room for it.
+// decision checks a request against the buckets. added is true if the request has already been added to them, which
+// means that they had capacity for it.
 func (b *buckets) decision(r Request, added bool) Decision {
 	l := r.Limits
 	balance := func(i Limit) Balance {
@@ -139,7 +143,8 @@ func (b *buckets) decision(r Request, added bool) Decision {
 		}
 		earliest := l.drainTime(i, debt)
 		wait := min(l.drainTime(i, excess), max(earliest, retryWhileOpen))
-		// The client hears of a limit that is used up rather than of one that is reserved, and then of the longest wait.
+		// Report a limit that is used up in preference to a limit that is only reserved. Among equals, report the limit
+		// with the longest wait.
 		mattersMost := usedUp
 		if usedUp == d.UsedUp {
 			mattersMost = wait >= d.RetryAfter

@@ -10,24 +10,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
-// Client sends commands other than those of limits to a store. It has connections of its own, so that no request waits behind
-// them, and limits keep working if the store refuses them.
+// Client sends Valkey commands that are not for rate limits. It has its own connections, so that requests do not wait
+// behind its commands, and rate limits keep working if Valkey rejects them.
 type Client struct {
 	dialer    dialer
 	diagnosis diagnosis
 
 	mu sync.Mutex
-	// shards is nil before the first command, and after a failure: the name may lead to another server by then.
+	// shards is nil before the first command. It is reset after a failure, because the hostname may then resolve to
+	// another server.
 	shards *shards
 }
 
-// NewClient takes the arguments of OpenValkeyStore. It does not connect.
+// NewClient returns a Client that connects on its first command. The arguments are the same as for OpenValkeyStore.
 func NewClient(address valkeyurl.URL, credentials string) *Client {
 	return &Client{dialer: dialer{address, credentials}}
 }
 
-// Do runs a command on the server that has a key. The command gets that key with the prefix of the store, and may use others with
-// the same hash tag.
+// Do calls run with a connection to the Valkey server that owns key. run receives the key with the configured prefix
+// added, and may use other keys with the same hash tag.
 func (c *Client) Do(key string, run func(ctx context.Context, conn redis.Conn, key string) error) error {
 	servers := c.connect()
 	key = servers.prefix + key
@@ -59,11 +60,12 @@ func (c *Client) Close() {
 	}
 }
 
-// Diagnose takes the result of some commands, which can be nil, and reports whether the Failure has changed.
+// Diagnose records the outcome of some commands, where nil means success, and reports whether the result of Failure has
+// changed.
 func (c *Client) Diagnose(err error) bool { return c.diagnosis.update(reasonOf(err)) }
 
-// Failure returns why commands fail, or nothing.
+// Failure returns why commands are failing, or "" if they are not.
 func (c *Client) Failure() valkeyerror.Reason { return c.diagnosis.reason() }
 
-// ReasonOf returns the reason for an error of Do.
+// ReasonOf classifies an error from Client.Do. It returns "" for nil.
 func ReasonOf(err error) valkeyerror.Reason { return reasonOf(err) }

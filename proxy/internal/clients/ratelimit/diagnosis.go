@@ -13,15 +13,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
-// confirmations is how many probes in a row must fail for another reason before that replaces the reported one. One fault
-// can have several symptoms, such as a TLS alert or a reset connection, and each change rewrites the status of policies.
+// confirmations is how many consecutive probes must fail for a different reason before the reported reason changes. One
+// failure can have several symptoms, such as a TLS alert or a connection reset, and each change rewrites the status of
+// policies.
 const confirmations = 5
 
-// diagnosis turns the results of probes into the reason that the data plane reports.
+// diagnosis turns the results of Valkey probes into the failure reason that the proxy Pod reports, and keeps that
+// reason from flapping.
 type diagnosis struct {
 	mu             sync.Mutex
 	reported, last valkeyerror.Reason
-	// repeats is the number of probes in a row with the last result.
+	// repeats is the number of consecutive probes whose result was last.
 	repeats int
 }
 
@@ -31,7 +33,7 @@ func (d *diagnosis) reason() valkeyerror.Reason {
 	return d.reported
 }
 
-// update takes the result of a probe, and reports whether the reason has changed.
+// update records the result of a probe, and reports whether the reported reason has changed.
 func (d *diagnosis) update(result valkeyerror.Reason) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -48,7 +50,8 @@ func (d *diagnosis) update(result valkeyerror.Reason) bool {
 	return changed
 }
 
-// knownReplies has parts of the errors of servers. Before Redis 7, the code is in the middle of the error of a script.
+// knownReplies maps substrings of Valkey's error replies to reasons. It uses substrings because before Redis 7, the
+// error code is in the middle of a script's error.
 var knownReplies = []struct {
 	reason valkeyerror.Reason
 	texts  []string
@@ -65,7 +68,7 @@ func reasonOf(err error) valkeyerror.Reason {
 	case err == nil:
 		return ""
 	case mustResend(err):
-		return valkeyerror.ClusterDown // No server has taken the command within the timeout.
+		return valkeyerror.ClusterDown // No server accepted the redirected command within the timeout.
 	case isTLSError(err):
 		return valkeyerror.TLSFailed
 	case errors.As(err, new(net.Error)), errors.Is(err, io.EOF):

@@ -23,10 +23,11 @@ var (
 	errInvalidKeyPair   = errors.New("tls.crt and tls.key must be a certificate and its key in PEM format")
 )
 
-// dialer connects to the servers of a store. It reads the credentials each time, so a changed Secret needs no restart.
+// dialer connects to Valkey servers. It rereads the credentials for each connection, so a changed Secret does not
+// require a restart.
 type dialer struct {
 	url valkeyurl.URL
-	// credentials is a directory, or empty.
+	// credentials is the directory with the credential files, or "" if there is none.
 	credentials string
 }
 
@@ -59,8 +60,9 @@ func (d dialer) tlsConfig(address string) (*tls.Config, error) {
 	return config, nil
 }
 
-// serverName returns the name that the certificate of a server must have. By default a cluster redirects to the IP
-// addresses of its Pods, which no certificate can foresee, so those servers must have the name in the URL.
+// serverName returns the name that a server's certificate must contain. By default, a Valkey cluster redirects to its
+// Pods' IP addresses, which cannot be known when certificates are issued, so those servers are verified against the
+// hostname in the URL.
 func (d dialer) serverName(address string) string {
 	host, configured := hostOf(address), hostOf(d.url.Address)
 	if isIP(host) && !isIP(configured) {
@@ -72,12 +74,13 @@ func (d dialer) serverName(address string) string {
 func isIP(host string) bool { return net.ParseIP(host) != nil }
 
 func hostOf(address string) string {
-	host, _, _ := net.SplitHostPort(address) // All addresses come from net.JoinHostPort.
+	host, _, _ := net.SplitHostPort(address) // All addresses come from net.JoinHostPort, so they are valid.
 	return host
 }
 
-// clientCertificate returns an empty certificate if there is none that the server would take, since it may be optional. The
-// Secret can be the server's own, with a certificate that is not for clients.
+// clientCertificate returns the client certificate for a TLS handshake. If there is none that the server would accept,
+// it returns an empty certificate, because client authentication may be optional. The Secret can be the server's own,
+// whose certificate is not valid for clients.
 func (d dialer) clientCertificate(request *tls.CertificateRequestInfo) (*tls.Certificate, error) {
 	chain, chainErr := d.credential("tls.crt")
 	key, keyErr := d.credential("tls.key")
@@ -96,7 +99,7 @@ func (d dialer) clientCertificate(request *tls.CertificateRequestInfo) (*tls.Cer
 	return &pair, nil
 }
 
-// credential returns the text of a file, or "" if there is none.
+// credential returns the contents of a file in the credentials directory, or "" if the file does not exist.
 func (d dialer) credential(name string) (string, error) {
 	if d.credentials == "" {
 		return "", nil

@@ -6,12 +6,13 @@ import (
 	"sync"
 )
 
-// A hashSlot is one of the parts into which a cluster divides all keys: https://valkey.io/topics/cluster-spec/.
+// A hashSlot is one of the partitions into which a Valkey cluster divides its keys:
+// https://valkey.io/topics/cluster-spec/.
 type hashSlot uint16
 
 const hashSlots = 16384
 
-// slotOf returns the slot of a key. If the key has a hash tag, which is a text in braces, only that text counts.
+// slotOf returns the hash slot of a key. If the key has a hash tag (non-empty text in braces), only the tag is hashed.
 func slotOf(key string) hashSlot {
 	_, afterBrace, _ := strings.Cut(key, "{")
 	if tag, _, closed := strings.Cut(afterBrace, "}"); closed && tag != "" {
@@ -20,7 +21,7 @@ func slotOf(key string) hashSlot {
 	return hashSlot(crc16(key) % hashSlots)
 }
 
-// crc16 is CRC-16/XMODEM.
+// crc16 computes CRC-16/XMODEM, the checksum that a Valkey cluster uses for hash slots.
 func crc16(text string) (sum uint16) {
 	const polynomial = 0x1021
 	for _, b := range []byte(text) {
@@ -36,7 +37,7 @@ func crc16(text string) (sum uint16) {
 // tag returns a hash tag that puts a key into this slot.
 func (s hashSlot) tag() string { return "{" + strconv.Itoa(tagNumbers()[s]) + "}" }
 
-// tagNumbers has for each slot a number whose digits hash to that slot.
+// tagNumbers returns, for each hash slot, a number whose decimal digits hash to that slot.
 var tagNumbers = sync.OnceValue(func() []int {
 	numbers := make([]int, hashSlots)
 	for n, missing := 1, hashSlots; missing > 0; n++ {

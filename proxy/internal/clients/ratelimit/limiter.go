@@ -1,11 +1,12 @@
 // Package ratelimit limits requests and tokens with leaky buckets.
 //
-// The tokens of a request are known only at its end. So a request is admitted while its buckets have any room, puts an
-// estimate in, and corrects that at its end. If no estimate is too low, a limit is exceeded by at most the last request.
-// What exceeds it is a debt that later requests wait for.
+// A request's token count is known only when it ends. A request is therefore admitted while its buckets have any
+// capacity, reserves an estimate, and corrects the estimate at its end. If no estimate is too low, a limit is exceeded
+// by at most the last request. The excess is a debt, and later requests wait until it has drained.
 //
-// Estimates are mostly far too high. So a Decision tells a limit that is used up from one that is only reserved, and which
-// will have room when open requests end. Requests can wait for either in the line of their counter.
+// Estimates are usually far too high. A Decision therefore distinguishes a limit that is used up from a limit that is
+// only reserved, which will have capacity when open requests end. In either case, requests can wait in their counter's
+// queue.
 package ratelimit
 
 import (
@@ -17,15 +18,17 @@ import (
 	"time"
 )
 
-// Key names a counter.
+// Key identifies a rate limit counter.
 type Key struct {
-	// Owner comes from the configuration.
+	// Owner identifies the policy and its client or model. It comes from the configuration.
 	Owner string
-	// Part is PartOf a text in a request, so that a client can invent any number. It can be empty.
+	// Part optionally subdivides the owner's counter, for example by user. It is derived with PartOf from text in a
+	// request, so a client can create any number of parts.
 	Part string
 }
 
-// PartOf returns the Part for a text of any size. Stores have it in their keys, so it must stay the same in each release.
+// PartOf hashes a text of any length into a Key.Part. The result appears in Valkey keys, so it must be the same in
+// every release.
 func PartOf(text string) string {
 	if text == "" {
 		return ""
@@ -35,29 +38,30 @@ func PartOf(text string) string {
 }
 
 const (
-	// maxCounters is the number at which new parts use the counter of their owner. No counter is dropped before it has
-	// drained, so that invented parts reset no limit.
+	// maxCounters is the number of counters at which new parts share their owner's counter instead of getting their
+	// own. A counter is never dropped before it has drained, so inventing parts cannot reset a limit.
 	maxCounters = 100_000
-	// maxParts keeps one owner from using them all.
+	// maxParts limits the counters of one owner, so that it cannot use up maxCounters.
 	maxParts      = maxCounters / 5
 	sweepInterval = 10 * time.Second
 )
 
-// Limiter has the counters of a process.
+// Limiter enforces rate limits. It holds a proxy Pod's counters, and can share them with other Pods through Valkey.
 type Limiter struct {
 	store *ValkeyStore
-	// arrivals numbers the requests, and waiting counts those in all lines.
+	// arrivals gives each request a sequence number. waiting is the number of requests in all wait queues.
 	arrivals atomic.Uint64
 	waiting  atomic.Int64
 
 	mu sync.Mutex
-	// With a store, counters have its last answers, from which they continue if it fails.
+	// counters holds the state of each counter. With Valkey, it holds Valkey's last replies, from which counting
+	// continues locally if Valkey fails.
 	counters map[Key]*counter
-	// parts is the number of counters by owner.
+	// parts maps each owner to its number of counters.
 	parts map[string]int
 	swept time.Time
 	lines map[Key]*waitQueue
-	// behind says that a counter may have a backlog.
+	// hasBacklog is true if some counter may have changes that Valkey has missed.
 	behind bool
 }
 
@@ -73,7 +77,7 @@ func (c *counter) keepUntil(t time.Time) {
 	}
 }
 
-// NewLimiter returns a Limiter that shares its counters through a ValkeyStore, unless that is nil.
+// NewLimiter returns a Limiter that shares its counters through store. If store is nil, the counters are local.
 func NewLimiter(store *ValkeyStore) *Limiter {
 	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, lines: map[Key]*waitQueue{}}
 	if store != nil {
@@ -86,24 +90,24 @@ func NewLimiter(store *ValkeyStore) *Limiter {
 	return l
 }
 
-// Step says which part of its limits a request asks for. A request that can have to wait for a server takes Arrival before
-// that wait and Start after it, so that it has reserved no tokens in between.
+// Step selects which of a request's limits are applied. A request that may have to wait for a server uses Arrival
+// before the wait and Start after it, so that it does not reserve tokens while waiting.
 type Step int
 
 const (
-	// ArrivalAndStart is both steps with one command to the ValkeyStore.
+	// ArrivalAndStart performs both steps with a single Valkey command.
 	ArrivalAndStart Step = iota
-	// Arrival counts the request, and checks that its tokens are not used up.
+	// Arrival counts the request, and checks that its token limits are not used up.
 	Arrival
-	// Start reserves its tokens.
+	// Start reserves the request's estimated tokens.
 	Start
 )
 
-// Request asks for room for one request.
+// Request describes what one API request needs from a counter.
 type Request struct {
 	Key    Key
 	Limits Limits
-	// Tokens is the estimate. With 0, limits of tokens do not apply.
+	// Tokens is the estimated number of tokens. If it is 0, token limits do not apply.
 	Tokens int64
 	Step   Step
 	Rank   Rank
@@ -117,13 +121,15 @@ func (r Request) takes(i Limit) bool {
 	return r.Tokens > 0 && r.Step != Arrival
 }
 
-// isStoppedBy reports whether it matters to the request that a limit has no room.
+// isStoppedBy reports whether the request must be rejected when limit i has no capacity. That is the case if this step
+// adds to the limit, or if the limit is used up and the request will need tokens later.
 func (r Request) isStoppedBy(i Limit, usedUp bool) bool {
 	willNeedTokens := i != RequestsPerMinute && r.Tokens > 0
 	return r.takes(i) || willNeedTokens && usedUp
 }
 
-// Reserve returns a Reservation, or nil if a limit has no room or an earlier request waits for it.
+// Reserve reserves capacity for a request. The Reservation is nil if a limit has no capacity, or if a request that is
+// ahead in the queue is waiting for that limit.
 func (l *Limiter) Reserve(r Request) (*Reservation, Decision) {
 	r.Key = l.bounded(r.Key)
 	if refusal, found := l.refusalAhead(r); found {
@@ -140,12 +146,12 @@ func (l *Limiter) Reserve(r Request) (*Reservation, Decision) {
 		return res, d
 	}
 	if added {
-		res.Cancel() // The request was counted, but its tokens are used up.
+		res.Cancel() // Undo the count, because a token limit is used up.
 	}
 	return nil, d
 }
 
-// Overdraw returns a Reservation whether or not there is room.
+// Overdraw returns a Reservation even if the request exceeds its limits.
 func (l *Limiter) Overdraw(r Request) *Reservation {
 	r.Key = l.bounded(r.Key)
 	res := l.newReservation(r)
@@ -157,7 +163,8 @@ func (l *Limiter) newReservation(r Request) *Reservation {
 	return &Reservation{limiter: l, key: r.Key, limits: r.Limits}
 }
 
-// bounded returns the key of an existing counter, which is that of the owner if there are too many.
+// bounded returns the key to use for k, and creates the counter for a key with a Part if needed. If there are too many
+// counters, it returns the key of the owner's shared counter instead.
 func (l *Limiter) bounded(k Key) Key {
 	if k.Part == "" {
 		return k
@@ -171,7 +178,8 @@ func (l *Limiter) bounded(k Key) Key {
 	return k
 }
 
-// counter requires the lock.
+// counter returns the counter for k, and creates it if needed. It also removes expired counters periodically. The
+// caller holds the lock.
 func (l *Limiter) counter(k Key, now time.Time) *counter {
 	if now.Sub(l.swept) >= sweepInterval {
 		l.sweep(now)
@@ -199,17 +207,17 @@ func (l *Limiter) sweep(now time.Time) {
 	}
 }
 
-// Reservation is the room of an open request. It ends with Settle or Cancel.
+// Reservation is the rate limit capacity that an open request has reserved. It must be ended with Settle or Cancel.
 type Reservation struct {
 	limiter *Limiter
 	key     Key
 	limits  Limits
 	held    [limitCount]float64
-	// counted says that it has taken one of the requests per minute.
+	// counted is true if the request has been counted against the requests-per-minute limit.
 	counted bool
 }
 
-// open returns the change with which the Reservation of a request begins.
+// open records the initial reservation for a request, and returns the change to apply to the counter.
 func (r *Reservation) open(wanted Request) (c change) {
 	if wanted.Step != Arrival {
 		c = r.hold(wanted.Tokens)
@@ -220,10 +228,10 @@ func (r *Reservation) open(wanted Request) (c change) {
 	return c
 }
 
-// Raise replaces an estimate that has turned out to be too low.
+// Raise replaces the token estimate after it has turned out to be too low.
 func (r *Reservation) Raise(tokens int64) { r.correct(r.hold(tokens)) }
 
-// Settle replaces the estimate with what the request took.
+// Settle ends the reservation, and replaces its estimate with the tokens that the request actually used.
 func (r *Reservation) Settle(tokens int64) {
 	c := r.hold(0)
 	for i := TokensPerMinute; i < limitCount; i++ {
@@ -235,7 +243,8 @@ func (r *Reservation) Settle(tokens int64) {
 	r.limiter.wakeFirst(r.key)
 }
 
-// Cancel gives everything back, for a request that another limit has refused.
+// Cancel releases the whole reservation, including the request count. It is used when another limit rejects the
+// request.
 func (r *Reservation) Cancel() {
 	c := r.hold(0)
 	if r.counted {
@@ -244,8 +253,8 @@ func (r *Reservation) Cancel() {
 	r.correct(c)
 }
 
-// hold returns the change to another estimate. The estimates of a process that dies stay, so it is cut to what closes
-// an empty bucket for one period.
+// setEstimate records a new token estimate, and returns the change to apply to the counter. A crashed process never
+// releases its estimates, so the estimate is capped at the amount that blocks an empty bucket for one period.
 func (r *Reservation) hold(tokens int64) (c change) {
 	for i := TokensPerMinute; i < limitCount; i++ {
 		if rate := float64(r.limits.Rates[i]); rate > 0 {
@@ -284,7 +293,8 @@ func (r *Reservation) apply(c change) (state buckets, ok bool) {
 		l.owe(local, r.limits, c.add, unansweredOf(err))
 	}
 	local.changed = now
-	// A request from before a change of the limits does not know all buckets.
+	// Only ever extend the expiry, because a request that began before the limits changed may not know all current
+	// limits.
 	local.keepUntil(now.Add(local.lifetime(r.limits)))
 	return local.buckets, ok
 }

@@ -14,48 +14,50 @@ import (
 
 const (
 	connectionsPerServer = 32
-	// immediateResends suffice for a MOVED and an ASK. A command that needs more waits for resendDelay before each, because
-	// its slot is being migrated, or the servers disagree for a moment.
+	// immediateResends is how many times a command is resent without delay, which is enough for one MOVED and one ASK.
+	// Each further resend waits for resendDelay, because the slot is being migrated or the servers briefly disagree.
 	immediateResends = 2
 	resendDelay      = 10 * time.Millisecond
 )
 
-// The codes with which a cluster answers a command that it has not executed.
+// These are the error codes with which a Valkey cluster responds to a command that it has not executed.
 const (
-	// codeMoved names the server that has the slot.
+	// codeMoved redirects to the server that owns the slot.
 	codeMoved = "MOVED"
-	// codeAsk names the server to which the slot is being migrated, for this command only.
+	// codeAsk redirects only this command, to the server to which the slot is being migrated.
 	codeAsk = "ASK"
-	// codeTryAgain says that no server has all keys of the command until the migration has gone on.
+	// codeTryAgain means that no single server has all of the command's keys until the migration progresses.
 	codeTryAgain = "TRYAGAIN"
 )
 
-// A command uses only keys of one hash slot.
+// command runs a Valkey command on a connection. All its keys must be in one hash slot.
 type command func(context.Context, redis.Conn) error
 
-// shards has the connections to the servers of a store.
+// shards holds the connections to a Valkey server or cluster, and follows cluster redirects.
 //
-// A command goes to the address in the URL unless a redirect has named another server for its slot. So a single server and
-// a cluster need no setting to tell them apart. Cluster clients instead ask for the addresses of all servers and use only
-// those, which fails for a single shard that is reachable only through a load balancer.
+// A command goes to the address in the URL unless a redirect has named another server for its slot. No setting is
+// therefore needed to distinguish a single server from a cluster. Regular cluster clients instead ask for the addresses
+// of all servers and use only those, which fails for a single shard that is reachable only through a load balancer.
 type shards struct {
 	dialer dialer
-	// prefix goes before each key. A store that Gangway runs for several Gateways lets each use only the keys with its prefix.
+	// prefix is prepended to every key. When Gangway runs one Valkey for several Gateways, each Gateway may use only
+	// the keys with its own prefix.
 	prefix string
 
 	mu sync.Mutex
-	// pools are by address. The map is nil after close.
+	// pools holds a connection pool for each server address. It is nil after close.
 	pools map[string]*redis.Pool
-	// owners has the addresses that redirects have named.
+	// owners maps hash slots to the server addresses that MOVED redirects have named.
 	owners map[hashSlot]string
 }
 
 func newShards(d dialer) *shards {
-	prefix, _ := d.credential("prefix") // Such a store refuses keys without it, which starts another try.
+	prefix, _ := d.credential("prefix") // If the file cannot be read, a Valkey that requires the prefix rejects the keys, which leads to another attempt.
 	return &shards{dialer: d, prefix: prefix, pools: map[string]*redis.Pool{}, owners: map[hashSlot]string{}}
 }
 
-// do runs a command on the server that has its slot. It never repeats a command that may have been executed.
+// do runs a command on the server that owns slot, and follows redirects. It never repeats a command that may have been
+// executed.
 func (s *shards) do(ctx context.Context, slot hashSlot, c command) error {
 	address, next := s.owner(slot), c
 	for resends := 0; ; resends++ {
@@ -91,7 +93,7 @@ func (s *shards) send(ctx context.Context, address string, c command) error {
 	if err != nil {
 		return err
 	}
-	defer conn.Close() // It goes back to the pool.
+	defer conn.Close() // Close returns the connection to the pool.
 	return c(ctx, conn)
 }
 
@@ -128,7 +130,7 @@ func (s *shards) close() {
 	s.pools = nil
 	s.mu.Unlock()
 	for _, pool := range pools {
-		_ = pool.Close() // Idle connections have nothing to lose.
+		_ = pool.Close() // Closing idle connections cannot lose data.
 	}
 }
 
@@ -139,14 +141,14 @@ func errorCode(err error) string {
 	return code
 }
 
-// mustResend reports whether a cluster wants a command again, at another server or later.
+// mustResend reports whether err is a Valkey cluster's request to send the command again, to another server or later.
 func mustResend(err error) bool {
 	code := errorCode(err)
 	return code == codeMoved || code == codeAsk || code == codeTryAgain
 }
 
 // redirectTarget returns the address in a redirect such as "MOVED 3999 10.0.0.7:6379". An IPv6 address has no brackets
-// there, and an empty host stands for that of the sender.
+// there, and an empty host means the sender's host.
 func redirectTarget(redirect error, sender string) string {
 	words := strings.Fields(redirect.Error())
 	endpoint := words[len(words)-1]
@@ -155,14 +157,15 @@ func redirectTarget(redirect error, sender string) string {
 	return net.JoinHostPort(cmp.Or(host, hostOf(sender)), endpoint[portStart:])
 }
 
-// asking returns a command that a server accepts while it is still importing the slot.
+// asking wraps a command with ASKING, so that a server accepts it while that server is still importing the slot.
 func asking(c command) command {
 	return func(ctx context.Context, conn redis.Conn) error {
 		return c(ctx, askingConn{conn.(redis.ConnWithContext)})
 	}
 }
 
-// askingConn sends ASKING before each call. It holds only for one, and a script that the server does not know takes two.
+// askingConn sends ASKING before each call, because ASKING applies to only one command, and running a script that the
+// server has not cached takes two.
 type askingConn struct{ redis.ConnWithContext }
 
 // DoContext implements redis.ConnWithContext.

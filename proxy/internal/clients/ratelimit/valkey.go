@@ -32,26 +32,27 @@ const (
 	probeInterval = time.Second
 )
 
-// ValkeyStore is a Valkey or Redis server, or a cluster of them. After an error no request waits for the ValkeyStore, until it has
-// answered a probe.
+// ValkeyStore keeps rate limit counters in a Valkey or Redis server, or in a cluster. After an error, requests do not
+// wait for Valkey until it has responded to a probe.
 type ValkeyStore struct {
 	dialer dialer
 	log    logr.Logger
-	// shards is nil while the ValkeyStore is down.
+	// shards holds the connections. It is nil while Valkey is down.
 	shards atomic.Pointer[shards]
-	// probedSlot is the hash slot of the command with which the last outage began. If probes went to a healthy shard, requests
-	// would wait for a broken one again after each of them.
+	// probedSlot is the hash slot that probes use: the slot of the command that began the last outage. If probes went
+	// to a healthy shard, each successful probe would make requests wait for the broken shard again.
 	probedSlot atomic.Uint32
 	diagnosis  diagnosis
 	writers    writers
-	// open ends with Close, which waits for the tasks.
+	// open is canceled by Close, which then waits for the background tasks.
 	open  context.Context
 	stop  context.CancelFunc
 	tasks sync.WaitGroup
 }
 
-// OpenValkeyStore returns after one attempt to connect. credentials is empty, or a directory that can have the files username,
-// password, ca.crt, tls.crt, tls.key and prefix. They are read again after a failure.
+// OpenValkeyStore returns a ValkeyStore after one attempt to connect, and keeps probing in the background. credentials
+// is empty, or a directory that can contain the files username, password, ca.crt, tls.crt, tls.key and prefix. They are
+// read again after a failure.
 func OpenValkeyStore(address valkeyurl.URL, credentials string, log logr.Logger) *ValkeyStore {
 	s := &ValkeyStore{dialer: dialer{address, credentials}, log: log.WithValues("address", address.Address)}
 	s.open, s.stop = context.WithCancel(context.Background())
@@ -74,10 +75,10 @@ func (s *ValkeyStore) repeat(task func(context.Context)) {
 	})
 }
 
-// Up reports whether counters are shared. The ValkeyStore can be nil.
+// Up reports whether Valkey is available, so that counters are shared between proxy Pods. The ValkeyStore can be nil.
 func (s *ValkeyStore) Up() bool { return s != nil && s.shards.Load() != nil }
 
-// Failure returns why probes fail, or nothing. The ValkeyStore can be nil.
+// Failure returns why probes are failing, or "" if they are not. The ValkeyStore can be nil.
 func (s *ValkeyStore) Failure() valkeyerror.Reason {
 	if s == nil {
 		return ""
@@ -98,7 +99,7 @@ func (s *ValkeyStore) Close() {
 	}
 }
 
-// check probes the ValkeyStore, and logs the error behind each new Failure.
+// check probes Valkey, and logs the underlying error whenever the reported Failure changes to a new reason.
 func (s *ValkeyStore) check() {
 	err := s.probe()
 	changed := s.diagnosis.update(reasonOf(err))
@@ -107,8 +108,9 @@ func (s *ValkeyStore) check() {
 	}
 }
 
-// probe writes, because a server that is full or has become a replica still answers a ping. It starts with new
-// connections after a failure: the name may lead to another server by now, and a shard may have another primary.
+// probe checks Valkey with a write, because a server that is full or has become a replica still responds to a ping.
+// After a failure it uses new connections, because the hostname may now resolve to another server, and a shard may have
+// another primary.
 func (s *ValkeyStore) probe() error {
 	servers := s.shards.Load()
 	wasDown := servers == nil
@@ -123,7 +125,8 @@ func (s *ValkeyStore) probe() error {
 	return err
 }
 
-// apply returns an *noResponseError if it has failed after sending its command.
+// apply applies a change to a counter in Valkey, and returns the new state and whether the change was accepted. The
+// error is a *noResponseError if the command was sent and may have been executed.
 func (s *ValkeyStore) apply(k Key, l Limits, c change) (state buckets, ok bool, err error) {
 	reply, err := s.run(s.shards.Load(), k, l, c)
 	if err != nil {
@@ -135,10 +138,11 @@ func (s *ValkeyStore) apply(k Key, l Limits, c change) (state buckets, ok bool, 
 	return state, reply[0] == 1, nil
 }
 
-// storeKey is the same in all releases, whose data planes share a store during an upgrade.
+// storeKey returns the counter's Valkey key. It must be the same in all releases, because their proxy Pods share Valkey
+// during an upgrade.
 func (k Key) storeKey() string { return keyPrefix + k.Owner + ":" + k.Part }
 
-// run executes apply.lua.
+// run executes apply.lua for one counter, and returns the script's reply.
 func (s *ValkeyStore) run(servers *shards, k Key, l Limits, c change) ([]float64, error) {
 	if servers == nil {
 		return nil, errDown
@@ -165,7 +169,8 @@ func (s *ValkeyStore) run(servers *shards, k Key, l Limits, c change) ([]float64
 	return reply, err
 }
 
-// withdraw reports whether a command has changed its counter. If not, it never will.
+// withdraw reports whether a command that got no reply has changed its counter. If it has not, withdraw ensures that it
+// never will.
 func (s *ValkeyStore) withdraw(d *noResponseError) (executed bool, err error) {
 	servers := s.shards.Load()
 	err = s.use(servers, d.slot, func(ctx context.Context, conn redis.Conn) error {
@@ -175,12 +180,13 @@ func (s *ValkeyStore) withdraw(d *noResponseError) (executed bool, err error) {
 	return executed, err
 }
 
-// use runs a command. If that fails, the ValkeyStore is down.
+// use runs a command with the configured timeout. If the command fails, use marks Valkey as down and closes the
+// connections.
 func (s *ValkeyStore) use(servers *shards, slot hashSlot, c command) error {
 	if servers == nil {
 		return errDown
 	}
-	// The context is not that of the request, because a client that disconnects still pays.
+	// Do not use the request's context, because a client that disconnects must still be charged.
 	ctx, cancel := context.WithTimeout(context.Background(), s.dialer.url.Timeout)
 	defer cancel()
 	err := servers.do(ctx, slot, c)

@@ -7,14 +7,15 @@ import (
 	"time"
 )
 
-// pollInterval is how soon the first request of a line notices that a request has ended in another process.
+// pollInterval is how often the first request in a wait queue checks its counter, to notice requests that have ended in
+// other proxy Pods.
 const pollInterval = 100 * time.Millisecond
 
-// minPollInterval keeps a request from spinning while a rounding error drains.
+// minPollInterval keeps a waiting request from polling in a busy loop while a rounding error drains from its bucket.
 const minPollInterval = time.Millisecond
 
-// Rank orders the requests that wait for a counter: by priority, and then by arrival. A request keeps its Rank for all its
-// limits, so two requests never wait for each other.
+// Rank orders the requests that wait for a counter: by priority, and then by arrival. A request uses the same Rank for
+// all its limits, so two requests never wait for each other.
 type Rank struct {
 	priority int
 	arrival  uint64
@@ -27,28 +28,28 @@ func (r Rank) compare(other Rank) int {
 	return cmp.Or(cmp.Compare(other.priority, r.priority), cmp.Compare(r.arrival, other.arrival))
 }
 
-// waitQueue has the requests that wait for one counter. It exists while it has any, and requires the lock of the Limiter.
-// Only its first request looks at the counter, so that the load on a ValkeyStore does not grow with the queue.
+// waitQueue holds the requests that wait for one counter. It exists only while it is not empty, and the Limiter's lock
+// guards it. Only the first request checks the counter, so that the load on Valkey does not grow with the queue.
 type waitQueue struct {
-	// places are sorted by Rank.
+	// waiters is sorted by Rank.
 	places []*Waiter
-	// refusal is the latest reason why the first request had no room.
+	// rejection is the latest Decision in which the first request found no capacity.
 	refusal Decision
 }
 
-// Waiter is a request's position in the waitQueue of a counter. It reserves nothing.
+// Waiter is a request's position in a counter's wait queue. It does not reserve any capacity.
 type Waiter struct {
 	limiter *Limiter
 	request Request
 	line    *waitQueue
-	// changed signals that the request should look at the line and the counter again.
+	// changed signals that the request should check the queue and the counter again.
 	changed chan struct{}
-	// left requires the lock of the Limiter.
+	// left is true once the request has been removed from the queue. The Limiter's lock guards it.
 	left bool
 }
 
-// Join puts a request that Reserve has refused into the line of its counter. If more than maxLength would then wait, the
-// last one by Rank loses its place. Join returns nil if that is the new request.
+// Join adds a request that Reserve has rejected to its counter's wait queue. If more than maxLength requests would then
+// be waiting, the last by Rank is removed. Join returns nil if that is the new request.
 func (l *Limiter) Join(r Request, refusal Decision, maxLength int) *Waiter {
 	r.Key = l.bounded(r.Key)
 	l.mu.Lock()
@@ -71,10 +72,11 @@ func (l *Limiter) Join(r Request, refusal Decision, maxLength int) *Waiter {
 	return p
 }
 
-// Await waits until the request is the first of its line and the counter has room. It then returns a Decision that is not
-// Exceeded, and the caller can try Reserve again.
+// Await waits until the request is first in its queue and the counter has capacity. It then returns a Decision that is
+// not Exceeded, and the caller can try Reserve again.
 //
-// It returns the latest refusal if the context ends, if the request loses its place, or if worthWaiting rejects a refusal.
+// It returns the latest rejection if the context ends, if the request is pushed out of the queue, or if worthWaiting
+// returns false for a rejection.
 func (p *Waiter) Await(ctx context.Context, worthWaiting func(Decision) bool) Decision {
 	for {
 		refusal, first, left := p.state()
@@ -97,7 +99,7 @@ func (p *Waiter) Await(ctx context.Context, worthWaiting func(Decision) bool) De
 	}
 }
 
-// Leave lets the next request have its turn. It can be called again.
+// Leave removes the request from the queue, so that the next request can proceed. It is safe to call more than once.
 func (p *Waiter) Leave() {
 	p.limiter.mu.Lock()
 	defer p.limiter.mu.Unlock()
@@ -112,7 +114,7 @@ func (p *Waiter) state() (refusal Decision, first, left bool) {
 	return p.line.refusal, !p.left && p.line.places[0] == p, p.left
 }
 
-// checkCounter returns what Reserve would decide.
+// checkCounter checks the request against its counter as Reserve would, but without reserving anything.
 func (p *Waiter) checkCounter() Decision {
 	l := p.limiter
 	state, _ := l.newReservation(p.request).apply(change{})
@@ -125,7 +127,8 @@ func (p *Waiter) checkCounter() Decision {
 	return d
 }
 
-// remove requires the lock of the Limiter.
+// remove takes the request out of its queue, and wakes the next request if this request was first. The caller holds the
+// Limiter's lock.
 func (p *Waiter) remove() {
 	index := slices.Index(p.line.places, p)
 	p.line.places = slices.Delete(p.line.places, index, index+1)
@@ -142,11 +145,11 @@ func (p *Waiter) remove() {
 func (p *Waiter) wake() {
 	select {
 	case p.changed <- struct{}{}:
-	default: // It has not seen the last signal yet.
+	default: // A signal is already pending.
 	}
 }
 
-// wakeFirst tells the line of a counter that a request has ended.
+// wakeFirst wakes the first request in a counter's wait queue, after another request has ended.
 func (l *Limiter) wakeFirst(k Key) {
 	if l.waiting.Load() == 0 {
 		return
@@ -158,7 +161,8 @@ func (l *Limiter) wakeFirst(k Key) {
 	}
 }
 
-// refusalAhead returns the refusal of an earlier request that waits for a limit which r needs too, if there is one.
+// rejectionAhead returns the rejection of a queued request that is ahead of r, if that request is waiting for a limit
+// that would also stop r.
 func (l *Limiter) refusalAhead(r Request) (refusal Decision, found bool) {
 	if l.waiting.Load() == 0 {
 		return Decision{}, false

@@ -6,20 +6,23 @@ import (
 	"sync"
 )
 
-// writerLifetime is how many seconds the server remembers a command. By then, a limit per hour has forgotten it too.
+// writerLifetime is how many seconds Valkey remembers a writer's last command. By then, the command no longer affects
+// even an hourly limit.
 const writerLifetime = 2 * 3600
 
-// writer sends one command at a time, and numbers them. The server keeps the number of the last one that it has executed,
-// so that a command without an answer can be looked up. That takes a key for each writer instead of one for each request.
+// writer sends one numbered command at a time. Valkey keeps the number of the last command that it has executed, so
+// that the outcome of a command without a reply can be looked up. This needs one key per writer instead of one per
+// request.
 //
-// A cluster runs a script only if all its keys are in one hash slot, so a writer serves only the counters of one slot.
+// A Valkey cluster runs a script only if all its keys are in one hash slot, so a writer serves only the counters of one
+// slot.
 type writer struct {
 	key    string
 	slot   hashSlot
 	number int64
 }
 
-// writers keeps the writers that have no command on its way. The zero value is ready for use.
+// writers is a pool of the writers that have no command in flight. The zero value is ready for use.
 type writers struct {
 	mu   sync.Mutex
 	idle map[hashSlot][]writer
@@ -39,7 +42,7 @@ func (ws *writers) next(slot hashSlot) writer {
 	return w
 }
 
-// release is only for a writer whose command was answered.
+// release returns a writer to the pool. Call it only if the writer's last command got a reply.
 func (ws *writers) release(w writer) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -49,7 +52,7 @@ func (ws *writers) release(w writer) {
 	ws.idle[w.slot] = append(ws.idle[w.slot], w)
 }
 
-// noResponseError is the error of a command that may have been executed.
+// noResponseError is the error for a command whose outcome is unknown: it was sent, and may have been executed.
 type noResponseError struct {
 	error
 	writer
@@ -58,7 +61,8 @@ type noResponseError struct {
 
 func (d *noResponseError) Unwrap() error { return d.error }
 
-// unansweredOf returns nil unless the command of an error may have been executed.
+// asNoResponse returns the noResponseError in err, or nil if err does not come from a command that may have been
+// executed.
 func unansweredOf(err error) *noResponseError {
 	d, _ := errors.AsType[*noResponseError](err)
 	return d
