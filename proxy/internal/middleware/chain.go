@@ -9,19 +9,21 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Step is the place of a Middleware in a Chain.
+// Step is one entry of a Chain: a Middleware and the requests that it applies to.
 type Step struct {
 	Middleware Middleware
-	// For has the kinds of requests that pass it.
+	// For is the set of request kinds that pass through the middleware.
 	For Kind
-	// Filter is the name by which the data plane announces the link to the control plane, if older releases lack it.
+	// Filter is the name under which the proxy announces this middleware to the control plane. It is set if older
+	// releases lack the middleware.
 	Filter string
 }
 
-// Chain has the links in the order in which a request passes them.
+// Chain lists the middleware in the order in which a request passes through it.
 type Chain []Step
 
-// Configure returns the Handlers for a configuration. last comes after all links.
+// Configure configures every middleware for c, and returns the resulting Handlers. last handles a request after all
+// middleware.
 func (chain Chain) Configure(c *request.Config, last Handler) *Handlers {
 	h := &Handlers{chain: chain, config: c, last: last}
 	for _, step := range chain {
@@ -30,7 +32,7 @@ func (chain Chain) Configure(c *request.Config, last Handler) *Handlers {
 	return h
 }
 
-// Close ends the background work of the links.
+// Close stops background work by closing each middleware that has a Close method.
 func (chain Chain) Close() {
 	for _, step := range chain {
 		if closer, ok := step.Middleware.(interface{ Close() }); ok {
@@ -39,18 +41,19 @@ func (chain Chain) Close() {
 	}
 }
 
-// Handlers is a Chain under one configuration. The Handler of a target is built for its first request, so that a change of the
-// configuration costs nothing for each route.
+// Handlers is a Chain that is bound to one configuration. It builds a target's Handler on the first request to that
+// target, so that the cost of a configuration change does not grow with the number of routes.
 type Handlers struct {
 	chain  Chain
 	funcs  []Func
 	config *request.Config
 	last   Handler
-	// built has the Handler of each start.
+	// built caches the Handler for each handlerKey.
 	built sync.Map
 }
 
-// start is a target, and the first step that its requests pass.
+// handlerKey identifies a cached Handler by its target and by the index of the first step that its requests pass
+// through.
 type start struct {
 	step        int
 	kind        Kind
@@ -58,7 +61,7 @@ type start struct {
 	destination *routing.Destination
 }
 
-// Handle passes a request that has a route through all links.
+// Handle passes a request that has been matched to a route through the whole chain.
 func (h *Handlers) Handle(req *request.Request, r *http.Request) (*http.Response, error) {
 	attempt, kind := req.Attempt, Balanced
 	switch {

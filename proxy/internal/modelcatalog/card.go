@@ -13,19 +13,20 @@ import (
 
 const (
 	maxCardSize = 16 << 10
-	// maxCardDepth is far below the nesting at which the JSON parsers of clients give up.
+	// maxCardDepth limits the JSON nesting of a card's fields. It is far below the depth at which clients' JSON parsers
+	// fail.
 	maxCardDepth = 16
 )
 
-// Card is a JSON object with what an engine says of a model, such as max_model_len. It has none of the ownFields, and is nil
-// if nothing else is known.
+// Card is a JSON object with the details that an engine reports about a model, such as max_model_len. It never contains
+// the ownFields, and is nil if there are no other details.
 type Card []byte
 
-// ownFields are the fields of a listedModel, which no engine can change.
+// ownFields lists the JSON fields of listedModel. The proxy sets them itself, and engines cannot override them.
 var ownFields = []string{"id", "object", "created", "owned_by"}
 
-// parseCards returns the cards in an engine's list of models by name, or nil if the text is no such list. Each card is encoded
-// anew and limited, so that one engine cannot make the list of the whole host unreadable.
+// parseCards parses an engine's model list into cards by model name, or returns nil if text is not a model list. Each
+// card is re-encoded and limited in size and depth, so that one engine cannot make the whole host's list unreadable.
 func parseCards(text []byte) map[string]Card {
 	var list struct {
 		Data []map[string]any `json:"data"`
@@ -41,18 +42,18 @@ func parseCards(text []byte) map[string]Card {
 		if err == nil && len(fields) > 0 && len(encoded) <= maxCardSize {
 			cards[name] = encoded
 		} else if cards[name] == nil {
-			cards[name] = nil // The engine has the name all the same.
+			cards[name] = nil // Even without a card, record that the engine serves this name.
 		}
 	}
 	return cards
 }
 
-// isOwnField ignores case, as the parsers of some clients do.
+// isOwnField reports whether field is one of the ownFields. It ignores case, as some clients' parsers do.
 func isOwnField(field string) bool {
 	return slices.ContainsFunc(ownFields, func(own string) bool { return strings.EqualFold(own, field) })
 }
 
-// depth returns how many levels a decoded JSON value has below it.
+// depth returns the nesting depth of a decoded JSON value, which is 0 for a scalar.
 func depth(value any) (levels int) {
 	members, _ := value.([]any)
 	if object, isObject := value.(map[string]any); isObject {
@@ -64,16 +65,16 @@ func depth(value any) (levels int) {
 	return levels
 }
 
-// contextField is where vLLM and SGLang have the context of a model, and where clients look for it.
+// contextField is the field in which vLLM and SGLang report a model's context window, and in which clients look for it.
 const contextField = "max_model_len"
 
-// context returns the tokens that the model takes, or 0 if the card does not say.
+// contextWindow returns the model's context window in tokens, or 0 if the card does not state it.
 func (c Card) context() int64 {
-	return cmp.Or(gjson.GetBytes(c, contextField).Int(), gjson.GetBytes(c, "meta.n_ctx").Int()) // llama.cpp has the second field.
+	return cmp.Or(gjson.GetBytes(c, contextField).Int(), gjson.GetBytes(c, "meta.n_ctx").Int()) // llama.cpp uses meta.n_ctx.
 }
 
-// WithSmallestContext returns the card for a name that any of several models can answer. A prompt that fits the smallest
-// context fits all these models.
+// WithSmallestContext returns the card with the smallest context window, for a name that any of several models can
+// serve. A prompt that fits the smallest window fits all of these models.
 func WithSmallestContext(cards []Card) Card {
 	smallest := cards[0]
 	for _, c := range cards[1:] {
@@ -88,7 +89,7 @@ func WithSmallestContext(cards []Card) Card {
 	return smallest
 }
 
-// listedModel is a model in OpenAI's API. Clients require all of these fields.
+// listedModel is an entry of the model list in OpenAI's API. Clients require all of these fields.
 type listedModel struct {
 	ID      string `json:"id"`
 	Object  string `json:"object"`
@@ -96,9 +97,10 @@ type listedModel struct {
 	OwnedBy string `json:"owned_by"`
 }
 
-// Entry returns what the list shows under a name: a listedModel, followed by the fields of the card.
+// Entry returns the model list's JSON entry for a name: the fields of a listedModel, followed by the fields of the
+// card.
 func (c Card) Entry(name string) json.RawMessage {
-	own, _ := json.Marshal(listedModel{ID: name, Object: "model", OwnedBy: "gangway"}) // It has only strings and a number.
+	own, _ := json.Marshal(listedModel{ID: name, Object: "model", OwnedBy: "gangway"}) // Marshaling strings and a number cannot fail.
 	if c == nil {
 		return own
 	}

@@ -14,43 +14,46 @@ import (
 )
 
 const (
-	// refreshInterval is the least time between two fetches from a backend.
+	// refreshInterval is the minimum time between two fetches of a backend's model list.
 	refreshInterval = 10 * time.Second
-	// Clients wait for a fetch for at most the fetchPatience. The fetch goes on without them until the fetchTimeout.
+	// maxFetchWait is how long Refresh makes a client wait for a fetch. The fetch then continues in the background
+	// until fetchTimeout.
 	fetchPatience = 500 * time.Millisecond
 	fetchTimeout  = 5 * time.Second
-	// maxFetches is how many backends are asked at once.
+	// maxFetches is the maximum number of backends that are queried concurrently.
 	maxFetches  = 64
 	maxListSize = 1 << 20
 )
 
-// Catalog remembers what engines say of their models. It outlasts configurations, so a model that sleeps keeps its card.
+// Catalog caches the model lists of engines. It persists across configurations, so a model that is scaled to zero keeps
+// its card.
 type Catalog struct {
-	// fetches has an element for each open request to an engine.
+	// fetches is a semaphore with one element for each in-flight request to an engine.
 	fetches chan struct{}
 
 	mu sync.Mutex
-	// lists are kept by backend, so that an engine describes only the models that are routed to it.
+	// lists holds a separate list for each backend, so that an engine can describe only the models that are routed to
+	// it.
 	lists map[string]*engineList
 }
 
-// engineList is the last list of models that a backend has given.
+// engineList is the most recent model list that a backend has returned, with the state of its latest fetch.
 type engineList struct {
 	cards      map[string]Card
 	isFetching bool
 	fetched    time.Time
-	// awaited is closed when the latest fetch has ended, or has used up the fetchPatience.
+	// awaited is closed when the latest fetch has ended, or has run for maxFetchWait.
 	awaited <-chan struct{}
 	// ended is closed when the latest fetch has ended.
 	ended <-chan struct{}
 }
 
-// NewCatalog returns an empty Catalog. It asks engines only when a request needs their lists.
+// NewCatalog returns an empty Catalog. It queries engines only when a request needs their lists.
 func NewCatalog() *Catalog {
 	return &Catalog{fetches: make(chan struct{}, maxFetches), lists: map[string]*engineList{}}
 }
 
-// Configure forgets the backends that no longer exist.
+// Configure drops the lists of backends that no longer exist in the new configuration.
 func (c *Catalog) Configure(config *request.Config) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -69,9 +72,9 @@ func (c *Catalog) Card(backends []string, model string) Card {
 	return nil
 }
 
-// ListsAny reports whether one of the backends has one of the names in its list. isCertain is false if a backend has never given a list.
-// It waits for an engine only if the lists that it remembers have none of the names. A request fails without the answer, so it waits
-// beyond the fetchPatience.
+// ListsAny reports whether any of the backends lists any of the names. If none does, isCertain is false if some backend
+// has never returned a list. ListsAny waits for the engines only if the cached lists contain none of the names. It then
+// waits longer than maxFetchWait if necessary, because the request would fail without the result.
 func (c *Catalog) ListsAny(req *request.Request, backends, names []string) (isListed, isCertain bool) {
 	pending := c.startFetches(req.Config, backends)
 	isListed, isCertain = c.remembersAny(backends, names)
@@ -106,7 +109,8 @@ func (c *Catalog) remembersAny(backends, names []string) (isListed, isCertain bo
 	return false, isCertain
 }
 
-// Refresh fetches the outdated lists of the backends that are awake. It returns after the fetchPatience at the latest.
+// Refresh fetches the outdated model lists of the backends that have a ready server. It returns after maxFetchWait at
+// the latest.
 func (c *Catalog) Refresh(config *request.Config, backends []string) {
 	for _, list := range c.startFetches(config, backends) {
 		<-list.awaited
@@ -122,7 +126,8 @@ func (c *Catalog) startFetches(config *request.Config, backends []string) (pendi
 	return pending
 }
 
-// startFetch begins a fetch if one is due. It returns a copy of the list, for the channels of the latest fetch.
+// startFetch starts fetching a backend's model list if a fetch is due. It returns a copy of the list's state, so that
+// the caller can wait on the latest fetch's channels.
 func (c *Catalog) startFetch(backend string, engine *upstream.Cluster) engineList {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -151,7 +156,7 @@ func (c *Catalog) startFetch(backend string, engine *upstream.Cluster) engineLis
 	return *list
 }
 
-// fetch returns nil if the engine gives no list.
+// fetch requests an engine's model list and returns its cards, or nil if the engine does not return a valid list.
 func (c *Catalog) fetch(engine *upstream.Cluster) map[string]Card {
 	c.fetches <- struct{}{}
 	defer func() { <-c.fetches }()

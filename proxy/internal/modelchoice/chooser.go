@@ -20,9 +20,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Chooser says which of the models behind a name gets a request: a model of a shared alias, or a fallback. It chooses routes and
-// not backends, so that a request passes all guards of the model that answers it. It never leaves the namespace of the request's
-// route, since any team can claim a name that is free.
+// Chooser decides which model gets a request when several models can serve its name: the models of a shared alias, or a
+// fallback. It chooses routes instead of backends, so that a request passes all access policies of the model that
+// serves it. It never leaves the namespace of the request's route, because any team can claim an unused name.
 type Chooser struct {
 	config   *request.Config
 	policies *account.Policies
@@ -34,11 +34,12 @@ func NewChooser(c *request.Config, policies *account.Policies) *Chooser {
 	return &Chooser{config: c, policies: policies, random: c.Seed.For("shares")}
 }
 
-// candidate is the rule of a model that a request would take. It implements modelrouting.Rule.
+// candidate is a model's route rule that a request could be sent to. It implements modelrouting.Rule.
 type candidate struct {
 	*routing.Model
 	rules *routerules.Rules
-	// client is a hash of who the client is on the route, or 0. It is set once the route is known to admit the request.
+	// client is a hash of the client's identity on this route, or 0. It is set once the route is known to admit the
+	// request.
 	client uint64
 }
 
@@ -46,25 +47,26 @@ func (m candidate) Object() string { return xdsname.Route(m.Route.Name) }
 
 func (m candidate) SharesName() bool { return m.rules.SharesAlias }
 
-// backend returns the cluster of the model. A model's route has exactly one backend.
+// backend returns the name of the model's backend cluster. A model's route has exactly one backend.
 func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].Cluster }
 
-// ChooseRoute replaces the route that a name has matched, if several models share that name.
+// ChooseRoute replaces the request's matched route with the route of the chosen model, if several models share the
+// requested name.
 func (c *Chooser) ChooseRoute(req *request.Request, r *http.Request) {
 	rules := c.config.Rules(req.Route)
 	if rules.Fallback != "" {
-		req.Client.ReadCredentials(r) // The fallback can need them, after this route has removed or replaced them.
+		req.Client.ReadCredentials(r) // Save the credentials, because the fallback may need them after this route has removed or replaced them.
 	}
 	if rules.SharesAlias {
 		req.SetRoute(c.share(req, r), r)
 	}
 }
 
-// share returns the route for a request whose own route shares its alias.
+// routeForAlias chooses the route for a request whose matched route shares its alias with other models.
 func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
 	admitting := c.admitting(req, r, c.behind(req, r, req.Model.Name), req.Model.Name)
 	if len(admitting) == 0 {
-		// The client gets the refusal that it would get without the private models.
+		// Choose a route that rejects the client just as if the private models did not exist.
 		for _, m := range c.behind(req, r, req.Model.Name) {
 			if !c.IsPrivate(m.Route) {
 				return m.Route
@@ -81,14 +83,14 @@ func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
 	return c.byWeight(req, r, admitting)
 }
 
-// Peer returns the route of another model that shares the alias of a request and has a server, or nil.
+// Peer returns the route of another serving model that shares the request's alias, or nil if there is none.
 func (c *Chooser) Peer(req *request.Request, r *http.Request) *routing.Route {
 	return c.peer(req, r, func(m candidate) bool { return c.readiness(m) == modelrouting.Serving })
 }
 
-// PeerWithoutServer returns the route of another model that shares the alias of a request, and that sleeps, or is down and
-// has a fallback for the request. It returns nil if there is none. A model with the weight 0 is woken
-// only for an outage of the request's model.
+// PeerWithoutServer returns the route of another model that shares the request's alias, and that is either scaled to
+// zero, or down but with a fallback for the request. It returns nil if there is none. A scaled-to-zero model with
+// weight 0 is chosen only if isOutage is true, meaning that the request's own model is down.
 func (c *Chooser) PeerWithoutServer(req *request.Request, r *http.Request, isOutage bool) *routing.Route {
 	return c.peer(req, r, func(m candidate) bool {
 		readiness := c.readiness(m)
@@ -109,8 +111,8 @@ func (c *Chooser) peer(req *request.Request, r *http.Request, isFit func(candida
 	return c.byWeight(req, r, slices.DeleteFunc(all, func(m candidate) bool { return !isFit(m) }))
 }
 
-// WasAskedFor reports whether the model of a request's route has the name that the client has asked for. For example, a
-// canary can fall back to the stable model of its own alias.
+// WasAskedFor reports whether the request's current model is one of the models that serve the name the client asked
+// for. That can be true after a fallback, for example if a canary falls back to the stable model of its own alias.
 func (c *Chooser) WasAskedFor(req *request.Request, r *http.Request) bool {
 	all := c.admitting(req, r, c.behind(req, r, req.Model.Name), req.Model.Name)
 	return slices.ContainsFunc(all, func(m candidate) bool { return m.Object() == xdsname.Route(req.Route.Name) })
@@ -120,17 +122,20 @@ func untried(req *request.Request, all []candidate) []candidate {
 	return slices.DeleteFunc(all, func(m candidate) bool { return req.HasTried(m.Route) })
 }
 
-// Fallback returns the route of the fallback of a request's model, or nil if no fallback can take the request.
+// Fallback returns the route of the fallback model for the request's current model, or nil if no fallback can take the
+// request.
 func (c *Chooser) Fallback(req *request.Request, r *http.Request) *routing.Route {
 	return c.byWeight(req, r, untried(req, c.fallbacksOf(req, r, req.Route)))
 }
 
-// fallbacksOf returns several candidates if the fallback of a route is a shared alias.
+// fallbacksOf returns the models that can serve the request as the route's fallback. There can be several if the
+// fallback is a shared alias.
 func (c *Chooser) fallbacksOf(req *request.Request, r *http.Request, route *routing.Route) []candidate {
 	return c.admitting(req, r, c.behind(req, r, c.config.Rules(route).Fallback), "")
 }
 
-// behind returns the rules that answer a request for a name.
+// candidatesFor returns the route rules that serve a model name for this request, within the namespace of the request's
+// route.
 func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []candidate {
 	if name == "" {
 		return nil
@@ -145,8 +150,8 @@ func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []c
 	return modelrouting.RulesForName(matching)
 }
 
-// admitting keeps the candidates that accept the client and the path of the request. If name is not empty, the client must also
-// be allowed to use that name.
+// admitting filters the candidates in place, keeping those that accept the request's client and path. If name is not
+// empty, the client must also be allowed to use that name.
 func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candidate, name string) []candidate {
 	found := all[:0]
 	for _, m := range all {
@@ -163,8 +168,8 @@ func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candida
 	return found
 }
 
-// byWeight chooses the route of a candidate by the weights, or returns nil without candidates. It sets Model.BackendToActivate,
-// Model.ScaledToZeroPeers and Model.HasPeer in the request.
+// byWeight chooses a candidate's route by traffic weight, or returns nil if there are no candidates. It also sets
+// BackendToActivate, ScaledToZeroPeers and HasPeer in req.Model.
 func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidate) *routing.Route {
 	if len(all) == 0 {
 		return nil
@@ -189,14 +194,16 @@ func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidat
 	return all[answers].Route
 }
 
-// conversationOf returns a hash that keeps a conversation with one model. The hash includes the client, since the conversations
-// of different clients can begin alike.
+// conversationOf returns a hash that keeps all requests of a conversation on the same model, or a random number if the
+// request is not part of a conversation. The hash includes the client, because the conversations of different clients
+// can start identically.
 func (c *Chooser) conversationOf(req *request.Request, r *http.Request, all []candidate) uint64 {
 	conversation := prefix.Conversation(req.Operation(), r.Header, req.Body.Scanned())
 	if conversation == 0 {
 		return c.random.Uint64()
 	}
-	// Routes with their own keys can know the client by different names, and the order of the routes changes with their weights.
+	// Take the maximum, which does not depend on the order. Routes with their own keys can know the client by different
+	// names, and the order of the routes changes with their weights.
 	var client uint64
 	for _, m := range all {
 		client = max(client, m.client)
@@ -212,7 +219,8 @@ func (c *Chooser) readiness(m candidate) modelrouting.Readiness {
 	return readiness
 }
 
-// Accounts returns the accounts that the client would have on a route, or why the route would refuse the client. It counts nothing.
+// Accounts returns the accounts that the client would have on a route, or the error with which the route would reject
+// the client. It does not update any counters.
 func (c *Chooser) Accounts(req *request.Request, route *routing.Route, r *http.Request) (account.Accounts, error) {
 	if knownfilters.Unenforced(route, c.config.Table) != nil {
 		return nil, request.ErrClosed

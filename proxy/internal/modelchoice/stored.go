@@ -11,10 +11,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// A stored response stays with the model that has made it, whatever the weights say, and also if that model was a fallback.
+// Requests for a stored response go to the model that created it, regardless of the traffic weights, and even if that
+// model served as a fallback.
 
-// NameOfStored returns the name through which a client reaches the model that has stored its response. If that model has answered
-// as a fallback, the client may not be allowed to ask for it by its own name.
+// NameOfStored returns the model name through which the client can reach the model that stores its response. If that
+// model served as a fallback, the client may not be allowed to use the model's own name, so the result can be the name
+// of a model that falls back to it.
 func (c *Chooser) NameOfStored(req *request.Request, r *http.Request, id *responseid.ID) string {
 	offered := req.Model.Offered
 	name := c.creatorOf(id, offered)
@@ -35,10 +37,11 @@ func (c *Chooser) NameOfStored(req *request.Request, r *http.Request, id *respon
 	return name
 }
 
-// creatorOf returns the name under which a response was created, or "" for the default of the host. If that name was an alias
-// which has moved to another backend since, it returns a name of the backend that has the response.
+// creatorOf returns the model name under which a response was created, or "" for the host's default route. If that name
+// was an alias that has since moved to another backend, it returns a name of the backend that stores the response.
 func (c *Chooser) creatorOf(id *responseid.ID, models []*routing.Model) string {
-	// One name for each backend limits the work: a host can have thousands of names, and anyone can send an id that matches none.
+	// Keeping one name per backend limits the work: a host can have thousands of names, and anyone can send an ID that
+	// matches none of them.
 	nameOfBackend := map[string]string{}
 	for _, m := range models {
 		if m.Name == "" || m.Route.Forward == nil {
@@ -64,7 +67,8 @@ func (c *Chooser) creatorOf(id *responseid.ID, models []*routing.Model) string {
 	return id.Model
 }
 
-// wayToStored returns the route of the candidate that has the response which a request names, or whose fallback has it, or nil.
+// routeToStored returns the route of the candidate that stores the response that the request refers to, or of the
+// candidate whose fallback stores it. It returns nil if there is no such candidate.
 func (c *Chooser) wayToStored(req *request.Request, r *http.Request, all []candidate) *routing.Route {
 	id := req.StoredResponseID(r)
 	if id == nil {
@@ -81,8 +85,8 @@ func (c *Chooser) wayToStored(req *request.Request, r *http.Request, all []candi
 	return nil
 }
 
-// StoredAt reports whether a request names a stored response, which no other model could answer for. If the fallback of its route
-// has made that response, it also returns the route of the fallback.
+// StoredAt reports whether a request refers to a stored response, in which case no other model can serve it. If the
+// route's fallback created that response, StoredAt also returns the fallback's route.
 func (c *Chooser) StoredAt(req *request.Request, r *http.Request) (fallback *routing.Route, isStored bool) {
 	id := req.StoredResponseID(r)
 	if id == nil {
@@ -95,7 +99,7 @@ func (c *Chooser) StoredAt(req *request.Request, r *http.Request) (fallback *rou
 	return holder, true
 }
 
-// holder returns the route of the candidate that has stored a response, or nil.
+// holder returns the route of the candidate that stores the response with the given ID, or nil.
 func (c *Chooser) holder(id *responseid.ID, all []candidate) *routing.Route {
 	for _, m := range all {
 		if c.hasStored(m.Model, id) {
@@ -105,7 +109,7 @@ func (c *Chooser) holder(id *responseid.ID, all []candidate) *routing.Route {
 	return nil
 }
 
-// hasStored reports whether a backend of a model has made the response, under any of its names.
+// hasStored reports whether one of the model's backends created the response, under any of the backend's names.
 func (c *Chooser) hasStored(m *routing.Model, id *responseid.ID) bool {
 	isHolder := func(s routing.Server) bool { return responseid.ShortHash(s.Address) == id.Server }
 	return m.Route.Forward != nil && slices.ContainsFunc(m.Route.Forward.Destinations(), func(d routing.Destination) bool {

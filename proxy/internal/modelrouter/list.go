@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// list answers with the models that the client may use. If wanted is not empty, it answers with only the model of that name.
+// list responds with the list of models that the client may use. If wanted is not empty, it responds with only the
+// model of that name.
 func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*http.Response, error) {
 	admitted := slices.DeleteFunc(slices.Clone(req.Model.Offered), func(m *routing.Model) bool {
 		accounts, err := rt.Accounts(req, m.Route, r)
@@ -24,7 +25,7 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 	routes := map[string][]*routing.Route{}
 	for _, m := range models {
 		switch known := routes[m.Name]; {
-		case len(known) == 0, known[0].Forward == nil: // A model can have further routes, which only refuse its closed paths.
+		case len(known) == 0, known[0].Forward == nil: // A model can have additional routes, which only reject its closed paths.
 			routes[m.Name] = []*routing.Route{m.Route}
 		case rt.shareName(known[0], m.Route):
 			routes[m.Name] = append(known, m.Route)
@@ -47,12 +48,13 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 	})
 }
 
-// shareName reports whether two routes that match the same name divide its requests between them.
+// shareName reports whether two routes that match the same model name split that name's traffic between them.
 func (rt *Router) shareName(a, b *routing.Route) bool {
 	return rt.config.Rules(a).SharesAlias && rt.config.Rules(b).SharesAlias && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
 }
 
-// entries describes each name with the cards from the backends of its routes. An alias gets the card of its model.
+// entries returns the model list entry for each name, built from the cards of its routes' backends. An alias gets the
+// card of the model behind it.
 func (rt *Router) entries(names []string, routes map[string][]*routing.Route) []json.RawMessage {
 	var backends []string
 	for _, name := range names {

@@ -11,21 +11,23 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// AllowPage lets a web page read a response that precedes the choice of a route, if the CORS filter of any route would.
+// AllowPage adds CORS headers to a response that is sent before a route has been chosen, if any route's CORS filter
+// would let the requesting web page read it.
 func AllowPage(req *request.Request, routes *routing.Routes, r *http.Request) {
 	if allowed := AllowedByFilters(req, routes, r); allowed != nil {
 		maps.Copy(req.ResponseHeaders(), allowed)
 	}
 }
 
-// AllowedByFilters asks the CORS filters of all routes that a request can end up with. routes can be nil.
+// AllowedByFilters returns the most permissive CORS headers among the filters of all routes that the request could be
+// routed to, or nil if none allows it. routes can be nil.
 func AllowedByFilters(req *request.Request, routes *routing.Routes, r *http.Request) http.Header {
 	if r.Header["Origin"] == nil {
 		return nil
 	}
 	models := req.Model.Offered
 	if !req.Model.SelectsRoute && req.Route == nil && routes != nil {
-		models, _ = routes.Models(r, req.Path()) // No model of the host serves this path.
+		models, _ = routes.Models(r, req.Path()) // No model of the host serves this path, so Offered is empty and the models must be looked up.
 	}
 	candidates := []*routing.Route{req.Route}
 	for _, m := range models {
@@ -34,8 +36,9 @@ func AllowedByFilters(req *request.Request, routes *routing.Routes, r *http.Requ
 	return cors.Allow(r, candidates...)
 }
 
-// modelsOfPage returns the models that the web page of a request may call, and the CORS headers of their engines. If the page
-// cannot read the list anyway, it returns all models: other clients than browsers can send Origin too.
+// modelsOfPage filters models down to those that the requesting web page may call, and returns the CORS headers that
+// their engines grant. If the page could not read the list anyway, it returns all models, because clients other than
+// browsers can send an Origin header too.
 func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*routing.Model) ([]*routing.Model, http.Header) {
 	if r.Header["Origin"] == nil {
 		return models, nil
@@ -47,7 +50,7 @@ func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*
 	byEngines, refusing := rt.poll(rt.votersOf(req, routes, r), r, req.Path())
 	open := slices.DeleteFunc(slices.Clone(models), func(m *routing.Model) bool {
 		if m.Route.CORS == nil {
-			// The route that refuses the closed paths of a model must not keep it in the list.
+			// The extra route that rejects a model's closed paths must not keep that model in the list.
 			return byEngines == nil || rt.config.Rules(m.Route).Unlisted ||
 				slices.ContainsFunc(backendsOf(m.Route), func(backend string) bool { return refusing[backend] })
 		}
@@ -59,15 +62,17 @@ func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*
 	return models, nil
 }
 
-// IsFinal reports whether the answer of the CORS filters to a preflight is final, because no engine of the host could allow more.
+// IsFinal reports whether byFilters, the response of the CORS filters to a preflight, can be sent without asking the
+// host's engines, because no engine could allow more.
 func IsFinal(req *request.Request, byFilters http.Header) bool {
 	return byFilters != nil && (!req.Model.SelectsRoute || cors.AllowsCredentials(byFilters))
 }
 
-// allowedByAny returns the most permissive answer to a preflight among the filters and engines of a host. It returns nil if
-// none of them allows the preflight, or if there is only one engine, which can get the preflight itself.
+// allowedByAny returns the most permissive CORS headers for a preflight among the host's filters and engines. It
+// returns nil if none of them allows the preflight, or if only a single engine decides, in which case the preflight can
+// be forwarded to that engine.
 func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *http.Request) http.Header {
-	// The data plane serves the list of models even if the paths of the models' routes do not include it.
+	// The proxy serves the model list even if the models' routes do not match its path.
 	isForList := modelrouting.InList(req.Path())
 	candidates, named := []*routing.Route{req.Route}, r.Clone(r.Context())
 	for _, m := range req.Model.Offered {
@@ -84,8 +89,8 @@ func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *
 	return cors.MorePermissive(byFilters, byEngines)
 }
 
-// preflight forwards the question of a browser for which allowedByAny has no answer. The state of one model must not keep
-// browsers from the others.
+// preflight forwards a CORS preflight for which allowedByAny returned nil. It picks the route with the smallest
+// obstacle, so that the state of one model does not keep browsers from reaching the other models.
 func (rt *Router) preflight(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
 	best, least, header := req.Route, rt.obstacle(req, req.Route, r), r.Header[routing.ModelHeader]
 	for _, m := range req.Model.Offered {
@@ -107,7 +112,8 @@ func (rt *Router) preflight(req *request.Request, routes *routing.Routes, r *htt
 	return rt.handlers.Handle(req, r)
 }
 
-// obstacle is what speaks against asking a route on behalf of its host. A greater value is worse.
+// obstacle ranks the reasons against sending a preflight to a route on behalf of its whole host. A greater value is
+// worse.
 type obstacle int
 
 const (
@@ -115,7 +121,7 @@ const (
 	runsPlugins
 	keepsAwake
 	wakes
-	// refusesPage is the obstacle of a route whose CORS filter answers in place of its engine.
+	// rejectsPage means that the route's CORS filter would respond instead of its engine.
 	refusesPage
 	cannotAnswer
 	noRoute

@@ -12,16 +12,17 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// pollTimeout is how long a web page waits for an engine to say what it allows.
+// pollTimeout is how long a web page's request waits for the engines to report which CORS requests they allow.
 const pollTimeout = 2 * time.Second
 
-// voter is a backend that decides about web pages itself, because its route has no CORS filter.
+// corsBackend is a backend that makes its own CORS decisions, because its route has no CORS filter.
 type voter struct {
 	route *routing.Route
 	to    *routing.Destination
 }
 
-// votersOf returns the backends that can answer a request on any of the routes, without duplicates.
+// corsBackendsOf returns the backends of the given routes that can respond to a preflight themselves, without
+// duplicates.
 func (rt *Router) votersOf(req *request.Request, routes []*routing.Route, r *http.Request) (voters []voter) {
 	seen := map[string]bool{}
 	for _, route := range routes {
@@ -36,8 +37,8 @@ func (rt *Router) votersOf(req *request.Request, routes []*routing.Route, r *htt
 	return voters
 }
 
-// poll asks all voters at once about the page of a request. It returns the most permissive answer or nil, and the backends
-// that have refused the page.
+// poll sends a preflight to all backends concurrently, to ask whether they allow the requesting web page. It returns
+// the most permissive CORS headers or nil, and which backends rejected the page.
 func (rt *Router) poll(voters []voter, r *http.Request, path string) (allowed http.Header, refusing map[string]bool) {
 	ctx, cancel := context.WithTimeout(r.Context(), pollTimeout)
 	defer cancel()
@@ -47,7 +48,7 @@ func (rt *Router) poll(voters []voter, r *http.Request, path string) (allowed ht
 		questions.Go(func() {
 			answers[i], hasAnswered[i] = rt.ask(ctx, v, r, path)
 			if routing.IsPreflight(r) && cors.AllowsCredentials(answers[i]) {
-				cancel() // No other answer can allow more.
+				cancel() // No other response can be more permissive.
 			}
 		})
 	}
@@ -60,7 +61,8 @@ func (rt *Router) poll(voters []voter, r *http.Request, path string) (allowed ht
 	return allowed, refusing
 }
 
-// ask returns what a voter allows the page of a request, or nil. It wakes no model.
+// ask sends a preflight to one backend, and returns the CORS headers that it grants to the requesting web page, or nil.
+// It never triggers a cold start.
 func (rt *Router) ask(ctx context.Context, v voter, r *http.Request, path string) (allowed http.Header, hasAnswered bool) {
 	path = v.route.Forward.Path.Apply(path)
 	target, err := url.ParseRequestURI(path)

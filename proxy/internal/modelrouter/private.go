@@ -9,18 +9,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// dropPrivateRoute clears the route of a request if that route is private and does not admit the client, and returns the reason
-// for the access log. The request then gets the answer for an unknown name. The request is not matched again, because a later
-// route can lead to the same model, or give the prompt to another team.
+// dropPrivateRoute clears a request's route if that route is private and does not admit the client, and returns the
+// reason for the access log. The request then gets the same response as for an unknown model name. It is not matched
+// again, because a later route could lead to the same model, or send the prompt to another team.
 func (rt *Router) dropPrivateRoute(req *request.Request, r *http.Request) (reason error) {
-	// A preflight keeps its route: it has no key, even if it comes from the web page of an allowed client.
+	// A preflight keeps its route, because it never carries a key, even if it comes from an allowed client's web page.
 	if req.Route == nil || !rt.IsPrivate(req.Route) || routing.IsPreflight(r) {
 		return nil
 	}
 	_, reason = rt.Accounts(req, req.Route, r)
 	refusal, isRefusal := errors.AsType[*account.Refusal](reason)
 	isUnknown := isRefusal && !refusal.IsAboutUser()
-	// If the route has keys of its own, its status 401 would show the clients of other models that the name exists.
+	// If the route has its own keys, its 401 response would reveal to the clients of other models that the name exists.
 	isHidden := errors.Is(reason, account.ErrNotAllowed) || isUnknown && !rt.isUnknownToAll(req, r)
 	if !isHidden {
 		return nil

@@ -1,8 +1,9 @@
-// Package modelrouter routes the requests of a host with many models, where the model in the body selects the route.
+// Package modelrouter routes requests on a host that serves many models, where the model name in the request body
+// selects the route.
 //
-// Some requests are for no single model: the list of models, the usage of a client, the preflights of browsers, and requests with
-// an unknown name. The models of a host can belong to different teams, so no model's keys, plugins or state may decide these
-// answers for the others.
+// Some requests do not belong to any single model: the model list, a client's usage, CORS preflights, and requests with
+// an unknown model name. A host's models can belong to different teams, so one model's keys, plugins or state must not
+// determine these responses for the other models.
 package modelrouter
 
 import (
@@ -23,9 +24,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Find returns the models of the host if the route that the headers have matched is not final.
+// Find returns the host's models if the request must be handled by a Router. It returns the zero Model if the route
+// that matched the headers is final.
 func Find(req *request.Request, routes *routing.Routes, r *http.Request) request.Model {
-	// The body of gRPC is not read: its messages are no JSON, and a client can wait for a response before it ends the body.
+	// A gRPC body is not read, because its messages are not JSON, and a client can wait for a response before it ends
+	// the body.
 	if req.Attempt.GRPC || req.Client.GRPC && req.Route == nil {
 		return request.Model{}
 	}
@@ -40,7 +43,7 @@ func Find(req *request.Request, routes *routing.Routes, r *http.Request) request
 	return request.Model{SelectsRoute: true, Offered: models}
 }
 
-// Router handles the requests for which Find has found models, under one configuration.
+// Router handles the requests for which Find has returned models. Each configuration has its own Router.
 type Router struct {
 	*modelchoice.Chooser
 	config     *request.Config
@@ -49,17 +52,17 @@ type Router struct {
 	statements *usageapi.Reader
 }
 
-// NewRouter returns a Router that passes requests on to the handlers.
+// NewRouter returns a Router that passes requests to handlers once it has selected their route.
 func NewRouter(c *request.Config, chooser *modelchoice.Chooser, handlers *middleware.Handlers, catalog *modelcatalog.Catalog, statements *usageapi.Reader) *Router {
 	return &Router{Chooser: chooser, config: c, handlers: handlers, catalog: catalog, statements: statements}
 }
 
-// Handle matches a request again with the model of its body, and returns its response.
+// Handle matches a request against the routes again, using the model name in its body, and returns the response.
 func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
 	if req.Model.AsksForUsage {
 		return rt.usage(req, r)
 	}
-	_ = rt.dropPrivateRoute(req, r) // The body can still select another route.
+	_ = rt.dropPrivateRoute(req, r) // Ignore the reason, because the body can still select another route.
 	if wanted, asksForList := modelrouting.ListEntry(r, req.Path()); asksForList {
 		return rt.list(req, r, wanted)
 	}
@@ -68,17 +71,18 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 			return req.Reply(http.StatusOK, allowed, ""), nil
 		}
 	}
-	// A client without a valid key must not occupy the memory for bodies.
+	// A client without a valid key must not be able to use up the memory for request bodies.
 	if r.Body != nil && rt.isUnknownToAll(req, r) {
-		return rt.refuse(req, r, request.ErrNoRoute) // The check of keys refuses first, and says why.
+		return rt.refuse(req, r, request.ErrNoRoute) // API key validation rejects the request first, with a more specific error.
 	}
 	name, err := modelchoice.ReadModel(req, r)
 	if err != nil && !request.IsUnreadable(err) {
 		return rt.refuse(req, r, err)
 	}
-	req.SetRoute(nil, r) // The rewrite of the host's default route must not change the operation.
+	req.SetRoute(nil, r) // Clear the route, so that a path rewrite on the host's default route does not change the operation.
 	if id := req.StoredResponseID(r); id != nil && !continuesWithModel(req) {
-		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
+		// The response ID also takes precedence over the model header, because a client must not choose which policies
+		// apply to a stored response.
 		name, err = rt.NameOfStored(req, r, id), responseaffinity.NoModelHas(req, id)
 	}
 	selected := modelrouting.Select(r, name)
@@ -94,7 +98,7 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	case routing.IsPreflight(r):
 		return rt.preflight(req, routes, r)
 	case req.Route != nil && selected && len(modelsForUsage(req, routes, r)) > 0:
-		return rt.usage(req, r) // Another application has the path, unless the query names a model.
+		return rt.usage(req, r) // The usage path belongs to another application, unless the query names a model, as it does here.
 	case req.Route != nil:
 		return rt.handlers.Handle(req, r)
 	case err == nil:
@@ -106,7 +110,8 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	return rt.refuse(req, r, err)
 }
 
-// continuesWithModel reports whether a request with a sealed id has a model in its body, beside the previous_response_id.
+// continuesWithModel reports whether a request with a sealed response ID continues that response through
+// previous_response_id, and also names a model in its body.
 func continuesWithModel(req *request.Request) bool {
 	return req.Operation().Stores && req.Body.Scanned().Model != ""
 }
@@ -126,7 +131,7 @@ func (rt *Router) admits(req *request.Request, route *routing.Route, r *http.Req
 	return err == nil
 }
 
-// isUnknownToAll reports whether no route that a request can end up with knows its client.
+// isUnknownToAll reports whether the client fails authentication on every route that the request could be routed to.
 func (rt *Router) isUnknownToAll(req *request.Request, r *http.Request) bool {
 	for _, m := range req.Model.Offered {
 		_, err := rt.Accounts(req, m.Route, r)
@@ -137,18 +142,19 @@ func (rt *Router) isUnknownToAll(req *request.Request, r *http.Request) bool {
 	return req.Route == nil || !rt.admits(req, req.Route, r)
 }
 
-// answer responds for the whole host. The Gateway's keys and plugins apply to such a request too, and only routes have them, so
-// the request first passes the checks of one route.
+// respondForHost calls respond to produce a response on behalf of the whole host. The Gateway's keys and plugins apply
+// to such a request too, but they are attached only to routes, so the request first passes through one route's
+// middleware.
 func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (*http.Response, error)) (*http.Response, error) {
 	route := rt.mostOpenRoute(req, r)
 	AllowPage(req, nil, r)
-	req.SetRoute(nil, r) // The request counts for no route in the log and the metrics.
+	req.SetRoute(nil, r) // The request is not attributed to any route in the access log and the metrics.
 	req.Route, req.Attempt.RespondForHost = route, respond
 	return rt.handlers.Handle(req, r)
 }
 
-// mostOpenRoute prefers a route that admits the client, then a private route that knows the client, and then the route with the
-// most helpful refusal.
+// mostOpenRoute selects the route whose middleware handles a request for the whole host. It prefers a route that admits
+// the client, then a private route that knows the client, and then the route with the most helpful rejection.
 func (rt *Router) mostOpenRoute(req *request.Request, r *http.Request) *routing.Route {
 	var admitting, private, refusing *routing.Route
 	var reason *account.Refusal
@@ -158,7 +164,7 @@ func (rt *Router) mostOpenRoute(req *request.Request, r *http.Request) *routing.
 	}
 	for _, m := range req.Model.Offered {
 		if admitting != nil && rt.pluginCount(m.Route) >= rt.pluginCount(admitting) {
-			continue // The plugins of one model should neither see nor fail the requests for the other models.
+			continue // Prefer the route with the fewest plugins, because one model's plugins should neither see nor fail requests that concern the other models.
 		}
 		_, err := rt.Accounts(req, m.Route, r)
 		switch refusal, isRefusal := errors.AsType[*account.Refusal](err); {

@@ -24,14 +24,15 @@ var (
 	}
 )
 
-// modelsForUsage returns all models of the host if the data plane answers a request with the usage of its client, or else nil.
+// modelsForUsage returns all models of the host if the request asks for its client's usage and the proxy should serve
+// it. Otherwise it returns nil.
 func modelsForUsage(req *request.Request, routes *routing.Routes, r *http.Request) []*routing.Model {
-	// The first test spares other requests the rewrite of their path.
+	// The cheap first check avoids computing the rewritten path for other requests.
 	if !strings.Contains(req.Path(), "/gangway/") || !modelrouting.AsksForUsage(r, req.Path(), req.BackendPath()) {
 		return nil
 	}
-	// If the route belongs to another application on the host, that application keeps the path. A closed route has no backend, and
-	// must not close the path for the whole host.
+	// If the route belongs to another application on the host, that application keeps the path. A closed route is an
+	// exception: it has no backend, and must not close the path for the whole host.
 	if req.Route != nil && req.Route.Closed == "" && !isOfModel(req.Config, req.Route) {
 		return nil
 	}
@@ -54,32 +55,35 @@ func isOfModel(c *request.Config, route *routing.Route) bool {
 	})
 }
 
-// usage answers with the statement of the client. The request counts against no limit, and reaches no server.
+// usage responds with the client's usage report. The request does not count against any limit, and does not reach a
+// server.
 func (rt *Router) usage(req *request.Request, r *http.Request) (*http.Response, error) {
 	AllowPage(req, nil, r)
 	req.SetRoute(nil, r)
 	if routing.IsPreflight(r) {
-		// No engine is asked: the answer needs a key, and for routes with keys only CORS filters decide.
+		// The engines are not asked, because the usage report requires a key, and on routes with keys only CORS filters
+		// decide.
 		return req.Reply(http.StatusOK, http.Header{}, ""), nil
 	}
 	access, guarded := rt.accessOf(req, r)
 	if len(guarded) > 0 {
-		req.Model.Offered = guarded // A model without keys would admit the request, and hide that its key is wrong.
+		req.Model.Offered = guarded // Ignore models without keys. Such a model would admit the request, and hide that its key is wrong.
 	}
 	switch query := r.URL.Query(); {
 	case len(access) == 0:
-		return rt.refuse(req, r, errNoClients) // A route that asks for a key refuses first, and says why.
+		return rt.refuse(req, r, errNoClients) // A route that requires a key rejects the request first, with a more specific error.
 	case query.Has("month") || query.Has("day"):
 		return rt.refuse(req, r, errOtherPeriod)
 	}
 	return rt.answer(req, r, func() (*http.Response, error) {
-		req.ResponseHeaders().Set("Cache-Control", "no-store") // Caches do not know that X-Api-Key selects the answer.
+		req.ResponseHeaders().Set("Cache-Control", "no-store") // HTTP caches do not know that the response depends on X-Api-Key.
 		return req.ReplyJSON(rt.statements.Of(req.Context, access)), nil
 	})
 }
 
-// accessOf returns the accounts that the client may see, or none if no policy knows the client. It also returns the models with
-// keys that the client may use, or else the models that are hidden from the client, or else the models that refuse it.
+// accessOf returns the accounts whose usage the client may see, or nil if no policy knows the client. The second result
+// lists the models that require a key and that the client may use. If there are none, it lists the models that are
+// hidden from the client, or else the models that reject it.
 func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usageapi.Access, guarded []*routing.Model) {
 	var hidden, refusing, closed []*routing.Model
 	var ofHidden []usageapi.Access
@@ -105,7 +109,8 @@ func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usag
 	case len(guarded) > 0:
 		return access, guarded
 	case len(hidden) > 0:
-		// A client without a model on this host still sees the policy that knows it, but no policy below that policy.
+		// A client that may not use any model on this host still sees the policy that authenticated it, but not the
+		// policies after that policy.
 		return append(access, ofHidden...), hidden
 	}
 	return nil, append(refusing, closed...)

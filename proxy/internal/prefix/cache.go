@@ -8,85 +8,95 @@ import (
 	"time"
 )
 
-// An engine keeps the prompts of its running sequences, and fills the rest of its cache with those that have ended last. So a
-// prefix is still there if all that runs, and all that has ended after it, is smaller than the cache. That sum is the depth of the
-// prefix.
+// An engine keeps the prompts of its running sequences in its cache, and fills the remaining space with the prompts
+// that ended most recently. So a prefix is still cached if the running prompts, plus the prompts that ended after the
+// prefix, are smaller than the cache. That sum is called the depth of the prefix.
 //
-// To know depths without a list, the prefixes are stamped with the generation in which they were last released, and each
-// generation counts its bytes.
+// To compute depths without keeping an LRU list, each prefix is stamped with the generation (a period of cache
+// activity) in which it was last released, and each generation counts its bytes.
 
 const (
-	// A generation ends when 1/generationsPerCache of the cache has been filled with new bytes.
+	// generationsPerCache sets the length of a generation: a generation ends once new bytes have filled
+	// 1/generationsPerCache of the cache.
 	generationsPerCache = 32
-	// generations reach back several times as far as the cache. An answer that finds such an old prefix shows that the cache is
-	// larger than its engine says.
+	// generations is the number of generations that are remembered. They reach back several times further than the
+	// cache's size, because a response that hits such an old prefix shows that the cache is larger than its engine
+	// reports.
 	generations = 8 * generationsPerCache
-	// running is set in the stamp of a prefix that a sequence holds. The other bits are the number of that sequence.
+	// running is the bit that is set in a prefix's stamp while a running sequence uses the prefix. The other bits are
+	// then that sequence's number.
 	running stamp = 1 << 31
 
-	// A table has room for entriesPerStep times the checkpoints of a full cache, within these sizes. The tables of all servers of a
-	// model stay within maxTables, as far as minTable allows.
+	// A server's hash table has entriesPerStep entries for each checkpoint of a full cache, and is between minTable and
+	// maxTable bytes large. The tables of all of a model's servers stay within maxTables bytes, as far as minTable
+	// allows.
 	entriesPerStep                = 2
 	minTable, maxTable, maxTables = 64 << 10, 1 << 20, 64 << 20
 
-	// maxPeerSequences is after how many later sequences that of another data plane is taken to have ended. The news can get lost.
+	// maxPeerSequences is the number of later sequences after which a sequence from another proxy Pod is assumed to
+	// have ended, because the message about its end can get lost.
 	maxPeerSequences = 2048
 )
 
-// Cache is a data plane's picture of the prefix cache of one server. The zero value is empty. All sizes are those of a Prompt.
+// Cache is a proxy Pod's estimate of what one server has in its prefix cache. The zero value is an empty cache. All
+// sizes are in the units of a Prompt, which are roughly bytes of text.
 type Cache struct {
 	engine Engine
-	// size is that which the Model gave it last.
+	// size is the cache's capacity, as last computed by the Model.
 	size  int
 	table table
-	// released has the size of each recent generation, at its number modulo generations. It is nil before the first prompt.
+	// released holds the size of each recent generation, indexed by its number modulo generations. It is nil before the
+	// first prompt.
 	released *[generations]int
-	// newest is the present generation, and filled how many new bytes have come in it. The generations from oldest on are cached.
+	// newest is the current generation, and filled is the number of new bytes that were added during it. oldest is the
+	// oldest generation that is still cached.
 	newest, oldest stamp
 	filled         int
-	// share is how much of the cache has been filled. Once that is all of it, each new prompt evicts another.
+	// fillFraction is the fraction of the cache that is filled. Once it reaches 1, each new prompt evicts another.
 	share float64
 
-	// sequences are those that run or wait, the oldest first. begun counts all.
+	// sequences lists the running and waiting sequences, oldest first. begun counts all sequences that have ever begun.
 	sequences []sequence
 	begun     stamp
-	// held is the room that they take, and ofPeers is the number of slots that those of other data planes take.
+	// held is the cache space that the open sequences occupy. ofPeers is the number of slots that sequences from other
+	// proxy Pods occupy.
 	held, ofPeers int
-	// reportsIn has the operations in whose answers the server has shown cached tokens.
+	// reportsIn lists the API operations for which the server has reported cached tokens in a response.
 	reportsIn []string
 }
 
-// Engine is what a server says of its cache.
+// Engine holds what a server reports about its prefix cache.
 type Engine struct {
-	// Tokens is the size, or 0 if it does not say.
+	// Tokens is the cache size in tokens, or 0 if the server does not report it.
 	Tokens int
-	// KeepsNothing says that it does not cache prefixes.
+	// KeepsNothing is true if the server does not cache prefixes.
 	KeepsNothing bool
 }
 
-// Sequence is a call at a server.
+// Sequence is a request that is running or waiting at a server.
 type Sequence struct {
 	ID     uint64
 	Prompt *Prompt
-	// OfPeer says that another data plane has sent it.
+	// OfPeer is true if another proxy Pod sent the request.
 	OfPeer bool
-	// Began is when the data plane has sent it, or has heard of it.
+	// Began is when this proxy Pod sent the request, or learned about it from a peer.
 	Began time.Time
-	// Further is the number of its sequences after the first, for a call with several prompts or answers.
+	// Further is the number of additional sequences beyond the first, for a request with several prompts or
+	// completions.
 	Further int
 }
 
 type sequence struct {
 	Sequence
-	// stamp is that of the prefixes which it was the first to hold. held is their size together with own, which is the room for
-	// what follows the last checkpoint and for the answer.
+	// stamp marks the prefixes that this sequence was the first to use. held is the size of these prefixes plus own.
+	// own is the space for the text after the last checkpoint and for the output.
 	stamp     stamp
 	held, own int
-	// cached is how many of its checkpoints were in the cache.
+	// cached is the number of the prompt's checkpoints that were in the cache when the sequence began.
 	cached int
 }
 
-// Describe notes what the server says of its cache.
+// Describe records what the server reports about its cache, and updates the cache's size.
 func (c *Cache) Describe(e Engine, m *Model) {
 	c.engine, m.lastTokens = e, cmp.Or(e.Tokens, m.lastTokens)
 	c.size = m.sizeOf(e)
@@ -95,7 +105,7 @@ func (c *Cache) Describe(e Engine, m *Model) {
 	}
 }
 
-// Clear forgets all prefixes, as a server does that restarts.
+// Clear forgets all cached prefixes, as happens when a server restarts.
 func (c *Cache) Clear() {
 	if c.released == nil {
 		return
@@ -114,10 +124,11 @@ func (c *Cache) isRemembered(used stamp) bool {
 	return used != 0 && used+generations > c.newest || used >= running
 }
 
-// match is how many checkpoints of a prompt a server has. It has got the remembered ones, but should have evicted some.
+// match counts the leading checkpoints of a prompt that a server has. remembered counts those that it has received, and
+// cached counts those among them that it should not have evicted yet.
 type match struct{ cached, remembered int }
 
-// match looks for a prompt. A right guess saves the search.
+// match looks up how much of a prompt is in the cache. A correct guess avoids the binary search.
 func (c *Cache) match(p *Prompt, guess match) match {
 	remembered, last := c.count(p.checkpoints, guess.remembered, c.isRemembered)
 	if remembered == 0 || c.isCached(last) {
@@ -127,7 +138,8 @@ func (c *Cache) match(p *Prompt, guess match) match {
 	return match{cached, remembered}
 }
 
-// count returns how many of the first checkpoints have a stamp that passes a test, and the last of these stamps.
+// count returns the number of leading checkpoints whose stamps satisfy passes, and the last of these stamps. It tries
+// guess before it searches.
 func (c *Cache) count(checkpoints []mark, guess int, passes func(stamp) bool) (n int, last stamp) {
 	fails := func(i int) bool {
 		if i == len(checkpoints) {
@@ -147,19 +159,20 @@ func (c *Cache) count(checkpoints []mark, guess int, passes func(stamp) bool) (n
 	return n, last
 }
 
-// Uncached returns the size of the part of a prompt that the server is not expected to have.
+// Uncached returns the size of the part of a prompt that the server is not expected to have in its cache.
 func (c *Cache) Uncached(p *Prompt) int { return p.sizeAfter(c.match(p, match{}).cached) }
 
-// AddName notes that the server has had the conversation or the response with a hash.
+// AddName records that the server has handled the conversation or the stored response whose name has the given hash.
 func (c *Cache) AddName(name uint64, m *Model) {
 	c.resize(m)
 	*c.table.place(tagOf(name)) = c.newest
 }
 
-// HasName reports whether it remembers such a hash. It is false for 0.
+// HasName reports whether the Cache still remembers a hash that was passed to AddName. It returns false for 0.
 func (c *Cache) HasName(name uint64) bool { return name != 0 && c.isRemembered(c.table.lastUse(name)) }
 
-// Begin notes that the server gets a prompt, which takes room until End.
+// Begin records that the server has received a prompt, which occupies cache space until End is called. It returns how
+// much of the prompt is expected to be cached.
 func (c *Cache) Begin(call Sequence, m *Model) Forecast {
 	c.resize(m)
 	if c.engine.KeepsNothing {
@@ -192,8 +205,8 @@ func (c *Cache) Begin(call Sequence, m *Model) Forecast {
 	return forecast
 }
 
-// End releases the prompt of a Sequence, which is then the last to be evicted. refused says that the server has not computed it,
-// for example because it is too long. End ignores an ID that it does not have.
+// End releases a Sequence's prompt, which becomes the last to be evicted. refused is true if the server did not process
+// the prompt, for example because it was too long. End ignores an unknown ID.
 func (c *Cache) End(id uint64, refused bool) {
 	i := slices.IndexFunc(c.sequences, func(s sequence) bool { return s.ID == id })
 	if i < 0 {
@@ -211,7 +224,7 @@ func (c *Cache) End(id uint64, refused bool) {
 	}
 	for i, checkpoint := range s.Prompt.checkpoints {
 		switch used := c.table.place(tagOf(checkpoint.hash)); {
-		case *used >= running && *used != s.stamp: // Another sequence holds it.
+		case *used >= running && *used != s.stamp: // Another running sequence is using this prefix.
 		case !refused || i < s.cached:
 			c.takeOut(*used, s.Prompt.step(i))
 			*used = c.newest
@@ -221,11 +234,12 @@ func (c *Cache) End(id uint64, refused bool) {
 		}
 	}
 	if refused {
-		c.evict() // The prompts that it seemed to displace are still there.
+		c.evict() // The prompts that the rejected prompt seemed to displace are still cached.
 	}
 }
 
-// EndThoseOfPeers is for the moments at which the news of their ends may never come.
+// EndThoseOfPeers ends all sequences that other proxy Pods sent. Call it when the messages about their ends may never
+// arrive.
 func (c *Cache) EndThoseOfPeers() {
 	for _, s := range slices.Clone(c.sequences) {
 		if s.OfPeer {
@@ -246,10 +260,10 @@ func (c *Cache) endOverdue() {
 	}
 }
 
-// OfPeers returns the number of open sequences that other data planes have sent.
+// OfPeers returns the number of open sequences that other proxy Pods have sent to the server.
 func (c *Cache) OfPeers() int { return c.ofPeers }
 
-// BegunSince counts the open sequences that have begun after a time.
+// BegunSince counts the open sequences that began after t, separately for this proxy Pod and for its peers.
 func (c *Cache) BegunSince(t time.Time) (own, ofPeers int) {
 	for i := len(c.sequences) - 1; i >= 0 && c.sequences[i].Began.After(t); i-- {
 		if s := &c.sequences[i]; s.OfPeer {
@@ -261,7 +275,7 @@ func (c *Cache) BegunSince(t time.Time) (own, ofPeers int) {
 	return own, ofPeers
 }
 
-// FirstBegan returns when the oldest open sequence has begun, or the zero time.
+// FirstBegan returns when the oldest open sequence began, or the zero time if there is none.
 func (c *Cache) FirstBegan() time.Time {
 	if len(c.sequences) == 0 {
 		return time.Time{}
@@ -269,10 +283,11 @@ func (c *Cache) FirstBegan() time.Time {
 	return c.sequences[0].Began
 }
 
-// shareInUse returns that of the open sequences. It is above 1 if some have to wait for room.
+// fractionInUse returns the fraction of the cache that the open sequences occupy. It is above 1 if some of them have to
+// wait for space.
 func (c *Cache) shareInUse(m *Model) float64 { return float64(c.held) / m.statedSize(c.engine) }
 
-// takeOut removes a prefix that is used again from its generation.
+// takeOut subtracts the size of a prefix that is being reused from the generation in which it was released.
 func (c *Cache) takeOut(used stamp, size int) {
 	if used < running && c.isRemembered(used) {
 		generation := &c.released[used%generations]
@@ -288,7 +303,8 @@ func (c *Cache) fill(size int) {
 	}
 }
 
-// evict finds the oldest generation of which more than half fits into the cache.
+// evict recomputes which generations are still cached. The oldest cached generation is the oldest of which at least
+// half fits into the cache.
 func (c *Cache) evict() {
 	used := c.held
 	for c.oldest = c.newest + 1; c.isRemembered(c.oldest - 1); c.oldest-- {
@@ -301,7 +317,8 @@ func (c *Cache) evict() {
 	c.share = min(1, float64(used)/float64(max(1, c.size)))
 }
 
-// depth returns that of the middle of a generation.
+// depth returns the depth of the middle of a generation: the size of the running prompts, all newer generations, and
+// half of the generation itself.
 func (c *Cache) depth(generation stamp) int {
 	depth := c.held + c.released[generation%generations]/2
 	for g := generation + 1; g <= c.newest; g++ {
@@ -310,7 +327,8 @@ func (c *Cache) depth(generation stamp) int {
 	return depth
 }
 
-// resize takes the size from the Model, and lets the table grow with it. That shrinks only to stay within maxTables.
+// resize updates the cache's size from the Model, and grows the hash table to match. The table shrinks only to stay
+// within maxTables.
 func (c *Cache) resize(m *Model) {
 	c.size = m.sizeOf(c.engine)
 	if c.released == nil {

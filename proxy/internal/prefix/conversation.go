@@ -11,11 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// Conversation returns a hash that is the same for all turns of a conversation, or 0 for a request that belongs to none, such as
-// an embedding. The body can be nil.
+// Conversation returns a hash that is the same for all turns of a conversation, or 0 for a request that is not part of
+// a conversation, such as an embedding request. The body r can be nil.
 //
-// Unless the client names the conversation, the first message of its user stands for it. The system prompt does not count: many
-// conversations share it, and some clients put the time into it.
+// Unless the client names the conversation, the first user message identifies it. The system prompt is ignored, because
+// many conversations share it and some clients put the current time into it.
 func Conversation(o *inference.Operation, header http.Header, r *payload.Request) uint64 {
 	if name := session(header); name != "" {
 		return xxhash.Sum64String(name)
@@ -32,14 +32,16 @@ func Conversation(o *inference.Operation, header http.Header, r *payload.Request
 	digest.Reset()
 	_, _ = digest.WriteString(name)
 	_, _ = digest.WriteString(cmp.Or(r.Text(payload.SafetyIdentifier), r.Text(payload.User)))
-	// After a long preamble, the name can be one that an application uses for all requests with that preamble.
+	// The name alone is enough only if the preamble (tools and system prompt) is short. An application may use one name
+	// for all requests that share a long preamble.
 	if name != "" && preamble <= shortPreamble {
 		return digest.Sum64()
 	}
 	for key, value := range r.Strings(message) {
 		switch string(key) {
 		case "role", "type", "ttl", "id", "status":
-			// Between turns, clients turn a text into a list of parts, and move Anthropic's cache_control.
+			// Skip these fields. Between turns, clients convert a text into a list of parts, and move Anthropic's
+			// cache_control.
 		default:
 			writeEnds(&digest, value)
 		}
@@ -47,7 +49,8 @@ func Conversation(o *inference.Operation, header http.Header, r *payload.Request
 	return digest.Sum64()
 }
 
-// writeEnds hashes a long text only by its ends and its length. A question stands before or after its document.
+// writeEnds adds text to the hash. For a long text, it hashes only the start, the end and the length, because a
+// question comes either before or after its document.
 func writeEnds(digest *xxhash.Digest, text []byte) {
 	const end = 4 << 10
 	if len(text) > 2*end {
@@ -58,7 +61,8 @@ func writeEnds(digest *xxhash.Digest, text []byte) {
 	_, _ = digest.Write(text)
 }
 
-// firstUserMessage returns a zero Span if there is none. preamble is the size of what the model reads before the message.
+// firstUserMessage returns the position of the first user message in the body, or a zero Span if there is none.
+// preamble is the size of everything that the model reads before that message.
 func firstUserMessage(r *payload.Request) (message payload.Span, preamble int) {
 	for _, m := range openers {
 		preamble += len(r.Raw(m))

@@ -3,27 +3,32 @@ package prefix
 import "math"
 
 const (
-	// Depths are sorted into classes, classesPerDoubling for each factor of 2, from 1/16 of the stated size to 256 times that.
+	// Cache depths are bucketed into logarithmic classes, with classesPerDoubling classes for each factor of 2. They
+	// range from 1/16 of the cache size that the engine states to 256 times that size.
 	classesPerDoubling = 8
 	statedClass        = 4 * classesPerDoubling
 	depthClasses       = statedClass + 8*classesPerDoubling
-	// trustPerClass is how many answers' worth of evidence it takes to move the size by one class.
+	// trustPerClass is the evidence, measured in responses, that is needed to move the estimated cache size by one
+	// class.
 	trustPerClass = 0.25
-	// minEvidence is how many more it takes to leave the stated size at all.
+	// minEvidence is the additional evidence, measured in responses, that is needed to deviate from the stated cache
+	// size at all.
 	minEvidence = 2
 )
 
-// correction finds the size of a cache that explains the recent answers best: with hits above that depth, and misses below it. An
-// engine can keep more than it says, by offloading to the host's memory, or less, if others also send it requests. Misses for other
-// reasons, such as a chat template that drops earlier reasoning, happen at all depths, and move nothing while hits outnumber them.
+// correction estimates a cache's real size as the size that best explains recent responses: prefixes at a smaller depth
+// should be hits, and deeper prefixes should be misses. An engine can cache more than it reports, by offloading to host
+// memory, or less, if it also gets requests from elsewhere. Misses for other reasons, such as a chat template that
+// drops earlier reasoning, occur at all depths, and do not affect the estimate as long as hits outnumber them.
 type correction struct {
-	// surplus is a fading count of the hits less the misses in each class.
+	// surplus is a decaying count of hits minus misses for each depth class.
 	surplus [depthClasses]float64
-	// classes is by how many the best size is above the stated one.
+	// classes is the number of classes by which the estimated size exceeds the stated size. It is negative if the cache
+	// seems smaller.
 	classes int
 }
 
-// factor returns the size as a multiple of the stated one.
+// factor returns the estimated cache size as a multiple of the size that the engine states.
 func (c *correction) factor() float64 {
 	if c.classes == 0 {
 		return 1
@@ -31,12 +36,12 @@ func (c *correction) factor() float64 {
 	return math.Exp2(float64(c.classes) / classesPerDoubling)
 }
 
-// add notes whether a prefix was cached at a depth, which is a multiple of the stated size.
+// add records a cache hit or miss at a depth, given as a multiple of the stated cache size, and updates the estimate.
 func (c *correction) add(depth float64, isHit bool) {
 	for i := range c.surplus {
 		c.surplus[i] -= c.surplus[i] / usageWindow
 	}
-	// Shallower prefixes fit into any size that it can choose.
+	// Ignore prefixes below the lowest class, because they fit into any size that can be chosen.
 	if class := math.Floor(statedClass + classesPerDoubling*math.Log2(depth)); class >= 0 {
 		vote := -1.0
 		if isHit {

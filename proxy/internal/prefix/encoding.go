@@ -9,13 +9,14 @@ import (
 )
 
 const (
-	// encodedMark is the size of a hash and a size.
+	// encodedMark is the length in bytes of an encoded mark: an 8-byte hash and a 4-byte size.
 	encodedMark = 8 + 4
-	// maxCheckpoints is more than any prompt has.
+	// maxCheckpoints limits the checkpoints of a decoded Prompt. No real prompt has that many.
 	maxCheckpoints = 1 << 10
 )
 
-// MarshalText encodes what another data plane needs for Cache.Begin: the session with the size, and then the checkpoints.
+// MarshalText encodes what another proxy Pod needs to call Cache.Begin: the session hash and the total size, followed
+// by the checkpoints.
 func (p *Prompt) MarshalText() ([]byte, error) {
 	data := make([]byte, 0, encodedMark*(1+len(p.checkpoints)))
 	data = mark{p.session, p.size}.appendTo(data)
@@ -29,7 +30,8 @@ func (m mark) appendTo(data []byte) []byte {
 	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint64(data, m.hash), uint32(m.size))
 }
 
-// UnmarshalText gives a Prompt that is good for a Cache, but not for a Picker.
+// UnmarshalText decodes the output of MarshalText. The resulting Prompt can be used with a Cache, but not with a
+// Picker, because it has no marks.
 func (p *Prompt) UnmarshalText(text []byte) error {
 	data, err := base64.StdEncoding.AppendDecode(nil, text)
 	if err != nil {

@@ -3,48 +3,51 @@ package prefix
 import "math"
 
 const (
-	// A prefix stays on one server for one fork for each bytesPerFork of its size, up to maxFreeForks: a few questions
-	// on a document are no reason to compute it again.
+	// A prefix stays on a single server for one fork (a change in what follows the prefix) per bytesPerFork of its
+	// size, up to maxFreeForks. A few questions about a document are no reason to compute it again on another server.
 	bytesPerFork, maxFreeForks = 1 << 10, 16
-	// headroom is how many more servers a prefix gets than its share of the requests needs.
+	// headroom is the factor by which a popular prefix gets more servers than its fraction of the requests requires.
 	headroom = 2
 )
 
-// Forks decides how much of a prompt is hashed to find its home. Too little, and a common system prompt puts all requests on one
-// server. Too much, and each question on a document goes elsewhere. One request does not show which of the two it has, but the
-// traffic does.
+// Forks decides how much of a prompt is hashed to select the prompt's home (its preferred server). If too little is
+// hashed, a common system prompt puts all requests on one server. If too much is hashed, each question about the same
+// document goes to a different server. A single request does not show which case applies, but the traffic does.
 //
-// The key is the start of the prompt. Where many prompts differ after a prefix, that prefix gets servers in proportion to its
-// share, and what follows it selects one of them. A conversation that only grows has no such fork. Data planes see samples of the
-// same traffic, so they find the same forks.
+// By default, the hash key is the start of the prompt. If many prompts diverge after a common prefix, which is called a
+// fork, that prefix gets servers in proportion to its fraction of the traffic, and the text after it selects one of
+// these servers. A conversation that only grows has no fork. All proxy Pods see samples of the same traffic, so they
+// find the same forks.
 type Forks struct {
-	// nodes is a hash table that forgets: a prefix replaces another one without recent forks.
+	// nodes is a lossy hash table of prefixes. A new prefix replaces a colliding prefix that has no recent forks.
 	nodes [1 << 14]node
-	// clock counts requests, and recent those in the window.
+	// clock counts all requests. recent is a decaying count of the recent requests.
 	clock  uint32
 	recent float64
 }
 
-// node is a prefix.
+// node tracks how often different text has followed one prefix.
 type node struct {
-	// tag identifies it, and next what followed it last.
+	// tag identifies the prefix, and next identifies the text that followed it most recently.
 	tag, next uint32
-	// forks is how often next has changed recently, as of the time updated.
+	// forks is a decaying count of how often next has changed. updated is the value of Forks.clock when forks was last
+	// updated.
 	forks   float32
 	updated uint32
 }
 
-// Placement says where a prompt belongs: the key Shared selects Width servers, and the key Own one of those.
+// Placement describes which server a prompt belongs on. The hash key Shared selects Width servers, and the hash key Own
+// selects one of these servers.
 type Placement struct {
 	Shared, Own uint64
 	Width       int
-	// common is the size of the prefix that belongs on all of these servers.
+	// common is the size of the prefix that all of these servers should have cached.
 	common int
-	// hasNewEnd says that the data plane has not just seen the same prompt.
+	// hasNewEnd is true unless this proxy Pod has just seen the same prompt.
 	hasNewEnd bool
 }
 
-// Place records a prompt and returns its Placement among a number of servers.
+// Place records a prompt in the fork statistics, and returns its Placement among the given number of servers.
 func (f *Forks) Place(prompt *Prompt, servers int) Placement {
 	marks, window := prompt.marks, float64(recentRequests*servers)
 	f.clock++
@@ -67,7 +70,8 @@ func (f *Forks) Place(prompt *Prompt, servers int) Placement {
 	return p
 }
 
-// record notes what follows a prefix, and returns its recent forks. isNew is false if next also followed the prefix last time.
+// record notes that next followed prefix, and returns the prefix's recent fork count. isNew is false if next also
+// followed the prefix last time.
 func (f *Forks) record(prefix, next uint64, window float64) (forks float64, isNew bool) {
 	n, tag := &f.nodes[prefix%uint64(len(f.nodes))], uint32(prefix>>32)
 	if n.forks > 0 {

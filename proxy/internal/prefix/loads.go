@@ -2,25 +2,29 @@ package prefix
 
 import "math"
 
-// Open sequences hardly delay a first token, but they fill an engine's cache and slow down its later tokens. Their number must not
-// send a request behind more prompts: a server with many short chats is often the one with no long prompt to compute. So a load
-// that stays high only takes away what the server's cache saves, which lets its conversations move.
+// Open sequences barely affect the time to first token, but they fill an engine's cache and slow down the later tokens.
+// Their number alone must not send a request to a server with more prompts ahead of it, because a server with many
+// short chats is often the server without a long prompt to compute. So a persistently high load only cancels out the
+// savings from the server's cache, which lets its conversations move to other servers.
 
 const (
-	// recentRequests is how many requests for each server count as recent, for crowding and for forks.
+	// recentRequests is the number of requests per server that count as recent when crowding and forks are averaged.
 	recentRequests = 64
-	// Each percent of crowding beyond freeCrowding takes 80 KB from what a cache saves.
+	// Each percent of crowding (load above the mean) beyond freeCrowding reduces the savings from a server's cache by
+	// about 80 KB.
 	freeCrowding = 0.25
 	crowdingCost = 8 << 20
-	// lightLoad is added to the mean, because a difference of one request matters little on servers that are nearly idle.
+	// lightLoad is added to the mean load when crowding is computed, because a difference of one request matters little
+	// on nearly idle servers.
 	lightLoad = 1
 
-	// Up to freeShare of a cache, running sequences cost nothing: counting them there loses more hits than it gains. Beyond it, a
-	// prompt costs roomCost times its size for each further whole cache that is in use.
+	// Running sequences cost nothing while they occupy at most freeFraction of a cache, because counting them there
+	// loses more cache hits than it gains. Above that, a prompt costs spaceCost times its size, multiplied by the
+	// excess fraction of the cache that is in use.
 	freeShare, roomCost = 0.5, 4
 )
 
-// loads sums up the loads of all servers. The mean is for a server of full weight.
+// loads summarizes all servers: the lowest load, the mean load for a server of full weight, and the shortest wait.
 type loads struct{ least, mean, leastWait float64 }
 
 func loadsOf(servers []Server) loads {
@@ -34,19 +38,23 @@ func loadsOf(servers []Server) loads {
 	return loads{least: least, mean: sum / weights, leastWait: leastWait}
 }
 
-// passesOver is false for the server with the least load, so one is always left.
+// passesOver reports whether a server is skipped because its last request failed. It returns false for the least loaded
+// server, so that at least one server always remains.
 func (l loads) passesOver(s *Server) bool { return s.Failing && s.Load > l.least }
 
-// costOfRoom keeps long prompts from the servers whose caches are nearly full of running sequences. They would soon have to wait
-// there until others end. A cached prompt needs that room too.
+// costOfCacheSpace returns a penalty that keeps long prompts away from servers whose caches are nearly full of running
+// sequences. There, such prompts would soon have to wait until other sequences end. A prompt that is already cached
+// needs that space too.
 func costOfRoom(p *Prompt, shareInUse float64) float64 {
 	return roomCost * max(0, shareInUse-freeShare) * float64(p.size)
 }
 
-// crowding is the moving average of how far a server is above the mean load, as a fraction of that mean.
+// crowding is the moving average of how far a server's load is above the mean load, as a fraction of that mean.
 type crowding float64
 
-// costOfCrowding is 0 for a server that has at most one sequence more than any other: no move could even that out.
+// costOfCrowding returns how much a server's persistently high load reduces the savings from its cache. It returns 0 if
+// the server has at most one sequence more than the least loaded server, because moving a request could not even that
+// out.
 func (l loads) costOfCrowding(s *Server) float64 {
 	if s.Load <= l.least+1 {
 		return 0

@@ -7,35 +7,41 @@ import (
 )
 
 const (
-	// assumedTokens is the size of a cache whose engine does not say, and assumedBytesPerToken that of English text.
+	// assumedTokens is the cache size that is assumed if no engine reports one. assumedBytesPerToken is the typical
+	// ratio for English text.
 	assumedTokens, assumedBytesPerToken = 750_000, 4
-	// A server that reports a number of tokens outside these bounds has not counted the prompt that the data plane has seen.
+	// If a response's token count implies a bytes-per-token ratio outside these bounds, the server did not count the
+	// same prompt that the proxy saw.
 	minBytesPerToken, maxBytesPerToken = 0.25, 32
-	// usageWindow is about how many answers a Model remembers.
+	// usageWindow is roughly the number of recent responses that a Model's statistics cover.
 	usageWindow = 256
 )
 
-// Model is what the answers have shown of the servers of one model. The zero value assumes what is usual.
+// Model holds the statistics that are learned from the responses of one model's servers, such as bytes per token and
+// the real cache size. The zero value assumes typical values.
 type Model struct {
-	// Servers is their number.
+	// Servers is the number of servers that the model has.
 	Servers int
-	// Accuracy sums up the answers that have shown their cached tokens.
+	// Accuracy compares the cache predictions with the responses that reported their cached tokens.
 	Accuracy Accuracy
 
-	// lastTokens is the size that a server has reported last. It stands in for those that have not been asked yet.
+	// lastTokens is the cache size that any server reported most recently. It is used for servers that have not
+	// reported a size yet.
 	lastTokens int
-	// bytes, input, output and answers are fading sums.
+	// bytes, input, output and responses are decaying sums of the prompt sizes, the input tokens, the output tokens and
+	// the number of responses.
 	bytes, input, output, answers float64
 	correction                    correction
 }
 
-// Accuracy divides the tokens of prompts by what was expected of them.
+// Accuracy counts prompt tokens by whether the proxy correctly predicted that they were cached.
 type Accuracy struct {
-	// Right were cached or not, as expected. Missed were expected in the cache, and Unexpected were found there.
+	// Right counts the tokens that were cached or uncached as predicted. Missed counts the tokens that were predicted
+	// to be cached but were not, and Unexpected counts the tokens that were cached against the prediction.
 	Right, Missed, Unexpected int64
 }
 
-// CacheTokens returns the size that it assumes for the cache of a server.
+// CacheTokens returns the estimated size of a server's cache in tokens.
 func (m *Model) CacheTokens(c *Cache) int {
 	return int(m.statedTokens(c.engine) * m.correction.factor())
 }
@@ -55,21 +61,24 @@ func (m *Model) statedSize(e Engine) float64 { return m.statedTokens(e) * m.byte
 
 func (m *Model) sizeOf(e Engine) int { return int(m.statedSize(e) * m.correction.factor()) }
 
-// answerSize is the mean. Long answers run for longer, so that is also about what a running sequence has generated so far.
+// meanOutputSize returns the mean size of a response's output. Long responses run for longer, so this is also about
+// what a running sequence has generated so far.
 func (m *Model) answerSize() int { return int(m.output / max(1, m.answers) * m.bytesPerToken()) }
 
-// Forecast is what a Cache has expected of a prompt.
+// Forecast is a Cache's prediction of how much of a prompt the server has cached.
 type Forecast struct {
-	// Uncached is the size of the part that the server has to compute.
+	// Uncached is the size of the part of the prompt that the server has to compute.
 	Uncached int
 	size     int
-	// probe is the middle of the last part that the server had got before, and depth is that of this part, as a multiple of the size
-	// that the engine states. The answer shows whether the cache reaches that deep. Both are 0 if it cannot show that.
+	// probe is the offset of the middle of the last part of the prompt that the server has received before. depth is
+	// that part's depth in the cache, as a multiple of the size that the engine states. The response's cached tokens
+	// show whether the cache reaches that deep. Both are 0 if the response cannot show that.
 	probe int
 	depth float64
 }
 
-// A part of a prompt shows in the cached tokens if it is larger than a block of any engine, and than the error of counting in bytes.
+// A part of a prompt is detectable in the reported cached tokens only if it is larger than any engine's cache block
+// (minProbe), and larger than the error from counting bytes instead of tokens (1/minProbeDivisor of the prompt).
 const minProbe, minProbeDivisor = 4 << 10, 8
 
 func (c *Cache) forecast(p *Prompt, found match, m *Model) Forecast {
@@ -86,7 +95,8 @@ func (c *Cache) forecast(p *Prompt, found match, m *Model) Forecast {
 	return f
 }
 
-// CachedShare returns how much of a prompt an answer in some API is expected to report as cached, from 0 to 1.
+// CachedShare returns the fraction of a prompt, from 0 to 1, that the server's response is expected to report as
+// cached. It returns 0 if the server has never reported cached tokens for this API operation.
 func (c *Cache) CachedShare(f Forecast, operation string) float64 {
 	if f.size == 0 || !slices.Contains(c.reportsIn, operation) {
 		return 0
@@ -94,14 +104,14 @@ func (c *Cache) CachedShare(f Forecast, operation string) float64 {
 	return float64(f.size-f.Uncached) / float64(f.size)
 }
 
-// Usage is what an answer says of its tokens.
+// Usage holds the token counts that a response reports.
 type Usage struct {
-	// Operation is the name of the API.
+	// Operation is the name of the API operation that was called.
 	Operation             string
 	Input, Output, Cached int64
 }
 
-// Learn compares an answer of the server with the Forecast for its prompt.
+// Learn updates the Model's statistics by comparing a response's token usage with the Forecast for its prompt.
 func (c *Cache) Learn(f Forecast, u Usage, m *Model) {
 	bytesPerToken := float64(f.size) / float64(u.Input)
 	if u.Input == 0 || bytesPerToken < minBytesPerToken || bytesPerToken > maxBytesPerToken {
@@ -112,7 +122,8 @@ func (c *Cache) Learn(f Forecast, u Usage, m *Model) {
 	m.output += float64(u.Output) - m.output/usageWindow
 	m.answers += 1 - m.answers/usageWindow
 
-	// Most engines show cached tokens only with a flag, or only in some of their APIs. Without that, they say 0 or nothing.
+	// Most engines report cached tokens only with a flag, or only in some of their APIs. Otherwise they report 0 or
+	// omit the count, so 0 is not meaningful until the server has reported more.
 	if !slices.Contains(c.reportsIn, u.Operation) {
 		if u.Cached == 0 {
 			return

@@ -1,18 +1,21 @@
-// Package prefix sends a request to the server on which its first token is expected soonest.
+// Package prefix implements prefix-aware load balancing: it sends a request to the server with the lowest expected time
+// to first token.
 //
-// An engine computes prompts in turn, and skips the start of a prompt that it has in its cache. So the cost of a server is
+// An engine computes prompts one after another, and skips the start of a prompt if it has that prefix in its cache. So
+// the cost of a server is
 //
 //	the uncached prompts that are ahead there + ownWeight × the uncached part of the request's own prompt
 //
-// in bytes. A chat with 20 KB in the cache of one server waits there behind a prompt of 30 KB, but not behind one of 60 KB. The
-// weight grows with the open sequences, and a server that stays far above their mean loses the advantage of its cache (loads).
+// in bytes. A chat that has 20 KB in one server's cache waits there behind a prompt of 30 KB, but not behind a prompt
+// of 60 KB. The weight grows with the number of open sequences, and a server that stays far above the mean load loses
+// the advantage of its cache (see loads).
 //
-// A data plane has a picture of each server's cache (Cache), from what it and its peers have sent there. The picture has the size
-// that the engine states, as far as the answers agree (Model).
+// Each proxy Pod keeps an estimate of each server's cache (Cache), based on what it and its peers have sent to that
+// server. The estimate uses the cache size that the engine states, corrected by what the responses show (Model).
 //
-// The peers can be out of reach. So each prompt also has a home, which follows from a hash and is the same in all data planes
-// (Forks). It decides between servers that are alike. Without the peers, a request also waits for its home, which
-// may have got the prompt from them.
+// The peers can be unreachable, so each prompt also has a home: a server that is selected by a hash and is the same in
+// all proxy Pods (Forks). The home breaks ties between similar servers. Without information from the peers, a request
+// also accepts a longer wait at its home, which may have received the prompt from them.
 package prefix
 
 import (
@@ -24,61 +27,70 @@ import (
 )
 
 const (
-	// ownWeight is greater than 1 because computing a prompt again also delays later requests, and evicts other prompts.
+	// ownWeight is the weight of the request's own uncached prompt in a server's cost, relative to the prompts ahead of
+	// it. It is greater than 1 because recomputing a prompt also delays later requests and evicts other prompts.
 	ownWeight = 2
-	// That weight grows by 1 for each busyLoad of the mean load, since all running sequences are slower while a prompt is computed.
-	// It also does for each busyStep that a request has to wait even at the freest server: when no server idles, only the work that
-	// caches save can shorten the waits. The weight is the same for all servers, or long prompts would line up at those with few
+	// The weight of the request's own prompt grows by 1 for every busyLoad sequences of mean load, because all running
+	// sequences slow down while a prompt is computed. It also grows by 1 for every busyStep bytes that a request must
+	// wait even at the least busy server: when no server is idle, only the work that caches save can shorten the waits.
+	// The weight is the same for all servers, because otherwise long prompts would pile up at the servers with few
 	// sequences.
 	busyLoad, busyStep = 8, 16 << 10
-	// chanceAtHome is the chance that a prompt is in the cache of its home, while a data plane hears nothing of its peers.
+	// chanceAtHome is the assumed probability that a prompt is cached at its home server, while this proxy Pod has no
+	// information from its peers.
 	chanceAtHome = 0.5
-	// sequenceCost is that of an open sequence. It is small, and decides between servers that are otherwise alike.
+	// sequenceCost is the cost in bytes of each open sequence on a server. It is small, and only decides between
+	// servers that are otherwise similar.
 	sequenceCost = 256
-	// sessionBonus keeps a conversation on its server even if that saves little work. It is about what an engine computes in one
-	// pass, so a move for less would gain hardly any time.
+	// sessionBonus is a saving in bytes that keeps a conversation on its server even if the cache saves little work. It
+	// is about what an engine computes in one pass, so moving for less would gain hardly any time.
 	sessionBonus = 8 << 10
 )
 
-// Server is one that can get a request.
+// Server is a candidate server for a request, with its current load.
 type Server struct {
-	// ID is a hash of its address and its rank.
+	// ID is a hash of the server's address and data-parallel rank.
 	ID uint64
-	// Ahead is the size of the prompts that it computes before that of the request.
+	// Ahead is the size of the prompts that the server will compute before this request's prompt.
 	Ahead float64
-	// SlotWait is 0 if its engine has a free slot. Otherwise it is the wait for one, as the bytes that are computed in that time.
+	// SlotWait is the expected wait for a free slot, expressed as the bytes of prompt that are computed in that time.
+	// It is 0 if the engine has a free slot.
 	SlotWait float64
-	// Load is the number of its open sequences, with those of other data planes.
+	// Load is the number of open sequences on the server, including those from other proxy Pods.
 	Load float64
-	// Weight is below 1 while it should get less than a full share.
+	// Weight is normally 1. It is lower while the server should get less than its full portion of the traffic.
 	Weight float64
-	// Failing says that its last request has just failed. The client's retry has the same prompt.
+	// Failing is true if the server's last request has just failed. The client's retry has the same prompt, and would
+	// otherwise be drawn to the same server.
 	Failing bool
-	// TieBreaker decides between equal servers for a request without a prompt. The lowest is next.
+	// TieBreaker decides between equal servers for a request without a prompt. The server with the lowest value is
+	// picked.
 	TieBreaker int64
 	*History
 }
 
-// History is what a data plane keeps of one server from pick to pick. The zero value is that of a new server.
+// History is the state that a proxy Pod keeps about one server between picks. The zero value describes a new server.
 type History struct {
 	Cache
 	crowding crowding
 }
 
-// estimate is what a request can expect of a server.
+// estimate is the predicted cost of sending a request to one server.
 type estimate struct {
-	// uncached is the size of the part of the prompt that the server is not expected to have.
+	// uncached is the size of the part of the prompt that the server is not expected to have cached.
 	uncached int
-	// isHome says that the hash of the prompt selects the server.
+	// isHome is true if the prompt's hash selects this server.
 	isHome bool
-	// passedOver says that it has just failed, or has no free slot.
+	// passedOver is true if the server is skipped because it has just failed, or because it has no free slot.
 	passedOver bool
-	// cost is in bytes. The server with the lowest cost is picked, of those that are not passed over.
+	// cost is measured in bytes of prompt. Among the servers that are not passed over, the server with the lowest cost
+	// is picked.
 	cost float64
-	// saving is by how much less it costs than it would with an empty cache.
+	// saving is how much lower the cost is than it would be with an empty cache.
 	saving float64
 
-	// Between equal costs, the least share of a filled cache decides, then the home, and then the highest preference.
+	// fillFraction is how full the server's cache is. If costs are equal, the emptiest cache wins, then the prompt's
+	// home server, and then the highest preference.
 	share      float64
 	preference float64
 	hasSession bool
@@ -98,21 +110,21 @@ func (e *estimate) isBetterThan(other *estimate) bool {
 	return e.preference > other.preference
 }
 
-// Picker selects among the servers of one backend. It needs a Model, and is not safe for concurrent use.
+// Picker selects a server of one backend for each request. Model must be set. A Picker is not safe for concurrent use.
 type Picker struct {
-	// Informed says that the data plane hears of the prompts of all its peers.
+	// Informed is true if this proxy Pod is told about the prompts of all its peers.
 	Informed bool
-	// Model is that of the Caches of the servers.
+	// Model holds the statistics that the servers' Caches share.
 	Model *Model
 
 	forks Forks
-	// estimates and order are kept only to save allocations.
+	// estimates and order are scratch buffers, which are kept only to avoid allocations.
 	estimates []estimate
 	order     []int
 }
 
-// Pick returns the index of the server for a prompt, which can be nil. There must be a server. The caller adds the prompt to the
-// Cache of the server that gets it in the end.
+// Pick returns the index of the best server for a prompt. prompt can be nil, but servers must not be empty. The caller
+// must add the prompt to the Cache of the server that finally gets the request.
 func (p *Picker) Pick(prompt *Prompt, servers []Server) int {
 	loads := loadsOf(servers)
 	best := p.estimate(prompt, servers, loads)
@@ -120,7 +132,8 @@ func (p *Picker) Pick(prompt *Prompt, servers []Server) int {
 	return best
 }
 
-// Explain returns what Pick would return without a prompt, and the servers that it passes over. It changes no later pick.
+// Explain returns the server that Pick would select for a request without a prompt, and which servers it would skip. It
+// does not affect later picks.
 func (p *Picker) Explain(servers []Server) (best int, passedOver []bool) {
 	best = p.estimate(nil, servers, loadsOf(servers))
 	for _, e := range p.estimates {
@@ -129,7 +142,7 @@ func (p *Picker) Explain(servers []Server) (best int, passedOver []bool) {
 	return best, passedOver
 }
 
-// estimate fills p.estimates, and returns the index of the best.
+// estimate fills p.estimates with each server's cost, and returns the index of the best server.
 func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best int) {
 	p.estimates = slices.Grow(p.estimates[:0], len(servers))[:len(servers)]
 	for i := range servers {
@@ -148,8 +161,8 @@ func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best i
 	return best
 }
 
-// passOverFull leaves out each server without a free slot, if a server with one would give the first token sooner. Saving work is
-// no reason to wait beside a slot that nobody uses.
+// passOverFull skips each server without a free slot if a server with a free slot would have a lower time to first
+// token. Saving work is no reason to wait while a slot is unused.
 func (p *Picker) passOverFull(servers []Server) {
 	firstToken := func(i int) float64 { return servers[i].Ahead + servers[i].SlotWait + float64(p.estimates[i].uncached) }
 	soonestFree := math.Inf(1)
@@ -165,17 +178,17 @@ func (p *Picker) passOverFull(servers []Server) {
 	}
 }
 
-// addCostsOf adds those that depend on the prompt.
+// addCostsOf adds the costs and savings that depend on the prompt to each server's estimate.
 func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 	weight := ownWeight + loads.mean/busyLoad + loads.leastWait/busyStep
 	place := p.forks.Place(prompt, len(servers))
 
-	// unseen is the size of the part that no server is expected to have.
+	// unseen is the size of the part of the prompt that no server is expected to have cached.
 	unseen := prompt.size - place.common
 	var found match
 	for i := range servers {
 		s, e := &servers[i], &p.estimates[i]
-		found = s.match(prompt, found) // Most servers have the same part, such as the system prompt.
+		found = s.match(prompt, found) // The previous result is a good guess, because most servers have the same part, such as the system prompt.
 		e.uncached, e.preference = prompt.toCompute(found.cached), s.score(place.Shared)
 		e.saving = weight * float64(prompt.size-e.uncached)
 		e.hasSession = s.HasName(prompt.session)
@@ -190,7 +203,8 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 
 	home := &p.estimates[p.home(place, servers)]
 	home.isHome = true
-	// A common prefix costs nothing at home, since many requests will use it. Otherwise a new server would never get its first.
+	// A common prefix counts as free on the home server, because many requests will use it. Otherwise a new server
+	// would never get its first request with that prefix.
 	home.saving += weight * float64(max(0, home.uncached-(prompt.size-place.common)))
 	if !p.Informed {
 		home.saving += weight * chanceAtHome * float64(unseen)
@@ -203,16 +217,19 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 	}
 }
 
-// continues reports whether a prompt without a name is the next turn of a conversation, on a server that has a number of its
-// checkpoints. It then adds to a start that is its own, unlike a repetition, or a prompt with a common start.
+// continues reports whether a prompt without a session name looks like the next turn of a conversation, on a server
+// that has cached the given number of its checkpoints. Such a prompt extends a cached start that is its own, unlike a
+// repeated prompt or a prompt that only shares a common prefix.
 func (p *Prompt) continues(checkpoints int, place Placement) bool {
 	cached := p.size - p.toCompute(checkpoints)
-	// A short turn ends before the next checkpoint, so the checkpoints alone do not tell it from a repetition.
+	// A short turn ends before the next checkpoint, so the checkpoints alone cannot distinguish it from a repeated
+	// prompt.
 	hasGrown := checkpoints < len(p.checkpoints) || place.hasNewEnd
 	return p.session == 0 && hasGrown && cached >= p.marks[0].size && cached > place.common
 }
 
-// home returns the index of the server that a Placement selects. The servers that have had the session come first.
+// home returns the index of the server that a Placement selects. If some servers have already handled the prompt's
+// session, it chooses among these servers only.
 func (p *Picker) home(place Placement, servers []Server) int {
 	isKnownSession := slices.ContainsFunc(p.estimates, func(e estimate) bool { return e.hasSession })
 	p.order = p.order[:0]
@@ -230,7 +247,8 @@ func (p *Picker) home(place Placement, servers []Server) int {
 	return slices.MinFunc(p.order[:min(place.Width, len(p.order))], byOwnKey)
 }
 
-// score is that of weighted rendezvous hashing, in which a key belongs to the server with the highest.
+// score returns the server's score for a key under weighted rendezvous hashing. A key belongs to the server with the
+// highest score.
 func (s *Server) score(key uint64) float64 {
 	uniform := float64(affinity.Score(key, s.ID)>>11) / (1 << 53)
 	return math.Pow(uniform, 1/s.Weight)

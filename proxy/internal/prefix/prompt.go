@@ -12,29 +12,33 @@ import (
 )
 
 const (
-	// minStep is the distance of the first marks in a message, about 64 tokens. A shorter prompt is not worth a cache.
+	// minStep is the distance in bytes between the first marks (hashed prefixes) in a message, about 64 tokens. A
+	// shorter prompt is not worth caching.
 	minStep = 256
-	// Later marks are 1/stepDivisor of the message so far apart, so that their number grows with its logarithm.
+	// stepDivisor spaces out the later marks in a message. Their distance is 1/stepDivisor of the message so far, so
+	// that their number grows logarithmically with its length.
 	stepDivisor = 32
-	// After maxMarks, they are no closer than checkpoints.
+	// maxMarks is the number of marks after which further marks are spaced at least as widely as checkpoints.
 	maxMarks = 256
-	// Checkpoints are checkpointStep apart, and in a long prompt 1/checkpointDivisor of its size so far. 1 GB has fewer than 700.
+	// Checkpoints (the prefixes that a Cache stores) are checkpointStep bytes apart. In a long prompt, their distance
+	// is 1/checkpointDivisor of the size so far. A prompt of 1 GB has fewer than 700 checkpoints.
 	checkpointStep, checkpointDivisor = 1 << 10, 64
-	// shortPreamble is the size up to which tools and system prompts are cheap enough to compute on every server.
+	// shortPreamble is the size in bytes up to which tools and system prompts are cheap enough to compute on every
+	// server.
 	shortPreamble = 2 << 10
-	// mediaSize is about 1,000 tokens.
+	// mediaSize is the size that each image, audio clip or file counts as. It corresponds to about 1,000 tokens.
 	mediaSize = 4 << 10
 )
 
-// Prompt has the hashes of ever longer prefixes of a prompt. It holds none of its text. Its sizes stand for tokens: they are the
-// bytes of text, and mediaSize for each image, sound or file.
+// Prompt holds the hashes of increasingly long prefixes of a prompt, but none of its text. Its sizes approximate
+// tokens: text counts by its bytes, and each image, audio clip or file counts as mediaSize.
 type Prompt struct {
-	// marks are the prefixes that can select a server by their hash.
+	// marks are the prefixes whose hashes can select the prompt's home server.
 	marks []mark
-	// checkpoints are the fewer prefixes that a Cache keeps.
+	// checkpoints are the more widely spaced prefixes that a Cache stores.
 	checkpoints []mark
 	size        int
-	// session is the hash of the name that the client has given to the conversation, or 0.
+	// session is the hash of the name that the client gave to the conversation, or 0 if it has no name.
 	session uint64
 }
 
@@ -52,7 +56,7 @@ func (p *Prompt) Conversation() uint64 {
 	return p.marks[0].hash
 }
 
-// sizeAfter returns the size of what follows a number of checkpoints.
+// sizeAfter returns the size of the part of the prompt that follows the given number of checkpoints.
 func (p *Prompt) sizeAfter(checkpoints int) int {
 	if checkpoints == 0 {
 		return p.size
@@ -60,7 +64,8 @@ func (p *Prompt) sizeAfter(checkpoints int) int {
 	return p.size - p.checkpoints[checkpoints-1].size
 }
 
-// toCompute is sizeAfter, but counts no prefix that is too short to be worth a cache. Otherwise a system prompt of a few words
+// toCompute returns how much of the prompt a server must compute if it has the given number of checkpoints cached.
+// Unlike sizeAfter, it ignores a cached prefix that is shorter than minStep. Otherwise a system prompt of a few words
 // would draw all conversations to one of several idle servers.
 func (p *Prompt) toCompute(checkpoints int) int {
 	if left := p.sizeAfter(checkpoints); p.size-left >= minStep {
@@ -69,41 +74,46 @@ func (p *Prompt) toCompute(checkpoints int) int {
 	return p.size
 }
 
-// step returns the size of what a checkpoint adds to the one before it.
+// step returns the size of the part of the prompt between a checkpoint and the previous checkpoint.
 func (p *Prompt) step(checkpoint int) int { return p.sizeAfter(checkpoint) - p.sizeAfter(checkpoint+1) }
 
-// withoutHashes returns a prompt that takes as much room, and that no other one can continue.
+// withoutHashes returns a copy of the prompt without its prefixes. The copy occupies the same cache space, but no other
+// prompt can match it.
 func (p *Prompt) withoutHashes() *Prompt { return &Prompt{size: p.size, session: p.session} }
 
-// mark is a prefix. Its place depends only on the bytes before it, so it stays when a conversation grows.
+// mark is the hash and the size of one prefix of a prompt. Its position depends only on the bytes before it, so it
+// stays the same when a conversation grows.
 type mark struct {
 	hash uint64
 	size int
 }
 
-// separators are the members by which engines keep caches apart, or which can change the start of what they make of a prompt.
+// cacheKeyFields lists the request fields that are hashed before the prompt, because engines use them to separate
+// caches, or because they can change the start of the rendered prompt.
 var separators = [...]payload.Field{
 	payload.CacheSalt, payload.ExtraKey, payload.LoRAPath, payload.LoRA,
 	payload.ChatTemplate, payload.ChatTemplateKwargs, payload.ReasoningEffort, payload.Reasoning, payload.MMProcessorKwargs,
 }
 
-// openers are the members that come before the messages or the text. The media of SGLang's and Ollama's own APIs have their places
-// anywhere in the text, so nothing of that is expected in a cache unless they are the same.
+// preambleFields lists the request fields that the model reads before the messages or the text. It includes the media
+// fields of SGLang's and Ollama's native APIs. Such media can be placed anywhere in the text, so none of the text is
+// expected to be cached unless the media are the same.
 var openers = [...]payload.Field{
 	payload.Tools, payload.System, payload.Instructions, payload.Documents,
 	payload.ImageData, payload.AudioData, payload.VideoData, payload.Images,
 }
 
-// TextSize returns that of a body, in which media weigh what they do in a Prompt.
+// TextSize returns the size of a request body, with each media item counted as it is in a Prompt.
 func TextSize(r *payload.Request) int { return r.WeightedSize(mediaSize) }
 
-// Of returns the Prompt of a request, or nil if it has none that is worth a cache.
+// Of returns the Prompt of a request, or nil if the request has no prompt that is worth caching.
 func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt {
 	h := hasher{request: r}
 	h.digest.Reset()
 	// Each LoRA adapter has its own cache.
 	_, _ = h.digest.WriteString(r.Model)
-	// A conversation keeps its name when a separator changes, since most templates then change only the end of the prompt.
+	// Hash the conversation's name before the cacheKeyFields, so that it survives a change in one of them. Most
+	// templates then change only the end of the prompt.
 	named := h.hashOfName(cmp.Or(r.Text(payload.PromptCacheKey), session(header)))
 	for _, m := range separators {
 		if r.Has(m) {
@@ -114,7 +124,7 @@ func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt 
 	if named == 0 && len(r.Data) < minStep && len(r.Media) == 0 {
 		return nil
 	}
-	// The checkpoints share the array of the marks.
+	// Reserve extra capacity, because the checkpoints are stored in the same array as the marks.
 	h.marks = make([]mark, 0, min(len(r.Data)/minStep+8, maxMarks)*3/2)
 	preamble, opening := h.addPrompt(o)
 	if named == 0 && h.size < minStep {
@@ -122,7 +132,8 @@ func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt 
 	}
 	p := &Prompt{size: h.size, session: named, checkpoints: appendCheckpoints(h.marks[len(h.marks):], h.marks)}
 	if named != 0 && opening <= shortPreamble {
-		// Nothing is lost if other conversations begin alike, and the name also holds when a client drops old messages.
+		// Use the conversation's name as the only key. Nothing is lost if other conversations have the same short
+		// start, and the name also stays the same when a client drops old messages.
 		p.marks = []mark{{hash: named}}
 	} else {
 		p.marks = h.marks[min(preamble, len(h.marks)-1):]
@@ -130,7 +141,8 @@ func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt 
 	return p
 }
 
-// appendCheckpoints thins out marks. Prompts that start alike keep the same ones.
+// appendCheckpoints appends a sparse subset of marks to checkpoints. Prompts with the same start get the same
+// checkpoints.
 func appendCheckpoints(checkpoints, marks []mark) []mark {
 	next := 0
 	for _, m := range marks {
@@ -144,14 +156,16 @@ func appendCheckpoints(checkpoints, marks []mark) []mark {
 
 func checkpointDistance(size int) int { return max(min(size, checkpointStep), size/checkpointDivisor) }
 
-// sessionHeaders are those in which agents name their conversation, in the canonical form of net/http.
+// sessionHeaders lists the headers in which coding agents send the name of their conversation, in net/http's canonical
+// form.
 var sessionHeaders = [...]string{
 	"X-Claude-Code-Session-Id",
-	"Session-Id", "Session_id", // Codex and pi
-	"X-Session-Affinity", "X-Session-Id", "X-Opencode-Session", // opencode, Crush and pi
+	"Session-Id", "Session_id", // Sent by Codex and pi.
+	"X-Session-Affinity", "X-Session-Id", "X-Opencode-Session", // Sent by opencode, Crush and pi.
 }
 
-// session returns the name of a conversation, or "". A subagent of Claude Code has its own in the session of its parent.
+// session returns the conversation's name from the request headers, or "" if there is none. A Claude Code subagent gets
+// its own name within its parent's session.
 func session(header http.Header) string {
 	for _, name := range sessionHeaders {
 		if values := header[name]; len(values) > 0 && values[0] != "" {
@@ -161,7 +175,8 @@ func session(header http.Header) string {
 	return ""
 }
 
-// isSystem needs no parser: inside of a text, these quotes would be escaped.
+// isSystem reports whether a JSON message has the system or developer role. It does not need to parse the message,
+// because these quotes would be escaped inside a string.
 func isSystem(message []byte) bool {
 	return bytes.Contains(message, []byte(`"system"`)) || bytes.Contains(message, []byte(`"developer"`))
 }
@@ -173,7 +188,7 @@ type hasher struct {
 	marks   []mark
 }
 
-// hashOfName returns that of a conversation, or 0 if it has no name. It leaves the hasher as it is.
+// hashOfName returns the hash of a conversation's name, or 0 if name is empty. It does not change the hasher's state.
 func (h *hasher) hashOfName(name string) uint64 {
 	if name == "" {
 		return 0
@@ -183,8 +198,9 @@ func (h *hasher) hashOfName(name string) uint64 {
 	return digest.Sum64()
 }
 
-// addPrompt appends all parts of a prompt. preamble is the number of marks at its start that are never a key. opening is the size
-// up to the end of the first message after these, which stays the same when a conversation grows.
+// addPrompt hashes all parts of the prompt. preamble is the number of leading marks that cover a short preamble (tools
+// and system prompts), and are never used as a hash key. opening is the size up to the end of the first message after
+// these marks, which stays the same when a conversation grows.
 func (h *hasher) addPrompt(o *inference.Operation) (preamble, opening int) {
 	r := h.request
 	for _, m := range openers {
@@ -212,14 +228,15 @@ func (h *hasher) addPrompt(o *inference.Operation) (preamble, opening int) {
 			}
 			start = end
 		}
-		// The bracket is where the next turn has a comma.
+		// Leave out the closing bracket, because the next turn has a comma in its position.
 		h.add(start, first+len(bytes.TrimRight(r.Raw(m), "] \t\r\n")))
 	}
 	return preamble, cmp.Or(opening, h.size)
 }
 
-// afterAttribution returns the start of a range, or the end of the line with which Claude Code begins its system prompt. That line
-// changes with each request, so vLLM drops it.
+// afterAttribution returns the offset from which to hash data[start:end]. That is start, unless the range begins with
+// the billing line that Claude Code puts at the start of its system prompt. That line changes with each request, so
+// vLLM drops it, and it is skipped here too.
 func afterAttribution(data []byte, start, end int) int {
 	const line, maxBefore = `"x-anthropic-billing-header`, 128
 	i := bytes.Index(data[start:min(end, start+maxBefore+len(line))], []byte(line))
@@ -230,7 +247,7 @@ func afterAttribution(data []byte, start, end int) int {
 	return start + max(0, bytes.IndexAny(data[start:end], `"\`))
 }
 
-// add appends the message in a range of the body.
+// add hashes the message in the given range of the request body.
 func (h *hasher) add(start, end int) {
 	data := h.request.Data
 	for _, s := range h.request.MediaIn(payload.Span{Start: start, End: end}) {

@@ -1,29 +1,30 @@
 package prefix
 
-// table is a hash table of prefixes that never fills up: a new prefix replaces the one that was used longest ago, of the few that
-// can be in its place. The zero value is empty, and takes no prefix before resize.
+// table is a hash table of prefixes that never fills up: a new prefix replaces the least recently used prefix in its
+// bucket. The zero value is empty, and must be resized before a prefix is added.
 type table []bucket
 
-// bucket has the size of a line of the CPU's cache, because a pick looks into the table of every server.
+// bucket is a group of table entries. It has the size of a CPU cache line, because each pick reads the table of every
+// server.
 type bucket [8]entry
 
 const bucketBytes = 64
 
-// entry is a prefix. It is free if its stamp is 0.
+// entry records when one prefix was last used. It is unused if its stamp is 0.
 type entry struct {
 	tag  uint32
 	used stamp
 }
 
-// stamp says when a prefix was last used. A later one is greater.
+// stamp is a logical time at which a prefix was last used. Later times are greater.
 type stamp uint32
 
 func tagOf(hash uint64) uint32 { return uint32(hash>>32) | 1 }
 
-// bucketOf needs only the tag, so that resize can move an entry.
+// bucketOf returns the bucket for a tag. It needs only the tag, not the full hash, so that resize can move entries.
 func (t table) bucketOf(tag uint32) *bucket { return &t[int(tag>>1)&(len(t)-1)] }
 
-// lastUse returns 0 for a prefix that it does not have.
+// lastUse returns the stamp of the prefix with the given hash, or 0 if the prefix is not in the table.
 func (t table) lastUse(hash uint64) stamp {
 	if len(t) == 0 {
 		return 0
@@ -37,7 +38,8 @@ func (t table) lastUse(hash uint64) stamp {
 	return 0
 }
 
-// place returns the stamp of a prefix, for the caller to set. It is 0 for a new one.
+// findOrInsert returns a pointer to a prefix's stamp for the caller to set. If the prefix is new, it replaces the
+// bucket's oldest entry, and its stamp is 0.
 func (t table) place(tag uint32) *stamp {
 	b := t.bucketOf(tag)
 	oldest := &b[0]
@@ -54,7 +56,7 @@ func (t table) place(tag uint32) *stamp {
 	return &oldest.used
 }
 
-// resize returns a copy with a number of buckets, which is a power of two.
+// resize returns a copy of the table with the given number of buckets, which must be a power of two.
 func (t table) resize(buckets int) table {
 	resized := make(table, buckets)
 	for i := range t {

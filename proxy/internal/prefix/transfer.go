@@ -8,33 +8,38 @@ import (
 	"slices"
 )
 
-// A new proxy Pod copies the Caches of a peer in segments. Each segment is valid on its own, and merging it twice changes nothing,
-// so a transfer can stop or start again anywhere. Generations are numbered differently in each Pod, so a segment stores their ages
-// instead of their numbers.
+// A new proxy Pod copies a peer's Caches in segments. Each segment is valid on its own, and merging it twice changes
+// nothing, so a transfer can stop or resume anywhere. Each Pod numbers its generations differently, so a segment stores
+// their ages instead of their numbers.
 
 const (
-	// segmentBuckets limits how much of a table is copied while the caller holds the model's mutex.
+	// segmentBuckets is the number of table buckets in one segment. It limits how much is copied while the caller holds
+	// the model's mutex.
 	segmentBuckets = 512
-	// MaxSegments is the number of segments in the largest table.
+	// MaxSegments is the number of segments needed to transfer the largest possible Cache to another proxy Pod.
 	MaxSegments = maxTable / bucketBytes / segmentBuckets
 
-	// An encoded segment has a segmentHeader, the size of each generation, and then the tag and the age of each prefix.
+	// An encoded segment consists of a segmentHeader, the size of each generation (encodedGeneration bytes each), and
+	// the tag and age of each prefix (encodedEntry bytes each).
 	encodedGeneration, encodedEntry = 4, 4 + 1
-	// maxSum is larger than any real total in a Model, but small enough that the sizes derived from a total fit in an int.
+	// maxSum is the upper bound for the sums in a received segment. It exceeds any real sum in a Model, but is small
+	// enough that the sizes derived from a sum fit in an int.
 	maxSum = 1 << 40
 )
 
-// Segment is a part of the hashes in a Cache, with the statistics that determine which of them are still cached.
+// Segment is one part of a Cache's prefix hashes for transfer to another proxy Pod, with the statistics that determine
+// which of the prefixes are still cached.
 type Segment struct {
 	header segmentHeader
-	// released has the size of each generation, indexed by age.
+	// released holds the size of each generation, indexed by age.
 	released []uint32
-	// entries have stamps that are relative to newest.
+	// entries holds the segment's prefixes. Their stamps are meaningful only relative to newest.
 	entries []entry
 	newest  stamp
 }
 
-// segmentHeader is a wire format. Changing it requires a new prefixsync.handoffVersion.
+// segmentHeader carries the statistics of a Cache and its Model. It is a wire format, so changing it requires a new
+// prefixsync.handoffVersion.
 type segmentHeader struct {
 	Tokens, LastTokens, Held        uint32
 	KeepsNothing                    bool
@@ -69,8 +74,8 @@ func (c *Cache) Segment(number int, m *Model) *Segment {
 
 func saturate(n int) uint32 { return uint32(min(max(0, int64(n)), math.MaxUint32)) }
 
-// Encode leaves out the prefixes that the Cache has forgotten. Prefixes of running sequences get the age 0, because the receiver
-// does not know these sequences and could never release them.
+// Encode serializes the segment, omitting the prefixes that the Cache has forgotten. Prefixes of running sequences get
+// age 0, because the receiver does not know these sequences and could never release them.
 func (s *Segment) Encode() []byte {
 	data, _ := binary.Append(nil, binary.BigEndian, &s.header) // Both values have a fixed size, so neither call can fail.
 	data, _ = binary.Append(data, binary.BigEndian, s.released)
@@ -82,7 +87,7 @@ func (s *Segment) Encode() []byte {
 	return data
 }
 
-// DecodeSegment accepts only values that a Cache can have.
+// DecodeSegment parses the output of Encode. It returns an error for values that a real Cache cannot have.
 func DecodeSegment(data []byte) (*Segment, error) {
 	s := &Segment{}
 	size, err := binary.Decode(data, binary.BigEndian, &s.header)
@@ -162,7 +167,8 @@ func (m *Model) merge(h *segmentHeader) {
 	}
 }
 
-// renumber raises the number of the present generation to at least newest, so that older generations fit below it.
+// renumber raises the number of the current generation to at least newest, so that a segment's older generations fit
+// below it.
 func (c *Cache) renumber(newest stamp) {
 	if c.newest >= newest {
 		return
@@ -181,7 +187,7 @@ func (c *Cache) renumber(newest stamp) {
 	c.released, c.newest = released, newest
 }
 
-// keepNewer adds an entry, unless that would replace one that was used later.
+// keepNewer adds an entry to the table, unless that would replace an entry that was used at the same time or later.
 func (t table) keepNewer(added entry) {
 	b := t.bucketOf(added.tag)
 	replaced := &b[0]

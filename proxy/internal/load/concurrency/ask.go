@@ -10,27 +10,31 @@ import (
 )
 
 const (
-	// askTimeout is for one reading.
+	// askTimeout is the time limit for one call of Ask, including all paths that it tries.
 	askTimeout = 3 * time.Second
-	// maxAnswer has room for the metrics of a vLLM with dozens of ranks.
+	// maxResponseSize limits how much of an engine's response is read. It is large enough for the metrics of a vLLM
+	// with dozens of data-parallel ranks.
 	maxAnswer = 4 << 20
 )
 
-// Sender reaches an engine.
+// Sender sends HTTP requests to one engine.
 type Sender interface {
-	// Send sends a request, whose URL has only a path. It counts as no load.
+	// Send sends a request whose URL contains only a path. The request does not count toward the server's load.
 	Send(*http.Request) (*http.Response, error)
 }
 
-// Asker finds out where one engine shows its state. The zero value is ready.
+// Asker polls one engine for its load and capacity, and remembers which endpoint reports them. The zero value is ready
+// to use.
 type Asker struct {
-	// signal is the one that the server has answered last time, or nil.
+	// signal is the endpoint that returned a usable response in the last poll, or nil if none did.
 	signal *loadmetrics.Signal
-	// seemsBroken says that a request of the last reading got no answer, or a server error.
+	// seemsBroken is true if a request of the last poll got no response, or a server error.
 	seemsBroken bool
 }
 
-// Ask asks at the path of the last signal, or else at all paths. The signal is nil if the server answers none.
+// Ask polls the engine and returns the signal (the endpoint) that responded, the parsed reading and the raw response.
+// It tries only the signal that worked last time, or all known signals if none did. The returned signal is nil if no
+// response states the engine's size.
 func (a *Asker) Ask(ctx context.Context, to Sender) (_ *loadmetrics.Signal, _ loadmetrics.Reading, answer []byte) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
@@ -50,7 +54,8 @@ func (a *Asker) Ask(ctx context.Context, to Sender) (_ *loadmetrics.Signal, _ lo
 	return nil, loadmetrics.Reading{}, nil
 }
 
-// get returns nil for any failure, and notes whether the server seems broken. Avoiding it is left to the health checks.
+// get returns the response body for a path, or nil on any failure, and records whether the server seems broken. Keeping
+// traffic away from a broken server is left to the health checks.
 func (a *Asker) get(ctx context.Context, to Sender, path string) []byte {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, path, nil) //nolint:gocritic // The transports take nil for no body.
 	if err != nil {

@@ -1,23 +1,27 @@
-// Package concurrency finds how much work a server really takes at once.
+// Package concurrency estimates how much work a model server can really handle at once, so that the queue does not
+// overload the server and the autoscaler knows its capacity.
 //
-// A flag, or the engine itself, states an upper bound on its sequences. Most engines are full long before that, because their cache
-// is, or because they cannot read prompts any faster. When that happens depends on the traffic, and the only sure sign is that
-// requests keep waiting in an engine that makes progress. Three numbers follow from that:
+// A command-line flag, or the engine itself, states an upper bound on concurrent sequences. Most engines are saturated
+// long before that, because their KV cache is full or because they cannot process prompts any faster. When that happens
+// depends on the traffic, and the only reliable sign is that requests keep waiting in an engine that is making
+// progress. The package derives three numbers from that sign:
 //
-//   - The window limits the prompts that the queue lets wait in the engine. See window.go.
-//   - The slots limit the sequences that the queue gives the engine. They follow one engine within seconds, as this file describes.
-//   - The size is for the autoscaler and the status. It is the stated one, unless the servers were full with traffic like the
-//     present one. See siblings.go.
+//   - The window limits the size of the prompts that the queue lets wait inside the engine. See window.go.
+//   - The slots limit the number of sequences that the queue sends to the engine. They adapt to a single engine within
+//     seconds, as described below.
+//   - The size is the capacity that is reported to the autoscaler and in the status. It equals the stated bound, unless
+//     traffic like the current traffic has saturated the servers. See siblings.go.
 //
-// The slots are found much as TCP finds its window. While requests keep waiting in the engine, the slots fall to the sequences that
-// it runs. While none waits there and all slots are wanted, they grow, in steps that double. For an engine with --max-num-seqs 64
-// and a cache for 10 requests, a flood gives 64, 64, 32, 16, 10 slots in five seconds. From then on they alternate between 10
-// and 11.
+// The slots adapt much like TCP's congestion window. While requests keep waiting in the engine, the slots fall to the
+// number of sequences that it runs. While no request waits there and all slots are in demand, the slots grow in steps
+// that double. For an engine with --max-num-seqs 64 and a cache for 10 requests, a flood of requests gives 64, 64, 32,
+// 16 and 10 slots in five seconds. From then on, the slots alternate between 10 and 11.
 //
-// The slots do not fall for an engine that is only busy with prompts. Such an engine runs few sequences but has room for many, and a
-// chat needs that room for its answers.
+// The slots do not fall for an engine that is only busy processing prompts. Such an engine runs few sequences but has
+// capacity for many, and chat traffic needs that capacity to generate its responses.
 //
-// Each data plane does all this for itself. They agree closely, because the engine counts the requests of all of them.
+// Each proxy Pod computes these numbers independently. The Pods agree closely, because the engine's metrics count the
+// requests of all of them.
 package concurrency
 
 import (
@@ -26,47 +30,55 @@ import (
 )
 
 const (
-	// Requests keep waiting if this many readings in a row show some. Any request waits for the end of the engine's step.
+	// fullReadings is how many consecutive readings must show waiting requests before the engine counts as saturated.
+	// One reading is not enough, because every request waits for the end of the engine's current step.
 	fullReadings = 3
-	// The first step of growth is the slots divided by this.
+	// firstStepDivisor determines the first growth step, which is the number of slots divided by this value.
 	firstStepDivisor = 16
-	// calmSeconds is how long the slots must have had no reason to change before they return to their usual number.
+	// calmSeconds is how long the slots must go without a reason to shrink or grow before they return to their usual
+	// number.
 	calmSeconds = 10
-	// jamReadings is about how many readings with waiting requests show what the engine is busy with. They must span a long prompt,
-	// which the engine counts only at its end.
+	// backlogReadings is roughly how many readings with waiting requests are averaged to decide what the engine is busy
+	// with. They must span a long prompt, whose tokens the engine counts only when it has finished the prompt.
 	jamReadings = 16
-	// fullCache is the cacheNeed from which the cache is the limit even while the engine mostly reads prompts.
+	// fullCache is the threshold for cacheNeed at which the KV cache counts as the bottleneck, even while the engine
+	// mostly processes prompts.
 	fullCache = 0.8
 )
 
-// Estimate is what is known of one server.
+// Estimate tracks the estimated slots, size and prompt window of one server.
 type Estimate struct {
 	group *group
-	// flag is what the container states, and stated what holds after the engine has had its say.
+	// flag is the size that the container's command line states. stated is the size in effect after the engine's own
+	// report has been taken into account.
 	flag, stated demand.Size
 	slots        int
-	// step is the last growth of slots, or 0.
+	// step is the number of slots that the last reading added, or 0 if the slots are not growing.
 	step int
-	// jammed counts the readings in a row in which requests waited, and restless the seconds until the server is calm.
+	// backlogStreak counts the consecutive readings in which requests waited in the engine. secondsUntilReset counts
+	// down to when the slots return to their usual number.
 	jammed, restless int
-	// jam has fading sums of the input and output of the readings in which requests waited.
+	// backlogTokens holds decaying sums of the input and output tokens of the readings in which requests waited.
 	jam sample
-	// cacheNeed is a fading maximum of the part of the cache that one more sequence would have filled in these readings. A single
-	// reading can fall between the end of one sequence and the start of the next.
+	// cacheNeed is the fraction of the KV cache that would be full with one more sequence, as a decaying maximum over
+	// the readings in which requests waited. It is a maximum because a single reading can fall between the end of one
+	// sequence and the start of the next.
 	cacheNeed float64
-	// last is the previous reading, or nil.
+	// last is the previous reading, or nil before the first.
 	last   *loadmetrics.Reading
 	window window
 }
 
-// Slots returns those that a queue should fill now. A server without a flag has one until it has been asked.
+// Slots returns how many sequences the queue should currently send to the server. A server whose size is not yet known
+// from a flag or a poll has one slot.
 func (e *Estimate) Slots() int { return max(1, e.slots) }
 
-// Size returns the one to report.
+// Size returns the server's capacity for this proxy Pod's load report.
 func (e *Estimate) Size() demand.Size { return e.group.sizeOf(e.stated) }
 
-// state takes the size that an engine reports or is believed to have. Only a report outranks a flag: SGLang lowers the
-// value of its flag to what its memory allows.
+// setStated records the size that an engine reports or is assumed to have, and resets the slots if that changes the
+// stated size. Only a size that the engine reports overrides the flag, because SGLang lowers the value of its flag to
+// what its memory allows.
 func (e *Estimate) state(size demand.Size) {
 	contradictsFlag := size.Origin == demand.Reported && size.Slots != e.flag.Slots
 	if e.flag.IsKnown() && !contradictsFlag {
@@ -78,7 +90,8 @@ func (e *Estimate) state(size demand.Size) {
 	}
 }
 
-// ceiling returns the most that a server can run. The default of vLLM is higher on large GPUs.
+// ceiling returns the maximum number of sequences that a server with the stated size can run. It exceeds the stated
+// size if that is vLLM's default, because vLLM uses a higher default on large GPUs.
 func ceiling(stated demand.Size) int {
 	if stated.Origin == demand.VLLMDefault {
 		return stated.Slots * loadmetrics.VLLMLargeGPUFactor
@@ -86,8 +99,8 @@ func ceiling(stated demand.Size) int {
 	return stated.Slots
 }
 
-// add takes the next reading. wantsMore says that the queue has a use for more slots on this server, and holdsRequests that the
-// window keeps requests in the queue.
+// add adapts the slots to the next reading. wantsMore is true if the queue could use more slots on this server.
+// queuesRequests is true if the server's prompt window is keeping requests in the proxy's queue.
 func (e *Estimate) add(r loadmetrics.Reading, wantsMore, holdsRequests bool) {
 	before, last := e.slots, e.last
 	e.state(r.Size)
@@ -95,9 +108,9 @@ func (e *Estimate) add(r loadmetrics.Reading, wantsMore, holdsRequests bool) {
 	if last == nil {
 		last = &r
 	} else if r.StalledSince(*last) {
-		return // What waits in a frozen engine says nothing about its size.
+		return // Requests that wait in a frozen engine say nothing about its capacity.
 	}
-	wantsMore = wantsMore && e.slots == before // The queue has not tried a new size yet.
+	wantsMore = wantsMore && e.slots == before // If the slots have just changed, the queue has not tried them yet.
 	did := sampleOf(r, *last)
 	switch {
 	case r.Waiting > 0:
@@ -109,18 +122,19 @@ func (e *Estimate) add(r loadmetrics.Reading, wantsMore, holdsRequests bool) {
 	}
 	e.slots = min(max(1, e.slots, r.Running), ceiling(e.stated))
 	if holdsRequests {
-		did.withWaiting = 1 // Without the window, these requests would wait in the engine.
+		did.withWaiting = 1 // Without the window, the queued requests would be waiting in the engine.
 	}
 	e.group.add(did)
 }
 
-// addIdle stands for a second in which a server works, and shows no requests.
+// addIdle records a second without a reading, in which the server is assumed to be healthy and idle.
 func (e *Estimate) addIdle() {
 	e.group.add(sample{readings: 1})
 	e.calmDown()
 }
 
-// followJam is for a reading in which requests wait.
+// adaptToBacklog handles a reading in which requests wait in the engine. Once the backlog has lasted for fullReadings,
+// it sets the slots closer to the number of running sequences, unless the engine is only busy processing prompts.
 func (e *Estimate) followJam(r loadmetrics.Reading, did sample) {
 	e.jammed, e.step, e.restless = e.jammed+1, 0, calmSeconds
 	e.jam.input += did.input - e.jam.input/jamReadings
@@ -132,8 +146,8 @@ func (e *Estimate) followJam(r loadmetrics.Reading, did sample) {
 	case e.jam.isMostlyPrompts() && e.cacheNeed < fullCache:
 		e.slots = max(e.slots, e.stated.Slots)
 	default:
-		// This at most halves what the engine has. Requests that end within one step hardly ever show as running, so their slots
-		// must stop falling as soon as the waiting does.
+		// One reading at most halves the number of sequences in the engine. Requests that finish within one step rarely
+		// appear as running, so the slots for such traffic must stop falling as soon as the waiting stops.
 		e.slots = max(r.Running, min(e.slots, r.Running+r.Waiting)/2)
 	}
 }

@@ -7,23 +7,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// promptsPerOutput is the least number of tokens that an engine which is busy with prompts reads for each that it generates. A
-// pass reads 2,048 or more, so with a lower number the engine runs hundreds of sequences.
+// promptsPerOutput is the ratio of prompt tokens to generated tokens above which an engine counts as busy with prompts.
+// One forward pass reads 2,048 prompt tokens or more, so a lower ratio means that the engine is running hundreds of
+// sequences.
 const promptsPerOutput = 10
 
-// sample is a sum of readings.
+// sample is the sum of one or more readings of engine metrics.
 type sample struct {
-	// withWork counts the readings with sequences or output, and withWaiting those in which requests waited.
+	// readings is the number of readings in the sum. withWork counts the readings that showed running sequences or
+	// output, and withWaiting counts the readings that showed waiting requests.
 	readings, withWork, withWaiting int
 	running                         int
-	// worked is running, but at least 1 for a reading with output: a request that ends within one step never shows as running.
+	// worked sums the running sequences like running, but counts at least 1 for a reading with output, because a
+	// request that finishes within one step never appears as running.
 	worked               float64
 	cache, input, output float64
 }
 
 func sampleOf(r, previous loadmetrics.Reading) sample {
 	s := sample{readings: 1, running: r.Running, worked: float64(r.Running), cache: r.Cache}
-	// A counter begins at 0 again when its engine restarts.
+	// The engine's counters start from 0 again when it restarts.
 	s.input, s.output = max(0, r.Input-previous.Input), max(0, r.Output-previous.Output)
 	if r.Waiting > 0 {
 		s.withWaiting = 1
@@ -49,24 +52,28 @@ func sum(samples ...sample) (all sample) {
 	return all
 }
 
-// isFull reports whether requests waited in most servers. If they wait only in a few, the others have room for them.
+// isFull reports whether requests were waiting in more than half of the readings, that is, in most servers. If they
+// wait in only a few servers, the other servers still have capacity for them.
 func (s sample) isFull() bool { return 2*s.withWaiting > s.readings }
 
-// fillsCache asks only for half, since one long prompt can wait beside a cache that is half empty.
+// fillsCache reports whether the KV cache was more than half full on average. Half is enough, because one long prompt
+// may have to wait while the cache is half empty.
 func (s sample) fillsCache() bool { return 2*s.cache > float64(s.readings) }
 
-// isMostlyPrompts tells engines that are busy with prompts from those that run few sequences for another reason, such as a
-// limit in a file that Gangway cannot read.
+// isMostlyPrompts reports whether the engines mainly processed prompts instead of generating output. This distinguishes
+// them from engines that run few sequences for another reason, such as a limit in a file that Gangway cannot read.
 func (s sample) isMostlyPrompts() bool { return s.input > promptsPerOutput*s.output }
 
 func (s sample) isIdle() bool { return s.withWork+s.withWaiting == 0 }
 
-// meanRunning and meanOutput count only the readings with work, so that a quiet time does not hide what follows it.
+// meanRunning returns the mean number of running sequences. Like meanOutput, it averages over only the readings with
+// work, so that a quiet period does not hide the traffic that follows it.
 func (s sample) meanRunning() float64 { return float64(s.running) / float64(max(1, s.withWork)) }
 
 func (s sample) meanOutput() float64 { return s.output / float64(max(1, s.withWork)) }
 
-// trafficPerServer returns a sample with only the numbers for traffic, as one server has them.
+// trafficPerServer returns a sample that contains only the fields that the traffic method needs, averaged per reading
+// so that they describe a single server.
 func (s sample) trafficPerServer() sample {
 	n := float64(s.readings)
 	return sample{worked: s.worked / n, input: s.input / n, output: s.output / n}
@@ -76,7 +83,8 @@ func (s sample) traffic() demand.Traffic {
 	return demand.Traffic{Pace: ratio(s.output, s.worked), Prompt: ratio(s.input, s.output)}
 }
 
-// ratio returns a number that is short and valid in a report, whatever an engine has sent.
+// ratio returns a/b, capped and rounded to two decimals, or 0 if b is 0. This keeps the number short and valid in a
+// load report, whatever values an engine has sent.
 func ratio(a, b float64) float64 {
 	if b == 0 {
 		return 0

@@ -9,29 +9,35 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// The size is what the servers ran when they were last full, for as long as their traffic is like the one that filled them.
-// Time alone cannot tell: the autoscaler keeps the servers from filling again, so a size that expired would take the replicas
-// of a job that still runs, and one that stayed would keep them after it. All servers with the same flag are judged together,
-// since they share the traffic, and a new one has seen none of it.
+// The reported size is the number of sequences that the servers ran when they were last saturated. It stays valid as
+// long as the traffic resembles the traffic that saturated them. A fixed expiry would not work, because the autoscaler
+// keeps the servers from being saturated again: a size that expired would take replicas away from a job that is still
+// running, and a size that never expired would keep them after the job. All servers with the same flag are analyzed
+// together, because they share the traffic and a new server has not seen any of it yet.
 
 const (
-	// The servers are full if they were in most of the last fullSeconds.
+	// fullSeconds is the period for detecting saturation: the servers count as full if they were full in more than half
+	// of the last fullSeconds seconds.
 	fullSeconds = 10
-	// The present traffic is that of the last presentSeconds with work. After endSeconds without any, it has ended.
+	// The current traffic is measured over the last presentSeconds seconds that had work. After endSeconds seconds
+	// without any work, the traffic counts as ended.
 	presentSeconds, endSeconds = 20, 60
-	// maxExcess is by how much chance can let a server exceed what it did when it was full.
+	// maxExcess is the factor by which random variation can let a server exceed the sequences and output that it had
+	// when it was saturated.
 	maxExcess = 1.5
-	// maxChange is by how much the same traffic can seem lighter at times.
+	// maxChange is the factor by which the same traffic can temporarily appear lighter.
 	maxChange = 3
-	// stepSeconds is the usual time of a step that is full of prompts.
+	// stepSeconds is the typical duration of an engine step whose batch is full of prompts.
 	stepSeconds = 0.1
 )
 
-// Siblings has the servers of a model by their flag.
+// Siblings groups the servers of a model by the size that their command-line flag states. The servers of a group share
+// one measurement of their capacity.
 type Siblings map[demand.Size]*group
 
-// NewEstimate returns the Estimate of a new server, whose flag can be zero. It begins with the size of its siblings, or the queue would
-// pour its backlog into each new replica.
+// NewEstimate returns the Estimate for a new server. flag is zero if the server's command line states no size. The
+// Estimate starts with the size of the other servers with that flag, because otherwise the queue would send its whole
+// backlog to each new replica.
 func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 	g := all[flag]
 	if g == nil || g.isAbandoned() {
@@ -45,21 +51,23 @@ func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 	return e
 }
 
-// group is what is known of the servers with one flag.
+// group holds the shared capacity measurement of all servers of a model that have the same flag.
 type group struct {
 	mu sync.Mutex
-	// stated is the size of the latest server, and most the most sequences that one has run.
+	// stated is the size that a server of the group stated most recently. mostRunning is the highest number of
+	// sequences that a single server has run.
 	stated demand.Size
 	most   int
-	// watched is when it last had a server.
+	// watched is the last time at which the group had a server.
 	watched time.Time
 
-	// seconds has a sample for each that had readings, the oldest first. So it stays as it is while all servers are frozen or
-	// broken. next is the sample of the second with the number nextSecond, which is not over yet.
+	// seconds holds one sample for each recent second that had readings, oldest first, so it does not change while all
+	// servers are frozen or broken. next accumulates the current second, whose Unix time is nextSecond.
 	seconds    []sample
 	next       sample
 	nextSecond int64
-	// full is the measurement that still holds, or zero. fitting is what it means for the present traffic.
+	// full is the size that was measured when the servers were last saturated, or zero if no measurement is still
+	// valid. fitting is that size adjusted to the current traffic.
 	full, fitting demand.Size
 }
 
@@ -69,7 +77,8 @@ func (g *group) noteServer() {
 	g.watched = time.Now()
 }
 
-// isAbandoned reports whether it has had no server for so long that nothing is known of the present traffic, as after a sleep.
+// isAbandoned reports whether the group has been without servers for so long that its data says nothing about the
+// current traffic, as after the model was scaled to zero.
 func (g *group) isAbandoned() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -84,7 +93,8 @@ func (g *group) state(size demand.Size) {
 	}
 }
 
-// sizeOf returns the size to report for a server that states a size.
+// sizeOf returns the size to report for a server with the given stated size: the measured size if there is one and it
+// is lower, and otherwise the upper bound.
 func (g *group) sizeOf(stated demand.Size) demand.Size {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -95,7 +105,8 @@ func (g *group) sizeOf(stated demand.Size) demand.Size {
 	return size
 }
 
-// roomOf returns the slots of a server in which no requests wait. They are its size, unless prompts were the limit of that size.
+// usualSlots returns the slots of a server in which no requests are waiting. That is the server's reported size, unless
+// prompt processing was the bottleneck when that size was measured. In that case, it is the stated size.
 func (g *group) roomOf(stated demand.Size) int {
 	if size := g.sizeOf(stated); size.Traffic.Prompt <= promptsPerOutput {
 		return size.Slots
@@ -103,7 +114,8 @@ func (g *group) roomOf(stated demand.Size) int {
 	return stated.Slots
 }
 
-// upperBound returns the stated size, unless that is a default which a server has exceeded.
+// upperBound returns the stated size. If the stated size is only a default and a server has run more sequences, it
+// returns that observed number, up to the ceiling.
 func (g *group) upperBound(stated demand.Size) demand.Size {
 	if most := min(g.most, ceiling(stated)); most > stated.Slots {
 		return demand.Size{Slots: most, Origin: demand.Measured}
@@ -111,8 +123,8 @@ func (g *group) upperBound(stated demand.Size) demand.Size {
 	return stated
 }
 
-// inherit takes what another data plane has measured, unless this one has a measurement. Otherwise a restart of the data
-// planes would make the autoscaler believe the flag again, and remove replicas that are needed.
+// inherit adopts a size that another proxy Pod has measured, unless this Pod has its own measurement. Otherwise,
+// restarting the proxy Pods would make the autoscaler trust the flag again and remove replicas that are needed.
 func (g *group) inherit(size demand.Size) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -122,7 +134,8 @@ func (g *group) inherit(size demand.Size) {
 	}
 }
 
-// add takes the sample of one reading.
+// add adds the sample of one reading to the current second. If a new second has begun, it first evaluates the previous
+// second.
 func (g *group) add(s sample) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -138,7 +151,7 @@ func (g *group) add(s sample) {
 func (g *group) addSecond(s sample) {
 	g.seconds = last(endSeconds, append(g.seconds, s))
 	if size, isFull := measure(last(fullSeconds, g.seconds)); isFull {
-		// What came before was other traffic, since it did not fill the servers.
+		// Drop the earlier seconds. They did not saturate the servers, so they belong to different traffic.
 		g.seconds = last(fullSeconds, g.seconds)
 		g.full, g.fitting = size, size
 	} else if g.full.IsKnown() {
@@ -148,16 +161,16 @@ func (g *group) addSecond(s sample) {
 
 func last(n int, samples []sample) []sample { return samples[max(0, len(samples)-n):] }
 
-// present returns the sum of the last seconds with work.
+// present returns the current traffic: the sum of the last presentSeconds samples that are not idle.
 func (g *group) present() sample {
 	withWork := slices.DeleteFunc(slices.Clone(g.seconds), sample.isIdle)
 	return sum(last(presentSeconds, withWork)...)
 }
 
-// fit compares the measurement with the present traffic, and forgets it if it no longer holds.
+// fit adjusts the measured size to the current traffic, and discards the measurement if it no longer applies.
 func (g *group) fit() {
 	if len(g.seconds) < fullSeconds {
-		g.fitting = g.full // A new data plane has seen too little to judge what it has inherited.
+		g.fitting = g.full // A new proxy Pod has seen too little traffic to check the size that it inherited.
 		return
 	}
 	now := g.present()
@@ -168,9 +181,11 @@ func (g *group) fit() {
 	}
 }
 
-// measure returns the size that the full seconds show, if the servers were full in most of the seconds.
+// measure computes a size from the seconds in which the servers were saturated. isFull is false, and the size is zero,
+// unless they were saturated for more than half of fullSeconds.
 func measure(seconds []sample) (_ demand.Size, isFull bool) {
-	// Each second counts the same for the traffic. New replicas read prompts before they have output, and would outweigh the rest.
+	// Each second has the same weight in the description of the traffic. New replicas process prompts before they
+	// produce output, and would otherwise outweigh the other seconds.
 	var all, perServer sample
 	count, mostRunning := 0, 0.0
 	for _, s := range seconds {
@@ -183,7 +198,8 @@ func measure(seconds []sample) (_ demand.Size, isFull bool) {
 		return demand.Size{}, false
 	}
 	if all.meanRunning() < 1 {
-		// Requests that end within one step, such as embeddings, hardly ever show as running. Each counts as one output.
+		// Requests that finish within one step, such as embeddings, rarely appear as running. Each of them counts as
+		// one output, so derive the size from the output.
 		mostRunning = max(mostRunning, stepSeconds*all.meanOutput())
 	}
 	size := demand.Size{Slots: max(1, int(math.Round(min(mostRunning, demand.MaxSlots)))), Origin: demand.Measured}
@@ -193,7 +209,8 @@ func measure(seconds []sample) (_ demand.Size, isFull bool) {
 	return size, true
 }
 
-// sizeFor returns what a measurement says of the present traffic, or zero.
+// sizeFor adjusts full, a size measured at saturation, to the current traffic. It returns zero if the measurement does
+// not apply to that traffic.
 func sizeFor(now sample, full demand.Size) demand.Size {
 	switch {
 	case now.isIdle():
@@ -203,14 +220,16 @@ func sizeFor(now sample, full demand.Size) demand.Size {
 			return full
 		}
 	case now.cache > 0:
-		// Few sequences that share a prefix make the cache seem smaller than it is. If it really is, it will be full again.
+		// A few sequences that share a prefix make the cache seem smaller than it is, so the size is never lowered
+		// here. If the cache really holds fewer sequences, it will fill up again and be measured anew.
 		full.Slots = max(full.Slots, int(min(float64(now.running)/now.cache, demand.MaxSlots)))
 		return full
 	}
 	return demand.Size{}
 }
 
-// isAlike reports whether the present traffic could be the one with whose prompts the servers could not keep up.
+// isAlike reports whether the current traffic could be the same traffic whose prompts saturated the servers when full
+// was measured.
 func isAlike(now sample, full demand.Size) bool {
 	mostRunning, then := maxExcess*float64(full.Slots), full.Traffic
 	switch {
@@ -219,8 +238,9 @@ func isAlike(now sample, full demand.Size) bool {
 	case then.Prompt > 0:
 		return maxChange*now.traffic().Prompt >= then.Prompt
 	default:
-		// Without a count of prompts, the pace has to tell. More replicas raise it too, but not that much: a server has no more
-		// output than when it is full, and the autoscaler keeps it over a third full.
+		// The engine does not count prompt tokens, so compare the pace (tokens per second per sequence). More replicas
+		// also raise the pace, but by less than maxChange: a server produces no more output than when it is saturated,
+		// and the autoscaler keeps it more than a third full.
 		return now.traffic().Pace <= maxChange*then.Pace
 	}
 }

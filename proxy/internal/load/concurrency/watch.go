@@ -10,46 +10,49 @@ import (
 )
 
 const (
-	// interval is the time between two readings of an engine whose model has requests.
+	// interval is the time between two polls of an engine whose model has requests.
 	interval = time.Second
-	// windowInterval takes its place while a window is full, since only a reading can show that the engine has room again.
+	// windowInterval replaces interval while a server's prompt window is full, because only a new reading can show that
+	// the engine has capacity again.
 	windowInterval = 250 * time.Millisecond
-	// restInterval is the time between two readings for an idle model, and for a server that shows no requests. It finds an engine that has restarted
-	// with another size, or that only other data planes use.
+	// restInterval is the time between two polls if the model is idle, or if the server does not report its requests.
+	// These polls detect an engine that has restarted with another size, or that only other proxy Pods use.
 	restInterval = time.Minute
 )
 
-// Port is where Watch asks an engine.
+// Port is the engine port that Watch polls. One port can serve several data-parallel ranks.
 type Port interface {
 	Sender
-	// HasDemand reports whether the engine's model has requests.
+	// HasDemand reports whether the engine's model currently has requests.
 	HasDemand() bool
-	// FullWindows has a signal after the window of one of its servers was full.
+	// FullWindows returns a channel that receives a value when the prompt window of one of the port's servers is full.
 	FullWindows() <-chan struct{}
 }
 
-// Server is what Watch needs of a server.
+// Server is the interface through which Watch reads a server's demand and updates its limits.
 type Server interface {
-	// WantsMore reports whether the queue has a use for more slots than the server has.
+	// WantsMore reports whether the queue could use more slots than the server has.
 	WantsMore() bool
-	// Inherited returns what the predecessors of this data plane have measured, or zero.
+	// Inherited returns the size that the predecessors of this proxy Pod measured, or zero.
 	Inherited() demand.Size
-	// Resize gets the numbers of the Estimate once in each interval.
+	// Resize is called once per interval with the Estimate's current slots and size.
 	Resize(slots int, size demand.Size)
-	// NoteReading and SetWindow follow each reading. They work like the methods of load.Backend.
+	// NoteReading and SetWindow are called after a reading, to update the server's prompt window. They work like the
+	// load.Backend methods of the same names.
 	NoteReading(load.Gauges) load.Progress
 	SetWindow(size int)
 }
 
-// Watched is a server behind a Port.
+// Watched is one server behind a Port, together with the Estimate that Watch updates for it.
 type Watched struct {
 	Server
 	Estimate *Estimate
-	// Rank is its number in the engine's answers. It does not matter for the only server of a Port.
+	// Rank is the server's data-parallel rank in the engine's metrics. It is ignored if the Port has only one server.
 	Rank int
 }
 
-// Watch keeps the Estimates of the servers behind a port up to date, until ctx is done. One question is for all of them.
+// Watch polls an engine and keeps the Estimates of the servers behind its port up to date, until ctx is done. Each poll
+// covers all of these servers.
 func Watch(ctx context.Context, port Port, servers ...Watched) {
 	w := &watcher{port: port, servers: servers}
 	for ctx.Err() == nil {
@@ -62,7 +65,8 @@ func Watch(ctx context.Context, port Port, servers ...Watched) {
 			if w.showsRequests() {
 				e.group.inherit(s.Inherited())
 			}
-			// A broken server keeps its size, or the autoscaler would take it for a large one and remove replicas.
+			// A broken server keeps its measured size. Otherwise the autoscaler would overestimate its capacity and
+			// remove replicas.
 			if !hasReading && !w.seemsBroken {
 				e.addIdle()
 			}
@@ -72,7 +76,8 @@ func Watch(ctx context.Context, port Port, servers ...Watched) {
 	}
 }
 
-// followWindows lets one interval pass. Meanwhile it asks the engine whenever a window is full.
+// followWindows waits for one interval. Meanwhile, it polls the engine whenever a prompt window is full, at most once
+// per windowInterval.
 func (w *watcher) followWindows(ctx context.Context) {
 	end := time.After(interval)
 	var due <-chan time.Time
@@ -95,7 +100,8 @@ type watcher struct {
 	servers []Watched
 	Asker
 	last loadmetrics.Reading
-	// pause is the time from asked to the next reading, unless there are requests to follow.
+	// asked is the time of the last poll. pause is the time from then until the next poll, unless there are requests to
+	// track.
 	asked time.Time
 	pause time.Duration
 }
@@ -107,8 +113,9 @@ func (w *watcher) isDue() bool {
 	return w.showsRequests() && mayHaveRequests || time.Since(w.asked) >= w.pause
 }
 
-// update asks the server, and reports whether that has given a reading. Slots and sizes take only the regular readings,
-// because their rules count readings as seconds.
+// update polls the engine and reports whether that produced a reading. isRegular is false for the extra polls that a
+// full window triggers. Only regular readings update the slots and sizes, because their rules count each reading as one
+// second.
 func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 	hadSignal := w.signal != nil
 	var answer []byte
@@ -119,7 +126,7 @@ func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 		w.pause = restInterval
 		w.addReadings(answer, isRegular)
 	case hadSignal:
-		w.pause = interval // One failure leaves the windows as they are, or it would let a whole backlog into the engine.
+		w.pause = interval // A single failure leaves the windows in place, because removing them would let a whole backlog into the engine.
 	default:
 		w.pause = min(max(interval, 2*w.pause), restInterval)
 		worksWithoutSignal := w.pause == restInterval && !w.seemsBroken
@@ -133,7 +140,8 @@ func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 	return w.signal != nil
 }
 
-// addReadings gives each server its part of the last answer. A rank that the answer does not show apart gets an equal share.
+// addReadings passes each server its part of the engine's last response. A rank that the response does not list
+// separately gets an equal part of the total.
 func (w *watcher) addReadings(answer []byte, isRegular bool) {
 	var parts map[int][]byte
 	if len(w.servers) > 1 && w.signal.ByRank != nil {

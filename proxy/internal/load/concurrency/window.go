@@ -8,57 +8,65 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
-// The window is how many bytes of uncached prompts may wait in an engine, for all data planes together. It is what the engine reads
-// in windowSeconds. That speed is measured while the window is full. The times of answers cannot tell it, since an answer without a
-// stream also includes the time for its output.
+// The prompt window is the number of bytes of uncached prompts that may wait in an engine, for all proxy Pods together.
+// It equals what the engine processes in windowSeconds, and that speed is measured while the window is full. Response
+// times cannot reveal the speed, because a non-streaming response also includes the time to generate its output.
 
 const (
-	// windowSeconds is how long a request waits in an engine that is busy with prompts. With less, an engine whose answers are no
-	// streams would run dry before a reading shows it.
+	// windowSeconds is how long a request waits in an engine that is busy with prompts. With a shorter time, an engine
+	// that serves non-streaming requests would run out of prompts before a reading could show it.
 	windowSeconds = 1.5
-	// FirstWindow holds until the speed is measured. It is about 8,000 tokens, which a slow GPU reads in 2 seconds.
+	// FirstWindow is the size of a server's prompt window in bytes until its speed has been measured. It is about 8,000
+	// tokens, which a slow GPU processes in 2 seconds.
 	FirstWindow = 32 << 10
-	// followSeconds is about how long the window takes to follow the speed.
+	// followSeconds is roughly how long the window takes to adapt to a change in the engine's speed.
 	followSeconds = 3
-	// maxLeap is the most by which one measurement multiplies a window. A long prompt is counted all at once, at its end.
+	// maxGrowthFactor limits the factor by which one measurement can make a window jump. The engine counts a long
+	// prompt all at once when it finishes the prompt, which overstates its speed.
 	maxLeap = 4
-	// minMeasurement keeps the work of a whole step from being divided by the time between two close readings.
+	// minMeasurement is the minimum duration of a speed measurement. Without it, the work of a whole engine step could
+	// be divided by the short time between two close readings.
 	minMeasurement = 400 * time.Millisecond
 	bytesPerToken  = 4
 
-	// An engine shows a request only after a step. busyDelay is how long that may take, and idleDelay how long an engine may go on
-	// showing no requests at all.
+	// An engine's metrics include a new request only after its next step. busyDelay is how long that may take while the
+	// metrics are changing, and idleDelay is how long it may take while they show no requests at all.
 	busyDelay, idleDelay = 200 * time.Millisecond, time.Second
 )
 
-// window follows the readings of one server.
+// window computes one server's prompt window (how many bytes of prompts may wait in the engine) from its readings.
 type window struct {
-	// byEngine is the window by the engine's count of tokens. That count is the same for all data planes, and so keeps their windows
-	// alike. byOwnCount is the window by the sizes of the own prompts, which is rough.
+	// byEngine is the window size computed from the engine's token counter. All proxy Pods see the same counter, which
+	// keeps their windows similar. byOwnCount is a rough window size computed from the sizes of this Pod's own prompts.
 	byEngine, byOwnCount float64
 	last                 loadmetrics.Reading
-	// countedUntil is the time until which the last reading has counted the requests that were sent.
+	// countedUntil is the cutoff of the last reading: requests that were sent before this time are assumed to be
+	// included in it.
 	countedUntil time.Time
 	measurement  measurement
 }
 
-// measurement lasts from a reading at which the window was full to the next reading that shows progress with prompts.
+// measurement is a measurement of the engine's prompt processing speed. It lasts from a reading at which the window was
+// full to the next reading that shows progress with prompts.
 type measurement struct {
-	// began is zero if there is no measurement. first is the reading of that time.
+	// began is when the measurement started, or zero if none is in progress. first is the reading at that time.
 	began time.Time
 	first loadmetrics.Reading
-	// begunSize is the sum of load.Progress.Begun. hadGap says that the window was not full between some two readings.
+	// begunSize is the sum of load.Progress.Begun during the measurement. hadGap is true if there was an interval
+	// between two readings in which the window was never full.
 	begunSize float64
 	hadGap    bool
 }
 
-// countsPrompts reports whether an engine shows what a window needs. An engine that has done nothing yet is given the benefit of
-// the doubt, or a new replica would get the whole backlog at once.
+// countsPrompts reports whether an engine exposes the token counters that a window needs. An engine that has not
+// processed anything yet is assumed to count prompts, because otherwise a new replica would get the whole backlog at
+// once.
 func countsPrompts(r loadmetrics.Reading) bool {
 	return r.CountsOutput && (r.Input > 0 || r.Output == 0)
 }
 
-// add takes the next reading, gives the server its window, and reports whether that has held requests back.
+// add updates the window from the next reading and sets it on the server. It reports whether the window has kept
+// requests waiting in the proxy's queue.
 func (w *window) add(r loadmetrics.Reading, s Server) (holdsRequests bool) {
 	if !countsPrompts(r) {
 		s.SetWindow(0)
@@ -74,7 +82,8 @@ func (w *window) add(r loadmetrics.Reading, s Server) (holdsRequests bool) {
 	w.last = r
 	progress := s.NoteReading(load.Gauges{Waiting: r.Waiting, CountedUntil: w.countedUntil, Read: bytesPerToken * r.Input})
 	w.measure(r, progress, now)
-	// The own count takes over if sizes are far too large, as when the cache has more than it is known to have.
+	// byOwnCount takes over if the proxy greatly overestimates prompt sizes, for example when the engine has cached
+	// more than the proxy knows.
 	s.SetWindow(int(min(max(1, w.byEngine, w.byOwnCount/2), math.MaxInt32)))
 	return progress.HasQueuedRequests
 }
@@ -94,11 +103,12 @@ func (w *window) measure(r loadmetrics.Reading, progress load.Progress, now time
 	}
 }
 
-// follow ends a measurement with its last reading.
+// follow completes a measurement with its last reading r, and moves the window sizes toward the measured speed.
 func (w *window) follow(r loadmetrics.Reading, seconds float64) {
 	m := &w.measurement
 	did := sampleOf(r, m.first)
-	// An engine that has had too little to read, or that was full for another reason, can read more than it has.
+	// An engine that had too few prompts, or that was saturated for another reason, can be faster than measured. In
+	// that case, the window may only grow.
 	showsSpeed := !m.hadGap && did.isMostlyPrompts()
 	approach := func(size *float64, wanted float64) {
 		if showsSpeed || wanted > *size {

@@ -1,8 +1,10 @@
-// Package auditing is the middleware that decides which requests the audit log records, and keeps unrecorded ones from the backends.
+// Package auditing is the middleware that decides which requests the audit log records, and keeps requests that cannot
+// be recorded from reaching the backends.
 //
-// [New] runs after authentication, so that strangers cannot put content into the log, and before plugins, so that it sees what the
-// client sent. [Admit] runs after the queue, so that waiting requests take no space in the log's buffer. The response is recorded
-// where it is written to the client, which includes errors and events that the proxy adds.
+// [New] runs after authentication, so that unauthenticated callers cannot put content into the log, and before plugins,
+// so that it sees what the client sent. [Admit] runs after the queue, so that waiting requests do not take up space in
+// the log's buffer. The response is recorded where it is written to the client, so the record includes errors and
+// events that the proxy adds.
 package auditing
 
 import (
@@ -20,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// New returns the middleware that begins a record. log is nil if the audit log is off.
+// New returns the middleware that starts a request's audit record. log is nil if the audit log is disabled.
 func New(log *audit.Log) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		isRequired := log != nil && requiresRecord(log, t)
@@ -29,7 +31,7 @@ func New(log *audit.Log) middleware.Func {
 		}
 		owner, mayBeServed := t.Owner(), isRequired && t.Destination != nil
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			// A request that moves to a fallback model passes here again, and keeps its record.
+			// A request that is rerouted to a fallback model passes through here again, and keeps its existing record.
 			if req.Audit == nil && needsRecord(log, req, r) {
 				prompt, err := findPrompt(req, r, log.Settings().OnFailure)
 				if err != nil {
@@ -52,7 +54,8 @@ func New(log *audit.Log) middleware.Func {
 	}
 }
 
-// Admit returns the middleware that reserves space for the record just before a backend gets the request.
+// Admit returns the middleware that reserves buffer space for the audit record just before the request is sent to a
+// backend.
 func Admit(log *audit.Log) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		if log == nil {
@@ -72,7 +75,8 @@ func Admit(log *audit.Log) middleware.Func {
 	}
 }
 
-// End completes the record of a request. A request that was refused before it reached the middleware is recorded without content.
+// End completes a request's audit record. An inference request that was rejected before it reached the middleware is
+// recorded without content, unless its model or client is excluded.
 func End(log *audit.Log, req *request.Request, result spans.Result) {
 	if req.Audit != nil {
 		req.Audit.End(factsOf(req, result))
@@ -88,14 +92,15 @@ func needsRecord(log *audit.Log, req *request.Request, r *http.Request) bool {
 	return (isInference(req, r.Method, r.Body != nil) || isWebSocketToModel(req, r)) && !isExcludedClient(log, req)
 }
 
-// isWebSocketToModel recognizes an ordinary Service only by the path of the Realtime API. Many other applications have WebSockets
-// with paths such as /chat or /messages.
+// isWebSocketToModel reports whether a request opens a WebSocket to a model. An ordinary Service counts as a model only
+// at the path of the Realtime API, because many other applications have WebSockets at paths such as /chat or /messages.
 func isWebSocketToModel(req *request.Request, r *http.Request) bool {
 	isModel := req.Attempt.ToModel() || req.Model.SelectsRoute || strings.HasSuffix(req.BackendPath(), "/v1/realtime")
 	return isModel && req.Client.MayUpgrade && request.IsWebSocket(r.Header)
 }
 
-// isInference judges an ordinary Service by the path alone, because users' own routes do not say whether they lead to a model.
+// isInference reports whether a request runs a model or retrieves a model's response. For an ordinary Service, the path
+// decides, because user-defined routes do not say whether they lead to a model.
 func isInference(req *request.Request, method string, hasBody bool) bool {
 	operation := req.Operation()
 	switch {
@@ -114,8 +119,9 @@ func isExcludedModel(log *audit.Log, cluster string) bool {
 	return log.Settings().ExcludedModels.Has(namespace, name)
 }
 
-// reachesOnlyExcludedModels is false if a fallback or another backend of the route could still need a record. That record must
-// begin here, because a keep-alive can send the response's headers before the request moves.
+// reachesOnlyExcludedModels reports whether every model that the target's requests can reach is excluded from the audit
+// log. It returns false if a fallback or another backend of the route could still need a record. That record must be
+// started here, because a keep-alive can send the response headers before the request is rerouted.
 func reachesOnlyExcludedModels(log *audit.Log, t middleware.Target) bool {
 	if rules := t.Config.Rules(t.Route); rules.Fallback != "" || rules.SharesAlias {
 		return false
@@ -124,7 +130,8 @@ func reachesOnlyExcludedModels(log *audit.Log, t middleware.Target) bool {
 	return t.Destination != nil && !slices.ContainsFunc(t.Route.Forward.Destinations(), isAudited)
 }
 
-// requiresRecord reports whether the backend of a target, or one of its mirrors, is not excluded.
+// requiresRecord reports whether the target's requests must be recorded, which is the case unless its backend and all
+// of its mirrors are excluded from the audit log.
 func requiresRecord(log *audit.Log, t middleware.Target) bool {
 	if t.Destination == nil {
 		return true
@@ -150,7 +157,8 @@ func factsOf(req *request.Request, result spans.Result) *audit.Facts {
 		User: cmp.Or(who.User, who.Subject), Issuer: l.Issuer, Subject: l.Subject, TraceID: l.TraceID, Credentials: req.Client.VerifiedCredentials(),
 		Backends: req.Backends(), IsEstimated: l.Estimated,
 	}
-	// The body of a response names the alias that the client asked for, not the model behind it.
+	// Take the responding model from the routing data, because the response body names the alias that the client asked
+	// for, not the model behind it.
 	if req.Route != nil && !req.Replied {
 		facts.RespondingModel = l.RespondingModel
 		if !xdsname.IsProvider(l.Cluster) {

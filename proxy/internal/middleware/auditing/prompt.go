@@ -16,8 +16,9 @@ import (
 
 var unread = audit.Prompt{Read: func(int) genai.Content { return genai.Unread() }}
 
-// findPrompt returns a Prompt that is valid until the request's body is released. It fails for a body that cannot be buffered,
-// because a caller could otherwise hide a prompt by padding it.
+// findPrompt returns the request's prompt for the audit log. The Prompt is valid until the request body is released.
+// Except for some uploads, a body that cannot be buffered is an error, because a caller could otherwise hide a prompt
+// by padding it.
 func findPrompt(req *request.Request, r *http.Request, onFailure auditlog.OnFailure) (audit.Prompt, error) {
 	if p := req.Body.Scanned(); p != nil {
 		return promptOf(*p), nil
@@ -28,28 +29,31 @@ func findPrompt(req *request.Request, r *http.Request, onFailure auditlog.OnFail
 	contentType := strings.Join(r.Header["Content-Type"], ",")
 	isUpload := strings.HasPrefix(strings.ToLower(contentType), "multipart/") && req.Operation().Prompt == nil && req.Operation().Batch == nil
 	if _, isLoaded := body.Of(r).Borrow(); req.Attempt.Destination == nil && !isLoaded {
-		return unread, nil // The request reaches no backend, so its body is not worth the memory.
+		return unread, nil // The request does not reach a backend, so its body is not worth buffering.
 	}
 	if isUpload && !body.Of(r).TryLoad() {
-		// The log would keep only the size of a file, so a large upload is not rejected. With Reject, a shortage of memory is no
-		// excuse, because a client could cause it to hide a form's prompt.
+		// The log would keep only the size of a file, so a large upload is not rejected. If onFailure is Reject, a mere
+		// shortage of memory does not exempt an upload, because a client could cause the shortage to hide a form's
+		// prompt.
 		isTooLarge := max(r.ContentLength, body.Of(r).Memory()) >= min(req.Body.Budget.Each, req.Body.Budget.Total)
 		if isTooLarge || onFailure == auditlog.Drop {
 			return unread, nil
 		}
 	}
-	// Engines ignore Content-Encoding, so a body that cannot be decompressed is read as it is.
+	// Engines ignore Content-Encoding, so a body that cannot be decompressed is read unchanged.
 	if err := req.Body.Decompress(r); err != nil && !request.IsUnreadable(err) {
 		return audit.Prompt{}, err
 	}
-	// Body.Payload would tell later middleware that it may edit the request, and the audit log should not change what a server gets.
+	// Scan a clone of the body. Calling Body.Payload would tell later middleware that it may edit the request, and the
+	// audit log should not change what a server receives.
 	held := body.Of(r).Clone()
 	req.Body.CloseOnRelease(held)
 	data, _ := held.Borrow()
 	p, err := payload.Scan(data, contentType)
 	switch {
 	case isUpload && errors.Is(err, payload.ErrSyntax) && bytes.HasPrefix(data, []byte("--")):
-		// This is a broken form with a file in it. Anything else may be JSON, which llama.cpp reads whatever its label is.
+		// This is a malformed form that contains a file. Any other body may be JSON, which llama.cpp parses regardless
+		// of the Content-Type.
 		return unread, nil
 	case err != nil:
 		return audit.Prompt{Size: len(data), Read: func(limit int) genai.Content { return genai.ReadUnparsed(data, limit) }}, nil

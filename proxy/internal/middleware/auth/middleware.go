@@ -1,4 +1,5 @@
-// Package auth is the link that admits only the clients that the policies of a route know and allow, and removes their credentials.
+// Package auth is the middleware that authenticates and authorizes clients with a route's TokenPolicies, and removes
+// their credentials before the request is forwarded.
 package auth
 
 import (
@@ -16,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
-// New returns the link.
+// New returns the middleware that enforces API keys and OIDC tokens.
 func New(policies *account.Policies) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		ofRoute := policies.OfAll(t.Filters(knownfilters.TokenPolicy))
@@ -37,7 +38,8 @@ func New(policies *account.Policies) middleware.Func {
 				return next(req, attempt, r)
 			}
 			protocol := account.KeyProtocol(r.Header)
-			// The keys of other routes must not leave their namespace either: a misspelled model can lead a client to another team.
+			// The API keys of other routes must not leave their namespace either, because a misspelled model name can
+			// send a client to another team's backend.
 			Remove(r, func(credential string) bool {
 				if req.Client.IsVerifiedToken(credential) || tokens.removes(req, credential) {
 					return true
@@ -55,7 +57,8 @@ func New(policies *account.Policies) middleware.Func {
 	}
 }
 
-// admit gives the client its accounts, or returns the error that it gets.
+// authenticate looks up the client's account under each policy and stores the accounts in req. If the client is
+// rejected, it returns the error for the response.
 func admit(req *request.Request, policies []*account.Policy, r *http.Request) error {
 	accounts, err := req.AccountsUnder(policies, r)
 	req.Client.Accounts = accounts
@@ -76,10 +79,11 @@ func admit(req *request.Request, policies []*account.Policy, r *http.Request) er
 	}
 }
 
-// answerOutsider answers a client for which the route does not exist. No later link sees the request, not even a plugin.
+// respondToUnauthorized responds to a client that may not use the route as if the route did not exist. No later
+// middleware sees the request, not even a plugin.
 func answerOutsider(req *request.Request, r *http.Request, reason error) (*http.Response, error) {
 	if forHost := req.Attempt.RespondForHost; forHost != nil {
-		return forHost() // The host has no model for this client, and the answer says so.
+		return forHost() // The response shows that the host has no model for this client.
 	}
 	response, err := modelchoice.RespondWithoutModels(req, r)
 	if err != nil {
@@ -88,16 +92,17 @@ func answerOutsider(req *request.Request, r *http.Request, reason error) (*http.
 	return response, nil
 }
 
-// selectProtocol completes the handshake of a server that has selected no subprotocol: a browser that has offered any
-// would close the connection. forwarded are the headers that the server got, and withKey is the one that had the key.
+// selectProtocol adds a subprotocol to a WebSocket handshake response in which the server selected none, because a
+// browser that offered subprotocols would otherwise close the connection. forwarded holds the headers that the server
+// received. withKey is the subprotocol that carried the API key, and is selected if the client offered no other.
 func selectProtocol(response, forwarded http.Header, withKey string) {
 	if response.Get(account.ProtocolHeader) == "" {
 		response.Set(account.ProtocolHeader, append(account.Protocols(forwarded), withKey)[0])
 	}
 }
 
-// namespaces returns those that can see a request: of the route, its plugins, and its backends, fallbacks and mirrors. An
-// endpoint picker has the namespace of its pool.
+// namespaces returns the namespaces whose workloads can see a request: the namespaces of the route, its plugins, and
+// its backends, fallbacks and mirrors. An endpoint picker is in the same namespace as its pool.
 func namespaces(t middleware.Target) []string {
 	all := []string{xdsname.RouteNamespace(t.Route.Name)}
 	for _, f := range t.Filters(knownfilters.Wasm) {
@@ -110,7 +115,8 @@ func namespaces(t middleware.Target) []string {
 	return slices.Compact(all)
 }
 
-// clusters returns the backends, fallbacks and mirrors of a route that exist.
+// clusters returns the names of the backend clusters of a route's backends, fallbacks and mirrors. It omits clusters
+// that do not exist.
 func clusters(t middleware.Target) (all []string) {
 	if f := t.Route.Forward; f != nil {
 		for _, d := range f.Destinations() {

@@ -10,12 +10,13 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 )
 
-// Secret reports whether a key or a token must be removed.
+// Secret is a predicate that reports whether a credential (an API key or a token) must be removed from a request.
 type Secret func(credential string) bool
 
-// Remove removes keys and tokens from all places in which clients send credentials: the subprotocols of a WebSocket, and the
-// headers, cookies and query parameters whose names say so. Other places are left alone. Otherwise a team could declare
-// application/json a key, and break the requests of all others.
+// Remove removes the API keys and tokens that secret matches from the places where clients send credentials: WebSocket
+// subprotocols, and headers, cookies and query parameters whose names suggest a credential. It leaves other places
+// alone, because otherwise one team could declare "application/json" to be a key and break the requests of all other
+// teams.
 func Remove(r *http.Request, secret Secret) {
 	for name, values := range r.Header {
 		switch {
@@ -45,7 +46,7 @@ func namesCredential(name string) bool {
 	return false
 }
 
-// rewrite changes each value of a header, and drops those of which nothing is left.
+// rewrite applies change to each value of a header, and drops the values that become empty.
 func rewrite(h http.Header, name string, values []string, change func(string) string) {
 	var kept []string
 	for _, value := range values {
@@ -59,12 +60,14 @@ func rewrite(h http.Header, name string, values []string, change func(string) st
 	}
 }
 
-// without removes items from a list. The others stay as they are written.
+// without removes the items that drop matches from a separator-delimited list. The other items keep their original
+// spelling.
 func without(list, separator string, drop func(item string) bool) string {
 	return strings.TrimSpace(strings.Join(slices.DeleteFunc(strings.Split(list, separator), drop), separator))
 }
 
-// removeFromValue takes a value for one credential, and for a list of them: proxies join repeated headers with commas.
+// removeFromValue returns a header value without its secrets. It treats the value both as a single credential and as a
+// list of credentials, because proxies join repeated headers with commas.
 func (s Secret) removeFromValue(value string) string {
 	if s.in(value) {
 		return ""
@@ -75,15 +78,16 @@ func (s Secret) removeFromValue(value string) string {
 	return without(value, ",", s.in)
 }
 
-// in reports whether a credential is a key, alone or after any scheme, or has it as the user or password of Basic.
+// in reports whether a credential contains a secret, either alone, after any authentication scheme, or as the user or
+// password of Basic authentication.
 func (s Secret) in(credential string) bool {
-	words := strings.Fields(credential) // A key has no white space.
+	words := strings.Fields(credential) // A key never contains white space.
 	if len(words) == 2 && strings.EqualFold(words[0], "Basic") {
-		decoded, _ := base64.StdEncoding.DecodeString(words[1]) // Other text gives no key.
+		decoded, _ := base64.StdEncoding.DecodeString(words[1]) // Invalid base64 simply yields no key.
 		user, password, _ := strings.Cut(string(decoded), ":")
 		words = append(words, user, password)
 	}
-	// The scheme itself is not looked up, since any team could declare it a key.
+	// Skip the scheme, such as "Bearer", because any team could declare that word to be a key.
 	return slices.ContainsFunc(words[min(1, max(0, len(words)-1)):], s)
 }
 
@@ -92,14 +96,15 @@ func (s Secret) inProtocol(protocol string) bool {
 	return found && s(key)
 }
 
-// inPair reports whether a cookie or a query parameter has a key. Clients differ in what they escape.
+// inPair reports whether a cookie or a query parameter (name=value) contains a secret. It checks the raw and the
+// unescaped value, because clients differ in what they escape.
 func (s Secret) inPair(pair string) bool {
 	name, value, _ := strings.Cut(pair, "=")
 	if !namesCredential(name) {
 		return false
 	}
 	value = strings.Trim(value, `" `)
-	asPath, _ := url.PathUnescape(value) // It is empty for an invalid escape.
+	asPath, _ := url.PathUnescape(value) // The result is empty if an escape is invalid.
 	asQuery, _ := url.QueryUnescape(value)
 	return slices.ContainsFunc(slices.Compact([]string{value, asPath, asQuery}), s.in)
 }

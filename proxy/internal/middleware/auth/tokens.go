@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
-// tokenRule says which tokens of issuers must not pass a route. Unlike a key, a token need not be valid for that: it may be so
-// elsewhere, or a minute later.
+// tokenRule decides which OIDC tokens are removed from a route's requests. Unlike an API key, a token is removed even
+// if it is not valid, because it may be valid elsewhere or a minute later.
 type tokenRule struct {
 	all       *account.Policies
 	ofRoute   []*account.Policy
@@ -25,9 +25,9 @@ func newTokenRule(all *account.Policies, ofRoute []*account.Policy, receivers []
 	return rule
 }
 
-// guardsForeign reports whether the tokens for the policies of other routes are removed too. Any team can name any issuer and
-// audience, and could so take the tokens from an application that checks them itself. So this holds only where a client can
-// arrive by the name of a model.
+// removesForeign reports whether tokens that belong to the policies of other routes are removed too. Any team can name
+// any issuer and audience in a policy, and could thereby strip the tokens from an application that validates them
+// itself. So this applies only to routes that a client can reach by a model's name.
 func (rule tokenRule) guardsForeign(req *request.Request) bool {
 	return (rule.toModel || req.Model.SelectsRoute) && len(rule.all.TokenOwners()) > 0
 }
@@ -46,7 +46,8 @@ func (rule tokenRule) removes(req *request.Request, credential string) bool {
 	case isOfRoute:
 		return true
 	case rule.toModel:
-		// A token says who its user is, and can be valid far beyond the Gateway. So even a model of the policy's namespace gets none.
+		// A token identifies its user and can be valid far beyond the Gateway, so it is removed even for a model in the
+		// policy's own namespace.
 		return len(rule.all.TokenOwners().Of(t)) > 0
 	}
 	return rule.guardsForeign(req) && rule.all.TokenOwners().Foreign(t, rule.receivers)

@@ -1,6 +1,8 @@
-// Package budget is the link that refuses the requests of a client or a user whose budget for the day or the month is spent.
+// Package budget is the middleware that rejects the requests of a client or user whose daily or monthly spending budget
+// is exhausted.
 //
-// It reserves nothing and asks no store, so requests that are open when a budget runs out can exceed it.
+// It does not reserve any budget and does not query Valkey, so requests that are in flight when a budget runs out can
+// exceed it.
 package budget
 
 import (
@@ -21,15 +23,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Middleware checks the budgets of all policies of a request.
+// Middleware checks a request against the spending budgets of all of its TokenPolicies.
 type Middleware struct {
 	policies *account.Policies
 	ledger   *ledger.Ledger
-	// rules are those that the ledger has.
+	// rules holds the spending rules that were last passed to the ledger, by policy name.
 	rules map[string]*spending.Rules
 }
 
-// New returns the link. The registry can be nil.
+// New returns the budget middleware and registers its metrics. The registry can be nil.
 func New(policies *account.Policies, l *ledger.Ledger, registry prometheus.Registerer) *Middleware {
 	if registry != nil {
 		registry.MustRegister(metrics{policies, l})
@@ -80,14 +82,15 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 	}
 }
 
-// mayRunModel lets a client without budget still list models, and fetch or cancel what it has paid for.
+// mayRunModel reports whether a request may cause inference, and so needs budget. A client whose budget is spent can
+// still list models, and fetch or cancel responses that it has paid for.
 func mayRunModel(attempt *request.Attempt, r *http.Request) bool {
 	hidesItsWork := attempt.GRPC || request.IsWebSocket(r.Header)
 	return attempt.RunsModel() || hidesItsWork && attempt.ToModel()
 }
 
-// check begins with the client's budgets under all policies, because a higher budget for the user would not help while one of
-// these is spent.
+// check returns an error if the client or the user has spent an enforced budget. It checks the client's budgets under
+// all policies first, because raising the user's budget would not help while one of the client's budgets is spent.
 func (l *Middleware) check(req *request.Request) error {
 	for _, a := range req.Client.Accounts {
 		if limit := a.Budget(); limit != nil && !req.WasCheckedBy(a) {
@@ -119,7 +122,7 @@ func (l *Middleware) checkBudget(req *request.Request, a account.Account, limit 
 	}
 	budget := "budget of " + amount + " per " + strings.ToLower(string(limit.Per))
 	if a.User != "" {
-		budget += " for " + describe(holder) // A user must be able to tell the two budgets apart.
+		budget += " for " + describe(holder) // A user must be able to tell the user's budget from the client's.
 	}
 	req.Log.Limit = a.Name + ": " + budget
 	if limit.Rejects() {
@@ -140,11 +143,12 @@ func describe(holder ledger.Client) string {
 	return fmt.Sprintf("the user %q", holder.User)
 }
 
-// refusal has no Retry-After, since some clients would sleep for weeks.
+// budgetSpentError returns the 429 error for a spent budget. It omits Retry-After, because some clients would sleep for
+// weeks.
 func refusal(budget string, resets time.Time) error {
 	return &request.Error{
 		Status: http.StatusTooManyRequests, Code: inference.CodeQuotaSpent, Format: request.API, ByPolicy: true,
-		Header:  http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
+		Header:  http.Header{"X-Should-Retry": {"false"}}, // The OpenAI and Anthropic SDKs obey this header.
 		Message: fmt.Sprintf("the %s is spent; wait until it resets on %s at 00:00 UTC, or ask for a higher budget", budget, resets.Format(time.DateOnly)),
 	}
 }

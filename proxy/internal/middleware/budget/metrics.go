@@ -16,7 +16,8 @@ var (
 		"Equals 1 while the proxy Pod buffers usage data because writes to Valkey (`rateLimitStore`) fail, and 0 otherwise.", nil, nil)
 )
 
-// metrics reads the ledger at each scrape, so that a series ends with its period, client or budget.
+// metrics is the Prometheus collector for spending budgets. It reads the ledger at each scrape, so that a series
+// disappears together with its period, client or budget.
 type metrics struct {
 	policies *account.Policies
 	ledger   *ledger.Ledger
@@ -30,7 +31,7 @@ func (metrics) Describe(to chan<- *prometheus.Desc) {
 
 // Collect implements prometheus.Collector.
 func (m metrics) Collect(to chan<- prometheus.Metric) {
-	// Clients that share a label show the one that has spent most.
+	// If several clients share a label, report the client that has spent the largest fraction of its budget.
 	highest := map[[2]string]float64{}
 	for b := range m.ledger.Budgets(time.Now(), false) {
 		if label, exists := m.policies.LabelOf(account.Identity{FoundBy: b.FoundBy, Client: b.Client}); exists {

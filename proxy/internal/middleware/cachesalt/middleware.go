@@ -19,8 +19,9 @@ var (
 	errSaltType = &request.Error{Status: http.StatusBadRequest, Code: "invalid_cache_salt", Message: "cache_salt must be a string; send one string, or omit the field"}
 )
 
-// Middleware must follow the fallbacks, so that a provider gets the original request. It must precede all middleware that splits,
-// copies or hashes the body.
+// Middleware sets cache_salt in requests whose policies require cache isolation. It must come after the fallback
+// middleware, so that a provider gets the original request, and before all middleware that splits, copies or hashes the
+// body.
 type Middleware struct{}
 
 // Configure implements middleware.Middleware.
@@ -28,7 +29,8 @@ func (Middleware) Configure(c *request.Config) middleware.Func {
 	all := readPolicies(c)
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		isProvider := t.Config.Provider(t.Destination.Cluster) != nil
-		// A route without isolation still needs the middleware if another route has it, because it can be that route's fallback.
+		// A route without cache isolation still needs the middleware if another route has isolation, because it can be
+		// that route's fallback.
 		if len(all) == 0 || isProvider && len(t.Route.Forward.Mirrors) == 0 {
 			return next
 		}
@@ -69,13 +71,14 @@ func (Middleware) Configure(c *request.Config) middleware.Func {
 	}
 }
 
-// withSalt returns a copy of a body that has exactly one cache_salt. Engines differ in which of several equal keys they read,
-// and some ignore the case of keys, so all spellings that the caller has sent are removed.
+// withSalt returns a copy of the request body with exactly one cache_salt field. It removes every spelling of the field
+// that the caller sent, because engines differ in which duplicate key they read, and some ignore the case of keys.
 func withSalt(p *payload.Request, s *scope) (*payload.Request, error) {
 	if p.Form {
 		return nil, errForm
 	}
-	// SGLang also takes a list with a salt for each prompt. One salt for such a request would let its prompts share a cache.
+	// SGLang also accepts a list with one salt per prompt. Such a request is rejected, because replacing the list with
+	// a single salt would let its prompts share a cache.
 	var ofRequest string
 	if p.Has(payload.CacheSalt) && json.Unmarshal(p.Raw(payload.CacheSalt), &ofRequest) != nil {
 		return nil, errSaltType

@@ -10,12 +10,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// isolation is what one or more policies require. Its zero value requires nothing.
+// isolation is the cache isolation that one or more policies require. The zero value requires no isolation.
 type isolation struct {
-	// key is the same in all policies of a Gateway.
+	// key is the HMAC key from which salts are derived. It is the same in all policies of a Gateway.
 	key    []byte
 	byUser bool
-	// err says why a policy cannot be enforced.
+	// err is set if a policy cannot be enforced, and gives the reason.
 	err error
 }
 
@@ -27,7 +27,7 @@ func (i *isolation) merge(other isolation) {
 	i.byUser, i.err = i.byUser || other.byUser, cmp.Or(i.err, other.err)
 }
 
-// policies has the isolation that each policy requires, by the ID of its filter.
+// policies maps the ID of each policy's filter to the cache isolation that the policy requires.
 type policies map[string]isolation
 
 func readPolicies(c *request.Config) policies {
@@ -53,7 +53,7 @@ func readPolicy(f *routing.Filter) isolation {
 	return isolation{key: f.Secret, byUser: config.By == tokenpolicy.IsolateUsers}
 }
 
-// of returns what all policies of a route require together.
+// of returns the combined cache isolation that a route's policies require.
 func (all policies) of(route *routing.Route) (required isolation) {
 	for _, ref := range route.Filters {
 		required.merge(all[ref.ID])

@@ -11,23 +11,24 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 )
 
-// scope determines which requests share a cache: those that have the same callers.
+// scope determines which requests share a prefix cache. Requests share a cache if they have the same callers.
 type scope struct {
 	isolation
-	// callers has an entry for each policy that has authenticated the request. A route's own keys can thus divide one of the
-	// Gateway's clients, but they cannot merge two clients.
+	// callers has an entry for each policy that authenticated the request. A route's own keys can therefore subdivide
+	// one of the Gateway's clients, but cannot merge two clients.
 	callers []caller
 }
 
-// caller is who one policy says the request is from.
+// caller identifies the sender of a request according to one policy.
 type caller struct {
 	// The Identity includes the policy, because two policies can have different clients with the same name.
 	account.Identity
-	// subject identifies the holder of a token if no policy asks for the names of users.
+	// user is the name of the user. If no policy asks for user names, subject identifies the token's holder instead.
 	user, subject string
 }
 
-// add includes a route that the request has passed, with the accounts that it had there.
+// add extends the scope with a route that the request has passed through: the isolation that the route requires, and
+// the accounts that the client had there.
 func (s *scope) add(required isolation, accounts account.Accounts) {
 	s.merge(required)
 	if required.key == nil {
@@ -44,15 +45,16 @@ func (s *scope) add(required isolation, accounts account.Accounts) {
 	}
 }
 
-// salt returns 64 hexadecimal digits. vLLM allows up to 128 characters, except for @, /, \ and NUL. The request's own salt is one
-// more input, so a caller cannot use it to select another caller's cache. Changing this function discards all isolated caches.
+// salt derives the scope's cache_salt as 64 hexadecimal digits. vLLM allows up to 128 characters other than @, /, \ and
+// NUL. ofRequest, the salt that the request itself contains, is only one more input to the hash, so a caller cannot use
+// it to select another caller's cache. Changing this function invalidates all isolated caches.
 func (s *scope) salt(ofRequest string) string {
 	mac := hmac.New(sha256.New, s.key)
-	// The lengths keep the client "ab" with the user "c" apart from the client "a" with the user "bc".
+	// The length prefixes distinguish client "ab" with user "c" from client "a" with user "bc".
 	write := func(fields ...string) {
 		for _, field := range fields {
 			mac.Write(binary.AppendUvarint(nil, uint64(len(field))))
-			_, _ = io.WriteString(mac, field) // It never fails.
+			_, _ = io.WriteString(mac, field) // Writing to a hash never fails.
 		}
 	}
 	write(ofRequest)

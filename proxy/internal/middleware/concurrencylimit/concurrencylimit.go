@@ -1,5 +1,5 @@
-// Package concurrencylimit is the link that enforces maxOpenRequests of TokenPolicies. It comes before the other limits, so that a
-// request that waits here has reserved nothing.
+// Package concurrencylimit is the middleware that enforces a TokenPolicy's maxOpenRequests. It runs before the rate
+// limits and the queue, so that a request that waits here has not reserved anything.
 package concurrencylimit
 
 import (
@@ -19,11 +19,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// graceTime is how long a request waits before onLimit: reject refuses it. A client can have the end of its last answer
-// before the data plane has ended that request.
+// graceTime is how long a request waits for a free slot before "onLimit: reject" rejects it. A client can receive the
+// end of its previous response before the proxy has finished that request.
 const graceTime = 100 * time.Millisecond
 
-// New returns the link.
+// New returns the middleware that limits each client's concurrent requests.
 func New(queues *queue.Queues) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		if len(t.Filters(knownfilters.TokenPolicy)) == 0 {
@@ -47,9 +47,11 @@ func mayUseModel(req *request.Request, r *http.Request) bool {
 	return req.Operation().Work != inference.NoWork || req.Client.MayUpgrade && request.IsWebSocket(r.Header)
 }
 
-// admit returns when the request is within the limit of an account, and counts it there until the engines are done with it.
+// admit waits until the request is within the account's limit of open requests, or returns an error if the request is
+// rejected. The request then counts toward the limit until the engines have finished working on it.
 func admit(queues *queue.Queues, a account.Account, req *request.Request, attempt *request.Attempt, r *http.Request) error {
-	// A client can also replace a waiting request before the data plane has seen it leave.
+	// Allow twice the limit to wait, because a client can also replace a waiting request before the proxy notices that
+	// the client has canceled it.
 	limit := balancing.Queue{RequestsPerServer: a.MaxOpen(), MaxWaiting: 2 * a.MaxOpen(), Timeout: graceTime}
 	if a.OnLimit == tokenpolicy.Queue {
 		limit.MaxWaiting, limit.Timeout = int(a.QueueLength), time.Duration(a.QueueSeconds)*time.Second
@@ -58,7 +60,7 @@ func admit(queues *queue.Queues, a account.Account, req *request.Request, attemp
 	counter := queue.Limit{Name: key.Owner + "\n" + key.Part, Queue: limit, Owner: fairshare.OwnerOf(attempt.Backend())}
 	ticket := queues.EnterLimit(counter, queue.Request{Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Ended: req.Context.Done()})
 	if a.OnLimit == tokenpolicy.Warn {
-		req.AtEnd(ticket.Leave) // Abandoned work is no reason to refuse a request, and so none to warn.
+		req.AtEnd(ticket.Leave) // Warn mode counts a request only until it ends. Abandoned work is no reason to reject a request, so it is no reason to warn either.
 	} else {
 		req.AfterWork(ticket.Leave)
 	}

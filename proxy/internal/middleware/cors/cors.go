@@ -1,7 +1,8 @@
-// Package cors decides for a host with several routes, and so with the filters of several teams, what a web page may read.
+// Package cors handles cross-origin requests. It applies a route's CORS filter, and decides what a web page may read
+// from a host that has several routes, and therefore the filters of several teams.
 //
-// A preflight names no model, so it passes if any route would allow the request. That gives a page nothing yet: only the
-// route of the model decides whether it can read the response.
+// A preflight request does not name a model, so it passes if any route would allow the request. That alone grants the
+// page nothing: only the route of the requested model decides whether the page can read the response.
 package cors
 
 import (
@@ -24,7 +25,8 @@ const (
 	requestPrivateNetwork = "Access-Control-Request-Private-Network"
 )
 
-// Allow returns the headers of the most permissive filter of the routes that allows a request, or nil.
+// Allow returns the CORS response headers of the most permissive route that allows the request, or nil if no route's
+// CORS filter allows it.
 func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
 	for _, route := range routes {
 		if route == nil || route.CORS == nil {
@@ -40,8 +42,9 @@ func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
 	return allowed
 }
 
-// MorePermissive returns the first of two answers, which can be nil, unless the second allows more. One with credentials
-// wins, because a request does not say whether its page needs them.
+// MorePermissive picks one of two sets of CORS response headers, either of which can be nil. It returns first, unless
+// first is nil or only second allows credentials. Allowing credentials wins, because a request does not say whether its
+// page needs them.
 func MorePermissive(first, second http.Header) http.Header {
 	if first == nil || !AllowsCredentials(first) && AllowsCredentials(second) {
 		return second
@@ -49,10 +52,11 @@ func MorePermissive(first, second http.Header) http.Header {
 	return first
 }
 
-// AllowsCredentials reports whether an answer lets a page send cookies.
+// AllowsCredentials reports whether the response headers let a web page send credentials, such as cookies.
 func AllowsCredentials(answer http.Header) bool { return answer.Get(allowCredentials) == "true" }
 
-// open returns the headers that let the page of a request read the response. A preflight gets what it asks for.
+// permissiveHeaders returns CORS headers that let the requesting page read the response. For a preflight, they allow
+// the requested method and headers.
 func open(r *http.Request) http.Header {
 	return http.Header{
 		allowOrigin:  {r.Header.Get("Origin")},

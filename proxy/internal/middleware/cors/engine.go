@@ -6,7 +6,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
-// PreflightHeaders returns the headers of the preflight with which to ask an engine about a request. They have no key or cookie.
+// PreflightHeaders returns the headers of a preflight request that asks an engine whether it would allow r. They
+// contain no API key or cookie.
 func PreflightHeaders(r *http.Request) http.Header {
 	h := http.Header{"Origin": {r.Header.Get("Origin")}, requestMethod: {r.Method}}
 	if r.Method != http.MethodOptions {
@@ -20,8 +21,9 @@ func PreflightHeaders(r *http.Request) http.Header {
 	return h
 }
 
-// Granted returns what an engine's answer to a preflight allows, or nil if the browser would not send its request. The
-// headers are written anew, so that a malformed answer of one engine cannot spoil the answer of its host.
+// Granted returns the CORS headers that an engine's preflight response grants, or nil if the browser would not go on to
+// send its request. It builds new headers, so that one engine's malformed response cannot corrupt the response for the
+// whole host.
 func Granted(preflight *http.Request, status int, answer http.Header) http.Header {
 	origin := answer.Get(allowOrigin)
 	if status/100 != 2 || origin != "*" && origin != preflight.Header.Get("Origin") {
@@ -41,15 +43,16 @@ func Granted(preflight *http.Request, status int, answer http.Header) http.Heade
 			h.Set(name, value)
 		}
 	}
-	// Browsers accept credentials only for an origin that is named.
+	// Browsers accept credentials only if the origin is named explicitly, not with "*".
 	if origin != "*" && AllowsCredentials(answer) {
 		h.Set(allowCredentials, "true")
 	}
 	return h
 }
 
-// Presumed stands in for the answer of an engine that sleeps. A preflight passes even with credentials, because the engine's
-// response to the request itself still decides what the page can read.
+// Presumed returns the CORS headers to assume for an engine that is scaled to zero and so cannot be asked. They let a
+// preflight pass even with credentials, because the engine's response to the actual request still decides what the page
+// can read.
 func Presumed(r *http.Request) http.Header {
 	h := open(r)
 	if r.Method == http.MethodOptions {

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Middleware answers the preflights of a route with a CORS filter, and lets web pages read all its other responses, also errors.
+// Middleware applies a route's CORS filter. It responds to preflight requests, and adds the filter's headers to all
+// other responses, including errors, so that allowed web pages can read them.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	filter := t.Route.CORS
 	if filter == nil {
@@ -21,7 +22,7 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 		}
 		response, err := next(req, attempt, r)
 		if err == nil && req.Attempt.ToModel() {
-			// Engines allow all pages by default, which would defeat the filter.
+			// Engines allow all origins by default, which would defeat the filter.
 			response.Header.Del("Access-Control-Allow-Origin")
 			response.Header.Del("Access-Control-Allow-Credentials")
 			response.Header.Del("Access-Control-Expose-Headers")

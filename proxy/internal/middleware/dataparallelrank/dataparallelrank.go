@@ -1,5 +1,5 @@
-// Package dataparallelrank is the link that finds out whether a client has chosen the data-parallel rank of its request, as routers in front
-// of the Gateway do. Such a request keeps its rank, and counts as the load of that one.
+// Package dataparallelrank is the middleware that detects whether a client has chosen the data-parallel rank for its
+// request, as routers in front of the Gateway do. Such a request keeps its rank, and counts toward that rank's load.
 package dataparallelrank
 
 import (
@@ -11,10 +11,13 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Middleware must follow all links that change headers or the body. With prefill and decode, an earlier one has removed the choice.
+// Middleware records the rank that the client chose in attempt.Rank. It must come after all middleware that changes the
+// headers or the body. It skips prefill/decode models, for which earlier middleware has already removed the client's
+// choice.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	settings := &t.Cluster.Balancing
-	// A model that sleeps has no ports yet, and its first requests wait behind this link.
+	// A model that is scaled to zero has no known ports yet, and its first requests wait for the cold start after this
+	// middleware.
 	mayWake := t.Cluster.ScaleToZero.Model != "" && settings.Ranks == nil
 	if settings.Ranks == nil && !mayWake || settings.PrefillDecode != nil {
 		return next

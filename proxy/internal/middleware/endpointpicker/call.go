@@ -19,18 +19,19 @@ import (
 )
 
 const (
-	// namespace has the following keys in the metadata of the messages.
+	// namespace is the ext_proc metadata namespace that contains destinationKey and servedKey.
 	namespace      = "envoy.lb"
 	destinationKey = "x-gateway-destination-endpoint"
 	servedKey      = "x-gateway-destination-endpoint-served"
-	// partSize is the size of the parts in which a body is sent.
+	// partSize is the size in bytes of the chunks in which a request body is sent to the picker.
 	partSize = 30 << 10
 )
 
-// ErrFailed says that a picker gave no valid answer.
+// ErrFailed means that an endpoint picker did not return a valid response.
 var ErrFailed = errors.New("the endpoint picker did not respond")
 
-// Rejection is the response of a picker to a request that it does not forward.
+// Rejection is the error for a request that the endpoint picker declined to forward. It holds the picker's response for
+// the client.
 type Rejection struct {
 	Status int
 	Header http.Header
@@ -39,23 +40,25 @@ type Rejection struct {
 
 func (*Rejection) Error() string { return "the endpoint picker rejected the request" }
 
-// Call is the call of a picker for one request. It ends with the request, which the picker counts as open until then.
+// Call is the gRPC stream to an endpoint picker for one request. It lasts as long as the request, because the picker
+// counts the request as in flight until the stream ends.
 type Call struct {
-	// Addresses are those of the selected servers, the best first.
+	// Addresses lists the servers that the picker selected, best first.
 	Addresses []string
 
 	clients *Clients
 	stream  extprocv3.ExternalProcessor_ProcessClient
 	cancel  context.CancelCauseFunc
-	// detach lets the call continue after the request, and reports whether that is still open.
+	// detach lets the call outlive the request. It returns false if the request has already ended.
 	detach  func() bool
 	sending sync.WaitGroup
 }
 
-// Pick sends a request to the picker in a cluster. Its body must be loaded. If there is no error, the request has the
-// changes of the picker, and the caller must close the body that it has now.
+// Pick sends a request to the endpoint picker in the given backend cluster, and returns the Call with the picker's
+// selection. The request body must already be loaded. On success, r contains the picker's changes. These can include a
+// new r.Body, so the caller must close the body that r has afterward.
 func (c *Clients) Pick(cluster string, r *http.Request) (*Call, error) {
-	// Only the picker may select a server.
+	// Only the picker may select a server, not the client.
 	r.Header.Del(destinationKey)
 	ctx, cancel := context.WithCancelCause(context.Background())
 	call := &Call{clients: c, cancel: cancel}
@@ -112,7 +115,8 @@ func (c *Call) pick(ctx context.Context, cluster string, r *http.Request) error 
 	return nil
 }
 
-// send sends a request in the background, because a picker can answer before its end. The next answer has any error.
+// send sends the request's headers and body in the background, because a picker can respond before it has received
+// everything. Any error surfaces in the next call of receive.
 func (c *Call) send(r *http.Request, content []byte) {
 	scheme := "http"
 	if r.Header.Get("X-Forwarded-Proto") == "https" {
@@ -139,7 +143,8 @@ func (c *Call) send(r *http.Request, content []byte) {
 	})
 }
 
-// receive returns the next answer. A response for the client is an error.
+// receive returns the picker's next message. If that is an immediate response for the client, receive returns it as a
+// *Rejection error.
 func (c *Call) receive() (*extprocv3.ProcessingResponse, error) {
 	answer, err := c.stream.Recv()
 	if errors.Is(err, io.EOF) {
@@ -157,7 +162,8 @@ func (c *Call) receive() (*extprocv3.ProcessingResponse, error) {
 	return nil, r
 }
 
-// receiveBody gives a request the body that the picker returns. That needs memory only if it is not the one that was sent.
+// receiveBody reads the body that the picker returns, and makes it the request's body. A new buffer is needed only if
+// it differs from the body that was sent.
 func (c *Call) receiveBody(r *http.Request, sent []byte) error {
 	returned, equal := &returnedBody{call: c}, 0
 	for !returned.complete && len(returned.rest) == 0 {
@@ -182,14 +188,14 @@ func (c *Call) receiveBody(r *http.Request, sent []byte) error {
 	return nil
 }
 
-// End ends the call before the request ends.
+// End cancels the call without waiting for the request to end.
 func (c *Call) End() { c.cancel(nil) }
 
-// returnedBody is the body of a request as the picker returns it.
+// returnedBody reads the request body that the picker streams back.
 type returnedBody struct {
 	call *Call
 	rest []byte
-	// complete says that the last part has arrived.
+	// complete is true once the last chunk has arrived.
 	complete bool
 }
 

@@ -1,4 +1,5 @@
-// Package endpointpicker is the link that calls the endpoint pickers of the Inference Extension.
+// Package endpointpicker is the middleware that lets an external endpoint picker of the Gateway API Inference Extension
+// select a request's server. It calls the picker over Envoy's ext_proc gRPC protocol.
 package endpointpicker
 
 import (
@@ -19,7 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Clients has a client for each picker that was called.
+// Clients keeps a gRPC connection to each endpoint picker that has been called.
 type Clients struct {
 	timeout time.Duration
 
@@ -28,13 +29,14 @@ type Clients struct {
 	clients map[string]*client
 }
 
-// NewClients returns Clients that wait this long for a selection, or with 0 while the picker is alive. Bodies that
-// pickers change are kept within the budget.
+// NewClients returns Clients that wait up to timeout for a picker to select a server. If timeout is 0, they wait as
+// long as the picker is alive.
 func NewClients(timeout time.Duration) *Clients {
 	return &Clients{timeout: timeout, table: &routing.Table{}, clients: map[string]*client{}}
 }
 
-// Configure sets the clusters in which pickers are. The clients of others are closed after their last call.
+// Configure updates the backend clusters in which pickers can be reached. If a cluster was removed or its settings
+// changed, its connection is closed after its last call.
 func (c *Clients) Configure(t *routing.Table) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -50,7 +52,8 @@ func (c *Clients) Configure(t *routing.Table) {
 	}
 }
 
-// get returns the client of a cluster, which stays open until ctx ends.
+// get returns the gRPC connection to the picker in a backend cluster. The connection stays open at least until ctx
+// ends.
 func (c *Clients) get(ctx context.Context, cluster string) (*grpc.ClientConn, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -87,7 +90,8 @@ func newClient(settings *routing.Cluster, endpoints *routing.Endpoints) (*client
 	if settings.TLS != nil {
 		security, name = credentials.NewTLS(settings.TLS), cmp.Or(settings.TLS.ServerName, name)
 	}
-	// Requests fail between attempts to connect, which gRPC would space by up to two minutes.
+	// Shorten the backoff. Requests fail between connection attempts, which gRPC would space up to two minutes apart by
+	// default.
 	delays := backoff.DefaultConfig
 	delays.BaseDelay, delays.MaxDelay = 50*time.Millisecond, time.Second
 	var err error
@@ -103,10 +107,11 @@ func newClient(settings *routing.Cluster, endpoints *routing.Endpoints) (*client
 
 func (c *client) close() {
 	c.calls.Wait()
-	_ = c.conn.Close() // It fails only the second time.
+	_ = c.conn.Close() // Close fails only if it is called twice.
 }
 
-// resolve returns the ready servers, or else the draining ones.
+// resolve returns the addresses of a picker's ready servers for gRPC. If no server is ready, it returns the draining
+// servers.
 func resolve(e *routing.Endpoints) resolver.State {
 	if e == nil {
 		return resolver.State{}

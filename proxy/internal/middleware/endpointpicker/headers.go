@@ -9,7 +9,8 @@ import (
 	extprocv3 "github.com/envoyproxy/go-control-plane/envoy/service/ext_proc/v3"
 )
 
-// changeHeaders applies the changes of an endpoint picker, except those that would contradict the body.
+// changeHeaders applies an endpoint picker's header mutations to h. It does not set pseudo-headers, or headers that
+// could contradict the body's length.
 func changeHeaders(h http.Header, m *extprocv3.HeaderMutation) {
 	for _, name := range m.GetRemoveHeaders() {
 		h.Del(name)
@@ -23,14 +24,16 @@ func changeHeaders(h http.Header, m *extprocv3.HeaderMutation) {
 		if raw := option.GetHeader().GetRawValue(); len(raw) > 0 {
 			value = string(raw)
 		}
-		// Pickers return every header that they got, with one value for each name.
+		// Pickers echo every header that they received, with one value per name, so leave unchanged headers as they
+		// are.
 		if !slices.Contains(lines(name, h.Values(name)), value) {
 			h.Set(name, value)
 		}
 	}
 }
 
-// lines returns the values of a header as a picker gets them: joined, so that it loses none. Set-Cookie cannot be joined.
+// lines returns a header's values as they are sent to a picker. They are joined into one value so that the picker does
+// not lose any, except for Set-Cookie, which cannot be joined.
 func lines(name string, values []string) []string {
 	switch {
 	case len(values) < 2 || strings.EqualFold(name, "Set-Cookie"):
@@ -42,7 +45,7 @@ func lines(name string, values []string) []string {
 	}
 }
 
-// headerMap returns headers, with names and values of further ones.
+// headerMap converts headers to the ext_proc format. further holds additional headers as alternating names and values.
 func headerMap(h http.Header, further ...string) *corev3.HeaderMap {
 	m := &corev3.HeaderMap{}
 	add := func(name, value string) {

@@ -12,19 +12,20 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// probeInterval is the time between probes, and for the answer to one.
+// probeInterval is both the time between health probes of a picker and the timeout of each probe.
 const probeInterval = 5 * time.Second
 
-// watch ends the call if its picker is frozen, until ctx ends. A picker with flow control keeps a request in its queue for
-// as long as the servers are full, so waiting alone says nothing. gRPC's servers close a connection with frequent pings;
-// a probe is a health check, and any answer to it will do.
+// watch probes the picker until ctx ends, and cancels the call if the picker is frozen. A long wait alone proves
+// nothing, because a picker with flow control queues a request for as long as the servers are full. The probes are
+// health checks instead of pings, because gRPC servers close a connection that pings frequently. Any response to a
+// probe counts, even an error.
 func (c *Call) watch(ctx context.Context, conn *grpc.ClientConn) {
 	called, ok := peer.FromContext(c.stream.Context())
 	for ok && ctx.Err() == nil {
 		var probed peer.Peer
 		probe, cancel := context.WithTimeout(ctx, probeInterval)
 		_, err := healthv1.NewHealthClient(conn).Check(probe, &healthv1.HealthCheckRequest{}, grpc.Peer(&probed))
-		// The replicas of a picker take turns.
+		// Probes go to the picker's replicas in round-robin order, so only a timeout from this call's replica counts.
 		if status.Code(err) == codes.DeadlineExceeded && probed.Addr != nil && probed.Addr.String() == called.Addr.String() {
 			c.cancel(fmt.Errorf("%s did not respond to a health check within %s", called.Addr, probeInterval))
 		}

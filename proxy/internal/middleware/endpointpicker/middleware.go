@@ -15,13 +15,14 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Middleware asks an endpoint picker which servers get a request, and forwards the request as the picker returns it.
+// Middleware asks an endpoint picker which servers should get a request, and forwards the request with the picker's
+// changes.
 type Middleware struct {
 	clients  *Clients
 	failures prometheus.Counter
 }
 
-// New returns a Middleware that passes the timeout to NewClients. The registry can be nil.
+// New returns a Middleware that waits up to timeout for a picker's selection (see NewClients). The registry can be nil.
 func New(timeout time.Duration, registry prometheus.Registerer) *Middleware {
 	return &Middleware{
 		clients: NewClients(timeout),
@@ -63,7 +64,7 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 			return nil, forClient(err)
 		}
 		if r.Body != nil {
-			defer r.Body.Close() // It can be a new one.
+			defer r.Body.Close() // The picker may have replaced the body.
 		}
 		awaitServer(r.Context(), req.Config, attempt.Backend())
 		attempt.UseLatestServers(req.Config)
@@ -88,7 +89,8 @@ func forClient(err error) error {
 	return err
 }
 
-// awaitServer gives an empty pool time to get its first server, of which the picker can learn before the data plane.
+// awaitServer waits up to five seconds for an empty pool to get its first server, because the picker can learn about
+// that server before the proxy does.
 func awaitServer(ctx context.Context, c *request.Config, pool string) {
 	const lag, interval = 5 * time.Second, 50 * time.Millisecond
 	for waited := time.Duration(0); waited < lag && ctx.Err() == nil; waited += interval {

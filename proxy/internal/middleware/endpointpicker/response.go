@@ -18,15 +18,17 @@ import (
 )
 
 const (
-	// A picker that is behind by maxBacklog, or takes nothing for stallTimeout, does not get the rest of a response.
+	// A picker stops getting a copy of the response if it falls more than maxBacklog bytes behind, or accepts no data
+	// for stallTimeout.
 	maxBacklog   = 8 << 20
 	stallTimeout = 10 * time.Second
-	// maxMessage is below the limit of gRPC's servers.
+	// maxMessage is the maximum size of one chunk of a response. It is below the message size limit of gRPC servers.
 	maxMessage = 1 << 20
 )
 
-// Report tells the picker which server has responded, and applies its changes to the headers of the response. The client
-// does not wait long for them. The picker then gets a copy of the body while that is read, until ctx ends.
+// Report tells the picker which server responded, and applies the picker's changes to the response headers. It waits
+// only briefly for these changes, so that the client is not delayed for long. The picker then gets a copy of the
+// response body while the client reads it, until ctx ends.
 func (c *Call) Report(ctx context.Context, server string, r *http.Response) {
 	defer time.AfterFunc(max(c.clients.timeout/10, time.Second), c.End).Stop()
 	c.sending.Wait()
@@ -45,7 +47,7 @@ func (c *Call) Report(ctx context.Context, server string, r *http.Response) {
 	}
 	answer, err := c.receive()
 	changeHeaders(r.Header, answer.GetResponseHeaders().GetResponse().GetHeaderMutation())
-	// The usage is at the end of the response, so the call must outlast the request.
+	// The token usage is at the end of the response, so the call must outlive the request.
 	if err != nil || empty || !c.detach() {
 		return
 	}
@@ -56,8 +58,8 @@ func (c *Call) Report(ctx context.Context, server string, r *http.Response) {
 	go c.sendCopy(copied, served)
 }
 
-// sendCopy sends a response and drops what the picker returns of it. So a picker that is slow or restarts neither delays
-// nor cuts a stream.
+// sendCopy streams a copy of the response body to the picker and discards what the picker sends back. A picker that is
+// slow or restarts therefore cannot delay or cut off the client's stream.
 func (c *Call) sendCopy(b *copiedBody, served *corev3.Metadata) {
 	stalled := time.AfterFunc(stallTimeout, c.End)
 	defer stalled.Stop()
@@ -84,20 +86,22 @@ func (c *Call) sendCopy(b *copiedBody, served *corev3.Metadata) {
 			break
 		}
 	}
-	_ = c.stream.CloseSend() // It never fails.
+	_ = c.stream.CloseSend() // CloseSend never fails.
 	receiving.Wait()
 }
 
-// copiedBody keeps what was read of a response until the picker takes it.
+// copiedBody wraps a response body, and buffers the bytes that the client has read until they are sent to the picker.
 type copiedBody struct {
 	io.ReadCloser
-	// lines says that parts end with a line: pickers look for the usage of a stream in each part alone.
+	// lines is true if chunks should end at a line break, because pickers search each chunk of a stream separately for
+	// the token usage.
 	lines bool
 
 	mu      sync.Mutex
 	changed sync.Cond
 	backlog []byte
-	// ended says that the backlog gets no more, and complete that this is because the response has no more.
+	// ended is true once nothing more will be added to the backlog. complete is true if the reason is that the response
+	// was read to its end.
 	ended, complete bool
 }
 
@@ -126,7 +130,8 @@ func (b *copiedBody) abandon() {
 	b.changed.Signal()
 }
 
-// next waits for a part. An empty one that is not the last says that the copy stays incomplete.
+// next blocks until the next chunk for the picker is available. An empty chunk with last set to false means that the
+// copy was abandoned before the end of the response.
 func (b *copiedBody) next() (part []byte, last bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

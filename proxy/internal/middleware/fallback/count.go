@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
-// Count returns the link that counts the requests which a backend gets as a fallback. The registry can be nil.
+// Count returns the middleware that counts the requests that each backend receives as a fallback. The registry can be
+// nil.
 func Count(registry prometheus.Registerer) middleware.Middleware {
 	return &counter{metric: promauto.With(registry).NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_fallbacks_total",
@@ -22,7 +23,8 @@ func Count(registry prometheus.Registerer) middleware.Middleware {
 
 type counter struct {
 	metric *prometheus.CounterVec
-	// series has a counter for each model of the latest configuration. They begin at 0, so that an alert sees the first fallback.
+	// series holds a counter for each model in the latest configuration. The counters are created with the value 0, so
+	// that an alert can detect the first fallback.
 	series map[labels]prometheus.Counter
 }
 

@@ -8,8 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// SkipIfDown fails a request at once if its model is down and another backend can take it. A frozen engine would keep the request
-// until its client gives up. The link comes after the guards of the route, so that an outage is no way around them.
+// SkipIfDown fails a request immediately if its model is down and another backend can take the request. Otherwise a
+// frozen engine would keep the request until the client gives up. This middleware runs after the route's access
+// policies, so that an outage does not bypass them.
 func SkipIfDown(t middleware.Target, next middleware.Handler) middleware.Handler {
 	if !t.Cluster.Model {
 		return next
@@ -21,7 +22,8 @@ func SkipIfDown(t middleware.Target, next middleware.Handler) middleware.Handler
 		attempt.UseLatestServers(req.Config)
 		visit, isAdmitted := attempt.Cluster.Admit(attempt.Call.Client)
 		if !isAdmitted {
-			// A request in quarantine gets its own status, so that its client does not retry.
+			// A quarantined request (one that is suspected of crashing servers) gets its own status, so that its client
+			// does not retry.
 			return nil, cmp.Or[error](attempt.Call.Quarantine.Check(r.Context()), request.ErrDown)
 		}
 		attempt.Call.HasFallback, req.IsProbe = true, visit.IsProbe
@@ -33,7 +35,7 @@ func SkipIfDown(t middleware.Target, next middleware.Handler) middleware.Handler
 		case !visit.IsProbe:
 		case err != nil || response.StatusCode >= http.StatusBadRequest:
 			visit.EndProbe()
-		default: // The headers of a stream do not show that its engine works.
+		default: // A stream's headers do not prove that the engine works, so the probe lasts until the request ends.
 			req.AtEnd(visit.EndProbe)
 		}
 		return response, err

@@ -15,8 +15,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
-// ToModels is the link for the routes of models with a weight or a fallback. The function returns the Chooser of the configuration
-// that is being applied.
+// ToModels is the middleware that reroutes a failed request to another model. It applies to the routes of models that
+// share an alias or have a fallback. The function itself returns the Chooser for the configuration that is being
+// applied.
 type ToModels func() *modelchoice.Chooser
 
 // Configure implements middleware.Middleware.
@@ -32,7 +33,7 @@ func (currentChooser ToModels) Configure(*request.Config) middleware.Func {
 	}
 }
 
-// model is the link on one route.
+// modelRoute is the ToModels middleware for a single route.
 type model struct {
 	rules         *routerules.Rules
 	chooser       *modelchoice.Chooser
@@ -40,7 +41,7 @@ type model struct {
 }
 
 func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-	// The default route of a host matches no name, so the log gets the name of its HTTPRoute.
+	// A host's default route does not match a model name, so the access log gets the name of its HTTPRoute instead.
 	req.Log.RespondingModel = cmp.Or(m.rules.Model, req.NameOfRoute(), xdsname.Route(req.Route.Name))
 	hasFallback := m.rules.Fallback != "" && (!req.Model.IsFallback || m.chooser.WasAskedFor(req, r))
 	holder, isStored := m.chooser.StoredAt(req, r)
@@ -48,7 +49,8 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 		req.Reroute(holder, r)
 		return m.restartAsFallback(req, req.Attempt, r)
 	}
-	// Other requests are about the model itself, such as those for its tokenizer or its adapters.
+	// Only requests that run a model can fall back. Other requests concern this particular model, such as requests for
+	// its tokenizer or its adapters.
 	runsModel := req.Operation().Known() && req.Operation().Work != inference.NoWork
 	if isStored || !runsModel || !req.Model.SelectsRoute || body.Of(r) == nil || req.IsBack() {
 		return m.next(req, attempt, r)
@@ -62,10 +64,11 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 	if !first.backendFailed() && !first.isTooLong {
 		return first.unpack()
 	}
-	return m.afterFailure(req, r.WithContext(req.Context), first).unpack() // The timeout of this route goes on.
+	return m.afterFailure(req, r.WithContext(req.Context), first).unpack() // Use the request's original context, because this route's timeout keeps running.
 }
 
-// restartAsFallback passes a request that was rerouted through its new route, as if its client had asked for the fallback.
+// restartAsFallback passes a rerouted request through the chain of its new route, as if the client had asked for the
+// fallback model by name.
 func (m *model) restartAsFallback(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	name := m.rules.Fallback
 	req.Model.IsFallback, req.Log.RespondingModel = true, cmp.Or(req.Config.Rules(req.Route).Model, name)

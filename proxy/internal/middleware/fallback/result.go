@@ -16,12 +16,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
-// result is that of one attempt. It has a response or an error.
+// result is the outcome of one attempt to send a request: either a response or an error.
 type result struct {
 	attempt  *request.Attempt
 	response *http.Response
 	err      error
-	// isTooLong says that the model has refused the request only because its context is too small.
+	// isTooLong is true if the model rejected the request only because its context window is too small.
 	isTooLong bool
 }
 
@@ -34,7 +34,8 @@ func (r result) status() int {
 	return r.response.StatusCode
 }
 
-// backendFailed reports whether the result is a failure that is not the fault of the request.
+// backendFailed reports whether the attempt failed because of the backend, and not because of the request itself or a
+// policy.
 func (r result) backendFailed() bool {
 	if r.err == nil {
 		return resend.BackendFailed(r.response.StatusCode)
@@ -45,7 +46,8 @@ func (r result) backendFailed() bool {
 	return !errors.Is(r.err, body.ErrTooLarge) && !errors.Is(r.err, body.ErrNoMemory)
 }
 
-// mayGoElsewhere reports whether a failed request can be sent again. While the data plane stops, its answer would be cut.
+// mayGoElsewhere reports whether a failed request can be sent to another backend. It returns false while the proxy is
+// shutting down, because the new response would be cut off.
 func (r result) mayGoElsewhere(sent *http.Request) bool {
 	return canRepeat(sent) && !r.mayHaveActed() && !errors.Is(r.err, request.ErrStopping)
 }
@@ -54,24 +56,26 @@ func (r result) mayHaveActed() bool {
 	return r.attempt.ProviderMayHaveActed || r.attempt.Call != nil && r.attempt.Call.MayHaveActed
 }
 
-// showsOutage reports whether a failure shows that the servers of a model are gone, dying, failing or not yet ready. The
-// endpoints of the model show that only seconds later, if at all.
+// showsOutage reports whether a failure indicates that the model's servers are gone, crashing, failing or not yet
+// ready. The model's endpoints reflect that only seconds later, if at all.
 func (r result) showsOutage(c *request.Config) bool {
 	isUnavailable := r.status() == http.StatusBadGateway || r.status() == http.StatusServiceUnavailable
 	return isUnavailable && !errors.Is(r.err, upstream.ErrOverloaded) ||
 		c.Readiness(r.attempt.Backend()) != modelrouting.Serving || r.attempt.Cluster.FailsEverywhere()
 }
 
-// wasSkipped reports whether the model was taken to be down, and so has not got the request.
+// wasSkipped reports whether SkipIfDown considered the model to be down, so that the model never received the request.
 func (r result) wasSkipped() bool { return errors.Is(r.err, request.ErrDown) }
 
-// isTransient reports whether a failure is of a backend that has servers, and so may take the request when its client retries.
+// isTransient reports whether the failure came from a backend that still has servers, and so might serve the request if
+// the client retries.
 func (r result) isTransient() bool {
 	hasNoServer := errors.Is(r.err, upstream.ErrNoServer) && !errors.Is(r.err, upstream.ErrOverloaded) || r.wasSkipped()
 	return r.backendFailed() && !hasNoServer
 }
 
-// readRefusal returns the result that takes the place of r, with isTooLong set.
+// detectTooLong sets isTooLong if the response is a 400 error about the context window. It reads the response body, so
+// the caller must use the returned result instead of r.
 func (r result) readRefusal() result {
 	if r.err == nil && r.response.StatusCode == http.StatusBadRequest {
 		var text string
@@ -81,8 +85,8 @@ func (r result) readRefusal() result {
 	return r
 }
 
-// routeFailed is backendFailed for the result of a whole route. Its plugins turn errors into replies, and can refuse a request
-// with any status.
+// routeFailed is like backendFailed, but for the result of a route's whole chain. The route's plugins turn errors into
+// responses, and can reject a request with any status, so the status of such a response is ignored.
 func (r result) routeFailed(req *request.Request) bool {
 	if r.err == nil && req.Replied {
 		return req.Err != nil && result{err: req.Err}.backendFailed()
@@ -90,18 +94,20 @@ func (r result) routeFailed(req *request.Request) bool {
 	return r.backendFailed()
 }
 
-// isQuarantined reports whether the request would end the servers of another model too.
+// isQuarantined reports whether the request is quarantined for crashing servers, in which case it would crash another
+// model's servers too.
 func (r result) isQuarantined(sent *http.Request) bool {
 	return r.attempt.Call != nil && r.attempt.Call.Quarantine.IsRefused(sent.Context())
 }
 
 func (r result) close() {
 	if r.err == nil {
-		_ = r.response.Body.Close() // Nobody reads it.
+		_ = r.response.Body.Close() // The response is discarded.
 	}
 }
 
-// refused reports whether an AIService cannot take a request, which another backend may well accept.
+// wasRejected reports whether an AIService rejected the request itself, as opposed to being unavailable. Another
+// backend may still accept the request.
 func (r result) refused() bool {
 	switch failure := r.attempt.StreamFailure(); {
 	case errors.Is(r.err, providerclient.ErrCredential):
@@ -113,12 +119,13 @@ func (r result) refused() bool {
 	case failure != nil:
 		return failure.ByClient()
 	}
-	// SDKs obey this header whatever the status.
+	// SDKs obey X-Should-Retry regardless of the status.
 	isFinal := r.response.StatusCode >= http.StatusBadRequest && r.response.Header.Get("X-Should-Retry") == "false"
 	return isFinal || r.response.StatusCode/100 == 4 && !r.backendFailed()
 }
 
-// describe is for the access log. It has nothing of a response's body, which can quote the prompt.
+// describe summarizes a failure for the access log. It includes nothing from the response body, which can quote the
+// prompt.
 func (r result) describe() string {
 	if r.err != nil {
 		return r.attempt.Backend() + ": " + r.err.Error()
@@ -130,7 +137,8 @@ func (r result) describe() string {
 	return fmt.Sprintf("%s: status %d", r.attempt.Backend(), status)
 }
 
-// inMemory ends the response and returns a copy. Its server must not count as busy for as long as a fallback works.
+// inMemory closes the response and returns a result with a buffered copy, so that the failed server does not count as
+// busy while a fallback handles the request.
 func (r result) inMemory() result {
 	if r.err != nil {
 		return r
@@ -143,15 +151,16 @@ func (r result) inMemory() result {
 	return r
 }
 
-// giveUp records a failure in the access log and in the metrics of its model, and returns it inMemory.
+// recordFailure records a failure in the access log and in its model's metrics, and returns the result buffered by
+// inMemory.
 func (r result) giveUp(req *request.Request) result {
 	req.Log.NoteFallback(r.describe())
 	req.Usage.Close(responsewatch.ErrorType(r.status()), req.Log.Age())
 	return r.inMemory()
 }
 
-// noteDemand lets the autoscaler know of a request that a model has not served. If no fallback has served it either, its client
-// will retry, so it counts like one that the queue has refused.
+// noteDemand reports a request that a model failed to serve to the autoscaler. If no fallback served it either, the
+// client will retry, so the request counts like one that the queue rejected.
 func noteDemand(req *request.Request, r *http.Request, failed *request.Attempt, final result) {
 	if !failed.ToModel() || !failed.RunsModel() {
 		return
@@ -163,7 +172,8 @@ func noteDemand(req *request.Request, r *http.Request, failed *request.Attempt, 
 	}
 }
 
-// send makes an attempt with a copy of the request, because the later links change it, and can close its body.
+// send makes one attempt with a copy of the HTTP request, because later middleware modifies the request and can close
+// its body.
 func send(handler middleware.Handler, req *request.Request, attempt *request.Attempt, r *http.Request) result {
 	content := body.Of(r).Clone()
 	defer content.Close()

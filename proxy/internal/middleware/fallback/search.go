@@ -10,22 +10,24 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// fallbackSearch looks for a stand-in: another model that answers a request which has failed at the model of its route.
+// fallbackSearch tries other models, one after another, for a request that has failed at its route's own model.
 type fallbackSearch struct {
 	*model
 	req     *request.Request
 	message *http.Request
-	// first is the failure, and isOutage says that it shows the model to be down.
+	// first is the original failure. isOutage is true if that failure shows that the model is down.
 	first    result
 	isOutage bool
-	// final is what the client gets. It stays the first failure if no stand-in answers, because a client would not retry after
-	// the refusal of a fallback.
+	// final is the result that the client gets. It remains the first failure if no other model serves the request,
+	// because a client would not retry after a fallback's rejection.
 	final result
-	// hasGivenUp says that the first failure is recorded, and retryMayHelp that a stand-in has failed in a way that can pass.
+	// isFirstRecorded is true once the first failure has been recorded. retryMayHelp is true if another model failed in
+	// a way that may be temporary. isOver is true if no further model may be tried.
 	hasGivenUp, retryMayHelp, isOver bool
 }
 
-// afterFailure has the order of the stand-ins.
+// afterFailure tries other models for a failed request, and returns the result for the client. It defines the order in
+// which they are tried.
 func (m *model) afterFailure(req *request.Request, r *http.Request, first result) result {
 	if first.isQuarantined(r) || !first.mayGoElsewhere(r) {
 		return first
@@ -41,13 +43,13 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	if s.goesOn() && hasFallback {
 		s.askFallback()
 	}
-	// Next comes a model of the alias that sleeps, or that is down and has a fallback. It would have got the request if this model
-	// had not joined the alias.
+	// Next, try a model of the alias that is scaled to zero, or that is down and has a fallback. That model would have
+	// received the request if this model had not joined the alias.
 	if s.goesOn() {
 		s.askPeer(m.chooser.PeerWithoutServer(req, r, s.isOutage))
 	}
-	// Without any other model, the request would have tried its own servers, which may work after all. They are
-	// probably frozen, so an error is better if a retry may help.
+	// Without any alternative model, a skipped request would have tried its own servers, which may work after all. They
+	// are probably frozen, however, so an error is better if a retry by the client may help.
 	isLastResort := first.wasSkipped() && !s.retryMayHelp
 	if !s.isOver && isFirstRoute && (isLastResort || s.hasWoken()) {
 		s.final, _ = s.sendTo(req.Route, m.restart)
@@ -58,15 +60,17 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	return s.final
 }
 
-// hasWoken reports whether the request's own model has begun to serve since the request left it.
+// hasActivated reports whether the request's own model has finished its cold start since the request was rerouted away
+// from it.
 func (s *fallbackSearch) hasWoken() bool {
 	return s.req.Config.Readiness(s.req.Model.ActivatingBackend) == modelrouting.Serving
 }
 
 func (s *fallbackSearch) goesOn() bool { return !s.isOver && !s.hasWoken() }
 
-// askPeer does nothing for a nil route. The client has asked for each model of an alias, so the refusal of a peer is final,
-// unless it is only about the size of its context.
+// tryPeer sends the request to another model of the same alias, and does nothing if route is nil. By using the alias,
+// the client has asked for any of its models, so a peer's rejection is final unless it is only about the size of the
+// context window.
 func (s *fallbackSearch) askPeer(route *routing.Route) {
 	if route == nil {
 		return
@@ -96,14 +100,16 @@ func (s *fallbackSearch) giveUpFirst() {
 func (s *fallbackSearch) sendTo(route *routing.Route, handler middleware.Handler) (next result, takeBack func()) {
 	s.giveUpFirst()
 	takeBack = s.req.Reroute(route, s.message)
-	// If the first model still works, a stand-in that is down is skipped: the client had better retry.
+	// If the first model is not down, skip an alternative model that is down, because the client is better off
+	// retrying.
 	s.req.HasAlternativeBackend = !s.isOutage
 	next = send(handler, s.req, s.req.Attempt, s.message)
 	next.attempt = s.req.Attempt
 	return next, takeBack
 }
 
-// conclude ends the search with the result of a stand-in, or takes the request back to this route.
+// conclude handles the result from an alternative model. It either ends the search with that result, or moves the
+// request back to this route.
 func (s *fallbackSearch) conclude(next result, hasFailed bool, takeBack func()) {
 	req := s.req
 	if !hasFailed || req.Context.Err() != nil {
@@ -111,7 +117,8 @@ func (s *fallbackSearch) conclude(next result, hasFailed bool, takeBack func()) 
 		return
 	}
 	next = next.giveUp(req)
-	// A plugin can withhold an answer that the client has paid for. After the first failure, the client would retry and pay again.
+	// A plugin can withhold a response that the client has been billed for. If the client got the first failure
+	// instead, it would retry and pay again.
 	if wasBilled := req.Log.InputTokens+req.Log.OutputTokens > 0; wasBilled {
 		s.final, s.isOver = next, true
 		return

@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// ToServices returns the link that tries the AIServices of a rule, in their order.
+// ToServices returns the middleware that tries a route rule's fallback AIServices, in order, when the rule's own
+// backend fails.
 func ToServices(providers *providerclient.Clients) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		destinations := t.Route.Forward.Reserves()
@@ -28,7 +29,7 @@ func ToServices(providers *providerclient.Clients) middleware.Func {
 			if chosen.backendFailed() && chosen.mayGoElsewhere(r) {
 				chosen = fallBack(t, req, r, services, chosen)
 			}
-			if chosen.wasSkipped() && canRepeat(r) { // The services refuse the request, and the model may work after all.
+			if chosen.wasSkipped() && canRepeat(r) { // The AIServices rejected the request, so try the skipped model, which may work after all.
 				req.HasAlternativeBackend, attempt.Call.HasFallback = false, false
 				chosen = send(next, req, attempt, r)
 			}
@@ -51,12 +52,14 @@ func servicesFor(req *request.Request, method string, destinations []*routing.De
 	return services
 }
 
-// fallBack returns the result of the first service that succeeds, or else that of the last one. If the last one has refused the
-// request, the first failure stands: a client would not retry after status 400, although its own model may soon be back.
+// fallBack tries the AIServices in order, and returns the first successful result, or else the last service's result.
+// If the last service rejected the request, fallBack returns the first failure instead, because a client would not
+// retry after status 400 although its own model may soon be back.
 func fallBack(t middleware.Target, req *request.Request, r *http.Request, services []*routing.Destination, first result) result {
 	reason := first.describe()
 	first = first.inMemory()
-	// A request that has got no slot has reserved no tokens yet. One that its limit has refused is refused here too.
+	// A request that never got a slot has not reserved its rate limit tokens yet. A request that its rate limit
+	// rejected is rejected here too.
 	for !req.ReserveTokens() {
 		if err := req.Usage.Limits.Await(r); err != nil {
 			return result{attempt: first.attempt, err: err}

@@ -1,4 +1,5 @@
-// Package hashkey is the link that reads the key for consistent hashing from a request.
+// Package hashkey is the middleware that extracts a request's key for consistent hashing, which the load balancer uses
+// to select a server.
 package hashkey
 
 import (
@@ -14,7 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Middleware must precede the rewrite of the route, which can change the host and the headers.
+// Middleware stores the hash of the request's key in attempt.Key. It must come before the route's rewrites, which can
+// change the host and the headers.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	settings := &t.Cluster.Balancing
 	if settings.Type != balancing.ConsistentHash {
@@ -30,7 +32,7 @@ func keyOf(settings *balancing.Settings, client *request.Client, r *http.Request
 	switch settings.HashKey {
 	case balancing.KeyHeader:
 		value := strings.Join(r.Header.Values(settings.HashHeader), ",")
-		// An API key has been removed by now, so the name of its client stands for it.
+		// The API key has already been removed from the header, so use the client's name instead.
 		if value == "" && slices.Contains(account.KeyHeaders[:], http.CanonicalHeaderKey(settings.HashHeader)) {
 			return client.Accounts.Verified().Client
 		}

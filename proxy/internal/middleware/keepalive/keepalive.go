@@ -1,4 +1,5 @@
-// Package keepalive is the link that starts the keep-alives of a request, if the BackendLBPolicy of its backend asks for them.
+// Package keepalive is the middleware that starts sending keep-alives to a waiting client, if the backend's
+// BackendLBPolicy enables them.
 package keepalive
 
 import (
@@ -11,13 +12,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
-// Middleware neither changes nor refuses a body that it cannot read. Such a request gets keep-alives once its stream has begun.
+// Middleware schedules a request's keep-alives. It does not modify or reject a body that it cannot parse. Such a
+// request gets keep-alives only after its response stream has begun.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	interval := t.Cluster.Balancing.KeepAlive
 	if interval <= 0 {
 		return next
 	}
-	// A new session begins with the headers of its server, so these go out as early as without keep-alives.
+	// A new session is established through the headers of the server's response, so with sessions these headers are
+	// sent as early as they would be without keep-alives.
 	hasSessions := t.Config.Sessions(t.Route.Forward, t.Destination.Cluster) != nil
 	holdsHeaders := !hasSessions || len(t.Route.Forward.Reserves()) > 0
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
@@ -30,7 +33,7 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 		}
 		plan := keepalive.Plan{Interval: interval, Form: keepalive.FormFor(req.Operation(), r)}
 		plan.Gate = &keepalive.Gate{AsksForStream: streams}
-		req.Client.KeepAlives = cmp.Or(req.Client.KeepAlives, plan.Gate) // Only the first plan of a request counts.
+		req.Client.KeepAlives = cmp.Or(req.Client.KeepAlives, plan.Gate) // Only a request's first keep-alive plan takes effect.
 		if streams {
 			plan.Page = pageWithoutFilter(req, r)
 			plan.EarlyHeader = keepalive.NewEarlyHeader(earlyHeader(req, attempt, plan))
@@ -45,7 +48,8 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 	}
 }
 
-// asksForStream has loaded the whole body if it reports true. With HTTP/1.1, headers would end an upload that is under way.
+// asksForStream reports whether the request asks for a streaming response. If it returns true, the whole body has been
+// loaded. That matters because, with HTTP/1.1, sending response headers would end an upload that is still in progress.
 func asksForStream(req *request.Request, r *http.Request) (bool, error) {
 	if !keepalive.MayStream(req.Operation()) {
 		return false, nil
@@ -54,7 +58,8 @@ func asksForStream(req *request.Request, r *http.Request) (bool, error) {
 	return p != nil && keepalive.AsksForStream(req.Operation(), p), err
 }
 
-// pageWithoutFilter returns the origin of a web page of another site if the route leaves CORS to its servers, or else "".
+// pageWithoutFilter returns the Origin of a cross-origin request if the route has no CORS filter and so leaves CORS to
+// its servers. Otherwise it returns "".
 func pageWithoutFilter(req *request.Request, r *http.Request) string {
 	origin := r.Header.Get("Origin")
 	isOwnSite := origin == "https://"+req.Log.Host || origin == "http://"+req.Log.Host
@@ -64,7 +69,8 @@ func pageWithoutFilter(req *request.Request, r *http.Request) string {
 	return origin
 }
 
-// earlyHeader returns the headers that a stream has whichever server answers.
+// earlyHeader returns the response headers that a keep-alive can send before a server responds. They are the same for a
+// stream from any server.
 func earlyHeader(req *request.Request, attempt *request.Attempt, plan keepalive.Plan) http.Header {
 	h := http.Header{"Content-Type": {plan.Form.ContentType()}, "Cache-Control": {"no-cache"}}
 	if plan.Page != "" {

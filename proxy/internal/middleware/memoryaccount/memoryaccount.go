@@ -1,5 +1,6 @@
-// Package memoryaccount is the link that makes a request count for its model in the pools of the data plane, on a host where only
-// the body has shown the model. Package fairshare has the rule.
+// Package memoryaccount is the middleware that charges a request to its model in the proxy's shared resource pools.
+// This is needed on a host where only the request body reveals the model. Package fairshare defines how the pools are
+// divided.
 package memoryaccount
 
 import (
@@ -9,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Middleware refuses a request if a pool is full and its model holds the most of it.
+// Middleware assigns a request's pooled resources to its model. It rejects the request if a pool is full and that model
+// is the pool's largest user.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	owner := t.Owner()
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {

@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Fetches returns the link that corrects the bill of a background response, when a client fetches or cancels that response and the
-// answer has its usage.
+// Fetches returns the middleware that corrects the bill for a background response. It does so when a client fetches or
+// cancels that response and the result includes the token usage.
 func Fetches(bills *ledger.Ledger) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		if len(t.Filters(knownfilters.TokenPolicy)) == 0 {
@@ -32,7 +32,8 @@ func Fetches(bills *ledger.Ledger) middleware.Func {
 	}
 }
 
-// fetch implements usage.Observer.
+// fetch is the usage.Observer for a request that fetches or cancels a background response. It corrects the ledger once
+// the final usage is known.
 type fetch struct {
 	req    *request.Request
 	ledger *ledger.Ledger
@@ -46,8 +47,8 @@ func (f fetch) Ended(r usage.Result) {
 	}
 }
 
-// backgroundID names a response in the ledger. With vLLM a client can choose an id, so an id counts only for one client, and at one
-// server or provider.
+// backgroundID returns the ledger's key for a background response. vLLM lets a client choose the response ID, so the
+// key also includes the client and the server or provider.
 func backgroundID(req *request.Request, payer ledger.Charge, id string) string {
 	_, server := req.Attempt.Sent()
 	return fmt.Sprintf("%q", []string{payer.Owner, payer.Client.FoundBy, payer.Client.Name, server, id})

@@ -19,13 +19,15 @@ type meter struct {
 	request.Usage
 	req    *request.Request
 	ledger *ledger.Ledger
-	// call is that of the first attempt.
+	// call is the Call of the request's first attempt.
 	call responsewatch.Call
-	// settled says that the request has been charged, and complete that the server has ended its answer well.
+	// settled is true once the request has been charged. complete is true if the server finished its response
+	// successfully.
 	settled, complete bool
 }
 
-// follow counts the tokens of a response while the client reads it, or settles a request that has got none.
+// follow arranges for a successful response's tokens to be counted while the client reads it. It charges any other
+// request immediately.
 func (m *meter) follow(response *http.Response, err error) {
 	attempt := m.req.Attempt
 	sent, _ := attempt.Sent()
@@ -36,7 +38,8 @@ func (m *meter) follow(response *http.Response, err error) {
 	case err == nil && response.StatusCode/100 == 2:
 		usage.Meter(response, usage.Options{Hidden: attempt.HiddenUsage, Choices: attempt.Choices, Stored: m.call.Background}, m)
 	case wasInterrupted && !wasEvicted(m.req):
-		// The server has worked until the client left, or until the timeout. A stream would have shown its output.
+		// The server worked until the client disconnected or the request timed out. If the request was streaming, any
+		// output would already have been seen.
 		m.Ended(usage.Result{Stream: attempt.Call.Streams})
 	default:
 		mayHaveWorked := sent > 0 && (err != nil || response.StatusCode >= http.StatusInternalServerError)
@@ -44,13 +47,14 @@ func (m *meter) follow(response *http.Response, err error) {
 	}
 }
 
-// wasEvicted reports whether a pool has ended the request. That is a refusal, for which a client does not pay.
+// wasEvicted reports whether the request was evicted from one of the proxy's shared resource pools. That counts as a
+// rejection, for which the client does not pay.
 func wasEvicted(req *request.Request) bool {
 	cause, ok := errors.AsType[*request.Error](context.Cause(req.Context))
 	return ok && cause.Limit != ""
 }
 
-// Generated is called with the tokens of a stream so far.
+// Generated implements usage.Observer. It is called with the number of tokens that a stream has generated so far.
 func (m *meter) Generated(output int64) {
 	if m.FirstToken.IsZero() {
 		m.FirstToken = time.Now()
@@ -61,7 +65,7 @@ func (m *meter) Generated(output int64) {
 	}
 }
 
-// Ended is called with all that the response has shown.
+// Ended implements usage.Observer. It is called with the usage found in the whole response, and charges the request.
 func (m *meter) Ended(r usage.Result) {
 	failure := m.req.Attempt.StreamFailure()
 	r.Complete = r.Complete && failure == nil
@@ -75,7 +79,7 @@ func (m *meter) Ended(r usage.Result) {
 	case len(m.req.Client.Accounts) == 0:
 		c.Tokens, c.estimated = r.Tokens, !r.IsReported()
 	case failure != nil && !r.Final && (!failure.ByClient() || r.Events == 0):
-		c.Output, c.estimated = r.Output, true // A failure costs only what the client got before it.
+		c.Output, c.estimated = r.Output, true // After a failure, the client pays only for the output that it received.
 	default:
 		if !r.Complete {
 			r.LikelyCached = m.req.Attempt.CachedFraction()
@@ -85,8 +89,8 @@ func (m *meter) Ended(r usage.Result) {
 	m.settle(c)
 }
 
-// unseenWork returns for how long a server has worked for a client that has left. If the Gateway has ended the request, the client
-// pays for no output that nobody has seen.
+// unseenWork returns how long a server worked on a request whose client disconnected. It returns 0 in all other cases:
+// if the Gateway ended the request, the client does not pay for output that was never seen.
 func (m *meter) unseenWork() time.Duration {
 	if hasLeft := errors.Is(context.Cause(m.req.Context), context.Canceled); !hasLeft {
 		return 0
@@ -94,16 +98,17 @@ func (m *meter) unseenWork() time.Duration {
 	return time.Since(m.Sent)
 }
 
-// charge is what a request costs.
+// charge is the token usage that a request is charged for.
 type charge struct {
 	usage.Tokens
-	// estimated says that the server may have counted other tokens.
+	// estimated is true if the tokens are an estimate, which may differ from the server's own count.
 	estimated bool
-	// stored is nil unless the response goes on in the background.
+	// stored is nil unless the server continues to generate the response in the background.
 	stored *usage.Stored
 }
 
-// settle charges a request once. It comes before the end of the response, so that the next request of the client sees it.
+// settle charges the request. Only the first call has an effect. It runs before the end of the response is delivered,
+// so that the client's next request sees the charge.
 func (m *meter) settle(c charge) {
 	if m.settled {
 		return
@@ -114,7 +119,8 @@ func (m *meter) settle(c charge) {
 	}
 	log := &m.req.Log
 	log.InputTokens, log.OutputTokens, log.CachedTokens, log.CacheWriteTokens = c.Input, c.Output, c.Cached, c.CacheWrite
-	// If a rerouted request ends without a charge, the servers of its earlier model can still have worked.
+	// If a rerouted request ends without a charge, the servers of its earlier model may still have worked on it, so its
+	// usage stays marked as estimated.
 	log.Estimated = c.estimated || log.Estimated && c.Total() == 0
 	m.req.Client.Accounts.CountTokens(m.req.Attempt.Backend(), c.Tokens)
 	if wasServed := m.complete || c.Total() > 0; !wasServed || !m.req.Client.Accounts.KeepUsage() {
@@ -136,7 +142,7 @@ func (m *meter) end() {
 	m.settle(charge{})
 	req := m.req
 	if m.complete && errors.Is(req.Err, request.ErrDisconnected) {
-		req.Err = nil // Clients leave as soon as they have the last event.
+		req.Err = nil // Clients disconnect as soon as they have the last event, which is not an error.
 	}
 	m.Close(req.ErrorType(), req.Log.Age())
 	if isOfOtherModel := req.Usage != &m.Usage; isOfOtherModel {
@@ -145,7 +151,7 @@ func (m *meter) end() {
 	switch failure, abort := req.Attempt.StreamFailure(), req.Attempt.Call.AbortStatus(); {
 	case req.Replied:
 	case failure != nil:
-		// The message is not logged, since it can quote the prompt.
+		// The error message is not logged, because it can quote the prompt.
 		req.Err = fmt.Errorf("the stream failed with status %d (%.64s)", failure.Status, failure.Code)
 	case abort == responsewatch.AbortedByServer:
 		req.Err = errors.New("the engine aborted the response")

@@ -1,5 +1,5 @@
-// Package metering is the link that follows a request to a model, and counts its tokens: for the metrics of the model, the
-// access log, and the accounts, reservations and bill of the client.
+// Package metering is the middleware that counts the tokens of each request to a model. The counts feed the model's
+// metrics, the access log, and the client's accounts, rate limit reservations and bill.
 package metering
 
 import (
@@ -23,7 +23,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// New returns the link. It follows the requests that can run a model, and those whose bodies a TokenPolicy needs.
+// New returns the metering middleware. It meters the requests that can run a model, and the requests whose bodies a
+// TokenPolicy needs to read.
 func New(metrics *modelmetrics.Metrics, quarantined *requestquarantine.Records, bills *ledger.Ledger) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		toModel := t.Cluster.Model || t.Cluster.Balancing.Queue.RequestsPerServer > 0
@@ -38,7 +39,8 @@ func New(metrics *modelmetrics.Metrics, quarantined *requestquarantine.Records, 
 			req.Usage, attempt.Call = &m.Usage, &m.call
 			req.AtEnd(m.end)
 
-			// A request is changed only if its route has a policy or a name of a model: other servers may not have OpenAI's API.
+			// Modify a request only if it has a TokenPolicy or was routed by a model name, because other servers may
+			// not implement OpenAI's API.
 			mayChange := len(req.Client.Accounts) > 0 || req.Body.Scanned() != nil
 			describeInTrace(req, r)
 			if mayChange {
@@ -60,22 +62,26 @@ func New(metrics *modelmetrics.Metrics, quarantined *requestquarantine.Records, 
 	}
 }
 
-// newMeter is apart from the handler, whose frame stays on the stack below all later links.
+// newMeter creates the meter for a request. It is a separate function to keep the handler's stack frame small, because
+// that frame stays on the stack while all later middleware runs.
 func newMeter(req *request.Request, r *http.Request, quarantined *requestquarantine.Records, backend string) *meter {
 	m := &meter{req: req}
-	// The models of an alias can know the same client through different policies.
+	// Identify the client by its name alone, because the models of an alias can authenticate the same client through
+	// different policies.
 	client := cmp.Or(req.Client.Accounts.Verified().Client, req.Client.Address)
 	identity := requestquarantine.Identity{Client: client, Host: r.Host, Path: req.Path(), Model: req.Log.RespondingModel, Backend: backend}
 	m.call = responsewatch.Call{Operation: *req.Operation(), Client: req.Client.Name(), Quarantine: quarantined.Track(identity, req.Body.Received)}
 	return m
 }
 
-// mayRunModel is true for each POST. SGLang also generates at PUT.
+// mayRunModel reports whether a request could run a model. That includes every POST, and any request with a body for an
+// inference operation, because SGLang also generates on PUT.
 func mayRunModel(req *request.Request, r *http.Request) bool {
 	return r.Method == http.MethodPost || r.Body != nil && req.Operation().Work != inference.NoWork
 }
 
-// describeInTrace names the operation and the model in the span. It neither changes nor refuses the request.
+// describeInTrace adds the operation and the model name to the request's trace span. It never modifies or rejects the
+// request.
 func describeInTrace(req *request.Request, r *http.Request) {
 	if !req.Span.Sampled() || !req.Operation().Known() {
 		return
@@ -89,7 +95,8 @@ func describeInTrace(req *request.Request, r *http.Request) {
 	req.Span.AsksModel(req.Operation(), model)
 }
 
-// estimate reads from the body what the request is likely to cost. Only a limit or budget that is enforced refuses a body.
+// estimate reads the request body to estimate how many tokens the request will use. It rejects a body only if the
+// client has a rate limit or budget that is enforced.
 func (m *meter) estimate(r *http.Request) error {
 	m.Enforced = slices.ContainsFunc(m.req.Client.Accounts, func(a account.Account) bool {
 		return a.ReadsBodies() && a.OnLimit != tokenpolicy.Warn || a.Budget().Rejects() || a.UserBudget().Rejects()

@@ -17,10 +17,10 @@ func Post(target, text string) *http.Request {
 	return r
 }
 
-// Chat returns a request for a test to which the path and the body do not matter.
+// Chat returns a minimal chat completion request, for tests in which the path and the body do not matter.
 func Chat() *http.Request { return Post("/v1/chat/completions", `{"model":"llama","messages":[]}`) }
 
-// Respond returns a server that always gives the same response. The header can be nil.
+// Respond returns a mock server that always sends the same response. The header can be nil.
 func Respond(status int, header http.Header, text string) middleware.Handler {
 	if header == nil {
 		header = http.Header{}
@@ -33,7 +33,7 @@ func Respond(status int, header http.Header, text string) middleware.Handler {
 	}
 }
 
-// Hang is a server that never answers.
+// Hang is a mock server that never responds. It returns when the request is canceled.
 func Hang(_ *request.Request, _ *request.Attempt, r *http.Request) (*http.Response, error) {
 	<-r.Context().Done()
 	return nil, r.Context().Err()

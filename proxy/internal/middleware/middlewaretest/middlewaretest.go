@@ -1,4 +1,5 @@
-// Package middlewaretest runs a link without a server. It opens no socket, so tests can use the clock of testing/synctest.
+// Package middlewaretest runs a single middleware in a test, without a server. It does not open sockets, so tests can
+// use the fake clock of testing/synctest.
 package middlewaretest
 
 import (
@@ -16,28 +17,29 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Cluster is the name of the backend of a Bed, and ClientAddress is where its requests come from.
+// Cluster is the name of a Bed's backend cluster, and ClientAddress is the address that its requests come from.
 const (
 	Cluster       = "Service/team/model/8000"
 	ClientAddress = "192.0.2.1"
 )
 
-// Bed has one route to one model in the namespace team. A test can change its fields before it sends a request.
+// Bed is a test bed with one route to one model in the namespace "team". A test can change its fields before it sends a
+// request.
 type Bed struct {
 	Table   *routing.Table
 	Route   *routing.Route
 	Cluster *routing.Cluster
 	Budget  *body.Budget
-	// Client has what the listener and earlier links would have found out.
+	// Client holds the client information that the listener and earlier middleware would have set.
 	Client request.Client
-	// Next stands for the later links and the server. By default it answers with the status 200.
+	// Next replaces the later middleware and the server. By default, it responds with status 200.
 	Next middleware.Handler
 
 	t testing.TB
 }
 
-// New returns a Bed. The settings are fields of an xDS RouteAction in YAML, such as "timeout: 5s".
-// The test fails if a body still occupies memory at its end.
+// New returns a Bed. The settings are fields of an xDS RouteAction in YAML, such as "timeout: 5s". The test fails if a
+// request body still occupies memory when the test ends.
 func New(t testing.TB, settings ...string) *Bed {
 	t.Helper()
 	b := &Bed{
@@ -56,20 +58,20 @@ func New(t testing.TB, settings ...string) *Bed {
 	return b
 }
 
-// AddFilter attaches a policy to the route.
+// AddFilter attaches a policy's filter to the Bed's route.
 func (b *Bed) AddFilter(f *routing.Filter) {
 	id := f.Name + "/" + f.Policy
 	b.Table.Filters[id] = f
 	b.Route.Filters = append(b.Route.Filters, routing.FilterRef{ID: id})
 }
 
-// AddRules says which paths and names of its model the route offers.
+// AddRules attaches route rules, which define the paths and model names that the route serves.
 func (b *Bed) AddRules(rules routerules.Rules) {
 	b.Route.Filters = append(b.Route.Filters, routing.FilterRef{ID: routerules.Filter + "/" + rules.Encode(), Optional: true})
 }
 
-// Begin returns the request as the first link gets it, and gives r a body that links can share. The request ends with the test.
-// It has no Listener.
+// Begin returns the request as the first middleware would receive it, and replaces r.Body with a body that middleware
+// can share. The request has no Listener, and ends when the test ends.
 func (b *Bed) Begin(r *http.Request) *request.Request {
 	config := &request.Config{Table: b.Table, Clusters: upstream.Clusters(b.Table, nil, nil)}
 	config.Latest = func() *request.Config { return config }
@@ -98,26 +100,27 @@ func (b *Bed) Begin(r *http.Request) *request.Request {
 	return req
 }
 
-// Result is what a link has done with a request.
+// Result records what a middleware did with a request.
 type Result struct {
 	Request *request.Request
-	// Sent has an entry for each time that the link has passed the request on.
+	// Sent has an entry for each time that the middleware forwarded the request.
 	Sent []Message
-	// Response is the one that the client gets, also for an error. It is nil if the client has left.
+	// Response is the response that the client gets, including the response for an error. It is nil if the client has
+	// disconnected.
 	Response *http.Response
-	// Body is that of the Response.
+	// Body is the complete body of Response.
 	Body string
-	// Err is the one that the link has returned.
+	// Err is the error that the middleware returned.
 	Err error
 }
 
-// Message is a request as a link has passed it on.
+// Message is a snapshot of a request that a middleware forwarded.
 type Message struct {
 	Host, URI, Body string
 	Header          http.Header
 }
 
-// Send passes a request through a link, and reads the whole response.
+// Send passes a request through a middleware, and reads the whole response.
 func (b *Bed) Send(l middleware.Func, r *http.Request) Result {
 	b.t.Helper()
 	req := b.Begin(r)
@@ -132,7 +135,7 @@ func (b *Bed) Send(l middleware.Func, r *http.Request) Result {
 	}
 	chain := middleware.Chain{{Middleware: l, For: middleware.All}}
 	result.Response, result.Err = chain.Configure(req.Config, record).Handle(req, r)
-	req.Body.Release() // As in a data plane, the body of the request is gone before that of the response is read.
+	req.Body.Release() // As in the real proxy, the request body is released before the response body is read.
 	if result.Err != nil {
 		result.Response = req.Fail(result.Err)
 	}
@@ -153,7 +156,8 @@ func (b *Bed) readAndClose(content io.ReadCloser) string {
 	return string(data)
 }
 
-// Forwarded returns what the link has passed on. The test fails unless that has happened once and without an error.
+// Forwarded returns the request that the middleware forwarded. It fails the test unless the middleware forwarded
+// exactly one request and returned no error.
 func (r Result) Forwarded(t testing.TB) Message {
 	t.Helper()
 	if r.Err != nil || len(r.Sent) != 1 {
@@ -162,7 +166,8 @@ func (r Result) Forwarded(t testing.TB) Message {
 	return r.Sent[0]
 }
 
-// WantRefusal fails the test unless the link has refused the request in this way, and has passed nothing on.
+// WantRefusal fails the test unless the middleware rejected the request with the given status and code, without
+// forwarding it.
 func (r Result) WantRefusal(t testing.TB, status int, code string) {
 	t.Helper()
 	refusal, isRefused := errors.AsType[*request.Error](r.Err)

@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// listenerYAML is never opened. A Table shows its routes only through a listener.
+// listenerYAML is an xDS listener whose port is never opened. It is needed because a routing.Table exposes its routes
+// only through a listener.
 const listenerYAML = `
 name: http
 address: {socket_address: {address: 127.0.0.1, port_value: 8080}}
@@ -38,7 +39,8 @@ virtual_hosts:
     route: {cluster: %s, %s}
 `
 
-// compileRoute makes the route from xDS, because only package routing can set its destinations, rewrites and retries.
+// compileRoute builds the test route from xDS, because only package routing can set a route's destinations, rewrites
+// and retries.
 func compileRoute(t testing.TB, settings []string) *routing.Route {
 	t.Helper()
 	listener, routes := &listenerv3.Listener{}, &routev3.RouteConfiguration{}

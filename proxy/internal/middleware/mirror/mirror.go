@@ -1,4 +1,5 @@
-// Package mirror is the link that sends copies of a request to other backends.
+// Package mirror is the middleware that sends copies of a request to the mirror backends of its route, and discards
+// their responses.
 package mirror
 
 import (
@@ -19,17 +20,19 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// maxCopies limits the memory that a slow backend can use.
+// maxCopies is the maximum number of mirrored requests in flight. It limits the memory that a slow mirror backend can
+// tie up.
 const maxCopies = 256
 
-// Middleware sends the copies when the request is complete, unless its body cannot be kept.
+// Middleware mirrors a request once its body has been received completely. A request whose body cannot be buffered is
+// not mirrored.
 type Middleware struct {
 	metrics *modelmetrics.Metrics
-	// copies has an item for each open copy.
+	// copies is a semaphore with one item for each mirrored request in flight.
 	copies chan struct{}
 }
 
-// New returns a Middleware.
+// New returns a Middleware that allows up to maxCopies mirrored requests in flight.
 func New(metrics *modelmetrics.Metrics) *Middleware {
 	return &Middleware{metrics, make(chan struct{}, maxCopies)}
 }
@@ -44,12 +47,14 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 	}
 	rules := t.Config.Rules(t.Route)
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		// The transport can be the one that completes the body, so send must read nothing of the request that can change.
+		// Copy the operation, because send can be called by the transport when it finishes reading the body. So send
+		// must not read any part of the request that can change.
 		operation := *req.Operation()
 		send := func() {
 			for i := range mirrors {
 				m := &mirrors[i]
-				// The path can be open for the backend itself, which may be no engine.
+				// Check the path for the mirror too. It can be open for the route's own backend, which may not be an
+				// engine.
 				isClosed := t.Config.IsEngine(m.Cluster) && rules.Refusal(r.Method, r.URL.EscapedPath()) != ""
 				if !isClosed && t.Config.Clusters[m.Cluster] != nil && m.Applies() {
 					l.start(req, &operation, m, r)
@@ -58,7 +63,8 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 		}
 		switch content := body.Of(r); {
 		case r.Header["Upgrade"] != nil:
-			// The copy would be a WebSocket without a client, which can stay open forever.
+			// Upgrade requests are not mirrored. The copy would be a WebSocket without a client, which could stay open
+			// forever.
 		case content == nil:
 			send()
 		default:
@@ -68,7 +74,8 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 	}
 }
 
-// start sends a copy in the background, and reads its response to the end, so that the server does the same work.
+// start sends a copy of the request to a mirror in the background, unless too many copies are in flight. It reads the
+// response to the end, so that the mirror does the same work as the real backend.
 func (l *Middleware) start(req *request.Request, operation *inference.Operation, m *routing.Mirror, r *http.Request) {
 	select {
 	case l.copies <- struct{}{}:
@@ -78,7 +85,8 @@ func (l *Middleware) start(req *request.Request, operation *inference.Operation,
 	if req.Audit != nil {
 		req.Audit.AddMirror(m.Cluster)
 	}
-	// The copy continues after the response to the client, until the listener is removed or its own time-out.
+	// The copy outlives the response to the client. It is canceled only when the listener is removed or its own timeout
+	// expires.
 	ctx, cancel := context.WithTimeout(req.Listener.Context(), cmp.Or(req.Route.Forward.Timeout, math.MaxInt64))
 	c := r.Clone(ctx)
 	c.Host, c.Body = m.Host(r.Host), http.NoBody

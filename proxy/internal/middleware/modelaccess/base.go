@@ -15,11 +15,13 @@ var errAdapterIgnored = &request.Error{
 	Message: "the client can access only the adapter, but the engine would run its base model at this path; use /v1/chat/completions",
 }
 
-// selectAdapters are the operations in which SGLang takes BASE:ADAPTER as the name of an adapter.
+// selectAdapters lists the operations in which SGLang interprets the model name BASE:ADAPTER as selecting a LoRA
+// adapter.
 var selectAdapters = []string{inference.Chat, inference.Messages, "completions", "embeddings", "invocations", "score", "decisions", "systemone"}
 
-// runsHiddenBase reports whether SGLang would answer a request for an adapter with a base model that the client may not use.
-// Other names have colons too, such as llama3:8b, so the engine's list decides.
+// runsHiddenBase reports whether SGLang would ignore the adapter in a BASE:ADAPTER name, and serve the request with a
+// base model that the client may not use. Ordinary names such as llama3:8b contain colons too, so the engine's model
+// list decides.
 func (rt *route) runsHiddenBase(req *request.Request, client account.Accounts, name string) bool {
 	if rules := req.Config.Rules(req.Route); name != "" && rules.Alias == name {
 		name = rules.Model

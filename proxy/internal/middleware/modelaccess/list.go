@@ -17,12 +17,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// maxListSize is more than the longest list of a provider.
+// maxListSize limits the size in bytes of a backend's model list. It exceeds the longest list of any provider.
 const maxListSize = 4 << 20
 
 func isRead(r *http.Request) bool { return r.Method == http.MethodGet || r.Method == http.MethodHead }
 
-// asksForList reports whether a backend answers a request with its models, in the API of OpenAI or of Ollama.
+// asksForList reports whether a request asks for the backend's model list, in OpenAI's or Ollama's API.
 func asksForList(req *request.Request, r *http.Request) bool {
 	if !isRead(r) {
 		return false
@@ -31,20 +31,23 @@ func asksForList(req *request.Request, r *http.Request) bool {
 	return strings.HasSuffix(path, "/models") || strings.HasSuffix(path, "/api/tags")
 }
 
-// decodedPath returns the path as engines read it. Those in Python also ignore a final line feed.
+// decodedPath returns the request path as engines interpret it: unescaped and without trailing slashes. Engines written
+// in Python also ignore a trailing line feed.
 func decodedPath(req *request.Request) string {
-	path, _ := url.PathUnescape(req.BackendPath()) // The path is canonical.
+	path, _ := url.PathUnescape(req.BackendPath()) // The path is canonical, so its escapes are valid.
 	return strings.TrimRight(path, "/\n")
 }
 
-// shorten leaves in a backend's list of models those that the client may use.
+// filterModelList replaces the body of a model list response, so that it contains only the models that the client may
+// use.
 func shorten(response *http.Response, client account.Accounts) {
 	response.Body, response.ContentLength = &list{ReadCloser: response.Body, client: client}, -1
 	response.Header.Del("Content-Length")
 	response.Header.Del("Etag")
 }
 
-// list reads all of the backend's answer when the client begins to read.
+// filteredList is the body of a filtered model list. On the first Read, it reads and filters the backend's whole
+// response.
 type list struct {
 	io.ReadCloser
 	client    account.Accounts
@@ -65,7 +68,8 @@ func (l *list) Read(p []byte) (int, error) {
 	return l.shortened.Read(p)
 }
 
-// withoutOthers returns any other text than a JSON object as it is, since no client takes that for a list.
+// withoutForbiddenModels removes the models that the client may not use from a JSON model list. It returns text that is
+// not a JSON object unchanged, because no client would treat that as a list.
 func withoutOthers(text []byte, client account.Accounts) []byte {
 	var answer map[string]json.RawMessage
 	if json.Unmarshal(text, &answer) != nil {
@@ -74,11 +78,11 @@ func withoutOthers(text []byte, client account.Accounts) []byte {
 	isOther := func(entry json.RawMessage) bool {
 		return !client.MayUse(cmp.Or(gjson.GetBytes(entry, "id").Str, gjson.GetBytes(entry, "name").Str))
 	}
-	// llama.cpp has both members in one answer.
+	// llama.cpp includes both fields in the same response.
 	for _, member := range []string{"data", "models"} {
 		var entries []json.RawMessage
 		if json.Unmarshal(answer[member], &entries) == nil {
-			answer[member], _ = json.Marshal(slices.DeleteFunc(entries, isOther)) // They were read as JSON.
+			answer[member], _ = json.Marshal(slices.DeleteFunc(entries, isOther)) // The entries were just parsed as JSON, so this cannot fail.
 		}
 	}
 	shortened, _ := json.Marshal(answer)

@@ -1,8 +1,8 @@
-// Package modelaccess is the link that keeps a client to the models that its policies list for it.
+// Package modelaccess is the middleware that restricts a client to the models that its TokenPolicies list for it.
 //
-// The name in a request does not say which model answers: SGLang and llama.cpp answer to any name, an AIService replaces it, and
-// a server takes its base model if there is none. So the name must be in the client's list, and also be one that the route or its
-// backend really has.
+// The model name in a request does not determine which model responds: SGLang and llama.cpp accept any name, an
+// AIService replaces the name, and a server uses its base model if the name is missing. So the name must be in the
+// client's list, and must also be a name that the route or its backend really serves.
 package modelaccess
 
 import (
@@ -28,7 +28,8 @@ var errNamesUnknown = &request.Error{
 	Message: "the client can access only specific models, and no server on this route has listed its models; try again, or ask your administrator to list them in gatewayRef.models",
 }
 
-// New returns the link.
+// New returns the middleware that rejects requests for models that the client may not use, and hides those models from
+// model lists.
 func New(policies *account.Policies, catalog *modelcatalog.Catalog) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		listsModels := func(p *account.Policy) bool { return len(p.Models) > 0 }
@@ -58,8 +59,9 @@ func New(policies *account.Policies, catalog *modelcatalog.Catalog) middleware.F
 	}
 }
 
-// accountsToCheck leaves out the policies that have allowed the name which the client has asked for. That name includes its
-// fallback. The filters are those of the accounts, in the same order.
+// accountsToCheck returns the accounts whose model lists apply to the request. For a request that was rerouted to a
+// fallback model, it omits the policies that already allowed the original name, because access to a model includes its
+// fallback. filters holds the filter of each account, in the same order.
 func accountsToCheck(req *request.Request, filters []*routing.Filter) (accounts account.Accounts) {
 	if !req.Model.IsFallback {
 		return req.Client.Accounts
@@ -72,12 +74,12 @@ func accountsToCheck(req *request.Request, filters []*routing.Filter) (accounts 
 	return accounts
 }
 
-// route knows which names the backends of a route have.
+// route knows which model names a route's backends serve.
 type route struct {
 	catalog *modelcatalog.Catalog
-	// names are those of the objects behind the backends, and of the models of AIServices.
+	// names lists the names of the Kubernetes objects behind the backends, and the model names of AIServices.
 	names []string
-	// engines are the backends that can be asked for further names.
+	// engines lists the backend clusters that can be queried for further model names.
 	engines           []string
 	isLocal, hasModel bool
 }
@@ -87,7 +89,8 @@ func newRoute(t middleware.Target, catalog *modelcatalog.Catalog) *route {
 	if rt.isLocal {
 		return rt
 	}
-	// The author of a route has made its backends equal. Fallbacks and mirrors only stand in for them.
+	// The route's author has declared its backends to be interchangeable, so the names of all of them count. Fallbacks
+	// and mirrors only substitute for them, and add no names.
 	reserves := t.Route.Forward.Reserves()
 	for _, to := range t.Route.Forward.Destinations() {
 		if slices.ContainsFunc(reserves, func(reserve *routing.Destination) bool { return reserve.Cluster == to.Cluster }) {
@@ -105,7 +108,7 @@ func newRoute(t middleware.Target, catalog *modelcatalog.Catalog) *route {
 	return rt
 }
 
-// check returns the error for a request that could reach a model which its client may not use.
+// check returns an error if the request could reach a model that its client may not use.
 func (rt *route) check(req *request.Request, client account.Accounts, r *http.Request) error {
 	ofRoute := req.NameOfRoute()
 	if ofRoute != "" && !client.MayUse(ofRoute) {
@@ -114,7 +117,7 @@ func (rt *route) check(req *request.Request, client account.Accounts, r *http.Re
 	if rt.isLocal {
 		return nil
 	}
-	// The messages of gRPC cannot be read, so such a request is treated like one that needs no name.
+	// gRPC messages cannot be parsed, so a gRPC request is treated like a request that needs no model name.
 	runsModel := !req.Attempt.GRPC && (req.Operation().Work != inference.NoWork || request.IsWebSocket(r.Header))
 	name, err := readName(req, client, r, !req.Attempt.GRPC && (runsModel || rt.hasModel))
 	switch {
@@ -127,14 +130,15 @@ func (rt *route) check(req *request.Request, client account.Accounts, r *http.Re
 	case ofRoute != "" && (name == "" || name == ofRoute), name == "" && asksForList(req, r):
 		return nil
 	case !rt.hasModel && !req.Attempt.GRPC:
-		return nil // Nothing says which models such a backend has, so the name is all there is to check.
+		return nil // The models of such a backend are unknown, so only the name in the request can be checked.
 	case name != "":
 		return rt.hasAny(req, []string{name}, modelchoice.UnknownModel(name))
 	}
 	return rt.hasAny(req, client.Models(), request.ErrNoRoute)
 }
 
-// hasAny returns nil if a backend has one of the names, and otherwise the refusal.
+// hasAny returns nil if a backend serves one of the names. Otherwise it returns rejection, or errNamesUnknown if the
+// engines' model lists are not known.
 func (rt *route) hasAny(req *request.Request, names []string, refusal error) error {
 	if slices.ContainsFunc(names, func(name string) bool { return slices.Contains(rt.names, name) }) {
 		return nil

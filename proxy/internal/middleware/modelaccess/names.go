@@ -21,8 +21,8 @@ var errAdapterByID = &request.Error{
 	Message: `the client can access only specific models, so its requests cannot contain "lora" or "lora_id"; specify the adapter in "model"`,
 }
 
-// readName returns the model that a server reads from a request, or "". It is an error if the request names one anywhere that its
-// client may not use.
+// readName returns the model name that a server would read from the request, or "" if there is none. It returns an
+// error if the path, the query or the body (if readsBody is true) names a model that the client may not use.
 func readName(req *request.Request, client account.Accounts, r *http.Request, readsBody bool) (name string, err error) {
 	names := r.URL.Query()["model"]
 	if _, entry, found := strings.Cut(decodedPath(req), "/models/"); found && isRead(r) {
@@ -31,7 +31,7 @@ func readName(req *request.Request, client account.Accounts, r *http.Request, re
 	if err := checkPath(req, client, r); err != nil {
 		return "", err
 	}
-	// Servers look at the query only for a request without a body.
+	// Servers use the query only if the request has no body.
 	if r.Body == nil {
 		name = cmp.Or(names...)
 	} else if readsBody {
@@ -52,8 +52,9 @@ func readName(req *request.Request, client account.Accounts, r *http.Request, re
 	return name, nil
 }
 
-// checkPath looks at the APIs that run the model in their path, whatever the body says: /v1/models/NAME:predict of KServe,
-// /v2/models/NAME/generate of Triton, and /v1beta/models/NAME:generateContent of Gemini.
+// checkPath checks the client's access for APIs that take the model name from the path, regardless of the body:
+// KServe's /v1/models/NAME:predict, Triton's /v2/models/NAME/generate, and Gemini's
+// /v1beta/models/NAME:generateContent.
 func checkPath(req *request.Request, client account.Accounts, r *http.Request) error {
 	before, rest, found := strings.Cut(decodedPath(req), "/models/")
 	if !found || isRead(r) || !slices.Contains([]string{"v1", "v2", "v1beta"}, path.Base(before)) {
@@ -69,16 +70,19 @@ func checkPath(req *request.Request, client account.Accounts, r *http.Request) e
 	return nil
 }
 
-// checkAdapters looks at the members by which SGLang and llama.cpp select an adapter, whatever the model of the request is.
+// checkAdapters checks the client's access to the LoRA adapters that the body selects. SGLang and llama.cpp have
+// separate fields for that, which apply regardless of the request's model name.
 func checkAdapters(p *payload.Request, client account.Accounts) error {
-	// This spares most bodies a second pass. An escape could hide the name of a member.
+	// This quick search avoids parsing most bodies a second time. A body with a Unicode escape is still parsed, because
+	// the escape could hide a field name.
 	if p.Form || !bytes.Contains(p.Data, []byte(`"lora`)) && !bytes.Contains(p.Data, []byte(`\u00`)) {
 		return nil
 	}
 	return checkMembers(gjson.ParseBytes(p.Data[bytes.IndexByte(p.Data, '{'):]), client, 0)
 }
 
-// maxDepth reaches the requests within the envelope of Vertex AI: a list of instances.
+// maxDepth is how deeply checkFields descends into a body. It is enough to reach the requests in Vertex AI's envelope,
+// which is a list of instances.
 const maxDepth = 2
 
 func checkMembers(object gjson.Result, client account.Accounts, depth int) error {

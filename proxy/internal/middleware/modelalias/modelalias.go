@@ -1,4 +1,5 @@
-// Package modelalias has the links that let clients call a model by a name that its servers do not know.
+// Package modelalias contains the middleware that lets clients call a model by an alias, a name that the model's
+// servers do not know.
 package modelalias
 
 import (
@@ -13,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// Resolve gives servers the name of the model where a client says the alias. A server that has another name during a rollout gets
-// that one from package upstream.
+// Resolve is the middleware that replaces the alias in a request with the model's name. If a server uses a different
+// name during a rollout, package upstream substitutes that name.
 func Resolve(t middleware.Target, next middleware.Handler) middleware.Handler {
 	a := aliasOf(t)
 	if a == nil {
@@ -31,7 +32,7 @@ func Resolve(t middleware.Target, next middleware.Handler) middleware.Handler {
 	}
 }
 
-// Restore gives the client the alias in the answer.
+// Restore is the middleware that replaces the model name in a response with the alias that the client used.
 func Restore(t middleware.Target, next middleware.Handler) middleware.Handler {
 	a := aliasOf(t)
 	if a == nil {
@@ -50,23 +51,24 @@ func Restore(t middleware.Target, next middleware.Handler) middleware.Handler {
 	}
 }
 
-// aliasOf returns nil if the route matches no alias.
+// aliasOf returns the alias that the target's route matches, or nil if the route does not match an alias.
 func aliasOf(t middleware.Target) *alias {
 	rules := t.Config.Rules(t.Route)
 	if rules.Alias == "" {
 		return nil
 	}
-	quoted, _ := json.Marshal(rules.Alias) // It is a string.
+	quoted, _ := json.Marshal(rules.Alias) // Marshaling a string cannot fail.
 	return &alias{name: rules.Alias, model: rules.Model, escaped: string(quoted[1 : len(quoted)-1])}
 }
 
 type alias struct {
 	name, model string
-	// escaped is the name inside of a JSON string.
+	// escaped is name with JSON escapes applied, without the surrounding quotes.
 	escaped string
 }
 
-// resolve puts the model wherever a request has the alias. Another name, as from a plugin, stays.
+// resolve replaces the alias with the model's name wherever the request contains it. Any other name, such as one that a
+// plugin has set, is left unchanged.
 func (a *alias) resolve(body *request.Body, attempt *request.Attempt, r *http.Request) error {
 	modelrenames.RenameOutsideBody(r, a.name, a.model)
 	p, err := body.Payload(r)
@@ -79,7 +81,8 @@ func (a *alias) resolve(body *request.Body, attempt *request.Attempt, r *http.Re
 	return body.SetPayload(r, p.With(p.ModelEdit(a.model)))
 }
 
-// restore makes the alias the model of an answer, whatever name a server or a fallback has put there.
+// restore sets the model field of a successful response to the alias, whichever name the server or a fallback has put
+// there.
 func (a *alias) restore(r *http.Response) {
 	kind, _, _ := strings.Cut(strings.ToLower(r.Header.Get("Content-Type")), ";")
 	isJSON := strings.HasSuffix(strings.TrimSpace(kind), "json") // Ollama streams application/x-ndjson.
@@ -88,7 +91,8 @@ func (a *alias) restore(r *http.Response) {
 	}
 }
 
-// Field implements jsonrewrite.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
+// Field implements jsonrewrite.Editor, and selects the "model" field. It also descends into stream events, which wrap a
+// "response" in the Responses API and a "message" in Anthropic's API.
 func (*alias) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
 	switch {
 	case string(name) == "model":

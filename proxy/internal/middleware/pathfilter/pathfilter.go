@@ -1,5 +1,6 @@
-// Package pathfilter is the link that keeps from model servers what their clients may not send: requests for closed paths and, where a
-// route says so, the members by which engines talk to each other.
+// Package pathfilter is the middleware that protects model servers from what clients may not send. It rejects requests
+// for closed paths and, if the route requires it, removes the KV transfer fields that engines use to communicate with
+// each other.
 package pathfilter
 
 import (
@@ -13,11 +14,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Middleware must precede all links that count a request, wake a model or send a copy.
+// Middleware rejects requests for closed paths and removes KV transfer fields. It must come before all middleware that
+// counts a request, triggers a cold start or sends a copy.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	rules := t.Config.Rules(t.Route)
 	switch {
-	case t.Cluster.Balancing.PrefillDecode != nil: // The data plane sets these members itself.
+	case t.Cluster.Balancing.PrefillDecode != nil: // With prefill and decode, the proxy sets these fields itself.
 		next = removeTransferParams(kvtransfer.RemoveWithRank, next)
 	case rules.RemoveTransferParams:
 		next = removeTransferParams(kvtransfer.Remove, next)
@@ -47,7 +49,7 @@ func removeTransferParams(remove func(kvtransfer.Request) error, next middleware
 	}
 }
 
-// message implements kvtransfer.Request.
+// message adapts an HTTP request and its body to the kvtransfer.Request interface.
 type message struct {
 	body *request.Body
 	r    *http.Request

@@ -1,4 +1,5 @@
-// Package prefill is the link that lets an attempt use a prefill and a decode server. Package prefilldecode has the protocols.
+// Package prefill is the middleware that sets up a request to be served by a pair of prefill and decode servers.
+// Package prefilldecode implements the engines' protocols.
 package prefill
 
 import (
@@ -16,7 +17,8 @@ var errNoPair = &request.Error{
 	Message: "no ServingGroup of the model has both a prefill and a decode server that accept connections; try again",
 }
 
-// Middleware must follow all links that change the body.
+// Middleware prepares a request for a prefill/decode model, and stores that state in attempt.Pair. It must come after
+// all middleware that changes the body.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	settings := t.Cluster.Balancing.PrefillDecode
 	if settings == nil {

@@ -11,20 +11,23 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// documentJoiner joins responses that are no streams. They have one of two forms:
+// documentJoiner merges the non-streaming responses to the parts of a prompt list. The responses have one of two forms:
 //
-//   - OpenAI's API has an object with the answers as its choices. The result has all choices, the sum of the usage, and the
-//     other members of the first part.
-//   - The own APIs of SGLang and llama.cpp have a bare list of answers, each with its own counts. The result is one list.
+//   - In OpenAI's API, a response is an object whose choices are the completions. The merged result contains all
+//     choices, the summed usage, and the other fields of the first part.
+//   - In the native APIs of SGLang and llama.cpp, a response is a bare list of completions, each with its own token
+//     counts. The merged result is one list.
 type documentJoiner struct {
 	indexes *indexes
 	memory  *memory
 	parser  *parser
 
-	// answers counts those that were written, and inChoices says which form they have.
+	// completions counts the completions that have been written. inChoices is true if they are OpenAI-style choices,
+	// and false if they form a bare list.
 	answers   int
 	inChoices bool
-	// envelope is the first object with choices, without them. envelopes counts all such objects.
+	// envelope is the first response object that had choices, with its choices removed. envelopes counts all such
+	// objects.
 	envelope  []byte
 	envelopes int
 	usage     usageSum
@@ -37,7 +40,7 @@ func (j *documentJoiner) copySome(out *bytes.Buffer) (ended bool, err error) {
 	switch {
 	case errors.Is(err, body.ErrNoMemory):
 		return false, err
-	case errors.Is(err, body.ErrTooLarge): // With this error, the client would be told that its request is too large.
+	case errors.Is(err, body.ErrTooLarge): // Replace this error, because it would tell the client that its request is too large.
 		return false, errNotJoined.Because(errors.New("the response to one prompt is larger than maxBufferedBodySize"))
 	case errors.Is(err, io.EOF):
 		return false, errNotJoined.Because(io.ErrUnexpectedEOF)
@@ -89,15 +92,17 @@ func (j *documentJoiner) finish(out *bytes.Buffer) {
 	out.Write(members)
 }
 
-// envelopeOfAll returns the members that stand beside the choices.
+// envelopeOfAll returns a JSON object with the fields that accompany the choices in the merged response, including the
+// summed usage.
 //
-// llama.cpp, which its timings give away, reports only the tokens of the first choice of a response. So the sum is true only if
-// each part has had one choice. Otherwise the answer says what llama.cpp says of a whole list, and the meter estimates the rest.
+// llama.cpp, which is recognized by its "timings" field, reports only the tokens of a response's first choice. Its sum
+// is therefore correct only if each part had one choice. Otherwise the result contains what llama.cpp would report for
+// an unsplit list, and the metering middleware estimates the remaining tokens.
 func (j *documentJoiner) envelopeOfAll() []byte {
 	reportsOnlyFirst := gjson.GetBytes(j.envelope, "timings").Exists()
 	if reportsOnlyFirst && j.answers > j.envelopes {
 		return j.envelope
 	}
-	withoutTimings, _ := sjson.DeleteBytes(j.envelope, "timings") // The path is valid.
+	withoutTimings, _ := sjson.DeleteBytes(j.envelope, "timings") // The path is a valid constant, so this cannot fail.
 	return j.usage.setIn(withoutTimings)
 }

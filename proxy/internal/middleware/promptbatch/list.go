@@ -10,34 +10,39 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// shortAnswer is the greatest limit of tokens with which the answers of a list end at about the same time.
+// maxShortOutput is the highest output token limit at which all completions of a prompt list finish at about the same
+// time.
 const shortAnswer = 5
 
-// list decides which prompts the next part has.
+// list is a request's list of prompts. It decides which prompts go into the next part (a request with a subset of the
+// prompts).
 type list struct {
-	// content keeps the payload in memory after the chain has returned.
+	// content is a reference to the request body, which keeps payload in memory after the middleware chain has
+	// returned.
 	content *body.Body
 	payload *payload.Request
 	member  payload.Field
 	room    func() queue.Capacity
 	rest    rest
 
-	// perPrompt is the number of sequences that each prompt starts. isCertain says that it gets as many answers: engines differ
-	// in which of n, n_cmpl and best_of they obey.
+	// perPrompt is the number of sequences that each prompt starts. isCertain is true if each prompt is known to get
+	// exactly that many completions, which is not a given because engines differ in which of n, n_cmpl and best_of they
+	// obey.
 	perPrompt int64
 	isCertain bool
-	// hasShortAnswers is so for evaluations that only score their prompts.
+	// hasShortOutputs is true if the request allows at most maxShortOutput output tokens, as in evaluations that only
+	// score their prompts.
 	hasShortAnswers bool
-	// repeated is the size of what each part has beside its prompts.
+	// repeated is the size in bytes of the body without its prompts, which every part repeats.
 	repeated int64
-	// size is that of all prompts in bytes. meanPromptSize is at least 1.
+	// size is the total size of the prompts in bytes. meanPromptSize is their mean size, and at least 1.
 	size, meanPromptSize int64
 }
 
-// rest has the prompts that no part has had yet.
+// rest holds the prompts that have not been assigned to a part yet.
 type rest struct {
 	prompts payload.List
-	// first is the place of the next one in the whole list.
+	// first is the index of the next prompt in the whole list, and count is the number of remaining prompts.
 	first, count int64
 }
 
@@ -64,17 +69,18 @@ func hasShortAnswers(o *inference.Operation, p *payload.Request) (isLimited bool
 	return isLimited
 }
 
-// nextSize returns the number of prompts for the next part, or 0 if it should wait for the end of one that runs.
+// nextSize returns the number of prompts for the next part, or 0 if that part should wait until a running part ends.
 //
-// A part holds its slots until its longest answer ends, so it has one prompt. But a slot that changes hands is empty for one step
-// of the engine, which is much for a short answer. So there a part takes all slots that are free on a server. If none are, and
-// the list has none to free, it waits for a quarter: with less, it would crawl on a busy model. No part has more prompts than fit
-// into the window of a server.
+// A part occupies its slots until its longest completion ends, so it normally gets one prompt. However, a slot that
+// passes to another request stays empty for one engine step, which is significant for short outputs. With short
+// outputs, a part therefore takes all free slots of a server. If no slot is free and the list has no running part that
+// will free any, the part waits for a quarter of the slots, because with fewer the list would progress very slowly on a
+// busy model. A part with several prompts is also limited to what fits into a server's prompt window.
 func (l *list) nextSize(othersRun bool) int64 {
 	room := l.room()
 	slots := room.Free
 	switch {
-	case room.Most == 0: // The queue has been removed.
+	case room.Most == 0: // The queue has been removed, so send all remaining prompts at once.
 		return l.rest.count
 	case !l.hasShortAnswers:
 		return 1
@@ -90,23 +96,24 @@ func (l *list) nextSize(othersRun bool) int64 {
 	return min(max(1, prompts), l.rest.count)
 }
 
-// parameters returns what precedes and what follows the prompts in the body.
+// parameters returns the bytes of the request body before and after the list of prompts.
 func (l *list) parameters() [][]byte {
 	before, after, _ := bytes.Cut(l.payload.Data, l.payload.Raw(l.member))
 	return [][]byte{before, after}
 }
 
-// take returns the edit that leaves the payload with its next prompts.
+// take removes the given number of prompts from the remaining list, and returns the edit that makes the payload contain
+// only these prompts.
 func (l *list) take(prompts int64) payload.Edit {
 	l.rest.first += prompts
 	l.rest.count -= prompts
 	return payload.Edit{Field: l.member, Value: slices.Concat([]byte("["), l.rest.prompts.Take(int(prompts)), []byte("]"))}
 }
 
-// shareOfRest returns how much of its bytes no part has had yet.
+// unsentFraction returns the fraction of the list's bytes that has not been assigned to a part yet.
 func (l *list) shareOfRest() float64 { return float64(l.rest.prompts.Size()) / float64(l.size) }
 
-// release frees the list. No part may be sent after that.
+// release frees the list's memory. No part may be sent afterward.
 func (l *list) release() {
 	l.content.Close()
 	l.payload, l.rest.prompts = nil, payload.List{}

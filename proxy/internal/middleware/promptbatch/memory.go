@@ -6,7 +6,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// memory is what a buffer takes from the budget for bodies.
+// memory tracks how many bytes a buffer has reserved from the proxy's memory budget for bodies.
 type memory struct {
 	budget *body.Budget
 	size   int64
@@ -28,16 +28,18 @@ func (m *memory) release() {
 	m.size = 0
 }
 
-// keptReader is for a parser that keeps what it reads. It fails when there is no memory for that.
+// keptReader charges the bytes that a parser has read and still buffers to the memory budget. Read fails if the budget
+// cannot cover them.
 type keptReader struct {
 	source io.Reader
 	memory *memory
-	// kept grows with each read. The parser subtracts what it has passed on.
+	// kept is the number of bytes that the parser still buffers. Each Read increases it, and the parser subtracts the
+	// bytes that it has passed on.
 	kept int64
 }
 
 func (r *keptReader) Read(p []byte) (int, error) {
-	// The check comes first, so that no bytes are lost if the parser tries again.
+	// Check the budget before reading, so that no bytes are lost if the parser tries again.
 	if err := r.memory.growTo(r.kept); err != nil {
 		return 0, err
 	}

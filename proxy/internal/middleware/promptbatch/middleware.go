@@ -1,12 +1,15 @@
-// Package promptbatch is the link that weighs a request, and runs a list of prompts in parts if it is too heavy for its slots.
+// Package promptbatch is the middleware that computes how many sequences a request starts, and splits a list of prompts
+// into parts if it is too large to run in a server's slots at once.
 //
-// An engine starts a sequence for each answer to each prompt, and serves sequences in their order of arrival. So a list of a
-// thousand prompts would pass the queue of the data plane as one request, and then keep all others waiting in the engine.
+// An engine starts one sequence for each completion of each prompt, and serves sequences in order of arrival. A list of
+// a thousand prompts would therefore pass the proxy's queue as a single request, and then keep all other requests
+// waiting in the engine.
 //
-// The parts run at the same time, on any servers, and only the next one waits in the queue. Each passes the later links as a
-// request of its own: it waits for its slots, selects a server, and is retried alone. The earlier links and the client see one
-// request and one answer. So the list is charged once, and a fallback gets all of it or nothing. The quarantine also
-// counts it as one request, and lets only two servers begin with it.
+// The parts run concurrently on any servers, and only the next part waits in the queue. Each part passes through the
+// later middleware as a separate request: it waits for its slots, selects a server, and is retried on its own. The
+// earlier middleware and the client see one request and one response. So the list is charged once, and a fallback gets
+// either all of it or none of it. The quarantine, which tracks requests that crash servers, also counts the list as one
+// request, and lets only two servers start on it.
 package promptbatch
 
 import (
@@ -20,18 +23,19 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// maxWeight is about the most that an engine runs at once. A request that asks for a billion answers weighs no more, or it
-// would scale its model up in the moment before the engine refuses it.
+// maxWeight caps the number of sequences that one request counts for. It is about the most that an engine runs at once.
+// Without the cap, a request for a billion completions would scale its model up in the moment before the engine rejects
+// it.
 const maxWeight = 1024
 
 func weight(sequences int64) int { return int(min(sequences, maxWeight)) }
 
-// Queues says how many slots a request may use.
+// Queues reports how many slots of a backend cluster a request with a given priority may use.
 type Queues interface {
 	Capacity(cluster string, priority int) queue.Capacity
 }
 
-// New returns the link.
+// New returns the middleware that counts a request's sequences and splits large lists of prompts.
 func New(queues Queues) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		if t.Config.Provider(t.Destination.Cluster) != nil {
@@ -63,8 +67,8 @@ func New(queues Queues) middleware.Func {
 	}
 }
 
-// payloadToWeigh returns nil for a request that weighs one. That includes a batch of embeddings, which takes an engine only a
-// moment.
+// payloadToWeigh returns the parsed request body if it is needed to count the request's sequences, or nil if the
+// request counts as one sequence. A batch of embeddings counts as one, because an engine processes it in a moment.
 func payloadToWeigh(req *request.Request, attempt *request.Attempt, r *http.Request) (*payload.Request, error) {
 	call := attempt.Call
 	if call == nil || call.Work != inference.Generates {
@@ -76,7 +80,8 @@ func payloadToWeigh(req *request.Request, attempt *request.Attempt, r *http.Requ
 	return req.Body.Peek(r)
 }
 
-// isWorthAScan is for a body that no earlier link has needed.
+// isWorthAScan reports whether a body that no earlier middleware has parsed might start several sequences, and so
+// should be parsed.
 func isWorthAScan(o *inference.Operation, content *body.Body) bool {
 	if content == nil {
 		return false
@@ -84,11 +89,13 @@ func isWorthAScan(o *inference.Operation, content *body.Body) bool {
 	if data, isLoaded := content.Borrow(); isLoaded {
 		return o.MayStartSeveral(data)
 	}
-	// The body of an operation without prompts can be a long upload, which its server wants while it arrives.
+	// The body of an operation without prompts can be a long upload, which should be streamed to the server as it
+	// arrives.
 	return o.Known() && (o.Prompt != nil || o.Batch != nil)
 }
 
-// fits reports whether a request of a size in bytes can run in one piece. Others would wait for all prompts of a larger one.
+// fits reports whether a request with the given number of sequences and size in bytes can run without being split. If a
+// larger request were sent whole, other requests would have to wait for all of its prompts.
 func fits(sequences int64, size int, room queue.Capacity) bool {
 	hasQueue := room.Most > 0
 	fitsWindow := room.Window == 0 || size <= room.Window

@@ -7,10 +7,10 @@ import (
 	"github.com/tidwall/sjson"
 )
 
-// indexes numbers the answers to all parts in one row. An engine begins at 0 in each part.
+// indexes renumbers the completions of all parts into one sequence, because an engine numbers each part from 0.
 //
-// A request does not always say how many answers a prompt gets. So a part that is joined in its order begins after the highest
-// index that has been seen.
+// A request does not always say how many completions each prompt gets. So a part that is merged in list order starts
+// after the highest index seen so far.
 type indexes struct{ first, next int64 }
 
 func (x *indexes) beginPart(prompts int64) {
@@ -18,7 +18,8 @@ func (x *indexes) beginPart(prompts int64) {
 	x.next += prompts
 }
 
-// shift returns JSON in which the index at a path, if it has one, is that in the whole answer.
+// shift returns data with the index at the JSON path converted from a position in the part to a position in the whole
+// response. It returns data unchanged if there is no number at the path.
 func (x *indexes) shift(data []byte, path string) []byte {
 	inPart := gjson.GetBytes(data, path)
 	if inPart.Type != gjson.Number {
@@ -26,11 +27,12 @@ func (x *indexes) shift(data []byte, path string) []byte {
 	}
 	index := x.first + inPart.Int()
 	x.next = max(x.next, index+1)
-	shifted, _ := sjson.SetBytes(data, path, index) // The path exists.
+	shifted, _ := sjson.SetBytes(data, path, index) // The path exists, so this cannot fail.
 	return shifted
 }
 
-// usageSum adds up the usage of the parts. It adds each number, so that it needs no list of the details that engines report.
+// usageSum adds up the usage objects of the parts. It sums every numeric field, so that it does not need to know which
+// details each engine reports.
 type usageSum map[string]any
 
 func (sum *usageSum) add(usage []byte) {
@@ -57,11 +59,12 @@ func addCounts(sum, counts map[string]any) map[string]any {
 	return sum
 }
 
-// setIn returns a JSON object with the sum as its usage, if any part has had one.
+// setIn returns the JSON object with its "usage" field set to the sum. It returns the object unchanged if no part
+// reported usage.
 func (sum *usageSum) setIn(object []byte) []byte {
 	if *sum == nil {
 		return object
 	}
-	edited, _ := sjson.SetBytes(object, "usage", *sum) // All values come from JSON.
+	edited, _ := sjson.SetBytes(object, "usage", *sum) // All values were parsed from JSON, so this cannot fail.
 	return edited
 }

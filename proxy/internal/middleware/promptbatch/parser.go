@@ -8,30 +8,34 @@ import (
 
 var errUnknownForm = errors.New("it is neither an object with choices nor a list of responses")
 
-// kind says what a parser has found.
+// kind is the type of element that a parser has found in a response.
 type kind int
 
 const (
 	nothing kind = iota
-	// choice is an item of the member choices, and envelope the object around them, without that member.
+	// choice is an item of the "choices" array. envelope is the object that contains that array, with the array
+	// removed.
 	choice
 	envelope
-	// bareAnswer is an object without choices.
+	// bareCompletion is a completion object without a "choices" field, as in the native APIs of SGLang and llama.cpp.
 	bareAnswer
 	endOfDocument
 )
 
-// parser takes the response to a part apart while it arrives. It keeps only one answer at a time, because the probabilities
-// that evaluations ask for make a response hundreds of times as large as its prompts.
+// parser splits a part's JSON response into its completions while the response arrives. It buffers only one completion
+// at a time, because the log probabilities that evaluations request make a response hundreds of times larger than its
+// prompts.
 //
-// The response is an object or a list of objects: llama.cpp leaves the list out if a part has only one prompt.
+// The response is either an object or a list of objects, because llama.cpp omits the list if a part has only one
+// prompt.
 type parser struct {
 	source  *keptReader
 	decoder *json.Decoder
-	// step reads what can come at the current place.
+	// step is the parser's state: the function that reads whatever is valid at the current position.
 	step   func() (kind, []byte, error)
 	isList bool
-	// members are those of the current object so far, and hasChoices says that it has had a choice.
+	// fields holds the fields of the current object that have been read so far. hasChoices is true if that object has
+	// had a choice.
 	members    map[string]json.RawMessage
 	hasChoices bool
 }
@@ -42,7 +46,7 @@ func newParser(response io.Reader, m *memory) *parser {
 	return p
 }
 
-// next returns the next finding. A document has at least one answer before its end.
+// next returns the next element of the response, and its kind. It returns at least one completion before endOfDocument.
 func (p *parser) next() (kind, []byte, error) {
 	start := p.decoder.InputOffset()
 	for {
@@ -122,7 +126,7 @@ func (p *parser) afterObject() (kind, []byte, error) {
 			return nothing, nil, err
 		}
 	}
-	// Only a response that is read to its end leaves its connection to the next part.
+	// Read the response to its end, because only then can the next part reuse the connection.
 	if _, err := p.decoder.Token(); !errors.Is(err, io.EOF) {
 		return nothing, nil, errors.Join(errUnknownForm, err)
 	}

@@ -14,52 +14,55 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// parts sends the parts of a list, and follows them. It belongs to the goroutine that reads the answer, so the parts stop when the
-// client leaves, and cannot pile up for one that does not read.
+// parts sends the parts of a prompt list as separate requests, and tracks their progress. It is driven by the goroutine
+// that reads the merged response, so the parts stop when the client disconnects, and cannot pile up for a client that
+// does not read.
 type parts struct {
 	req *request.Request
-	// whole is the attempt that the earlier links know, and message their request with the whole list.
+	// whole is the attempt that the earlier middleware sees, and message is its HTTP request with the whole list.
 	whole   *request.Attempt
 	message *http.Request
 	next    middleware.Handler
 	list    *list
 	shelf   reorderBuffer
-	// tracked is what the quarantine knows of each part at its start.
+	// tracked is the initial quarantine state, which each part gets a copy of.
 	tracked requestquarantine.Request
 
 	news   chan partEvent
 	closed chan struct{}
-	// open are the parts that have not been joined, in their order. running counts those that have slots, and waiting is the
-	// one that has none yet, or nil.
+	// open lists the parts that have not been merged into the response yet, in list order. running counts the parts
+	// that have slots. waiting is the part that is still waiting for slots, or nil.
 	open    []*part
 	running int
 	waiting *part
-	// latest is the ticket of the last part that was admitted. started says that there is such a part.
+	// latest is the queue ticket of the most recently admitted part. started is true once any part has been admitted.
 	latest  *queue.Ticket
 	started bool
-	// isSetBack says that no part is sent until one has ended.
+	// isBackingOff is true if no further part may be sent until a running part has ended.
 	isSetBack bool
-	// missedFallback is copied to request.Request.MissedFallback for each remaining part.
+	// missedFallback is true if the list can no longer move to a fallback because its response has begun. It is copied
+	// to request.Request.MissedFallback for each remaining part.
 	missedFallback bool
 }
 
-// part is a request with some of the prompts.
+// part is a request that contains a subset of a list's prompts.
 type part struct {
-	// from is the rest of the list before the part was taken from it.
+	// from is the unsent remainder of the list before this part was taken from it, so that the part's prompts can be
+	// put back.
 	from    rest
 	prompts int64
-	// isEarly says that it was sent while others ran.
+	// isEarly is true if the part was sent while other parts were running.
 	isEarly bool
-	// attempt belongs to the sender until the part has ended.
+	// attempt may only be used by the part's sender goroutine until the part has ended.
 	attempt *request.Attempt
 	cancel  context.CancelFunc
 	kept    bufferedPart
-	// counted is how many times the whole attempt knows it to have been sent.
+	// counted is how many of this part's sends have already been added to the attempt for the whole list.
 	counted int
-	// response is set when it has ended with one that is left to read.
+	// response is set if the part has ended with a response that still has to be read.
 	response *http.Response
 	stream   stream
-	// isOver says that it is no longer open.
+	// isOver is true once the part has been removed from the open parts.
 	isOver bool
 }
 
@@ -77,7 +80,7 @@ func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *
 
 func (all *parts) areJoined() bool { return len(all.open) == 0 && all.list.rest.count == 0 }
 
-// await sends the next part if it is time for that, and returns the next news of any part.
+// await sends the next part if it is due, and then waits for the next event of any part that affects the response.
 func (all *parts) await() (partEvent, error) {
 	for {
 		if err := context.Cause(all.message.Context()); err != nil {
@@ -86,7 +89,7 @@ func (all *parts) await() (partEvent, error) {
 		all.sendNext()
 		n := all.receive()
 		if n.kind == panicked {
-			panic(n.err) // Here net/http logs it, and it ends only this request.
+			panic(n.err) // Panic again on the request's goroutine, where net/http logs the panic and ends only this request.
 		}
 		if n.part.isOver {
 			n.discard()
@@ -116,7 +119,8 @@ func (all *parts) sendNext() {
 		return
 	}
 	whole, prompts := all.list.payload, all.list.take(p.prompts)
-	// Links derive contexts that they never cancel. Those of a long list would pile up in that of the request.
+	// Give each part its own context. Middleware derives contexts that it never cancels, and for a long list these
+	// would pile up in the request's context.
 	ctx, cancel := context.WithCancel(all.message.Context())
 	s := &sender{part: p, list: all.message.Context(), passesOn: all.list.isCertain, news: all.news, closed: all.closed}
 	s.req = all.newRequest(p, s.tellAdmitted)
@@ -136,16 +140,18 @@ func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 	attempt.LaterSequences = min(weight(l.rest.count*l.perPrompt), maxWeight-attempt.Sequences)
 	attempt.Call.Quarantine, attempt.Call.Whole = all.tracked, all.whole.Call
 	if !all.started {
-		// The first part reserves the tokens of all. That uses the request of the list, which does nothing but wait meanwhile.
+		// The first part reserves the rate limit tokens for the whole list. That uses the list's request, which is safe
+		// because the list does nothing but wait in the meantime.
 		req.Usage.Limits = all.req.Usage.Limits
 	}
-	req.Body.CloseOnRelease(l.content.Clone()) // A part that waits counts with the memory of its list.
-	// Other requests have freed their body when their response begins. A list still has it, and so can be evicted.
+	req.Body.CloseOnRelease(l.content.Clone()) // A waiting part is accounted with the memory of its whole list.
+	// Other requests have freed their body by the time their response begins. A list still holds its body, so it must
+	// remain evictable.
 	req.Body.Budget.Reservation().SetState(fairshare.Busy)
 	return req
 }
 
-// report tells the earlier links what some news means for the whole list.
+// report applies a part's event to the request for the whole list, which is what the earlier middleware sees.
 func (all *parts) report(n partEvent) {
 	req, p := all.req, n.part
 	all.whole.NoteParts(n.times-p.counted, n.server)
@@ -156,21 +162,24 @@ func (all *parts) report(n partEvent) {
 	if p == all.waiting && !p.isEarly {
 		req.Log.QueueDuration += n.queueDuration
 	}
-	// Once an engine has worked on a part, the list is not free if its client leaves while a later one waits.
+	// Stop updating these fields once an engine has worked on a part. From then on, the list must be charged even if
+	// its client disconnects while a later part waits.
 	if !all.started {
-		// A wait for tokens is noted in the request of the list, and one for slots in that of the part.
+		// An abandoned wait for rate limit tokens is recorded in the list's request, and an abandoned wait for slots in
+		// the part's request.
 		req.Usage.Sent, req.Usage.Abandoned = time.Now(), req.Usage.Abandoned || n.abandoned
 	}
 }
 
-// follow notes what a part does, and reports whether that is of no concern to the answer.
+// follow updates the state of the parts for an event. It returns true if the event is fully handled and does not affect
+// the response.
 func (all *parts) follow(n partEvent) (isOwn bool) {
 	p, wasWaiting := n.part, n.part == all.waiting
 	switch {
 	case n.kind == admitted:
 		all.waiting, all.latest, all.started = nil, n.ticket, true
 		all.running++
-		p.from.prompts = payload.List{} // It would keep the whole list in memory.
+		p.from.prompts = payload.List{} // This reference would keep the whole list in memory.
 		if all.list.rest.count == 0 {
 			all.list.release()
 		}
@@ -190,22 +199,23 @@ func (all *parts) follow(n partEvent) (isOwn bool) {
 	if n.err == nil || !p.isEarly {
 		return false
 	}
-	// It may have lacked only the slots or the memory that the other parts have.
+	// The part may have failed only because the other parts occupy the slots or the memory, so put its prompts back and
+	// retry later.
 	all.list.rest, all.isSetBack = p.from, true
 	all.end(p)
 	return true
 }
 
-// end frees what a part has, and stops its engine if that still works.
+// end releases a part's resources, and cancels its request if the engine is still working on it.
 func (all *parts) end(p *part) {
 	if p.response != nil {
-		_ = p.response.Body.Close() // Nobody reads any more.
+		_ = p.response.Body.Close() // The remaining response is discarded.
 	}
 	p.cancel()
 	all.detach(p)
 }
 
-// detach forgets a part, and leaves its response to the caller.
+// detach removes a part from the open parts and returns its response, which the caller must close.
 func (all *parts) detach(p *part) *http.Response {
 	p.kept.end()
 	p.isOver = true
@@ -215,9 +225,9 @@ func (all *parts) detach(p *part) *http.Response {
 	return p.response
 }
 
-// endAllBut ends the other parts, and sends no further one. The part can be nil.
+// endAllBut ends all parts except kept, which can be nil, and stops sending further parts.
 func (all *parts) endAllBut(kept *part) {
-	// The one that waits is first, or it would get the slots of the others.
+	// Go backward to end the waiting part first. Otherwise it would get the slots that the other parts free.
 	for _, p := range slices.Backward(slices.Clone(all.open)) {
 		if p != kept {
 			all.end(p)
@@ -226,7 +236,8 @@ func (all *parts) endAllBut(kept *part) {
 	all.list.rest.count = 0
 }
 
-// close ends all parts. It does not wait for them, because a call to prefill or decode can go on for long.
+// close ends all parts. It does not wait for their goroutines, because a call to a prefill or decode server can
+// continue for a long time.
 func (all *parts) close() {
 	select {
 	case <-all.closed:

@@ -9,21 +9,23 @@ import (
 )
 
 const (
-	// maxHeld limits the memory of the parts of a list, and that of an answer that is held until its last part has succeeded.
+	// maxBuffered limits the memory of a list's parts. It separately limits a merged response that is buffered until
+	// its last part has succeeded.
 	maxHeld = 8 << 20
-	// partCost is about the memory of a part that has ended, beside its answer.
+	// partCost is the approximate memory in bytes of a part that has ended, not counting its response.
 	partCost = 2 << 10
 )
 
 func heldLimit(budget *body.Budget) int64 { return min(maxHeld, budget.Total/16) }
 
-// reorderBuffer has the answers that have come before their turn. Otherwise one long answer would keep the later parts in their slots.
+// reorderBuffer accounts for the responses that are buffered because earlier parts have not been merged yet. Without
+// buffering, one slow response would keep the later parts in their slots.
 type reorderBuffer struct {
 	budget *body.Budget
 
 	mu   sync.Mutex
 	size int64
-	// unread is the number of answers that had no room, and wait in their connections.
+	// unread is the number of responses that did not fit into the buffer, and are waiting in their connections.
 	unread int
 }
 
@@ -33,16 +35,17 @@ func (s *reorderBuffer) isFull() bool {
 	return s.size >= heldLimit(s.budget) || s.unread > 0
 }
 
-// bufferedPart is one part's share of a reorderBuffer, whose mutex guards it.
+// bufferedPart tracks how much of a reorderBuffer one part uses. It is protected by the reorderBuffer's mutex.
 type bufferedPart struct {
 	shelf *reorderBuffer
-	// other is the size of what the part needs beside its answer.
+	// overhead is the memory in bytes that the part needs in addition to its response.
 	other            int64
 	answer           memory
 	isUnread, isOver bool
 }
 
-// begin counts a part whose body has so many bytes that the list had only once.
+// begin adds a new part's overhead to the buffer. repeated is the number of bytes that each part's body duplicates from
+// the original request.
 func (k *bufferedPart) begin(s *reorderBuffer, repeated int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -50,7 +53,7 @@ func (k *bufferedPart) begin(s *reorderBuffer, repeated int64) {
 	s.size += k.other
 }
 
-// growTo reports whether the answer has so much room.
+// growTo reserves a total of size bytes for the part's response, and reports whether they were available.
 func (k *bufferedPart) growTo(size int64) bool {
 	s := k.shelf
 	s.mu.Lock()
@@ -80,7 +83,8 @@ func (k *bufferedPart) end() {
 	k.other, k.isUnread, k.isOver = 0, false, true
 }
 
-// readAhead takes as much of an answer into memory as there is room for, and returns the reader that takes its place.
+// readAhead reads as much of a response into memory as the buffer allows, and returns a reader to use instead of the
+// response.
 func (k *bufferedPart) readAhead(answer io.ReadCloser) io.ReadCloser {
 	var data []byte
 	for {
@@ -94,7 +98,7 @@ func (k *bufferedPart) readAhead(answer io.ReadCloser) io.ReadCloser {
 		n, err := answer.Read(data[len(data):cap(data)])
 		data = data[:len(data)+n]
 		if err != nil {
-			_ = answer.Close() // Nothing more is read.
+			_ = answer.Close() // The response has ended, so nothing more is read.
 			return io.NopCloser(io.MultiReader(bytes.NewReader(data), failing{err}))
 		}
 	}
@@ -105,7 +109,7 @@ type readCloser struct {
 	io.Closer
 }
 
-// failing is a reader that has only an error.
+// errorReader is a reader that always returns err.
 type failing struct{ err error }
 
 func (f failing) Read([]byte) (int, error) { return 0, f.err }

@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	// errPartFailed says that the response to a part has the status of an error.
+	// errPartFailed means that the response to a part has an error status.
 	errPartFailed = errors.New("part of the list of prompts failed on the server")
 	errNotJoined  = &request.Error{
 		Status: http.StatusBadGateway, Code: "answer_not_joined",
@@ -23,38 +23,43 @@ var (
 	errOtherForm = errNotJoined.Because(errors.New("its format differs from the first response"))
 )
 
-// joiner writes the responses to the parts as one, in their order.
+// joiner merges the responses to the parts of a prompt list into one response, in list order.
 type joiner interface {
-	// begin turns to the response to the next part.
+	// begin starts reading the response to the next part.
 	begin(*part)
-	// copySome writes a little more of that response, and reports whether it has ended.
+	// copySome copies the next piece of the current part's response to out, and reports whether that response has
+	// ended.
 	copySome(out *bytes.Buffer) (ended bool, err error)
-	// finish writes what follows the last part.
+	// finish writes the end of the merged response, after the last part.
 	finish(out *bytes.Buffer)
 }
 
-// joinedResponse is the body of the response to a whole list. Reading it sends the further parts.
+// joinedResponse is the body of the merged response to a whole prompt list. Reading it causes the remaining parts to be
+// sent.
 //
-// The events of streams go out as they come, as those of an engine do. All else is joined in the order of the parts.
+// Stream events are forwarded as they arrive, as an engine would send them. Everything else is merged in the order of
+// the parts.
 type joinedResponse struct {
 	parts *parts
-	// head has the status and the headers of the first response. It and joiner are nil until then. streams is the joiner, or nil.
+	// head holds the status and headers of the first response. head and joiner are nil until that response arrives.
+	// streams is the same value as joiner for a streaming response, and nil otherwise.
 	head    *http.Response
 	joiner  joiner
 	streams *streamJoiner
 	indexes indexes
-	// current is the part that the joiner reads, or nil. failed is the response of errPartFailed.
+	// current is the part that the joiner is reading, or nil. failed is the response that caused errPartFailed.
 	current *part
 	failed  *http.Response
 
-	// out has what the client gets next, and err follows that.
+	// out holds the bytes that the client reads next, and err is returned after them.
 	out bytes.Buffer
 	err error
-	// held is the memory of out before the response has begun, and parsed that of the joiner.
+	// buffered accounts for the memory of out before the response has begun, and parsed accounts for the joiner's
+	// memory.
 	held, parsed memory
 }
 
-// join sends the first parts, and returns the response to the whole list.
+// join starts sending the parts, and returns the merged response to the whole list.
 func join(all *parts) (response *http.Response, err error) {
 	budget := all.req.Body.Budget
 	a := &joinedResponse{parts: all, held: memory{budget: budget}, parsed: memory{budget: budget}}
@@ -66,7 +71,8 @@ func join(all *parts) (response *http.Response, err error) {
 	for a.head == nil && err == nil {
 		err = a.advance()
 	}
-	// Without a stream, only the status can report a failure. So the response waits for all parts, as that of an engine does.
+	// Without streaming, only the status code can report a failure. So the response waits for all parts, just as an
+	// engine's response would.
 	if err == nil && a.streams == nil {
 		err = a.hold()
 	}
@@ -86,7 +92,7 @@ func join(all *parts) (response *http.Response, err error) {
 	return response, nil
 }
 
-// hold joins parts until the answer is complete, or has no more memory.
+// bufferResponse merges parts into out until the response is complete or its memory limit is reached.
 func (a *joinedResponse) hold() error {
 	for hasMemory := true; hasMemory && a.err == nil; {
 		if err := a.advance(); err != nil {
@@ -97,7 +103,8 @@ func (a *joinedResponse) hold() error {
 	return nil
 }
 
-// advance takes one step, which can add to out.
+// advance makes one step of progress: it copies from the current part, starts the next part's response, finishes the
+// merged response, or waits for an event. It may append to out.
 func (a *joinedResponse) advance() error {
 	all := a.parts
 	switch {
@@ -119,12 +126,12 @@ func (a *joinedResponse) advance() error {
 	return a.take(n)
 }
 
-// take handles the news of a part.
+// handleEvent applies a part's event to the merged response.
 func (a *joinedResponse) take(n partEvent) error {
 	p, call := n.part, a.parts.whole.Call
 	if n.failure != nil && p.response == nil {
 		call.Failure = n.failure
-		a.parts.endAllBut(p) // Its error event is the last that the client gets.
+		a.parts.endAllBut(p) // This part's error event is the last event that the client gets.
 	}
 	switch {
 	case n.kind == began:
@@ -145,7 +152,8 @@ func (a *joinedResponse) take(n partEvent) error {
 	return a.noteHead(n.response)
 }
 
-// noteHead lets the first response decide the form of the answer.
+// noteHead takes the status, the headers and the format (streaming or not) of the merged response from the first
+// response. It returns an error if a later response has the other format.
 func (a *joinedResponse) noteHead(r *http.Response) error {
 	isStream := sse.Is(r.Header)
 	switch {
@@ -176,12 +184,12 @@ func (a *joinedResponse) copySome() error {
 	return a.endPart(p, err)
 }
 
-// endPart follows the last bytes of a part. err says what was wrong with them.
+// endPart ends a part after its last bytes have been copied. err is the error from copying them, if any.
 func (a *joinedResponse) endPart(p *part, err error) error {
 	a.parts.end(p)
 	if a.parts.whole.Call.Failure != nil && a.streams != nil {
 		a.parts.close()
-		a.err = io.EOF // The error event of the part ends the stream.
+		a.err = io.EOF // The part's error event ends the stream.
 		if ended, ok := errors.AsType[*responsewatch.StreamError](err); ok {
 			a.err = ended
 		}
@@ -215,13 +223,14 @@ func (a *joinedResponse) Read(p []byte) (int, error) {
 	return n, a.err
 }
 
-// failInResponse ends an answer that has begun. A stream gets an error event, which tells more than a closed connection.
+// failInResponse ends a response that has already begun with an error. A stream gets an error event, which tells the
+// client more than a closed connection would.
 func (a *joinedResponse) failInResponse(err error) {
 	a.parts.close()
 	failure := a.closeFailed()
 	requestHasEnded := a.parts.message.Context().Err() != nil
 	if a.streams == nil || requestHasEnded {
-		// The error can wrap io.EOF, which would pass for the end of a complete answer.
+		// Copy only the message. The error can wrap io.EOF, which would look like the end of a complete response.
 		a.err = errors.New(err.Error())
 		return
 	}
@@ -232,13 +241,14 @@ func (a *joinedResponse) failInResponse(err error) {
 	a.err = &responsewatch.StreamError{Failure: *failure}
 }
 
-// closeFailed returns what the response of a failed part says, or nil if there is none.
+// closeFailed closes the response of a failed part and returns the error that it describes. It returns nil if there is
+// no such response.
 func (a *joinedResponse) closeFailed() *inference.Failure {
 	if a.failed == nil {
 		return nil
 	}
 	text, response := responsewatch.Refusal(a.failed)
-	_ = response.Body.Close() // Nobody reads the rest.
+	_ = response.Body.Close() // The remaining body is discarded.
 	return inference.ReadError(response.StatusCode, text)
 }
 

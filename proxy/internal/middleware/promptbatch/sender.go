@@ -16,40 +16,41 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// partEvent is what the goroutine of a part tells that of its list.
+// partEvent is a message from a part's goroutine to the goroutine that handles the whole list.
 type partEvent struct {
 	part *part
 	kind partEventKind
-	// ticket is that of admitted. response is that of began, and of ended if the list has to read it. data is that of streamed.
+	// ticket is set for an admitted event. response is set for a began event, and for an ended event if the list has to
+	// read the response. data is set for a streamed event.
 	ticket   *queue.Ticket
 	response *http.Response
 	data     []byte
-	// err says why the part has no response, or only a part of one.
+	// err is the reason why the part has no response, or an incomplete response.
 	err error
 	facts
 }
 
-// discard is for news that nobody needs.
+// discard closes the response of an event that will not be processed.
 func (n *partEvent) discard() {
 	if n.kind == ended && n.response != nil {
-		_ = n.response.Body.Close() // Nobody reads it.
+		_ = n.response.Body.Close() // The response is discarded.
 	}
 }
 
 type partEventKind int
 
 const (
-	// admitted parts have their slots.
+	// admitted means that the part has been given its slots.
 	admitted partEventKind = iota
-	// began and streamed are for the start and the bytes of a stream that is passed on while it arrives.
+	// began marks the start of a stream that is forwarded while it arrives, and streamed carries that stream's bytes.
 	began
 	streamed
-	// ended is the last news of a part.
+	// ended is a part's last event.
 	ended
 	panicked
 )
 
-// facts are those of a part's request that the earlier links need for the whole.
+// partStatus is a snapshot of the values in a part's request that the earlier middleware needs for the whole list.
 type facts struct {
 	times            int
 	server           string
@@ -59,15 +60,15 @@ type facts struct {
 	begun, abandoned bool
 }
 
-// sender is the goroutine of a part. It alone uses the part's request.
+// sender sends one part from its own goroutine. No other goroutine uses the part's request.
 type sender struct {
 	part *part
 	req  *request.Request
-	// list is the context of the whole request.
+	// list is the context of the request for the whole list.
 	list context.Context
-	// passesOn says that the events of a stream can be joined while they arrive.
+	// passesOn is true if stream events can be merged as they arrive, without waiting for earlier parts.
 	passesOn bool
-	// Nobody receives from news once closed is closed.
+	// events carries the part's events to the list. The list stops receiving them once the closed channel is closed.
 	news   chan<- partEvent
 	closed <-chan struct{}
 }
@@ -100,7 +101,7 @@ func (s *sender) send(r *http.Request, whole *payload.Request, prompts payload.E
 	return next(s.req, s.req.Attempt, r)
 }
 
-// end tells the list of the end of the part.
+// end ends the part's request, and sends the ended event to the list.
 func (s *sender) end(response *http.Response, err error) {
 	s.req.End()
 	n := partEvent{kind: ended, response: response, err: err}
@@ -111,7 +112,7 @@ func (s *sender) end(response *http.Response, err error) {
 
 func (s *sender) passOn(response *http.Response) {
 	err := s.copyStream(response)
-	_ = response.Body.Close() // Nothing more is read.
+	_ = response.Body.Close() // Nothing more is read from the stream.
 	s.end(nil, err)
 }
 
@@ -129,13 +130,14 @@ func (s *sender) copyStream(response *http.Response) error {
 
 func (s *sender) tellAdmitted() {
 	isTaken := s.tell(partEvent{kind: admitted, ticket: s.req.Attempt.Ticket})
-	// Contexts end one after another, so the slot can be that of a part which has just ended with the list.
+	// Contexts are canceled one after another, so this part may have been given the slot of another part that was just
+	// canceled together with the list.
 	if !isTaken || s.list.Err() != nil {
 		s.part.cancel()
 	}
 }
 
-// tell reports whether the list has taken the news.
+// tell sends an event with the part's current status to the list, and reports whether the list received it.
 func (s *sender) tell(n partEvent) bool {
 	req := s.req
 	n.part = s.part
@@ -144,7 +146,7 @@ func (s *sender) tell(n partEvent) bool {
 		pair: req.Log.Record, queueDuration: req.Log.QueueDuration, abandoned: req.Usage.Abandoned,
 	}
 	n.times, n.server = req.Attempt.Sent()
-	// If the list ends early, this is the last that it hears of the part.
+	// Count an admitted part as sent already, because this is the last event that the list receives if it ends early.
 	if n.kind == admitted {
 		n.times = 1
 		if id := n.ticket.Server(); id != 0 {

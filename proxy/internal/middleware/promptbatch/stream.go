@@ -14,19 +14,19 @@ import (
 
 const doneData = "[DONE]"
 
-// streamJoiner joins streams of events.
+// streamJoiner merges the server-sent event streams of a list's parts into one stream.
 //
-// vLLM and SGLang end a stream with an event that has the usage and no choices. These events are summed. A usage beside a
-// choice, as llama.cpp sends it, is that of this one answer, and stays.
+// vLLM and SGLang end a stream with an event that has the usage and no choices. These events are summed. llama.cpp
+// sends the usage together with a choice. That usage covers only that completion, and is left unchanged.
 type streamJoiner struct {
-	// indexes are those of the parts that are joined in their order.
+	// indexes numbers the completions of the parts that are merged in list order.
 	indexes *indexes
-	// identity has the members that all events take from the first one.
+	// identity holds the "id" and "created" fields of the first event, which are copied to later events.
 	identity map[string]string
 	usage    usageSum
-	// usageEvent is the data of the last event that had only the usage.
+	// usageEvent is the data of the last event that contained only the usage.
 	usageEvent []byte
-	// endsWithDone says that a part has sent [DONE], and lacksDone that one has ended without.
+	// endsWithDone is true if any part has sent [DONE], and lacksDone is true if any part has ended without it.
 	endsWithDone, lacksDone bool
 
 	// current is the part that copySome reads.
@@ -34,7 +34,7 @@ type streamJoiner struct {
 	buffer  [4 << 10]byte
 }
 
-// stream is what a streamJoiner knows of one part.
+// stream is a streamJoiner's state for the event stream of one part.
 type stream struct {
 	indexes  *indexes
 	splitter sse.Splitter
@@ -61,7 +61,7 @@ func (j *streamJoiner) copyBytes(out *bytes.Buffer, s *stream, data []byte) erro
 	if err != nil {
 		return errNotJoined.Because(err)
 	}
-	// A comment that keeps the connection open can lack its blank line.
+	// Forward keep-alive comments immediately, because they can lack the blank line that ends an event.
 	if sse.OnlyComments(s.splitter.Rest()) {
 		out.Write(s.splitter.Rest())
 		s.splitter = sse.Splitter{}
@@ -69,12 +69,13 @@ func (j *streamJoiner) copyBytes(out *bytes.Buffer, s *stream, data []byte) erro
 	return nil
 }
 
-// endPart follows the last bytes of a part. readErr is nil if they are complete.
+// endPart finishes a part's stream after its last bytes, and adds its usage to the sum. readErr is nil if the stream
+// was read completely.
 func (j *streamJoiner) endPart(out *bytes.Buffer, s *stream, readErr error) error {
 	if readErr != nil {
 		return errNotJoined.Because(readErr)
 	}
-	// The last event can lack its blank line too.
+	// The last event can also lack its terminating blank line.
 	if rest := bytes.TrimSpace(s.splitter.Rest()); len(rest) > 0 {
 		j.copyEvent(out, s, append(rest, "\n\n"...))
 	}
@@ -109,7 +110,7 @@ func (j *streamJoiner) copyEvent(out *bytes.Buffer, s *stream, e sse.Event) {
 			data = s.indexes.shift(data, fmt.Sprintf("choices.%d.index", i))
 		}
 		writeEvent(out, j.identify(data))
-	case event.Get("index").Exists(): // The own APIs of SGLang and llama.cpp have no choices.
+	case event.Get("index").Exists(): // The native APIs of SGLang and llama.cpp have no "choices" field.
 		writeEvent(out, s.indexes.shift(data, "index"))
 	case usage.IsObject():
 		s.usage, j.usageEvent = []byte(usage.Raw), j.identify(bytes.Clone(data))
@@ -118,14 +119,15 @@ func (j *streamJoiner) copyEvent(out *bytes.Buffer, s *stream, e sse.Event) {
 	}
 }
 
-// identify gives an event the ID and the time of the first one.
+// identify copies the first event's "id" and "created" fields into an event, so that the merged stream looks like a
+// single response.
 func (j *streamJoiner) identify(data []byte) []byte {
 	if j.identity == nil {
 		j.identity = map[string]string{"id": gjson.GetBytes(data, "id").Raw, "created": gjson.GetBytes(data, "created").Raw}
 	}
 	for name, value := range j.identity {
 		if value != "" {
-			data, _ = sjson.SetRawBytes(data, name, []byte(value)) // The event is an object.
+			data, _ = sjson.SetRawBytes(data, name, []byte(value)) // The event is a JSON object, so this cannot fail.
 		}
 	}
 	return data

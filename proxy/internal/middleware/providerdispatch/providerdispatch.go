@@ -1,4 +1,5 @@
-// Package providerdispatch is the link that sends the requests for an AIService to its provider, in place of a server.
+// Package providerdispatch is the middleware that sends requests for an AIService to its hosted provider instead of to
+// a model server.
 package providerdispatch
 
 import (
@@ -30,7 +31,7 @@ var (
 	errLoop       = &request.Error{Status: http.StatusLoopDetected, Code: "loop_detected", Message: providerclient.ErrLoop.Error(), Cause: providerclient.ErrLoop}
 )
 
-// New returns the link.
+// New returns the middleware that calls an AIService's provider. It passes requests for other backends on unchanged.
 func New(providers *providerclient.Clients) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		settings := t.Config.Provider(t.Destination.Cluster)
@@ -49,7 +50,7 @@ func New(providers *providerclient.Clients) middleware.Func {
 			newCall := client.NewCall
 			p, err := req.Body.Payload(r)
 			switch {
-			case namesResponse: // These operations need no body.
+			case namesResponse: // Operations on a stored response do not need a body.
 				newCall = client.NewCallForResponse
 			case err != nil:
 				return nil, err
@@ -74,7 +75,8 @@ func New(providers *providerclient.Clients) middleware.Func {
 	}
 }
 
-// do makes a call, and keeps a fallback from repeating the side effects that the provider may have caused before it failed.
+// do calls the provider. If the call fails after the provider may have caused side effects, do marks the attempt so
+// that a fallback does not repeat them.
 func do(ctx context.Context, call *providerclient.Call, attempt *request.Attempt, o *inference.Operation, p *payload.Request) (*http.Response, error) {
 	if !o.MayHaveEffects {
 		return call.Do(ctx)
@@ -89,7 +91,8 @@ func do(ctx context.Context, call *providerclient.Call, attempt *request.Attempt
 	return response, err
 }
 
-// answerAlone answers a request that the provider must not get, because it could reach the files and settings of the account.
+// respondLocally handles a request that must not be sent to the provider, because it could reach the files and settings
+// of the provider account. It serves the model list itself, and rejects all other requests.
 func answerAlone(req *request.Request, client *providerclient.Client, r *http.Request) (*http.Response, error) {
 	if r.Method != http.MethodGet || !strings.HasSuffix(r.URL.Path, "/models") {
 		message := "this model serves only POST /v1/" + strings.Join(client.Operations(), ", /v1/")
@@ -118,7 +121,9 @@ func forClient(err error) error {
 	return errProvider.Because(err)
 }
 
-// untranslatable names the field in param, as OpenAI does. The access log does not get the rule, which can quote the prompt.
+// untranslatable returns the 400 error for a request field that cannot be translated to Anthropic's API. It names the
+// field in "param", as OpenAI does. The access log gets only the field's name, because the full message can quote the
+// prompt.
 func untranslatable(refusal *anthropic.FieldError) error {
 	text, _ := json.Marshal(map[string]any{"error": map[string]string{
 		"message": refusal.Error(), "type": "invalid_request_error", "param": refusal.Field, "code": "unsupported_parameter",

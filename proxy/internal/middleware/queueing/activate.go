@@ -8,9 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/coldstart"
 )
 
-// ActivateAliasMembers returns the link that wakes the model to which a request for a shared alias was due, while another model answers
-// the request. Otherwise the sleeping model would never get its share again. A request that waits for a model that fails to
-// start wakes the other models of the alias.
+// ActivateAliasMembers returns the middleware that starts scaled-to-zero models of a shared alias. If a request was due
+// to such a model, that model is activated while another model serves the request. Otherwise it would never receive its
+// portion of the traffic again. A request for a model that fails to start also activates the alias's other models.
 func ActivateAliasMembers(sleepers *coldstart.Models) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		if !t.Config.Rules(t.Route).SharesAlias {

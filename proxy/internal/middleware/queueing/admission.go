@@ -10,11 +10,12 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// admission is what an attempt holds until the engine is done with it. While the engine works on a response, the admission
-// stands in for the body of that response, to see its end.
+// admission holds an attempt's queue slot and related resources until the engine has finished the request. While the
+// engine is generating a response, the admission wraps the response body to detect its end.
 type admission struct {
 	ticket *queue.Ticket
-	// awake and pair can be nil.
+	// coldStart counts the request as activity of a model that can scale to zero, and pair is the request's
+	// prefill/decode state. Either can be nil.
 	awake *coldstart.Request
 	pair  *prefilldecode.Request
 
@@ -22,17 +23,18 @@ type admission struct {
 	ended sync.Once
 }
 
-// end can be called again, and from any goroutine.
+// end releases the admission. It is safe to call more than once, and from any goroutine.
 func (a *admission) end() {
 	a.ended.Do(func() {
-		// Prefill goes on when its client leaves. Without the slot, impatient clients could give it any amount of work.
+		// Keep the slot until the prefill call ends, because prefill continues after its client disconnects. Otherwise
+		// impatient clients could give the prefill server an unlimited amount of work.
 		a.pair.AfterCalls(a.ticket.Leave)
 		a.awake.End()
 	})
 }
 
-// endWith ends the admission when the engine is done with a response, which can be nil. The engine is already done with an
-// error, and with an answer that has a length, so neither a slow client nor a fallback keeps the slot.
+// endWith ends the admission as soon as the engine has finished the response, which can be nil. An error response, or a
+// response with a known length, is already finished, so neither a slow client nor a fallback keeps the slot occupied.
 func (a *admission) endWith(response *http.Response) {
 	engineWorks := response != nil && response.StatusCode/100 == 2 && response.ContentLength < 0
 	if !engineWorks {

@@ -8,14 +8,17 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
-// noteDemand lets the autoscaler know of a request whose wait has ended without slots. err is the result of the wait.
+// noteDemand reports the outcome of a request's wait in the queue to the autoscaler, so that requests that never got a
+// slot still count as demand. err is the result of the wait.
 func noteDemand(req *request.Request, attempt *request.Attempt, r *http.Request, err error) {
-	// A buffered request has counted as running, and a running request adds no demand when its client leaves.
+	// A buffered request has already counted as running, and a running request does not add demand when its client
+	// disconnects.
 	if !attempt.RunsModel() || attempt.Ticket.Buffered() {
 		return
 	}
 	refusal, refused := errors.AsType[*queue.Refusal](err)
-	// The fallback link counts its own requests. If this data plane stops, its requests come again through another.
+	// The fallback middleware counts its own requests. If this proxy Pod is stopping, its requests are retried through
+	// another Pod.
 	isCountedElsewhere := refused && (req.HasFallback || refusal.Reason == queue.Stopped)
 	gaveUp := errors.Is(err, r.Context().Err())
 	switch {

@@ -27,7 +27,7 @@ func asleep(code, message string) *request.Error {
 	return &request.Error{Status: http.StatusServiceUnavailable, Code: code, Message: message, Limit: request.LimitColdStart}
 }
 
-// forClient returns what the client is told of a refusal.
+// forClient converts a rejection by the queue into the error that the client receives.
 func forClient(r *queue.Refusal) error {
 	var e *request.Error
 	switch {

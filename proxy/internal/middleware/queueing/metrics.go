@@ -16,7 +16,7 @@ var (
 	usedSlots = prometheus.NewDesc("gangway_proxy_queue_used_slots", "Number of queue slots in use.", []string{"model"}, nil)
 )
 
-// collector implements prometheus.Collector.
+// collector is the Prometheus collector for each model's total and used queue slots.
 type collector struct{ queues *queue.Queues }
 
 func (collector) Describe(out chan<- *prometheus.Desc) {
@@ -37,7 +37,8 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	}
 }
 
-// observeWait records the time in the queue, however it has ended.
+// observeWait records a request's time in the queue in the access log and the metrics, regardless of how the wait
+// ended.
 func observeWait(req *request.Request, priority int, waited time.Duration) {
 	req.Log.QueueDuration += float64(waited.Microseconds()) / 1e6
 	if req.Usage != nil {

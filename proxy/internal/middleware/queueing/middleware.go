@@ -1,5 +1,5 @@
-// Package queueing is the link that wakes a model that scales to zero, and lets a request wait until the model is awake and has
-// a slot for it. Package queue has the rules.
+// Package queueing is the middleware that triggers a cold start for a model that is scaled to zero, and makes a request
+// wait until the model is ready and has a free slot. Package queue implements the queueing rules.
 package queueing
 
 import (
@@ -20,18 +20,19 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// timeoutWithoutFallback is the default timeout of a queue. Users set a shorter one to make requests fail over, which is impossible
-// for a list whose response has begun. The shorter timeout would only break the response and discard the finished parts.
+// timeoutWithoutFallback is the minimum queue timeout for the remaining parts of a prompt list whose response has
+// begun. It equals a queue's default timeout. Users set a shorter timeout to make requests fail over, but such a list
+// can no longer fail over, so the shorter timeout would only break the response and discard the finished parts.
 const timeoutWithoutFallback = 5 * time.Minute
 
-// Middleware connects requests with the queues of their backends.
+// Middleware passes each request through its backend's queue.
 type Middleware struct {
 	queues   *queue.Queues
 	sleepers *coldstart.Models
 	load     *load.Counts
 }
 
-// New returns a Middleware. The registry can be nil.
+// New returns the queueing middleware and registers its metrics. The registry can be nil.
 func New(queues *queue.Queues, sleepers *coldstart.Models, counts *load.Counts, registry prometheus.Registerer) *Middleware {
 	if registry != nil {
 		registry.MustRegister(collector{queues})
@@ -90,7 +91,7 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 		if wanted.Slot {
 			defer func() { admitted.endWith(response) }()
 		} else {
-			req.AtEnd(admitted.end) // A WebSocket keeps its model awake for as long as it is open.
+			req.AtEnd(admitted.end) // A WebSocket keeps its model from scaling to zero for as long as it is open.
 		}
 		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
 			if req.HasAlternativeBackend && r.Context().Err() == nil {
@@ -111,7 +112,8 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 }
 
 func describe(req *request.Request, attempt *request.Attempt, r *http.Request) queue.Request {
-	// The AIServices of a rule cost money, so they get no request for which a slot is free.
+	// Only a fallback to another model counts as overflow. A rule's AIServices cost money, so they do not get a request
+	// for which a slot is free.
 	fallsBackByName := req.HasFallback && len(req.Route.Forward.Reserves()) == 0
 	wanted := queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
@@ -133,8 +135,8 @@ func describe(req *request.Request, attempt *request.Attempt, r *http.Request) q
 	return wanted
 }
 
-// textSize stands for the prompt of a request without hashes, such as a short chat or a batch of embeddings. The bytes of an
-// uploaded file say nothing about the work for it.
+// textSize estimates the prompt size of a request that has no prefix hashes, such as a short chat or a batch of
+// embeddings. It returns 0 for an uploaded file, whose size says nothing about the work that it causes.
 func textSize(req *request.Request, r *http.Request) int {
 	switch p := req.Body.Scanned(); {
 	case p != nil && !p.Form:
@@ -156,7 +158,8 @@ func (l *Middleware) awaitSlots(cluster *routing.Cluster, req *request.Request, 
 	return nil
 }
 
-// followPort lets a request wait again if its queue has ended, because the model has a new port and so a new cluster.
+// followPort moves a request to a new queue and waits there, if the model's port changed during the wait. A new port
+// means a new backend cluster, which ends the old queue.
 func (l *Middleware) followPort(entered *routing.Cluster, admitted *admission, req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	attempt.UseLatestServers(req.Config)
 	if attempt.Cluster.Name() == entered.Name {
@@ -171,7 +174,8 @@ func (l *Middleware) followPort(entered *routing.Cluster, admitted *admission, r
 	return l.awaitTurn(req, attempt, r)
 }
 
-// reserveTokens is for a request that has its slot. While it waits for its own limit, other requests get that slot.
+// reserveTokens reserves rate limit tokens for a request that has been given its slot. If the request must wait for its
+// rate limit, it yields the slot to other requests and then queues again.
 func (l *Middleware) reserveTokens(req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	for !req.ReserveTokens() {
 		attempt.Ticket.Yield()
@@ -189,13 +193,14 @@ func (l *Middleware) awaitTurn(req *request.Request, attempt *request.Attempt, r
 	ticket, reason := attempt.Ticket, "queue"
 	if ticket.Activating() {
 		reason = "cold_start"
-		// The servers that wake can be of several revisions.
+		// The servers that come up after a cold start can belong to several revisions.
 		if err := req.ReadName(attempt, r); err != nil {
 			return err
 		}
 		ticket.Name = attempt.Name
 	}
-	// There can be a choice of servers at its turn, also if there is none now.
+	// Read the prompt now, because there may be several servers to choose from when the request is admitted, even if
+	// there is no choice yet.
 	isPicked := attempt.Destination.Picker != nil || attempt.Pinned != 0
 	if attempt.Prompt == nil && attempt.Cluster.Picker().IsPrefixAware() && !isPicked {
 		if err := req.ReadPrompt(attempt, r, true); err != nil {

@@ -1,5 +1,6 @@
-// Package readprompt is the link that reads what an attempt needs of a body: its prompt, for prefix-aware picking and the bill, and
-// how it asks to be answered, for timeouts and the health of servers.
+// Package readprompt is the middleware that extracts what an attempt needs from the request body: the prompt, for
+// prefix-aware load balancing and billing, and the requested response mode (such as streaming), for timeouts and server
+// health checks.
 package readprompt
 
 import (
@@ -13,22 +14,26 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// New returns the link. It neither changes nor refuses a request that it cannot read.
+// New returns the middleware that reads a request's prompt. It does not modify or reject a request whose body it cannot
+// parse.
 func New(policies *account.Policies) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler { return wrap(policies, t, next) }
 }
 
 func wrap(policies *account.Policies, t middleware.Target, next middleware.Handler) middleware.Handler {
-	// The picture of a cache also estimates the cached tokens of a request that ends before its server has reported them.
+	// The proxy's model of a server's prefix cache is also used to estimate the cached tokens of a request that ends
+	// before the server has reported them.
 	cacheHasPrice := t.Config.IsEngine(t.Destination.Cluster) && policies.PriceCacheOf(t.Filters(knownfilters.TokenPolicy), t.Destination.Cluster)
 	picksServer := t.Destination.Picker == nil && t.Kind == middleware.Balanced
 	hasTimeouts := t.Cluster.Balancing.Timeouts != balancing.Timeouts{}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		// One server or none leaves no choice. There can be more at the turn of a request that waits, so the queue reads its prompt.
+		// With at most one server there is no choice to make. More servers can appear while a request waits, so in that
+		// case the queueing middleware reads the prompt.
 		picker := attempt.Cluster.Picker()
 		queueUsesPrompts := picker.QueueCountsPrompts() || t.Cluster.Balancing.ShortPromptsFirst
 		needsPrefix := picksServer && (picker.UsesPrompts() || queueUsesPrompts || cacheHasPrice && picker.IsPrefixAware())
-		// The usual time for a request depends on its mode. A large body is not loaded only for that.
+		// Ejecting a silent server needs the response mode, because a request's expected duration depends on it. A
+		// large body is not loaded only for that purpose.
 		mayEject := (attempt.Cluster.CanEjectSilent() || req.HasAlternativeBackend) && isLoaded(body.Of(r))
 		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())
 		if !needsPrefix && !needsMode {

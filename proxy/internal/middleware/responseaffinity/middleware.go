@@ -19,7 +19,8 @@ import (
 
 var errNoServer = &request.Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "the server that stored the response is not accepting connections"}
 
-// New returns the link. It handles the Responses API on the routes to a model, and on the routes that a model's name selects.
+// New returns the middleware that routes requests for stored responses. It handles the Responses API on routes to a
+// model, and on routes that are selected by a model's name.
 func New(providers *providerclient.Clients) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		if t.Config.ResponseKey == nil {
@@ -34,7 +35,7 @@ func New(providers *providerclient.Clients) middleware.Func {
 			if !isForModel || !request.ConcernsStoredResponse(r.Method, req.Operation()) {
 				return next(req, attempt, r)
 			}
-			req.Client.JSON = true // OpenAI's SDKs do not say so when they delete a response.
+			req.Client.JSON = true // OpenAI's SDKs do not indicate that they expect JSON when they delete a response.
 			attempt.NeedPlainResponse(r)
 			c := &call{providers: providers, target: t, next: next, req: req, r: r}
 			return c.handle()
@@ -42,7 +43,7 @@ func New(providers *providerclient.Clients) middleware.Func {
 	}
 }
 
-// call is a request that creates or names a stored response.
+// call holds the state of one request that creates or refers to a stored response.
 type call struct {
 	providers *providerclient.Clients
 	target    middleware.Target
@@ -51,8 +52,8 @@ type call struct {
 	r         *http.Request
 }
 
-// client identifies the API client, or is empty without API keys. It includes the names of the policies, since two policies can
-// have different clients of one name.
+// client returns a string that identifies the API client, or "" if the route does not use API keys. It includes the
+// policy names, because two policies can have different clients with the same name.
 func (c *call) client() (client string) {
 	for _, a := range c.req.Client.Accounts {
 		if a.APIKeys {
@@ -62,7 +63,7 @@ func (c *call) client() (client string) {
 	return client
 }
 
-// model returns the name by which the route was selected, or "". pattern says that the route matches other names too.
+// model returns the model name that selected the route, or "". pattern is true if the route also matches other names.
 func (c *call) model() (name string, pattern bool) {
 	for _, m := range c.req.Model.Offered {
 		if m.Route == c.req.Route {
@@ -72,7 +73,8 @@ func (c *call) model() (name string, pattern bool) {
 	return "", false
 }
 
-// addresses returns where a backend can store responses: at its servers, whatever their health, or at its provider.
+// addresses returns the places where a backend can store responses: the addresses of its servers, regardless of their
+// health, or its provider's URL.
 func (c *call) addresses(cluster string) (addresses []string) {
 	if url := c.providerURL(cluster); url != "" {
 		return []string{url}
@@ -83,7 +85,7 @@ func (c *call) addresses(cluster string) (addresses []string) {
 	return addresses
 }
 
-// providerURL returns "" for a cluster with servers of its own.
+// providerURL returns the URL of a backend cluster's provider, or "" if the cluster has its own servers.
 func (c *call) providerURL(cluster string) string {
 	if f := c.req.Config.Provider(cluster); f != nil {
 		if client := c.providers.Get(f); client != nil {
@@ -93,8 +95,8 @@ func (c *call) providerURL(cluster string) string {
 	return ""
 }
 
-// payload returns nil for a body that is unreadable or too large, so that the server judges that body. If only memory is
-// lacking now, the request fails, because the client can send it again.
+// payload returns the parsed request body. It returns nil for a body that is unparsable or too large, which leaves the
+// decision to the server. If memory is only temporarily short, it returns an error, because the client can retry.
 func (c *call) payload() (*payload.Request, error) {
 	content := body.Of(c.r)
 	if content == nil {
@@ -112,14 +114,15 @@ func (c *call) payload() (*payload.Request, error) {
 	return p, nil
 }
 
-// send passes the request on as any other, and returns which server has answered.
+// send forwards the request with normal load balancing, and also returns the server that responded.
 func (c *call) send() (*http.Response, server, error) {
 	response, err := c.next(c.req, c.req.Attempt, c.r)
 	answered := c.req.Attempt // A fallback may have replaced the attempt.
 	return response, server{answered.Destination, cmp.Or(c.providerURL(answered.Backend()), answered.Server())}, err
 }
 
-// sendTo passes the request on to the server that has the response with an id, and to no other if that fails.
+// sendTo forwards the request to the server s, which stores the response with the given ID. No other server is tried if
+// that fails.
 func (c *call) sendTo(s server, kind middleware.Kind, id string) (*http.Response, error) {
 	attempt := c.req.NewAttempt(c.req.Attempt, s.backend)
 	attempt.Pinned, attempt.Response = affinity.Hash(s.address), affinity.Hash(id)

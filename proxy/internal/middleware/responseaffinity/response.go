@@ -8,21 +8,23 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/jsonrewrite"
 )
 
-// ids translates the ids in the answer of a server for one client.
+// idTranslator replaces the response IDs in a server's response with sealed IDs for one client.
 type ids struct {
 	key    *responseid.Key
 	at     responseid.Location
 	client string
-	// server returns the engine that has the request now, or "" for a provider. It can be nil. A stream can move to another engine
-	// after its headers, so at is final only when the first ID arrives.
+	// server returns the address of the engine that currently has the request, or "" for a provider. The function can
+	// be nil. A stream can move to another engine after its headers were sent, so the at field is final only when the
+	// first ID arrives.
 	server func() string
-	// known has what the client has sent or got for each id of the server.
+	// known maps each of the server's IDs to the ID that the client sent or received for it.
 	known map[string]string
-	// created is called with the id of a new response. It can be nil.
+	// created is called with the server's ID for a new response. It can be nil.
 	created func(id string)
 }
 
-// maxKnown limits the memory for a stream. A stream has two ids: the id of its response, and the previous_response_id.
+// maxKnown limits how many IDs are remembered per stream, to bound memory. A stream normally has two IDs: its own
+// response ID and the previous_response_id.
 const maxKnown = 8
 
 func (t *ids) seal(id string) string {
@@ -45,7 +47,7 @@ func (t *ids) seal(id string) string {
 	return sealed
 }
 
-// replaceIn replaces the known ids where they are whole words of a text.
+// replaceIn replaces each known server ID that appears as a whole word in text with the client's ID.
 func (t *ids) replaceIn(text string) string {
 	var out strings.Builder
 	inWord := false
@@ -68,7 +70,7 @@ func (t *ids) replaceIn(text string) string {
 	return out.String()
 }
 
-// knownPrefix returns the known id that is the first word of a text, or "".
+// knownPrefix returns the known server ID that is the first word of text, or "".
 func (t *ids) knownPrefix(text string) string {
 	for id := range t.known {
 		if rest, found := strings.CutPrefix(text, id); found && (rest == "" || !responseid.IsWordCharacter(rune(rest[0]))) {
@@ -78,11 +80,11 @@ func (t *ids) knownPrefix(text string) string {
 	return ""
 }
 
-// translate replaces the ids in an answer while the client reads it.
+// translate wraps the response body so that its IDs are replaced while the client reads it.
 func (t *ids) translate(r *http.Response) { jsonrewrite.Response(r, t) }
 
-// Field implements jsonrewrite.Editor. It selects the members that have an id, and the messages of errors, which can quote an id.
-// Text of the model or of the client is never edited.
+// Field implements jsonrewrite.Editor. It selects the fields that contain an ID, and error messages, which can quote an
+// ID. Text from the model or the client is never edited.
 func (*ids) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
 	switch {
 	case of == jsonrewrite.Event && string(name) == "response":
@@ -95,8 +97,8 @@ func (*ids) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
 	return jsonrewrite.Other
 }
 
-// eventNames are the ends of the names that Field selects in an event. They lack their first letters, because a search is
-// faster if it begins with a rare letter.
+// eventNames holds the endings of the field names that Field selects in a stream event. The first letters are omitted,
+// because a search is faster if it begins with a rare letter.
 var eventNames = [][]byte{[]byte(`ponse"`), []byte(`ponse_id"`), []byte(`rror"`), []byte(`ge"`)}
 
 // Hints implements jsonrewrite.Editor.

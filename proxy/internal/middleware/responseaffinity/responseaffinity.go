@@ -1,7 +1,9 @@
-// Package responseaffinity is the link that sends the requests for a stored response of OpenAI's Responses API to the server that has it.
+// Package responseaffinity is the middleware that routes requests for a stored response of OpenAI's Responses API to
+// the server that stores it.
 //
-// An engine keeps responses in the memory of one process, and a provider in one account. Data planes store nothing: the
-// client gets an id that also says where the response is. Package responseid seals that id.
+// An engine stores responses in the memory of one process, and a provider stores them in one account. The proxy stores
+// nothing. Instead, the client gets a response ID that also encodes where the response is. Package responseid seals
+// (encrypts) that ID.
 package responseaffinity
 
 import (
@@ -18,7 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// server is a place where responses are stored.
+// server identifies where a response is stored: either a model server or a provider.
 type server struct {
 	backend *routing.Destination
 	// address is the address of a server of the backend, or the URL of the backend's provider.
@@ -32,22 +34,24 @@ const (
 	reasonOtherBackend = "it was stored for another model or backend; use that model, or create a new response with the whole conversation as its input"
 )
 
-// notFound says why no server gets the request for a response. isPrevious says that the id is the previous_response_id.
+// notFound returns the 404 error for a stored response that cannot be routed to any server. isPrevious is true if id
+// came from previous_response_id.
 func notFound(id string, isPrevious bool, reason string) error {
 	field, code := "the response", "response_not_found"
 	if isPrevious {
-		// This is OpenAI's code for the error, after which some clients send the whole conversation.
+		// This is OpenAI's code for the error. Some clients react to it by resending the whole conversation.
 		field, code = "the previous_response_id", "previous_response_not_found"
 	}
 	return &request.Error{Status: http.StatusNotFound, Code: code, Message: fmt.Sprintf("%s %.128q was not found: %s", field, id, reason)}
 }
 
-// NoModelHas returns the error for an id that leads to no route.
+// NoModelHas returns the error for a response ID that does not belong to any route of the host.
 func NoModelHas(req *request.Request, id *responseid.ID) error {
 	return notFound(id.Sealed, req.Operation().Stores, reasonNoModel)
 }
 
-// handle sends a request to the server of the response that it names, if any, and seals the ids of the answer.
+// handle sends the request to the server that stores the response it refers to, if any, and seals the IDs in the
+// server's response.
 func (c *call) handle() (response *http.Response, err error) {
 	t := &ids{key: c.req.Config.ResponseKey, client: c.client(), known: map[string]string{}}
 	if sealed := c.req.Operation().ResponseID; sealed != "" {
@@ -61,7 +65,7 @@ func (c *call) handle() (response *http.Response, err error) {
 	return response, err
 }
 
-// retrieve sends a request whose path names a response.
+// retrieve sends a request whose path contains a sealed response ID to the server that stores the response.
 func (t *ids) retrieve(sealed string, c *call) (*http.Response, error) {
 	id, at, reason := t.find(sealed, c)
 	if reason != "" {
@@ -71,7 +75,8 @@ func (t *ids) retrieve(sealed string, c *call) (*http.Response, error) {
 	return c.sendTo(at, middleware.Retrieved, id)
 }
 
-// create sends a request whose body can name a previous response.
+// create sends a request that creates a response. If its body has a sealed previous_response_id, the request goes to
+// the server that stores that response.
 func (t *ids) create(c *call) (*http.Response, error) {
 	p, err := c.payload()
 	if err != nil {
@@ -81,7 +86,7 @@ func (t *ids) create(c *call) (*http.Response, error) {
 	previous := request.PreviousResponseID(p)
 	if !responseid.IsSealed(previous) {
 		if responseid.CanSeal(previous) {
-			t.known[previous] = previous // The client finds it in the answer as it has sent it.
+			t.known[previous] = previous // Leave this ID unsealed, so that the response contains it as the client sent it.
 		}
 		response, at, err := c.send()
 		t.at, t.server = locate(at, c), c.req.Attempt.Server
@@ -91,7 +96,7 @@ func (t *ids) create(c *call) (*http.Response, error) {
 	if reason != "" {
 		return nil, notFound(previous, true, reason)
 	}
-	value, _ := json.Marshal(id) // It is a string.
+	value, _ := json.Marshal(id) // Marshaling a string cannot fail.
 	if err := c.req.Body.SetPayload(c.r, p.With(payload.Edit{Field: payload.PreviousResponseID, Value: value})); err != nil {
 		return nil, err
 	}
@@ -99,9 +104,11 @@ func (t *ids) create(c *call) (*http.Response, error) {
 	return c.sendTo(at, middleware.Continued, id)
 }
 
-// find opens an id, and returns the server of the route that has its response, or the reason why there is none.
+// find decrypts a sealed ID, and returns the original ID and the route's server that stores the response. If there is
+// no such server, it returns the reason.
 //
-// Another backend will do if it leads to the same server, as for an adapter of the model or another model of the provider.
+// A backend other than the original is acceptable if it leads to the same server, as with an adapter of the model or
+// another model of the same provider.
 func (t *ids) find(sealed string, c *call) (id string, found server, reason string) {
 	named := c.req.DecryptResponseID(sealed)
 	if !t.key.IsFor(named, t.client) {

@@ -1,4 +1,4 @@
-// Package retry is the link for the retries of a route.
+// Package retry is the middleware that retries failed requests according to their route's retry policy.
 package retry
 
 import (
@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/resend"
 )
 
-// Middleware repeats a request as its route says. A request whose body cannot be kept is repeated only if nothing of it was sent.
+// Middleware retries a request as its route specifies. A request whose body cannot be buffered is retried only if none
+// of it has been sent.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	policy := t.Route.Forward.Retry
 	if policy == nil {
@@ -32,7 +33,7 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 				return response, err
 			}
 			if err == nil {
-				_ = response.Body.Close() // Nobody reads it.
+				_ = response.Body.Close() // The failed response is discarded.
 			}
 			select {
 			case <-time.After(policy.Backoff(retries)):
@@ -43,11 +44,12 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 	}
 }
 
-// withHeaderTimeout limits the time until the headers of each response.
+// withHeaderTimeout wraps next with a limit on how long each attempt may wait for its response headers.
 func withHeaderTimeout(timeout time.Duration, next middleware.Handler) middleware.Handler {
 	expired := request.RouteTimeout("backendRequest", timeout)
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		// The body of the response needs the context, so it ends only with that of the request.
+		// The response body still needs this context, so it is not canceled on return. It ends with the request's
+		// context.
 		ctx, cancel := context.WithCancelCause(r.Context())
 		timer := time.AfterFunc(timeout, func() { cancel(expired) })
 		if call := attempt.Call; call != nil {
@@ -59,7 +61,7 @@ func withHeaderTimeout(timeout time.Duration, next middleware.Handler) middlewar
 			return response, err
 		}
 		if err == nil {
-			_ = response.Body.Close() // It is incomplete.
+			_ = response.Body.Close() // The timeout has canceled the response, so it is incomplete.
 		}
 		return nil, expired
 	}

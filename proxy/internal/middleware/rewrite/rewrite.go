@@ -1,5 +1,5 @@
-// Package rewrite is the link that turns the request of the client into that for the backend, and the response of the backend
-// into that for the client.
+// Package rewrite is the middleware that adapts the client's request for the backend, and the backend's response for
+// the client.
 package rewrite
 
 import (
@@ -15,18 +15,19 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Middleware applies the rules of HTTP for proxies, and the changes of headers, host and path that the route asks for.
+// Middleware applies HTTP's rules for proxies, such as removing hop-by-hop headers, and the route's changes to the
+// headers, host and path.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	if t.Config.Clusters[t.Destination.Cluster] == nil {
 		return middleware.Refuse(&request.Error{Status: t.Route.Forward.UnknownClusterStatus, Code: "backend_not_found", Message: "the route's backend does not exist"})
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		// With other protocols, requests would not pass through the routes.
+		// Only WebSocket upgrades are allowed. After an upgrade to another protocol, requests could bypass the routes.
 		webSocket := req.Client.MayUpgrade && request.IsWebSocket(r.Header)
 		rewriteHeaders(req, r.Header, webSocket)
 		attempt.Destination.RequestHeaders.Apply(r.Header)
 		if r.Header["User-Agent"] == nil {
-			r.Header["User-Agent"] = nil // Without the entry, net/http sends its own.
+			r.Header["User-Agent"] = nil // Without this nil entry, net/http would send its own User-Agent.
 		}
 		rewriteTarget(req, r)
 
@@ -43,7 +44,7 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 		req.AddID(response.Header)
 		attempt.Destination.ResponseHeaders.Apply(response.Header)
 		if response.Header["Content-Type"] == nil {
-			response.Header["Content-Type"] = nil // Without the entry, net/http guesses one.
+			response.Header["Content-Type"] = nil // Without this nil entry, net/http would guess a Content-Type.
 		}
 		return response, nil
 	}
@@ -52,7 +53,7 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 func rewriteHeaders(req *request.Request, h http.Header, webSocket bool) {
 	acceptsTrailers := httpguts.HeaderValuesContainsToken(h["Te"], "trailers")
 	request.RemoveHopByHop(h)
-	delete(h, "Expect") // net/http answers it when the body is read.
+	delete(h, "Expect") // net/http handles Expect itself when the body is read.
 	for _, name := range req.Client.UserHeaders {
 		delete(h, name)
 	}
@@ -69,8 +70,8 @@ func rewriteHeaders(req *request.Request, h http.Header, webSocket bool) {
 func rewriteTarget(req *request.Request, r *http.Request) {
 	r.Host = cmp.Or(req.Route.Forward.Host, r.Host)
 	r.URL.RawPath = req.BackendPath()
-	r.URL.Path, _ = url.PathUnescape(r.URL.RawPath) // All its escapes are valid.
-	// A query can have spaces in HTTP/2, but not in a request line.
+	r.URL.Path, _ = url.PathUnescape(r.URL.RawPath) // The path is canonical, so all its escapes are valid.
+	// A query can contain spaces in HTTP/2, but not in an HTTP/1.1 request line.
 	r.URL.RawQuery = strings.ReplaceAll(r.URL.RawQuery, " ", "%20")
 	r.Close = false
 }

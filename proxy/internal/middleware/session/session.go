@@ -1,4 +1,5 @@
-// Package session is the link for session persistence.
+// Package session is the middleware that implements session persistence, which keeps a client's requests on the same
+// server.
 package session
 
 import (
@@ -10,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Middleware sends a request to the server of its session. It starts a new session if that server is gone or avoided, or does not
-// know the model of the request.
+// Middleware sends a request to its session's server. It starts a new session if that server is gone, is being avoided,
+// or does not serve the requested model.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	sessions := t.Config.Sessions(t.Route.Forward, t.Destination.Cluster)
 	if sessions == nil {

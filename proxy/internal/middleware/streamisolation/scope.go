@@ -10,13 +10,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/jsonrewrite"
 )
 
-// scope is the prefix of one client's IDs, the same on all data planes. It need not be secret, because an ID that has the scope
-// of another client gets the sender's own before it. As a jsonrewrite.Editor, it removes itself from the answer to a lookup.
+// scope is the prefix for one client's conversation IDs, and is the same in all proxy Pods. It need not be secret,
+// because an ID that starts with another client's scope still gets the sender's own scope in front. As a
+// jsonrewrite.Editor, it removes itself from the response to a lookup.
 type scope string
 
 const (
 	scopeMark = "gangway-client-"
-	// anonymous is for all clients without a key. Their addresses do not tell them apart: a phone resumes from another network.
+	// anonymous is the scope shared by all clients without a key. IP addresses cannot distinguish them, because a phone
+	// may resume a stream from another network.
 	anonymous scope = scopeMark + "anonymous-"
 )
 
@@ -27,12 +29,14 @@ func scopeOf(c *request.Client) scope {
 	return scope(fmt.Sprintf("%s%.12x-", scopeMark, sha256.Sum256([]byte(c.Name()))))
 }
 
-// mayHaveScope also holds for a text with escapes, which llama.cpp may decode.
+// mayHaveScope reports whether text could contain a scope prefix. That includes any text with percent escapes, which
+// llama.cpp may decode.
 func mayHaveScope(text string) bool {
 	return strings.Contains(text, scopeMark) || strings.Contains(text, "%")
 }
 
-// addTo returns the IDs as the engine gets them. Those of anonymous clients stay, unless they could reach into a scope.
+// addTo returns the IDs with the scope prefix that the engine should see. The IDs of anonymous clients are left
+// unchanged, unless they could refer to another scope.
 func (s scope) addTo(ids []string) []string {
 	scoped := slices.Clone(ids)
 	for i, id := range ids {

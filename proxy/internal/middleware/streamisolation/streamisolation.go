@@ -1,8 +1,8 @@
-// Package streamisolation is the link that keeps the resumable streams of llama.cpp with their own clients.
+// Package streamisolation is the middleware that keeps clients from accessing each other's resumable llama.cpp streams.
 //
-// llama.cpp keeps a stream under the X-Conversation-Id of its request. Anybody who names that ID can read the stream again or
-// cancel it at /v1/stream. That path is closed unless the owner of the model opens it. Where it is open, this link gives each
-// API key a scope of its own for these IDs.
+// llama.cpp stores a stream under the X-Conversation-Id of its request. Any caller that knows the ID can replay or
+// cancel the stream at /v1/stream. That path is closed unless the model's owner opens it. For that case, this
+// middleware prefixes the IDs with a separate scope for each authenticated client.
 package streamisolation
 
 import (
@@ -21,10 +21,11 @@ import (
 const (
 	idHeader    = "X-Conversation-Id"
 	idParameter = "conv_id"
-	// An engine can have a prefix before these paths.
+	// streamPath and lookupPath are llama.cpp's endpoints for resumable streams. An engine can serve them under a path
+	// prefix.
 	streamPath = "/v1/stream"
 	lookupPath = "/v1/streams/lookup"
-	// maxLookups limits how much the scopes can add to a body.
+	// maxLookups is the maximum number of IDs in one lookup. It limits how much the scope prefixes can add to a body.
 	maxLookups = 10_000
 )
 
@@ -39,7 +40,8 @@ var (
 	}
 )
 
-// Middleware must follow the one that rewrites the path and the headers.
+// Middleware adds the client's scope to the conversation IDs in a request. It must come after the middleware that
+// rewrites the path and the headers.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	if !t.Config.IsEngine(t.Destination.Cluster) {
 		return next
@@ -50,7 +52,7 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 		}
 		switch path := r.URL.Path; {
 		case !strings.Contains(path, streamPath):
-		case mayHaveScope(path): // The first versions took the ID from the path.
+		case mayHaveScope(path): // Early versions of llama.cpp took the ID from the path.
 			return nil, errScopeInPath
 		case strings.Contains(path, lookupPath):
 			return lookUp(req, attempt, r, next)
@@ -61,14 +63,16 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 	}
 }
 
-// scopeQuery always encodes the query anew. That drops malformed parameters, in which llama.cpp could still find an ID.
+// scopeQuery adds the client's scope to the conv_id query parameter. It always re-encodes the query, which drops
+// malformed parameters in which llama.cpp could still find an ID.
 func scopeQuery(req *request.Request, r *http.Request) {
 	query := r.URL.Query()
 	query[idParameter] = scopeOf(&req.Client).addTo(query[idParameter])
 	r.URL.RawQuery = query.Encode()
 }
 
-// lookUp asks which of the client's conversations have a stream.
+// lookUp forwards a request that asks which of the client's conversations have a stream. It adds the client's scope to
+// the IDs in the request, and removes it from the IDs in the response.
 func lookUp(req *request.Request, attempt *request.Attempt, r *http.Request, next middleware.Handler) (*http.Response, error) {
 	p, err := req.Body.Payload(r)
 	if err != nil {
@@ -86,7 +90,7 @@ func lookUp(req *request.Request, attempt *request.Attempt, r *http.Request, nex
 		return nil, errLookup
 	}
 	own := scopeOf(&req.Client)
-	scoped, _ := json.Marshal(map[string][]string{"conversation_ids": own.addTo(ids)}) // It has only strings.
+	scoped, _ := json.Marshal(map[string][]string{"conversation_ids": own.addTo(ids)}) // Marshaling strings cannot fail.
 	if err := req.Body.Set(r, scoped); err != nil {
 		return nil, err
 	}

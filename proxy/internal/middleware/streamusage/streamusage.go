@@ -1,5 +1,5 @@
-// Package streamusage has the links that ask a backend for the usage of a stream, by stream_options, if the client has not. A
-// backend that refuses an option gets the request again without that option.
+// Package streamusage contains the middleware that sets stream_options to make a backend report a stream's token usage,
+// if the client has not asked for it. If a backend rejects an option, the request is sent again without that option.
 package streamusage
 
 import (
@@ -16,16 +16,17 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Final returns the link that asks for the usage at the end of a stream.
+// Final returns the middleware that asks for the token usage at the end of a stream.
 func Final() middleware.Func { return asking(usage.AskForUsage) }
 
-// Running returns the link that asks for the usage in each event. That costs the engine and the data plane some time for each token,
-// so it asks only where a stream that is stopped would otherwise lose the price of its cached tokens.
+// Running returns the middleware that asks for the token usage in every stream event. That costs the engine and the
+// proxy some time per token, so it asks only if an interrupted stream would otherwise not be billed at the price for
+// cached tokens.
 func Running(policies *account.Policies, providers *providerclient.Clients) middleware.Func {
 	wrap := asking(usage.AskForRunningUsage)
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		cluster := t.Destination.Cluster
-		// OpenAI refuses the option. For Anthropic, the data plane itself obeys it when it translates a chat.
+		// OpenAI rejects this option. For Anthropic, the proxy itself implements it when it translates a chat.
 		if settings := t.Config.Provider(cluster); settings != nil {
 			if client := providers.Get(settings); client == nil || client.Format != aiservice.Anthropic {
 				return next
@@ -38,7 +39,7 @@ func Running(policies *account.Policies, providers *providerclient.Clients) midd
 	}
 }
 
-// option is usage.AskForUsage or usage.AskForRunningUsage.
+// option is a function that adds a stream option to a request body: usage.AskForUsage or usage.AskForRunningUsage.
 type option func(*inference.Operation, *payload.Request) (*payload.Request, usage.Hidden)
 
 func asking(ask option) middleware.Func {
@@ -69,8 +70,9 @@ func asking(ask option) middleware.Func {
 	}
 }
 
-// withOption returns a copy of the request that asks for the usage, and what the client must not see of its answer. The copy is
-// nil if the request needs no change, or must not get one. With a copy, it sets the Answers of the attempt.
+// withOption returns a copy of the request that asks for the usage, and the parts of the response that must then be
+// hidden from the client. The copy is nil if the request does not need the change, or must not be changed. If it
+// returns a copy, it also sets attempt.Choices.
 func withOption(ask option, req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Request, usage.Hidden, error) {
 	if req.Usage == nil || !req.Usage.Exact {
 		return nil, usage.HideNothing, nil

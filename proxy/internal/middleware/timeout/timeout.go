@@ -1,4 +1,4 @@
-// Package timeout is the link for the timeout of a route.
+// Package timeout is the middleware that enforces a route's request timeout.
 package timeout
 
 import (
@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Middleware limits the time until the end of the response, or until a WebSocket begins.
+// Middleware cancels a request whose response has not ended within the route's timeout. For a WebSocket, the timeout
+// applies only until the connection is upgraded.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	f := t.Route.Forward
 	if f.Timeout <= 0 {
@@ -25,7 +26,7 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 			}
 			req.Timeout.Stop()
 		}
-		// The context needs no other cancel, because it ends with that of the request.
+		// The context does not need to be canceled elsewhere, because it ends with the request's context.
 		ctx, cancel := context.WithCancelCause(r.Context())
 		timer := time.AfterFunc(f.Timeout, func() { cancel(expired) })
 		req.Context, req.Timeout, req.Deadline = ctx, timer, time.Now().Add(f.Timeout)

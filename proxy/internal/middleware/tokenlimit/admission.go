@@ -11,37 +11,41 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// admission takes one request through the limits of all its policies. It implements request.TokenLimits.
+// admission takes one request through the rate limits of all its policies, in two steps: arrival counts the request,
+// and start reserves its tokens. It implements request.TokenLimits.
 type admission struct {
 	link     *Middleware
 	req      *request.Request
 	counters []counter
-	// step is what the request asks for next, unless it has started.
+	// step is the step that the request takes next. It is irrelevant once started is true.
 	step    ratelimit.Step
 	started bool
-	// blocker is the counter that had no room at the last try.
+	// blocker is the counter that had no capacity at the last attempt.
 	blocker *counter
-	// refusal is final, so that a fallback is no way around a limit.
+	// rejection is the error with which the request was rejected. It is final, so that a fallback cannot bypass a
+	// limit.
 	refusal error
 }
 
-// counter is the state of a request under one policy.
+// counter is a request's rate limit state under one policy.
 type counter struct {
 	account.Account
 	wanted   ratelimit.Request
 	decision ratelimit.Decision
-	// arrival and tokens are what the two steps have taken, or nil. A request that takes both at once has only tokens.
+	// arrival and tokens are the reservations made by the arrival step and the start step, or nil. A request that takes
+	// both steps at once has only tokens.
 	arrival, tokens *ratelimit.Reservation
-	// place is set while the request is in the line of the counter, and waited is the sum of these times.
+	// waiter is set while the request is in this counter's queue. waited is the total time that it has waited there.
 	place  *ratelimit.Waiter
 	waited time.Duration
-	// hasArrived says that the request was counted on the route of another model, so only its tokens are left to take.
+	// hasArrived is true if the request was already counted on another model's route, so that only its tokens remain to
+	// be reserved.
 	hasArrived bool
-	// queued and warned say that the metrics have counted this action.
+	// queued and warned are true once the metrics have counted the request as queued or warned.
 	queued, warned bool
 }
 
-// newAdmission returns nil if no policy limits the request.
+// newAdmission returns the admission for a request, or nil if no policy sets a rate limit for it.
 func (l *Middleware) newAdmission(req *request.Request, backendHasQueue bool) *admission {
 	needsTokens := req.Usage != nil && req.Operation().Work != inference.NoWork
 	rank, step := l.limiter.NewRank(req.Client.Accounts.Priority()), ratelimit.ArrivalAndStart
@@ -73,8 +77,8 @@ func limitsOf(a account.Account) ratelimit.Limits {
 	}
 }
 
-// Reserve takes the next step under all policies or under none, so that a request which waits for one limit holds nothing
-// of another.
+// Reserve tries to take the request's next step, and reports whether it succeeded. It reserves under all policies or
+// under none, so that a request that waits for one limit does not tie up capacity of another.
 func (a *admission) Reserve() bool {
 	if a.started || a.refusal != nil {
 		return a.started
@@ -92,7 +96,7 @@ func (a *admission) Reserve() bool {
 	return true
 }
 
-// take asks one counter for the next step.
+// take tries to take the next step under one counter, and reports whether the request may proceed.
 func (a *admission) take(c *counter) bool {
 	step := a.step
 	if c.hasArrived && step == ratelimit.ArrivalAndStart {
@@ -108,7 +112,8 @@ func (a *admission) take(c *counter) bool {
 	return c.reserve(a.link.limiter, step)
 }
 
-// takeOrWarn warns only of a limit that is used up, because reject would have waited for reservations.
+// takeOrWarn takes a step under "onLimit: warn", which never blocks the request. It warns only if the limit is really
+// used up, and not merely reserved, because "onLimit: reject" would have waited for the reservations.
 func (a *admission) takeOrWarn(c *counter, step ratelimit.Step) {
 	if hasRoom := c.reserve(a.link.limiter, step); hasRoom {
 		return
@@ -131,7 +136,7 @@ func (c *counter) reserve(limiter *ratelimit.Limiter, step ratelimit.Step) bool 
 	return !c.decision.Exceeded
 }
 
-// cancel gives back what a step has taken of all counters.
+// cancel releases what the given step has reserved from all counters.
 func (a *admission) cancel(step ratelimit.Step) {
 	for i := range a.counters {
 		c := &a.counters[i]
@@ -146,7 +151,7 @@ func (a *admission) cancel(step ratelimit.Step) {
 	}
 }
 
-// record shows in the metrics and the access log what a policy has done with a request that had no room.
+// record notes in the metrics and the access log which action a policy took on a request that exceeded its limit.
 func (a *admission) record(c *counter, action account.Action) {
 	a.req.Log.Limit = c.Name + ": " + c.exceededLimit()
 	c.Count(action)
@@ -156,7 +161,8 @@ func (c *counter) exceededLimit() string {
 	return fmt.Sprintf("%d %s", c.wanted.Limits.Rates[c.decision.Limit], c.decision.Limit)
 }
 
-// Cover doubles the room for the output each time, so that a long stream needs few commands to the store.
+// Cover raises the request's token reservations if the prompt and the output so far exceed them. It reserves twice the
+// output each time, so that a long stream needs few Valkey commands.
 func (a *admission) Cover(prompt, output int64) {
 	for i := range a.counters {
 		if c := &a.counters[i]; c.tokens != nil && prompt+output > c.wanted.Tokens {

@@ -9,10 +9,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// maxClientSleep is the wait from which a client should report an error. Some would sleep for an hour without a word.
+// maxClientSleep is the longest Retry-After for which a client is allowed to retry automatically. For longer waits it
+// should report an error, because some clients would silently sleep for an hour.
 const maxClientSleep = 2 * time.Minute
 
-// rateLimited returns a refusal with the headers by which OpenAI's clients back off.
+// rateLimited returns the 429 error for an exceeded limit, with the headers that OpenAI's clients use to back off.
 func rateLimited(limit string, d ratelimit.Decision) error {
 	wait, state := d.RetryAfter, "is reserved by requests that are still open"
 	if d.UsedUp {
@@ -29,7 +30,7 @@ func rateLimited(limit string, d ratelimit.Decision) error {
 	}
 }
 
-// reportBalances sets the headers that tell the client about its tightest limits.
+// reportBalances sets the X-Ratelimit headers, which tell the client about its tightest request limit and token limit.
 func (a *admission) reportBalances(h http.Header) {
 	var requests, tokens ratelimit.Balance
 	for i := range a.counters {

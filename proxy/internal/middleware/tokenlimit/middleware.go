@@ -1,10 +1,12 @@
-// Package tokenlimit is the link that enforces the limits of TokenPolicies on requests and tokens over time.
+// Package tokenlimit is the middleware that enforces the request and token rate limits of TokenPolicies.
 //
-// The order of a request is: key, queue, token reservation, server. This link stands before the queue, where it counts the
-// request and refuses it if a limit is used up. The tokens are reserved through request.TokenLimits when the request has its slot,
-// so a backlog takes nothing from requests that could run. Without a queue, both steps happen here.
+// A request passes authentication, the queue and the token reservation, in that order, before it reaches a server. This
+// middleware runs before the queue, where it counts the request and rejects it if a limit is used up. The tokens are
+// reserved through request.TokenLimits once the request has its slot, so that a backlog does not take tokens from
+// requests that could run. If the backend has no queue, both steps happen here.
 //
-// Reservations are mostly far larger than what requests use. So if only they fill a limit, a request waits for them.
+// Reservations are usually much larger than what requests end up using. So if a limit is exceeded only because of
+// reservations, a request waits for them to be settled.
 package tokenlimit
 
 import (
@@ -25,18 +27,20 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// Middleware admits a request if all its accounts have room.
+// Middleware admits a request if the rate limits of all its accounts allow it.
 type Middleware struct {
 	limiter *ratelimit.Limiter
-	// waiting is in bytes. Each request counts as at least minWaitingSize, which limits their number too.
+	// waiting limits the memory of waiting requests, in bytes. Each request counts as at least minWaitingSize, which
+	// also limits their number.
 	waiting         *fairshare.Pool
 	minWaitingSize  int64
 	reservationWait time.Duration
-	// store is nil if the counters are local.
+	// store is the Valkey store for the counters, or nil if they are local to this proxy Pod.
 	store *ratelimit.ValkeyStore
 }
 
-// New returns a Middleware whose counters are in the store at a URL, or local without one. credentials is a directory.
+// New returns a Middleware that keeps its counters in Valkey at storeURL, or locally if storeURL is empty or invalid.
+// credentials is the directory that contains the credentials for Valkey.
 func New(storeURL, credentials string, waiting Capacity, log logr.Logger, registry prometheus.Registerer) *Middleware {
 	l := &Middleware{
 		waiting:         fairshare.New(waiting.Bytes, fairshare.NoHeadroom),
@@ -65,10 +69,10 @@ func New(storeURL, credentials string, waiting Capacity, log logr.Logger, regist
 // Configure implements middleware.Middleware.
 func (l *Middleware) Configure(*request.Config) middleware.Func { return l.wrap }
 
-// ValkeyFailure returns why the store cannot be used, or nothing.
+// ValkeyFailure returns the reason why Valkey cannot be used, or the zero value if there is no failure.
 func (l *Middleware) ValkeyFailure() valkeyerror.Reason { return l.store.Failure() }
 
-// Close closes the store.
+// Close closes the connection to Valkey.
 func (l *Middleware) Close() { l.store.Close() }
 
 func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {

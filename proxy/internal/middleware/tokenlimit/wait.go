@@ -13,21 +13,22 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 )
 
-// defaultReservationWait is below the minute after which many load balancers close a silent connection.
+// defaultReservationWait is the default for Capacity.ReservationWait. It is shorter than the minute after which many
+// load balancers close an idle connection.
 const defaultReservationWait = 30 * time.Second
 
-// Capacity limits the requests that wait for all token limits together.
+// Capacity limits the requests that are waiting for a rate limit, in total across all limits.
 type Capacity struct {
 	Requests int
-	// Bytes is the memory of their bodies.
+	// Bytes is the maximum total memory of the waiting requests' bodies.
 	Bytes int64
-	// ReservationWait is how long a request waits under onLimit: reject if only reservations stand in its way. Default: 30 s.
-	// If it is negative, no such request waits.
+	// ReservationWait is how long a request waits under "onLimit: reject" if it is blocked only by the reservations of
+	// other requests. The default is 30 seconds. If it is negative, such requests do not wait.
 	ReservationWait time.Duration
 }
 
-// arrive takes the first step, and waits for it if the policies allow that. The request keeps its place in a line until it
-// has its room, so that the next one does not overtake it.
+// arrive takes the request's first step, and waits for capacity if the policies allow that. The request keeps its
+// position in a counter's queue until its reservation has succeeded, so that the next request cannot overtake it.
 func (a *admission) arrive(r *http.Request) error {
 	defer a.leaveLines()
 	for !a.Reserve() {
@@ -39,13 +40,15 @@ func (a *admission) arrive(r *http.Request) error {
 	return nil
 }
 
-// Await leaves the line when there is room, because the request may have to wait for a slot next.
+// Await waits until the limit that blocked the request has capacity. It then leaves that limit's queue, because the
+// request may have to wait for a slot next.
 func (a *admission) Await(r *http.Request) error {
 	defer a.leaveLines()
 	return a.awaitRoom(r)
 }
 
-// awaitRoom returns nil when the blocker has room. A request that it refuses costs nothing under any policy.
+// awaitCapacity waits until the blocking counter has capacity, or returns the error that rejects the request. A
+// rejected request is not charged under any policy.
 func (a *admission) awaitRoom(r *http.Request) error {
 	if a.refusal != nil {
 		return a.refusal
@@ -64,7 +67,8 @@ func (a *admission) awaitRoom(r *http.Request) error {
 	return a.refusal
 }
 
-// waitInLine updates the decision of the counter. It returns an error only if the request itself has failed or ended.
+// waitInQueue waits in the counter's queue, and stores the outcome in c.decision. It returns an error only if the
+// request itself has failed or ended.
 func (a *admission) waitInLine(c *counter, r *http.Request) error {
 	req := a.req
 	if err := request.LoadBeforeWait(req.Attempt, r); err != nil {
@@ -108,7 +112,8 @@ func (a *admission) leaveLines() {
 	}
 }
 
-// isWorthWaiting reports whether the policy lets a request wait after a refusal, and whether there can be room in time.
+// isWorthWaiting reports whether a request that exceeded a limit should wait: the policy must allow waiting, and
+// capacity must be able to free up within timeLeft.
 func (c *counter) isWorthWaiting(refusal ratelimit.Decision, timeLeft time.Duration) bool {
 	mayWait := c.OnLimit == tokenpolicy.Queue || !refusal.UsedUp
 	return mayWait && timeLeft > 0 && refusal.Earliest <= timeLeft
@@ -125,10 +130,10 @@ func (c *counter) maxLineLength() int {
 	if c.OnLimit == tokenpolicy.Queue {
 		return int(c.QueueLength)
 	}
-	return math.MaxInt // The Capacity still applies.
+	return math.MaxInt // The overall Capacity for waiting requests still applies.
 }
 
-// evictable is the fairshare.Holder of a request that waits.
+// evictable is the fairshare.Holder for a waiting request. Evicting the request removes it from its rate limit's queue.
 type evictable struct{ place *ratelimit.Waiter }
 
 func (e evictable) Evict(*fairshare.Pool) { e.place.Leave() }

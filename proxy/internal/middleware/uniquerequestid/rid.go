@@ -15,10 +15,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/jsonrewrite"
 )
 
-// SGLang takes the ID of a request from the member rid. It refuses an ID that is in use, and older versions crash. Clients also
-// abort requests and continue sessions by that ID, so it is changed only while another request has it.
+// SGLang takes a request's ID from the "rid" field of the body. It rejects an ID that is already in use, and older
+// versions crash. Clients also use that ID to abort requests and to continue sessions, so it is changed only while
+// another request is using it.
 
-// maxRIDs limits the work for one batch. The IDs of a larger one pass as they are.
+// maxRIDs limits the work for one batch request. The IDs of a larger batch are forwarded unchanged.
 const maxRIDs = 4096
 
 func (l *Middleware) sendWithRID(req *request.Request, attempt *request.Attempt, r *http.Request, p *payload.Request, next middleware.Handler) (*http.Response, error) {
@@ -32,7 +33,7 @@ func (l *Middleware) sendWithRID(req *request.Request, attempt *request.Attempt,
 		return next(req, attempt, r)
 	}
 
-	// The unique part comes first, because SGLang aborts all requests whose IDs begin with that of an aborted one.
+	// The unique part goes first, because aborting a request in SGLang aborts all requests whose IDs start with its ID.
 	unique := ridPrefix(responsewatch.UniqueID("gangway") + "-")
 	if err := req.Body.SetPayload(r, p.With(payload.Edit{Field: payload.RID, Value: []byte(unique.addTo(rid))})); err != nil {
 		return nil, err
@@ -45,7 +46,7 @@ func (l *Middleware) sendWithRID(req *request.Request, attempt *request.Attempt,
 	return response, err
 }
 
-// openRIDs has a ridKey for each ID of an open request.
+// openRIDs is the set of "rid" values that in-flight requests are using, stored as ridKeys.
 type openRIDs struct{ keys sync.Map }
 
 type ridKey struct {
@@ -53,7 +54,8 @@ type ridKey struct {
 	hash    uint64
 }
 
-// claim takes those of the IDs that are free, until release is called. inUse says that some were not.
+// reserve marks the IDs that are free as used, until release is called. inUse is true if any of the IDs was already in
+// use.
 func (o *openRIDs) claim(backend string, ids []gjson.Result) (release func(), inUse bool) {
 	var claimed []ridKey
 	for _, id := range ids {
@@ -72,10 +74,12 @@ func (o *openRIDs) claim(backend string, ids []gjson.Result) (release func(), in
 	}, inUse
 }
 
-// ridPrefix makes the IDs of one request unique. As a jsonrewrite.Editor, it removes itself from the answer.
+// ridPrefix is a prefix that makes one request's IDs unique. As a jsonrewrite.Editor, it removes itself from the
+// response.
 type ridPrefix string
 
-// addTo returns the JSON of an ID, or of a list of IDs. Values of other types stay, for the engine to refuse.
+// addTo returns the JSON of an ID, or of a list of IDs, with the prefix added. Values that are not strings are left
+// unchanged for the engine to reject.
 func (p ridPrefix) addTo(rid gjson.Result) string {
 	var ids []string
 	for _, id := range rid.Array() {

@@ -1,7 +1,7 @@
-// Package uniquerequestid is the link that keeps the IDs which clients choose from colliding in an engine.
+// Package uniquerequestid is the middleware that prevents request IDs chosen by clients from colliding in an engine.
 //
-// Each attempt makes the header X-Request-Id unique by itself. This link does what needs the body: it finds the requests whose
-// header must stay, and it edits the IDs that engines take from the body.
+// Each attempt already makes the X-Request-Id header unique. This middleware does the parts that need the request body:
+// it detects the requests whose header must stay unchanged, and it edits the IDs that engines read from the body.
 package uniquerequestid
 
 import (
@@ -20,10 +20,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// Middleware must precede the one that gives every request an X-Request-Id.
+// Middleware makes the request IDs in a body unique. It must come before the rewrite middleware, which gives every
+// request an X-Request-Id.
 type Middleware struct{ rids openRIDs }
 
-// New returns a Middleware.
+// New returns a Middleware that is not tracking any IDs yet.
 func New() *Middleware { return &Middleware{} }
 
 // Configure implements middleware.Middleware.
@@ -54,8 +55,9 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 		case mayBeOfRouter && isHalfOfPair(req.Log.RequestID, p):
 			attempt.KeepID = true
 		case req.Operation().Name == inference.Responses && p.Text(payload.RequestID) != "":
-			// vLLM and SGLang also store the response under this ID, so it must differ from those of finished requests too.
-			unique, _ := json.Marshal(responsewatch.UniqueID(p.Text(payload.RequestID))) // It is a string.
+			// vLLM and SGLang also store the response under this ID, so it must differ from the IDs of finished
+			// requests too.
+			unique, _ := json.Marshal(responsewatch.UniqueID(p.Text(payload.RequestID))) // Marshaling a string cannot fail.
 			if err := req.Body.SetPayload(r, p.With(payload.Edit{Field: payload.RequestID, Value: unique})); err != nil {
 				return nil, err
 			}
@@ -66,7 +68,8 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 	}
 }
 
-// mayHaveID spares the usual request a scan that no other link needs. It does not wait for a body that is still arriving.
+// mayHaveID cheaply checks whether a body might contain a "rid" or "request_id" field, so that typical requests are not
+// parsed only for this middleware. It returns false for a body that is still arriving.
 func mayHaveID(content *body.Body) bool {
 	if content == nil {
 		return false
@@ -75,8 +78,9 @@ func mayHaveID(content *body.Body) bool {
 	return isLoaded && (bytes.Contains(data, []byte(`"rid"`)) || bytes.Contains(data, []byte(`quest_id"`)))
 }
 
-// isHalfOfPair reports whether the client is a router that calls prefill and decode itself. vLLM matches the two calls by their
-// ID. They have transfer parameters, or with the P2pNcclConnector the addresses of both servers in that ID.
+// isHalfOfPair reports whether the request comes from an external router that calls the prefill and decode servers
+// itself. vLLM matches the two calls by their request ID. Such calls contain KV transfer parameters or, with the
+// P2pNcclConnector, have the addresses of both servers in the ID.
 func isHalfOfPair(id string, p *payload.Request) bool {
 	const member = "kv_transfer_params"
 	if strings.Contains(id, "___decode_addr_") {

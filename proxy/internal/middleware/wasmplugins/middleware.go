@@ -1,5 +1,5 @@
-// Package wasmplugins is the link that passes a request through the WasmPlugins of its route, and its response through them in the
-// opposite order.
+// Package wasmplugins is the middleware that passes a request through its route's WasmPlugins, and passes the response
+// through them in reverse order.
 package wasmplugins
 
 import (
@@ -27,15 +27,17 @@ var (
 	errPluginResponse = &request.Error{Status: http.StatusBadGateway, Code: "response_too_large", Message: "the response is too large for a plugin on the route"}
 )
 
-// Middleware has the plugins of the last configuration. Only they have metrics.
+// Middleware runs WasmPlugins. It keeps the plugins of the latest configuration, and exports metrics only for these
+// plugins.
 type Middleware struct {
 	memory int64
 	log    logr.Logger
-	// current is by policy.
+	// current holds the plugins of the latest configuration, keyed by policy name.
 	current atomic.Pointer[map[string]*plugin]
 }
 
-// New returns a Middleware. memory is the budget for bodies. The registry can be nil.
+// New returns a Middleware without any plugins. memory is the memory budget for bodies, in bytes. The registry can be
+// nil.
 func New(memory int64, log logr.Logger, registry prometheus.Registerer) *Middleware {
 	l := &Middleware{memory: memory, log: log}
 	l.current.Store(&map[string]*plugin{})
@@ -56,7 +58,7 @@ func (l *Middleware) Configure(c *request.Config) middleware.Func {
 	}
 }
 
-// Close ends all plugins.
+// Close shuts down all plugins.
 func (l *Middleware) Close() { l.update(&routing.Table{}) }
 
 func (p *plugin) wrap(f *routing.Filter, next middleware.Handler) middleware.Handler {
@@ -99,7 +101,7 @@ func (p *plugin) handle(req *request.Request, attempt *request.Attempt, r *http.
 	}
 	response, err := next(req, attempt, r)
 	if err != nil {
-		// Plugins see the errors of the data plane too.
+		// Turn the proxy's own errors into responses, so that plugins see them too.
 		if s.Err() == nil {
 			response = req.Fail(err)
 		}
@@ -129,7 +131,7 @@ func (p *plugin) filterResponse(req *request.Request, r *http.Response, s *wasm.
 	return nil, err
 }
 
-// responseOf returns the response that a plugin has made itself.
+// responseOf converts a reply that a plugin generated itself into an HTTP response.
 func responseOf(req *request.Request, reply *wasm.Reply) *http.Response {
 	if reply.Header["Content-Type"] == nil {
 		reply.Header.Set("Content-Type", "text/plain")

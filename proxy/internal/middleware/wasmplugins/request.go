@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// filterRequest shows a request to the plugin, and takes over its changes.
+// filterRequest passes a request to the plugin, and applies the plugin's changes.
 func (p *plugin) filterRequest(req *request.Request, r *http.Request, s *wasm.Stream) error {
 	resolveConnectionHeader(r.Header)
 	withBody := p.OnRequest && r.Body != nil && p.module.ReadsRequestBodies()
@@ -38,9 +38,10 @@ func (p *plugin) filterRequest(req *request.Request, r *http.Request, s *wasm.St
 	return nil
 }
 
-// prepareBody tells the stream the size of the body, by which it selects an instance of the plugin.
+// prepareBody decompresses the request body if necessary, and gives the stream the body's size, which the stream uses
+// to select an instance of the plugin.
 func prepareBody(req *request.Request, r *http.Request, s *wasm.Stream) error {
-	// If a later link decompressed the body, it would pass on text that the plugin has not seen.
+	// Decompress first. If later middleware decompressed the body, it would forward text that the plugin has not seen.
 	if r.Header["Content-Encoding"] != nil && mayBeReadLater(req) {
 		if err := req.Body.Decompress(r); err != nil && !request.IsUnreadable(err) {
 			return err
@@ -65,7 +66,9 @@ func mayBeReadLater(req *request.Request) bool {
 	return req.Attempt.ToModel() || len(req.Route.Forward.Reserves()) > 0 || req.Client.Accounts.ReadBodies()
 }
 
-// filterBody shows the whole body before a server gets any of it, unless it is too large or the client waits for answers.
+// filterBody passes the request body through the plugin. The plugin sees the whole body before a server gets any of it,
+// unless the body is too large to buffer or is gRPC, whose clients can wait for responses before they finish sending.
+// Such bodies are streamed.
 func (p *plugin) filterBody(req *request.Request, r *http.Request, s *wasm.Stream) error {
 	content, budget := body.Of(r), req.Body.Budget
 	if req.Attempt.GRPC || r.ContentLength > min(budget.Each, budget.Total) {
@@ -73,7 +76,7 @@ func (p *plugin) filterBody(req *request.Request, r *http.Request, s *wasm.Strea
 			r.ContentLength = -1
 			delete(r.Header, "Content-Length")
 		}
-		// The server can still read when the chain has returned.
+		// Use a clone, because the server can still be reading the body after the chain has returned.
 		source := content.Clone()
 		req.AtEnd(func() { source.Close() })
 		filtered := body.New(s.StreamRequestBody(source), r.ContentLength, budget)
@@ -97,8 +100,8 @@ func (p *plugin) filterBody(req *request.Request, r *http.Request, s *wasm.Strea
 	return err
 }
 
-// resolveConnectionHeader removes the headers that a client names in Connection. If that were left to the later links, a client
-// could remove the headers that a plugin has set.
+// resolveConnectionHeader removes the headers that a client lists in its Connection header. If that were left to later
+// middleware, a client could remove headers that a plugin has set.
 func resolveConnectionHeader(h http.Header) {
 	lists := h["Connection"]
 	delete(h, "Connection")

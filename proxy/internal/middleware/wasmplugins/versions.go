@@ -16,22 +16,23 @@ import (
 
 var errNoModule = errors.New("the control plane has not sent the module")
 
-// plugin is a version of a WasmPlugin. It is compiled in the background, so that other changes do not wait for it.
+// plugin is one version of a WasmPlugin. It is compiled in the background, so that other configuration changes do not
+// wait for it.
 type plugin struct {
 	settings.Plugin
 	source   *routing.Filter
 	failures atomic.Uint64
-	// previous is the version that serves until this one is loaded, if there is one.
+	// previous is the earlier version, if any, which serves requests until this version is loaded.
 	previous atomic.Pointer[plugin]
 
-	// loading is done when the fields below are set.
+	// loading is canceled once the fields below have been set.
 	loading  context.Context
 	compiled *wasm.Module
 	module   *wasm.Plugin
 	err      error
 }
 
-// update loads the plugins that are new or have changed, retires those that are gone, and returns all by policy.
+// update loads new and changed plugins, retires removed plugins, and returns all current plugins by policy name.
 func (l *Middleware) update(t *routing.Table) map[string]*plugin {
 	last, next := *l.current.Load(), map[string]*plugin{}
 	for _, f := range t.Filters {
@@ -56,7 +57,8 @@ func (l *Middleware) update(t *routing.Table) map[string]*plugin {
 	return next
 }
 
-// load returns a version that follows last, which can be nil.
+// load starts loading a new version of a plugin in the background, and returns it. last is the version that it
+// replaces, or nil.
 func (l *Middleware) load(f *routing.Filter, last *plugin) *plugin {
 	loading, done := context.WithCancel(context.Background())
 	p := &plugin{source: f, loading: loading}
@@ -89,7 +91,9 @@ func (l *Middleware) load(f *routing.Filter, last *plugin) *plugin {
 
 func (p *plugin) loaded() bool { return p.loading.Err() != nil }
 
-// inForce returns the newest version that is loaded. If none is that can serve requests, they have to wait for p.
+// inForce returns the version that should handle requests: p if it is loaded, and otherwise the newest loaded
+// predecessor if that can serve requests. If there is no such version, it returns p, and requests must wait for p to
+// load.
 func (p *plugin) inForce() *plugin {
 	if previous := p.previous.Load(); previous != nil && !p.loaded() {
 		if v := previous.inForce(); v.loaded() && (v.err == nil || v.FailOpen) {
@@ -99,12 +103,14 @@ func (p *plugin) inForce() *plugin {
 	return p
 }
 
-// implements is also true without a module, which a restarted control plane may be unable to fetch.
+// implements reports whether p has the same configuration and Wasm module as the filter. A filter without a module
+// matches any module, because a restarted control plane may be unable to fetch it.
 func (p *plugin) implements(f *routing.Filter) bool {
 	return p.source == f || bytes.Equal(p.source.Config, f.Config) && (len(f.Secret) == 0 || bytes.Equal(p.source.Secret, f.Secret))
 }
 
-// failed counts a failure, and returns nil if the request goes on.
+// failed counts a plugin failure, and returns the error for the request. It returns nil if the plugin fails open, so
+// that the request continues.
 func (p *plugin) failed(err error) error {
 	p.failures.Add(1)
 	if p.FailOpen {
@@ -113,7 +119,7 @@ func (p *plugin) failed(err error) error {
 	return fmt.Errorf("%w: WasmPlugin %s: %w", errPlugin, p.Name, err)
 }
 
-// retire ends the instances of a version once it is loaded. p can be nil.
+// retire shuts down this version's instances, as soon as it has finished loading. p can be nil.
 func (p *plugin) retire() {
 	if p == nil {
 		return
