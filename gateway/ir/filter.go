@@ -2,28 +2,28 @@ package ir
 
 import "encoding/json"
 
-// Filter is what a policy configures in one filter of the data planes. Routes and Backends refer to it, so that they stay the
-// same when it changes.
+// Filter is the configuration that a policy gives to one filter of the data plane. Routes and Backends refer to a
+// Filter by name, so that they do not change when its configuration does.
 type Filter struct {
-	// Name is the one that data planes announce if they have the filter.
+	// Name identifies the kind of filter. A proxy Pod announces this name if it supports the filter.
 	Name string `json:"name"`
-	// Policy is KIND/NAMESPACE/NAME.
+	// Policy identifies the policy that configures the filter, as KIND/NAMESPACE/NAME.
 	Policy string          `json:"policy"`
 	Config json.RawMessage `json:"config,omitempty"`
-	// Secret is the part of the configuration that only data planes may see.
+	// Secret is the confidential part of the configuration, which only proxy Pods may see.
 	Secret []byte `json:"-"`
 }
 
-// ID is unique in a Snapshot.
+// ID returns the filter's identifier, which is unique within a Snapshot.
 func (f *Filter) ID() string { return FilterRef{Name: f.Name, Policy: f.Policy}.ID() }
 
-// FilterRef refers to a Filter.
+// FilterRef refers to a Filter by its name and policy.
 type FilterRef struct {
 	Name   string `json:"name"`
 	Policy string `json:"policy"`
-	// Optional: a data plane without the filter serves the Route nevertheless.
+	// Optional is true if a proxy Pod that does not support the filter may still serve the Route.
 	Optional bool `json:"optional,omitempty"`
 }
 
-// ID is that of the Filter.
+// ID returns the ID of the referenced Filter.
 func (r FilterRef) ID() string { return r.Name + "/" + r.Policy }

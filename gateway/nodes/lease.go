@@ -16,22 +16,23 @@ import (
 )
 
 const (
-	// Annotation of a Lease has the discovery.Report as JSON.
+	// Annotation is the Lease annotation that contains a proxy Pod's discovery.Report as JSON.
 	Annotation = "gangway.dev/data-plane"
-	// staleAfter is how long the Report of a disconnected data plane is used.
+	// staleAfter is how long the Report of a disconnected proxy Pod remains in use.
 	staleAfter = 300 * time.Second
-	// maxSize leaves some room for the annotations of others.
+	// maxSize is the size limit for the annotation, in bytes. It leaves some space for annotations that other tools add
+	// to the Lease.
 	maxSize = validation.TotalAnnotationSizeLimitB - 4096
 )
 
-// leaseAnnotation is the value of the Annotation.
+// leaseAnnotation is the JSON content of a Lease's Annotation: a proxy Pod's report and its load.
 type leaseAnnotation struct {
 	discovery.Report
 	demand.Stored
 }
 
-// Read returns the Report of a Lease, and the time until which it is used. Zero: there is no such limit, because the data
-// plane is connected.
+// Read returns the Report in a Lease, and the time at which the Report expires. The time is zero if the proxy Pod is
+// connected, because the Report then does not expire.
 func Read(lease *coordinationv1.Lease) (*discovery.Report, time.Time, error) {
 	s := &leaseAnnotation{}
 	if err := json.Unmarshal([]byte(lease.Annotations[Annotation]), s); err != nil {
@@ -46,18 +47,20 @@ func Read(lease *coordinationv1.Lease) (*discovery.Report, time.Time, error) {
 	return r, lease.Spec.RenewTime.Add(staleAfter), nil
 }
 
-// write changes a Lease only if that is necessary. replica is the name of this replica.
+// write stores a proxy Pod's report and connection state in the Lease object, and leaves the object unchanged if there
+// is nothing new. replica is the name of this control plane replica.
 func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, replica string, now time.Time) error {
 	holder, load := ptr.Deref(lease.Spec.HolderIdentity, ""), r.Load
 	wasConnected, hasFallenSilent := holder != "", load.CanReport && load.ByModel == nil
 	switch {
 	case hasFallenSilent && wasConnected && holder != replica:
-		// It has gone to another replica, and this one has not seen the end of its connection yet.
+		// The proxy Pod has moved to another replica, and this replica has not yet noticed that the old connection
+		// ended.
 		return nil
 	case connected:
 		holder = replica
 	case holder != replica:
-		// The data plane is connected to another replica, which reports the state.
+		// The proxy Pod is connected to another replica, which reports its state.
 		return nil
 	default:
 		holder = ""
@@ -68,7 +71,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		_ = json.Unmarshal([]byte(text), &last)
 	}
 	if r.Version == "" {
-		// The data plane has what it had on the connection before.
+		// The proxy Pod still has the configuration version from its previous connection.
 		r.Version = last.Version
 	}
 	if !load.CanReport {
@@ -76,15 +79,17 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 	}
 	load.CanReport = load.CanReport || last.CanReport
 	if load.Awaited {
-		load.StoreFailure, load.UsageStore = last.StoreFailure, last.UsageStore // A new connection says nothing about the store.
+		load.StoreFailure, load.UsageStore = last.StoreFailure, last.UsageStore // A new connection says nothing about the state of Valkey, so keep the last known state.
 	}
 	if load.Awaited && wasConnected {
-		// A data plane connects anew twice an hour. A gap would give its slots to the others, and its models a missing report.
+		// A proxy Pod reconnects twice an hour, so keep its last request counts. A gap would give its slots to the
+		// other proxy Pods, and would count as a missing report for its models.
 		load.ByModel = last.ByModel.OnlyRequests()
 	}
 	text, err := json.Marshal(leaseAnnotation{r, load})
 	if len(text) > maxSize {
-		// The API server would refuse it. The last report would then count for ever, and no model could wake.
+		// The API server would reject an annotation of this size. The previous report would then stay in effect
+		// forever, and no model could scale up from zero.
 		load.ByModel, load.CanReport, load.TooLarge = nil, true, true
 		text, err = json.Marshal(leaseAnnotation{r, load})
 	}

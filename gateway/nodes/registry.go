@@ -1,9 +1,9 @@
-// Package nodes keeps the state of data planes in Leases, so that the leader knows those that are connected to other
-// replicas of the control plane.
+// Package nodes stores the state of proxy Pods ("nodes" in xDS) in Leases, so that the leader also knows about the
+// proxy Pods that are connected to other control plane replicas.
 //
-// Each data plane has a Lease with the name and in the namespace of its Pod, which also owns it. Its holder is the
-// replica to which the data plane is connected. At rest, Leases are not written: a Lease with a holder does not expire,
-// because a data plane that loses its replica connects to another one.
+// Each proxy Pod owns a Lease with the same name and namespace. The Lease's holder is the replica to which the Pod is
+// connected. Leases are not written while nothing changes: a Lease with a holder does not expire, because a proxy Pod
+// that loses its replica connects to another replica.
 package nodes
 
 import (
@@ -40,11 +40,13 @@ import (
 
 const (
 	writers = 4
-	// maxRetry is less than the time for which a new leader doubts the Leases, which are old after an outage of the API server.
+	// maxRetry is the longest delay before a failed write is retried. It is shorter than the period in which a new
+	// leader distrusts the Leases, which are outdated after an API server outage.
 	maxRetry = 10 * time.Second
 )
 
-// Registry writes the state of the data planes that are connected to this replica. It is a discovery.Observer.
+// Registry writes the state of the proxy Pods that are connected to this replica to their Leases. It implements
+// discovery.Observer.
 type Registry struct {
 	client  client.Client
 	options Options
@@ -53,32 +55,35 @@ type Registry struct {
 	mu    sync.Mutex
 	queue workqueue.TypedRateLimitingInterface[string]
 	nodes map[string]*node
-	// queued are the nodes in the queue. The state of those in waiting is written when the queue has room.
+	// queued contains the names of the proxy Pods in the queue. waiting contains those that did not fit, whose state is
+	// written when the queue has space.
 	queued, waiting sets.Set[string]
 }
 
 type node struct {
 	discovery.Report
 	connected bool
-	// first and last are the times of the changes that are not written. They are zero if there are none.
+	// first and last are the times of the oldest and newest change that has not been written to the Lease. first is
+	// zero if there is no such change.
 	first, last time.Time
 	urgent      bool
 }
 
 // Options configure a Registry.
 type Options struct {
-	// Replica is the name of this replica. It must be different from those of the others.
+	// Replica is the name of this control plane replica. It must be unique among the replicas.
 	Replica string
 	// SkipNameValidation allows several Registries in one process, for tests.
 	SkipNameValidation bool
-	// Debounce, DebounceMax and QueueSize are those of config.NodeStatus. 0: the default.
+	// Debounce, DebounceMax and QueueSize correspond to the fields of config.NodeStatus. Zero selects the default.
 	Debounce, DebounceMax time.Duration
 	QueueSize             int
 }
 
-// SetupWithManager adds a Registry to the manager. It runs on all replicas.
+// SetupWithManager adds a Registry to the manager. The Registry runs on all control plane replicas, not only on the
+// leader.
 func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registerer) (*Registry, error) {
-	// The manager's client would keep all Leases and Pods of the cluster in memory.
+	// Use an uncached client, because the manager's client would keep all of the cluster's Leases and Pods in memory.
 	direct, err := client.New(mgr.GetConfig(), client.Options{HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
 	if err != nil {
 		return nil, err
@@ -111,7 +116,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 	}))
 }
 
-// Report implements discovery.Observer.
+// Report records a proxy Pod's latest state, and queues a write of its Lease. It implements discovery.Observer.
 func (r *Registry) Report(report discovery.Report) {
 	r.change(report.Node, func(n *node) {
 		refused := len(report.Errors) > 0 && !maps.Equal(report.Errors, n.Errors)
@@ -122,7 +127,8 @@ func (r *Registry) Report(report discovery.Report) {
 	})
 }
 
-// Disconnected implements discovery.Observer.
+// Disconnected records that a proxy Pod has disconnected from this replica, and queues a write of its Lease. It
+// implements discovery.Observer.
 func (r *Registry) Disconnected(name string) {
 	r.change(name, func(n *node) { n.connected = false })
 }
@@ -173,7 +179,8 @@ func (r *Registry) add(name string) {
 func (r *Registry) reconcile(ctx context.Context, name string) (reconcile.Result, error) {
 	r.mu.Lock()
 	n := r.nodes[name]
-	// A pass that was added during the last one can find its node waiting for room.
+	// A reconcile that was queued during the previous reconcile can find that its proxy Pod is waiting for space in the
+	// queue.
 	if !r.queued.Has(name) || n.first.IsZero() {
 		r.mu.Unlock()
 		return reconcile.Result{}, nil
@@ -210,8 +217,9 @@ func (r *Registry) reconcile(ctx context.Context, name string) (reconcile.Result
 	return reconcile.Result{}, nil
 }
 
-// next returns the node that gets the room in the queue. An error or a request for a sleeping model must not wait until the
-// versions of all other data planes are written.
+// next returns the waiting proxy Pod that should enter the queue next, and prefers urgent changes. An error, or a
+// request for a model that is scaled to zero, must not wait until the configuration versions of all other proxy Pods
+// are written.
 func (r *Registry) next() (name string, ok bool) {
 	for name = range r.waiting {
 		if r.nodes[name].urgent {
@@ -221,13 +229,13 @@ func (r *Registry) next() (name string, ok bool) {
 	return name, len(r.waiting) > 0
 }
 
-// settled returns how long to wait for further changes.
+// debounceDelay returns how long to wait for further changes before writing the Lease.
 func (n *node) settled(now time.Time, o *Options) time.Duration {
 	switch {
 	case n.urgent:
 		return 0
 	case !n.connected:
-		// Most data planes connect to another replica within this time, which then writes the Lease.
+		// Most proxy Pods connect to another replica within this time, and that replica then writes the Lease.
 		return n.last.Add(o.DebounceMax).Sub(now)
 	default:
 		return min(n.last.Add(o.Debounce).Sub(now), n.first.Add(o.DebounceMax).Sub(now))
@@ -251,7 +259,8 @@ func (r *Registry) write(ctx context.Context, name string, n *node) error {
 				return err
 			}
 		}
-		// On a cut network, the read of the Lease can take so long that the data plane has moved to another replica.
+		// During a network partition, reading the Lease can take so long that the proxy Pod has moved to another
+		// replica in the meantime.
 		hasMoved := ptr.Deref(lease.Spec.HolderIdentity, r.options.Replica) != r.options.Replica && !r.isConnected(name)
 		if hasMoved {
 			return nil
@@ -271,14 +280,16 @@ func (r *Registry) write(ctx context.Context, name string, n *node) error {
 	}
 }
 
-// isConnected is for a node that is being written, which stays in r.nodes for that long.
+// isConnected reports whether the proxy Pod is connected to this replica. It may only be called while the Pod's Lease
+// is being written, which guarantees that the Pod is in r.nodes.
 func (r *Registry) isConnected(name string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.nodes[name].connected
 }
 
-// own sets the owner and the labels of a new Lease.
+// own sets the labels of a new Lease, and makes the proxy Pod its owner. It returns errNoPod if the Gateway has no Pod
+// with the Lease's name.
 func (r *Registry) own(ctx context.Context, lease *coordinationv1.Lease, gateway string) error {
 	pod := &corev1.Pod{}
 	err := r.client.Get(ctx, types.NamespacedName{Namespace: lease.Namespace, Name: lease.Name}, pod)

@@ -12,15 +12,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
-// parsedClass is a GatewayClass with its parameters.
+// parsedClass is a GatewayClass with its parsed parameters.
 type parsedClass struct {
 	infra.Parameters
 	object  *gatewayv1.GatewayClass
 	isValid bool
 }
 
-// auditTarget returns the value of auditlog.TargetParameter for a Gateway, or "" if it has no audit log. It validates as
-// gateway/infra does, because those rules also keep a class's credentials from a Gateway's endpoint.
+// auditTarget returns the value of auditlog.TargetParameter for a Gateway, or "" if the Gateway has no audit log. It
+// validates the parameters in the same way as gateway/infra, because those rules also prevent a class's credentials
+// from being sent to an endpoint that a Gateway sets.
 func auditTarget(class parsedClass, g *gatewayv1.Gateway, configMaps map[types.NamespacedName]map[string]string) string {
 	p, isValid := class.Parameters, class.isValid
 	if i := g.Spec.Infrastructure; i != nil && i.ParametersRef != nil && auditlog.HasParameter(class.OfGateways) {
@@ -31,7 +32,8 @@ func auditTarget(class parsedClass, g *gatewayv1.Gateway, configMaps map[types.N
 	var target auditlog.Target
 	switch {
 	case !isValid:
-		// Without an endpoint, a class's other parameters can be defaults for Gateways that set their own.
+		// If a class lets Gateways set their own endpoint, its other audit log parameters may be defaults for those
+		// Gateways.
 		mayBeDefaults := class.OfGateways.Has(auditlog.EndpointParameter)
 		target.IsMistyped = auditlog.HasParameter(configMaps[parametersOf(class.object)]) && !mayBeDefaults
 	case p.Settings[auditlog.EndpointParameter] == "":
@@ -43,7 +45,8 @@ func auditTarget(class parsedClass, g *gatewayv1.Gateway, configMaps map[types.N
 	return string(encoded)
 }
 
-// auditReferences returns the Secrets with the headers for audit log endpoints, and remembers them for usedByAuditLog.
+// auditReferences returns the Secrets that contain the headers for audit log endpoints, and remembers them for
+// usedByAuditLog.
 func (s *Source) auditReferences(r *translate.Resources) (references []reference) {
 	keys := sets.New[string]()
 	for gateway, values := range r.Parameters {

@@ -11,7 +11,8 @@ import (
 
 // +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers;rolescalingadapters,verbs=list;watch
 
-// autoscalers tell each replica whose requests the leader needs.
+// autoscalers watches ModelAutoscalers and RoleScalingAdapters, so that each replica knows for which models the leader
+// needs request counts.
 type autoscalers struct {
 	all      *kind[*gangwayv1alpha1.ModelAutoscaler]
 	adapters *kind[*gangwayv1alpha1.RoleScalingAdapter]
@@ -26,7 +27,8 @@ func newAutoscalers(s *Source) autoscalers {
 	}
 }
 
-// models returns the modelinfo.ID.Key of each model that a ModelAutoscaler scales.
+// models returns the key (modelinfo.ID.Key) of each model that a ModelAutoscaler scales, directly or through a
+// RoleScalingAdapter.
 func (a autoscalers) models() sets.Set[string] {
 	keys := sets.New[string]()
 	for _, scaler := range a.all.objects() {

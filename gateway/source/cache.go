@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// CacheOptions keeps only what the control plane reads.
+// CacheOptions returns cache options that strip objects down to the fields that the control plane reads.
 func CacheOptions() cache.Options { return cache.Options{DefaultTransform: strip} }
 
 // podAnnotations are the annotations with which the manager takes a Pod out of service.
@@ -57,7 +57,7 @@ func strip(o any) (any, error) {
 			Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions), Turn: turnStatus(object.Status.Turn),
 			JudgedRevisions: object.Status.JudgedRevisions,
 		}
-	case *metav1.PartialObjectMetadata: // of a Secret or ConfigMap
+	case *metav1.PartialObjectMetadata: // The metadata of a Secret or ConfigMap.
 		object.Labels, object.Annotations, object.OwnerReferences = nil, nil, nil
 	}
 	return o, nil
@@ -71,7 +71,8 @@ func stripNode(node *corev1.Node) {
 	node.Labels, node.Annotations, node.Spec, node.Status = nil, nil, spec, status
 }
 
-// modelConditions returns the conditions of a model that the control plane reads. A model at rest has none of them.
+// modelConditions returns the conditions of a model that the control plane reads. A model in a steady state has none of
+// them.
 func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
 	if c := meta.FindStatusCondition(all, podreport.ConditionScaleDownPending); c != nil {
 		kept = append(kept, *c)
@@ -82,7 +83,7 @@ func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
 	return kept
 }
 
-// turnStatus keeps only what swapstate.FreesCapacity reads.
+// swapStatus reduces a model's swap status (status.turn) to the part that swapstate.FreesCapacity reads.
 func turnStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatus {
 	if !swapstate.FreesCapacity(status) {
 		return nil
@@ -103,9 +104,9 @@ func only(all map[string]string, keys ...string) (kept map[string]string) {
 	return kept
 }
 
-// podConditions returns the conditions that say whether a Pod is Ready, and whether the scheduler has found no room for it.
-// Their times are kept only if the Pod has lost its readiness, so podstate.HasLostReadiness gives the same answer without the
-// states of the containers.
+// podConditions returns the conditions that show whether a Pod is Ready and whether it is unschedulable. Transition
+// times are kept only if the Pod has lost its readiness, so that podstate.HasLostReadiness returns the same result
+// without the container statuses.
 func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	isLost := podstate.HasLostReadiness(pod)
 	for _, c := range pod.Status.Conditions {
@@ -121,7 +122,8 @@ func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	return kept
 }
 
-// podSpec returns the server of a Pod, its node and scheduling gates, the size of its role replica, and the mark of a drain hook.
+// podSpec reduces a Pod's spec to what the control plane reads: the engine's settings, the node name, the scheduling
+// gates, the size of the role replica, and the variable that marks a drain hook.
 func podSpec(pod *corev1.Pod) corev1.PodSpec {
 	env := groupSize(pod)
 	if podstate.HasDrainHook(pod) {
@@ -133,7 +135,8 @@ func podSpec(pod *corev1.Pod) corev1.PodSpec {
 	return spec
 }
 
-// groupSize returns the variable with the number of Pods in a role replica. It counts if the revision of the Pod is lost.
+// groupSize returns the environment variable with the number of Pods in a role replica. The variable is used if the
+// Pod's revision is no longer available.
 func groupSize(pod *corev1.Pod) []corev1.EnvVar {
 	for i := range pod.Spec.Containers {
 		for _, e := range pod.Spec.Containers[i].Env {

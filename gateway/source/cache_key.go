@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// cacheKeyRetry is the time after which a failure to create the Secret is retried.
+// cacheKeyRetry is the delay before retrying after the cache key's Secret could not be created or read.
 const cacheKeyRetry = 10 * time.Second
 
 // cacheKey provides the key from which cache salts are derived. The seeds of response IDs and session tokens are not suitable,
@@ -28,16 +28,17 @@ type cacheKey struct {
 	name   types.NamespacedName
 	live   client.Reader
 	writer client.Writer
-	// retry triggers another translation.
+	// retry is a timer that triggers another translation after a failure.
 	retry *time.Timer
-	// last stays in use while a deleted Secret cannot be created again.
+	// last is the most recently read key. It stays in use if the Secret was deleted and cannot be recreated.
 	last []byte
 }
 
 func (k *cacheKey) reference() reference { return reference{"Secret", k.name} }
 
-// addTo is called after the Secrets were read. It does not return an error, because other changes, such as a revoked API key,
-// must not wait for this Secret. Without a key, the translator closes only the routes that need it.
+// addTo sets r.CacheKey if any policy isolates caches. It must be called after the Secrets were read. It does not
+// return an error, because other changes, such as a revoked API key, must not wait for this Secret. Without a key, only
+// the routes that need the key fail closed.
 func (k *cacheKey) addTo(ctx context.Context, r *translate.Resources) {
 	if !slices.ContainsFunc(r.Policies, isolatesCaches) {
 		return
@@ -56,8 +57,8 @@ func isolatesCaches(o metav1.Object) bool {
 	return isTokenPolicy && policies.IsolatesCaches(&p.Spec)
 }
 
-// findOrCreate runs on all replicas, so that a policy takes effect without a leader. Only one creation succeeds, and the other
-// replicas read its result.
+// findOrCreate returns the Secret with the cache key, and creates it if necessary. It runs on all replicas, so that a
+// policy takes effect without a leader. Only one creation succeeds, and the other replicas read its result.
 func (k *cacheKey) findOrCreate(ctx context.Context, known []*corev1.Secret) (*corev1.Secret, error) {
 	if i := slices.IndexFunc(known, func(s *corev1.Secret) bool { return client.ObjectKeyFromObject(s) == k.name }); i >= 0 {
 		return known[i], nil

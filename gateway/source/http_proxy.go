@@ -13,7 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/egress"
 )
 
-// proxyReferences returns the Secret and the ConfigMap of the HTTP proxy. The name of one that is not set matches no object.
+// proxyReferences returns references to the Secret and the ConfigMap that configure the outbound HTTP proxy. If either
+// is not configured, its reference has an empty name and does not match any object.
 func (s *Source) proxyReferences() (secret, configMap reference) {
 	o := &s.options
 	return reference{"Secret", types.NamespacedName{Namespace: o.Namespace, Name: o.HTTPProxy.Secret}},
@@ -25,7 +26,8 @@ func (s *Source) usedByProxy(key string) bool {
 	return key == secret.key() || key == configMap.key()
 }
 
-// addHTTPProxy is called after the Secrets and ConfigMaps were read.
+// addHTTPProxy sets r.HTTPProxy to the outbound HTTP proxy's settings. It must be called after the Secrets and
+// ConfigMaps were read.
 func (s *Source) addHTTPProxy(ctx context.Context, r *translate.Resources) {
 	ofSecret, ofConfigMap := s.proxyReferences()
 	var secret *corev1.Secret
@@ -33,7 +35,8 @@ func (s *Source) addHTTPProxy(ctx context.Context, r *translate.Resources) {
 		secret = r.Secrets[i]
 	}
 	configMap := findConfigMap(r, ofConfigMap.NamespacedName)
-	// The informers keep the pointer of an object until it changes, and a bundle can have hundreds of certificates to parse.
+	// Parse again only if a pointer differs. An object keeps its pointer until it changes, and a CA bundle can contain
+	// hundreds of certificates.
 	if last := s.proxy; !last.isRead || secret != last.secret || configMap != last.configMap {
 		s.proxy = readProxy{isRead: true, secret: secret, configMap: configMap, Proxy: s.options.HTTPProxy.Read(s.options.Namespace, secret, configMap)}
 		if s.proxy.Problem != "" && s.proxy.Problem != last.Problem {
@@ -43,7 +46,7 @@ func (s *Source) addHTTPProxy(ctx context.Context, r *translate.Resources) {
 	r.HTTPProxy = s.proxy.Proxy
 }
 
-// readProxy is a Proxy with the objects from which it was read.
+// readProxy caches the parsed settings of the outbound HTTP proxy, together with the objects from which they were read.
 type readProxy struct {
 	egress.Proxy
 	isRead    bool

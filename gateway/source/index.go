@@ -10,10 +10,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// byReference finds the objects that refer to a Secret or ConfigMap.
+// byReference is the name of the informer index that finds the objects that refer to a Secret or ConfigMap.
 const byReference = "reference"
 
-// reference is the name of a Secret or ConfigMap.
+// reference identifies a Secret or ConfigMap.
 type reference struct {
 	kind string
 	types.NamespacedName
@@ -21,7 +21,8 @@ type reference struct {
 
 func (r reference) key() string { return r.kind + "/" + r.String() }
 
-// indexers returns all indexes of a kind.
+// indexers returns the informer indexes for the example's kind. It returns nil for kinds that cannot refer to a Secret
+// or ConfigMap.
 func indexers(example client.Object) toolscache.Indexers {
 	switch example.(type) {
 	case *gatewayv1.GatewayClass, *gatewayv1.Gateway, *gatewayv1.ListenerSet:

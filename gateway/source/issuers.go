@@ -16,12 +16,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
 )
 
-// RefreshKeySet fetches the keys of an issuer for a data plane of a Gateway, unless that has just been done.
+// RefreshKeySet fetches an OIDC issuer's signing keys on behalf of one of the Gateway's proxy Pods, unless they were
+// fetched very recently.
 func (s *Source) RefreshKeySet(ctx context.Context, gateway types.NamespacedName, keySetID string) (jwks.Answer, error) {
 	return s.issuers.Refresh(ctx, gateway, keySetID)
 }
 
-// keySetIDs returns those of the issuers of all TokenPolicies.
+// keySetIDs returns the key set IDs of the OIDC issuers in all TokenPolicies.
 func keySetIDs(r *translate.Resources) sets.Set[string] {
 	ids := sets.New[string]()
 	for _, o := range r.Policies {
@@ -34,7 +35,7 @@ func keySetIDs(r *translate.Resources) sets.Set[string] {
 	return ids
 }
 
-// keySets returns what the ConfigMaps of package issuers say, by ID.
+// keySets returns the issuers' key sets by ID, as package issuers has stored them in ConfigMaps.
 func (s *Source) keySets(r *translate.Resources) map[string]policies.KeySet {
 	all := map[string]policies.KeySet{}
 	for _, c := range r.ConfigMaps {
@@ -45,7 +46,8 @@ func (s *Source) keySets(r *translate.Resources) map[string]policies.KeySet {
 	return all
 }
 
-// wantedIssuers returns those of the policies that Gateways serve. Other policies cannot make the control plane fetch anything.
+// wantedIssuers returns the OIDC issuers of the policies that are in effect on a Gateway, by key set ID. Other policies
+// cannot make the control plane fetch anything.
 func (s *Source) wantedIssuers(r *translate.Resources, result *translate.Result, clusterRanges []netip.Prefix) map[string]*issuers.DesiredIssuer {
 	wanted := map[string]*issuers.DesiredIssuer{}
 	for _, class := range r.GatewayClasses {

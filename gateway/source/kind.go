@@ -16,39 +16,41 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
-// kind has the objects of one kind.
+// kind watches the objects of one Kubernetes kind, and triggers a translation when they change.
 type kind[T client.Object] struct {
 	*Source
 	cache cache.Cache
 	name  string
-	// example is an empty object.
+	// example is an empty object of the watched kind.
 	example T
-	// crd is the name of the CRD, which may be missing.
+	// crd is the name of the kind's CRD, which may not be installed. It is empty for kinds that are always served.
 	crd string
-	// changed reports whether the translation of an object can differ.
+	// changed reports whether an update to an object can affect the translation.
 	changed func(before, now T) bool
-	// withdrawn reports whether something must not be used any more. now is nil for a deleted object.
+	// withdrawn reports whether an update revokes something that must no longer be used, which makes the translation
+	// urgent. now is nil if the object was deleted.
 	withdrawn func(before, now T) bool
-	// used reports whether an object is translated. Default: all.
+	// used reports whether the translation uses an object. If it is nil, all objects are used.
 	used func(T) bool
 
-	// known is closed when the objects have been read for the first time, or if the CRD is missing.
+	// known is closed when the objects have been listed for the first time, or when the CRD is found to be missing.
 	known   chan struct{}
 	isKnown func()
 
 	mu sync.Mutex
-	// informer is nil until it has all objects.
+	// informer is nil until the informer has synced.
 	informer toolscache.SharedIndexInformer
-	// stale: list does not have the latest changes.
+	// stale is true if list does not include the latest changes.
 	stale bool
-	// upgraded: the CRD has changed since list was made, so objects can differ although their generations do not.
+	// upgraded is true if the CRD has changed since list was built. Objects can then differ even though their
+	// generations are the same.
 	upgraded bool
 
 	list  []T
 	byUID map[types.UID]T
 }
 
-// newKind returns a kind that is watched from the start.
+// newKind returns a kind and registers it with the Source, which begins to watch it on startup.
 func newKind[T client.Object](s *Source, example T, crd string, changed func(before, now T) bool) *kind[T] {
 	k := makeKind(s, example, crd, changed)
 	s.kinds = append(s.kinds, k)
@@ -66,7 +68,7 @@ func (k *kind[T]) status() (name string, known <-chan struct{}) { return k.name,
 
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,verbs=get;list;watch
 
-// watch waits until the kind is served, and starts its informer.
+// watch waits until the API server serves the kind, and then starts its informer.
 func (k *kind[T]) watch(ctx context.Context) {
 	log := ctrl.LoggerFrom(ctx).WithValues("kind", k.name)
 	if k.cache != k.Source.cache {
@@ -77,8 +79,8 @@ func (k *kind[T]) watch(ctx context.Context) {
 		}()
 	}
 	if k.crd != "" {
-		// Only a missing CRD means that there are no objects. An API server that starts does not serve all kinds at once, and a
-		// translation without the HTTPRoutes would remove them from all data planes.
+		// Only a missing CRD proves that there are no objects. A starting API server does not serve all kinds at once,
+		// and a translation without the HTTPRoutes would remove them from all proxy Pods.
 		err := crdwatch.Await(ctx, k.manager, k.example, sync.OnceFunc(func() {
 			log.Info("Waiting until the kind is served", "reason", "the CustomResourceDefinition "+k.crd+" is not installed, or is too old")
 			k.isKnown()
@@ -101,15 +103,17 @@ func (k *kind[T]) watch(ctx context.Context) {
 		return
 	}
 	if err := k.follow(informer); err != nil {
-		log.Error(err, "Cannot watch the kind") // The startup time-out ends the process.
+		log.Error(err, "Cannot watch the kind") // The startup timeout will terminate the process.
 		return
 	}
-	// In this order: the first translation begins when all kinds are known, and reads only those that are stale.
+	// The order matters: the first translation begins when all kinds are known, and it reads only the kinds that are
+	// marked as stale.
 	k.notify(false)
 	k.isKnown()
 }
 
-// follow uses an informer that has all objects.
+// follow adds the indexes and event handlers to an informer that has synced, and makes it the source of the kind's
+// objects.
 func (k *kind[T]) follow(informer cache.Informer) error {
 	full, ok := informer.(toolscache.SharedIndexInformer)
 	if !ok {
@@ -163,8 +167,9 @@ func (k *kind[T]) notifyOfUpgrade() {
 	k.notify(false)
 }
 
-// objects returns the pointers of the informer. An object of which only other fields have changed, for example its
-// status, is still the earlier pointer, and is not translated again. After an upgrade of the CRD, all pointers are new.
+// objects returns the informer's objects without copying them. If only irrelevant fields of an object have changed,
+// such as its status, the earlier pointer is returned, so that the object is not translated again. After a CRD upgrade,
+// all pointers are new.
 func (k *kind[T]) objects() []T {
 	k.mu.Lock()
 	informer, stale, upgraded := k.informer, k.stale, k.upgraded
@@ -191,7 +196,7 @@ func (k *kind[T]) objects() []T {
 	return list
 }
 
-// get returns an object of the informer, or nil.
+// get returns the named object from the informer's cache, or nil.
 func (k *kind[T]) get(name types.NamespacedName) (none T) {
 	k.mu.Lock()
 	informer := k.informer
@@ -206,7 +211,7 @@ func (k *kind[T]) get(name types.NamespacedName) (none T) {
 	return o.(T)
 }
 
-// having returns the objects that an index has for a key.
+// byIndex returns the objects that match a key in the named informer index.
 func (k *kind[T]) having(index, key string) []any {
 	k.mu.Lock()
 	informer := k.informer
@@ -216,7 +221,7 @@ func (k *kind[T]) having(index, key string) []any {
 	}
 	found, err := informer.GetIndexer().ByIndex(index, key)
 	if err != nil {
-		panic(err) // There is no such index.
+		panic(err) // The index does not exist, which is a programming error.
 	}
 	return found
 }

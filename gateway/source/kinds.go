@@ -31,7 +31,7 @@ import (
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=list;watch
 // +kubebuilder:rbac:groups=aiinfra.example.com,resources=vllmservices,verbs=list;watch
 
-// objects are those that are translated.
+// objects contains a watcher for each kind of object that the translation reads.
 type objects struct {
 	gatewayClasses   *kind[*gatewayv1.GatewayClass]
 	gateways         *kind[*gatewayv1.Gateway]
@@ -102,7 +102,8 @@ func newObjects(s *Source) objects {
 	return o
 }
 
-// specChanged compares custom resources: the API server counts the changes of their spec.
+// specChanged reports whether a custom resource's spec has changed. It relies on the API server to increment the
+// generation.
 func specChanged[T client.Object](before, now T) bool {
 	return before.GetGeneration() != now.GetGeneration()
 }
@@ -138,14 +139,15 @@ func entryRemoved(before, now *gatewayv1.ListenerSet) bool {
 	return now == nil || removed(before.Spec.Listeners, now.Spec.Listeners, func(l gatewayv1.ListenerEntry) gatewayv1.SectionName { return l.Name })
 }
 
-// removed reports whether a name is missing in the second list.
+// removed reports whether a listener name in before is missing from now.
 func removed[L any](before, now []L, name func(L) gatewayv1.SectionName) bool {
 	return slices.ContainsFunc(before, func(b L) bool {
 		return !slices.ContainsFunc(now, func(n L) bool { return name(n) == name(b) })
 	})
 }
 
-// endpointGone reports whether an address does not get new requests any more.
+// endpointGone reports whether the EndpointSlice was deleted, or has lost a ready address that must no longer get new
+// requests.
 func endpointGone(before, now *discoveryv1.EndpointSlice) bool {
 	return now == nil || !ready(now).IsSuperset(ready(before))
 }

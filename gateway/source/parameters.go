@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
-// parametersOf returns the ConfigMap with the parameters of a GatewayClass or Gateway, or an empty name.
+// parametersOf returns the name of the ConfigMap with the parameters of a GatewayClass or Gateway. The name is empty if
+// there is no such reference.
 func parametersOf(o client.Object) types.NamespacedName {
 	switch o := o.(type) {
 	case *gatewayv1.GatewayClass:
@@ -27,8 +28,9 @@ func parametersOf(o client.Object) types.NamespacedName {
 	return types.NamespacedName{}
 }
 
-// parameters returns those of each Gateway: the ones of its class, and its own where the class allows them. A mistake in one
-// does not affect the others, since the data planes keep running; gateway/infra reports it.
+// parameters returns each Gateway's parameters: its class's parameters, overridden by its own where the class allows
+// that. An invalid parameter does not affect the other parameters, because the proxy Pods keep running. Package
+// gateway/infra reports the mistake.
 func parameters(r *translate.Resources, controlPlaneNamespace string) map[types.NamespacedName]map[string]string {
 	data := make(map[types.NamespacedName]map[string]string, len(r.ConfigMaps))
 	for _, c := range r.ConfigMaps {

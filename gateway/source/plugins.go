@@ -17,8 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// pluginRequests returns the WasmPlugins that a Gateway allows. Other namespaces cannot make the control plane fetch or run
-// anything.
+// pluginRequests returns a fetch request for each WasmPlugin whose namespace a Gateway allows. Other namespaces cannot
+// make the control plane fetch or run anything.
 func (s *Source) pluginRequests(r *translate.Resources) []wasmfetch.Request {
 	var requests []wasmfetch.Request
 	for _, o := range r.Policies {
@@ -53,14 +53,15 @@ func allowsPlugins(r *translate.Resources, class *gatewayv1.GatewayClass, namesp
 	})
 }
 
-// privateRanges are those of the class alone: the author of a Gateway does not decide what the control plane reaches.
+// privateRanges returns the private address ranges that a GatewayClass allows (allowedPrivateRanges). It ignores the
+// parameters of Gateways, because a Gateway's author must not decide what the control plane can reach.
 func (s *Source) privateRanges(r *translate.Resources, class *gatewayv1.GatewayClass) []netip.Prefix {
 	c := findConfigMap(r, parametersOf(class))
 	if c == nil || c.Namespace != s.options.Namespace {
 		return nil
 	}
 	const key = "allowedPrivateRanges"
-	parsed, _ := infra.ParseParameters(map[string]string{key: c.Data[key]}, infra.DefaultParameters("", 1)) // The class reports errors.
+	parsed, _ := infra.ParseParameters(map[string]string{key: c.Data[key]}, infra.DefaultParameters("", 1)) // The GatewayClass's status reports any errors.
 	return egress.ParseRanges(parsed.Settings[key])
 }
 

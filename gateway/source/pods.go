@@ -15,7 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// The Pods of models. They need two watches, because a label selector cannot combine two keys with "or".
+// These label selectors match the Pods of the two kinds of model. The Pods need two watches, because a label selector
+// cannot combine two keys with "or".
 const (
 	modelServingPods = names.LabelModelServing
 	vllmServicePods  = names.LabelVLLMService
@@ -24,8 +25,8 @@ const (
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
 // +kubebuilder:rbac:groups=apps,resources=controllerrevisions,verbs=list;watch
 
-// newCache returns a cache of the objects with some labels, of one namespace or of all. That of the manager has one selector
-// for each kind.
+// newCache returns a separate cache for the objects that match a label selector, in one namespace or, if namespace is
+// empty, in all. The manager's cache cannot be used, because it has only one selector for each kind.
 func newCache(mgr ctrl.Manager, namespace, selector string) (cache.Cache, error) {
 	selected, err := labels.Parse(selector)
 	if err != nil {
@@ -40,7 +41,7 @@ func newCache(mgr ctrl.Manager, namespace, selector string) (cache.Cache, error)
 	return cache.New(mgr.GetConfig(), options)
 }
 
-// newRevisions returns the ControllerRevisions of ModelServings.
+// newRevisions returns a watcher for the ControllerRevisions of ModelServings.
 func newRevisions(s *Source, mgr ctrl.Manager) (k *kind[*appsv1.ControllerRevision], err error) {
 	k = newKind(s, &appsv1.ControllerRevision{}, "", func(before, now *appsv1.ControllerRevision) bool {
 		return before.ResourceVersion != now.ResourceVersion
@@ -49,7 +50,8 @@ func newRevisions(s *Source, mgr ctrl.Manager) (k *kind[*appsv1.ControllerRevisi
 	return k, err
 }
 
-// newPods returns the Pods with some labels, of one namespace or of all.
+// newPods returns a watcher for the Pods that match a label selector, in one namespace or, if namespace is empty, in
+// all.
 func newPods(s *Source, mgr ctrl.Manager, name, namespace, selector string) (*kind[*corev1.Pod], error) {
 	own, err := newCache(mgr, namespace, selector)
 	if err != nil {
@@ -66,12 +68,13 @@ func podChanged(before, now *corev1.Pod) bool {
 		len(before.Spec.SchedulingGates) != len(now.Spec.SchedulingGates)
 }
 
-// podGone reports whether a Pod does not get new requests any more.
+// podGone reports whether a Pod that was serving must no longer get new requests.
 func podGone(before, now *corev1.Pod) bool {
 	return podServes(before) && (now == nil || !podServes(now) || losesLabel(before, now))
 }
 
-// losesLabel reports whether the manager begins to drain a Pod. No EndpointSlice shows that for a prefill server.
+// losesLabel reports whether the manager has removed a Pod's serving label to begin draining it. For a prefill server,
+// no EndpointSlice reflects that change.
 func losesLabel(before, now *corev1.Pod) bool {
 	return before.Labels[names.LabelServing] != "" && now.Labels[names.LabelServing] == ""
 }

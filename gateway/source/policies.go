@@ -25,7 +25,8 @@ func policyChanged(before, now client.Object) bool {
 	return specChanged(before, now) || !slices.Equal(policies.GatewaysWithKeys(before), policies.GatewaysWithKeys(now))
 }
 
-// addPolicies is called after the routes were read, so that no route is translated without a policy that arrived before it.
+// addPolicies adds all policies to r. It must be called after the routes were read, so that a route is never translated
+// without a policy that arrived before the route.
 func (s *Source) addPolicies(r *translate.Resources) {
 	for _, k := range s.policyKinds {
 		for _, o := range k.objects() {

@@ -13,8 +13,8 @@ import (
 
 // +kubebuilder:rbac:groups=inference.networking.k8s.io,resources=inferencepools,verbs=list;watch
 
-// poolPods has the Pods of InferencePools. Each selector has a watch of its own, because a watch of all Pods of the
-// cluster costs more.
+// poolPods watches the Pods of InferencePools. Each selector has its own watch, because watching all Pods in the
+// cluster would cost more.
 type poolPods struct {
 	source  *Source
 	manager ctrl.Manager
@@ -30,14 +30,15 @@ type watchedPods struct {
 	stop context.CancelFunc
 }
 
-// objects waits for the Pods of a new selector: after a restart, a translation without them would remove their addresses
-// from the data planes.
+// objects returns the Pods that the pools select, and starts and stops watches as needed. It waits for the Pods of a
+// new selector, because after a restart, a translation without those Pods would remove their addresses from the data
+// plane.
 func (p *poolPods) objects(ctx context.Context, pools []*inferencev1.InferencePool) ([]*corev1.Pod, error) {
 	used := map[podSelector]bool{}
 	for _, pool := range pools {
 		selector := podSelector{pool.Namespace, translate.PoolSelector(pool)}
 		if selector.labels == "" {
-			continue // The selector is not valid, as the status of the InferencePool says.
+			continue // The selector is invalid, which the InferencePool's status reports.
 		}
 		used[selector] = true
 		if p.watched[selector] != nil {

@@ -18,8 +18,9 @@ import (
 // +kubebuilder:rbac:groups="",resources=nodes,verbs=list;watch
 // +kubebuilder:rbac:groups=networking.k8s.io,resources=servicecidrs,verbs=list;watch
 
-// newServiceCIDRs treats the kind as one with a CRD, because Kubernetes serves it only from 1.33. It also registers it: the
-// scheme of a program for an earlier release does not have it.
+// newServiceCIDRs returns the watcher for ServiceCIDRs. It treats the kind like an optional CRD, because Kubernetes
+// serves it only from version 1.33. It also adds the kind to the manager's scheme, because a program written for an
+// earlier release does not register it.
 func newServiceCIDRs(s *Source) (*kind[*networkingv1.ServiceCIDR], error) {
 	k := newKind(s, &networkingv1.ServiceCIDR{}, "servicecidrs.networking.k8s.io", func(before, now *networkingv1.ServiceCIDR) bool {
 		return !slices.Equal(before.Spec.CIDRs, now.Spec.CIDRs)
@@ -30,15 +31,16 @@ func newServiceCIDRs(s *Source) (*kind[*networkingv1.ServiceCIDR], error) {
 	return k, nil
 }
 
-// addClusterRanges adds what the cluster reports to the parameter clusterRanges of each Gateway, and returns the ranges
-// of all Gateways. Without a URL of a user, there is nothing to check.
+// addClusterRanges adds the cluster's own public address ranges to each Gateway's clusterRanges parameter, and returns
+// the ranges of all Gateways. It does nothing if no policy has a user-supplied URL, because there is then nothing to
+// check against the ranges.
 func (s *Source) addClusterRanges(r *translate.Resources) []netip.Prefix {
 	if !slices.ContainsFunc(r.Policies, hasURL) {
 		return nil
 	}
 	reported := reportedRanges(r, s.serviceCIDRs.objects(), s.nodes.objects())
 	all := slices.Clone(reported)
-	merged := map[string]string{} // The Gateways of a class share the work.
+	merged := map[string]string{} // Gateways of the same class reuse the merged value.
 	for _, values := range r.Parameters {
 		ofClass := values[egress.ClusterParameter]
 		if _, done := merged[ofClass]; !done {
@@ -63,9 +65,10 @@ func hasURL(policy metav1.Object) bool {
 	return false
 }
 
-// reportedRanges returns the public addresses of the cluster. Those of single Services and of the models' Pods stand in
-// where there are no ServiceCIDRs, or where the network plugin ignores podCIDRs. EndpointSlices and externalIPs do not
-// count: with them, a team could claim the address of another's provider.
+// reportedRanges returns the public address ranges that belong to the cluster. The addresses of individual Services and
+// of the models' Pods cover clusters that have no ServiceCIDRs, or whose network plugin ignores podCIDRs.
+// EndpointSlices and externalIPs are ignored, because a team could use them to claim the address of another team's
+// provider.
 func reportedRanges(r *translate.Resources, cidrs []*networkingv1.ServiceCIDR, nodes []*corev1.Node) []netip.Prefix {
 	var found []string
 	for _, c := range cidrs {

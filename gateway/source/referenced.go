@@ -20,17 +20,17 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 )
 
-// referenced has the Secrets or ConfigMaps that other objects refer to. The others are not read: the informer has only
-// their metadata.
+// referenced provides the Secrets or ConfigMaps that other objects refer to. The informer watches only metadata, so the
+// contents of unreferenced objects are never read.
 type referenced[T client.Object] struct {
 	*kind[*metav1.PartialObjectMetadata]
 	empty T
-	// sameData compares two versions.
+	// sameData reports whether two versions of an object have the same content.
 	sameData func(a, b T) bool
 	read     map[types.NamespacedName]versioned[T]
 }
 
-// versioned is an object with the resourceVersion up to which it is known.
+// versioned is a cached object, with the latest resourceVersion for which its content is known to be current.
 type versioned[T client.Object] struct {
 	object  T
 	version string
@@ -48,7 +48,7 @@ func newReferenced[T client.Object](s *Source, name string, empty T, sameData fu
 		_, isRecord := s.issuers.IDOf(o)
 		return name == "ConfigMap" && isRecord
 	}
-	// Metadata does not show whether a change of a policy's Secret has withdrawn a key.
+	// Metadata does not show whether a change to a policy's Secret has revoked a key, so every such change is urgent.
 	k.withdrawn = func(_, now *metav1.PartialObjectMetadata) bool {
 		return now == nil || name == "Secret" && s.usedByPolicy(keyOf(now)) || hasKeysOfIssuer(now)
 	}
@@ -64,7 +64,8 @@ func (s *Source) usedByPolicy(key string) bool {
 	return slices.ContainsFunc(s.policyKinds, func(k *kind[client.Object]) bool { return len(k.having(byReference, key)) > 0 })
 }
 
-// sameSecret also compares the labels, with which a Secret allows its use.
+// sameSecret reports whether two Secrets have the same data and labels. The labels matter because a Secret opts in to
+// being used with a label.
 func sameSecret(a, b *corev1.Secret) bool {
 	return equality.Semantic.DeepEqual(a.Data, b.Data) && maps.Equal(a.Labels, b.Labels)
 }
@@ -73,7 +74,8 @@ func sameConfigMap(a, b *corev1.ConfigMap) bool {
 	return equality.Semantic.DeepEqual(a.Data, b.Data) && equality.Semantic.DeepEqual(a.BinaryData, b.BinaryData)
 }
 
-// references returns the Secrets and ConfigMaps of our classes, their Gateways and ListenerSets, and of policies.
+// references returns the Secrets and ConfigMaps that are referenced by this controller's GatewayClasses, by their
+// Gateways and ListenerSets, and by policies.
 func (s *Source) references(r *translate.Resources) sets.Set[reference] {
 	ourClasses, ours := sets.New[gatewayv1.ObjectName](), sets.New[types.NamespacedName]()
 	references := sets.New[reference]()
@@ -106,7 +108,8 @@ func (s *Source) references(r *translate.Resources) sets.Set[reference] {
 	return references
 }
 
-// objects reads the objects with these names, unless they have not changed.
+// objects returns the referenced objects of this kind that exist. It reads an object from the API server only if the
+// object is new or has changed.
 func (r *referenced[T]) objects(ctx context.Context, references sets.Set[reference]) ([]T, error) {
 	read := map[types.NamespacedName]versioned[T]{}
 	var objects []T
@@ -132,8 +135,9 @@ func (r *referenced[T]) objects(ctx context.Context, references sets.Set[referen
 	return objects, nil
 }
 
-// object reads an object of which that version exists. It returns an error if that may succeed later: a translation
-// without a certificate would remove its listener from the data planes.
+// object returns the named object, and reads it from the API server unless the given version is cached. It returns an
+// error if a later attempt may succeed, because a translation without a certificate would remove the certificate's
+// listener from the data plane.
 func (r *referenced[T]) object(ctx context.Context, name types.NamespacedName, version string) (_ versioned[T], exists bool, _ error) {
 	last, known := r.read[name]
 	if known && last.version == version {

@@ -16,14 +16,17 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 )
 
-// wholeGateway is a Gateway with what its Go type lacks. It is empty for one that was deleted.
+// wholeGateway is a Gateway together with information from fields that its Go type lacks. It is empty if the Gateway
+// was deleted.
 type wholeGateway struct {
 	gateway *gatewayv1.Gateway
-	// validating are the listeners with tls.frontendValidation.
+	// validating contains the names of the listeners that set tls.frontendValidation.
 	validating []gatewayv1.SectionName
 }
 
-// addFrontendValidations reads each of our Gateways with certificates without its Go type, once for each of its pointers.
+// addFrontendValidations records which listeners set tls.frontendValidation, a field that the Gateway's Go type lacks.
+// It reads each of this controller's Gateways that has certificates in unstructured form, once for each pointer that
+// the informer returns.
 func (s *Source) addFrontendValidations(ctx context.Context, r *translate.Resources) error {
 	cached, current := r.Gateways, sets.New(r.Gateways...)
 	maps.DeleteFunc(s.wholeGateways, func(g *gatewayv1.Gateway, _ wholeGateway) bool { return !current.Has(g) })
@@ -51,13 +54,15 @@ func (s *Source) addFrontendValidations(ctx context.Context, r *translate.Resour
 	return nil
 }
 
-// readWholeGateway returns a later generation if the cache is behind: the names must be those of its listeners.
+// readWholeGateway reads a Gateway from the API server in unstructured form. If the cache is behind, it returns the
+// newer Gateway instead of g, because the listener names in the result must match the returned Gateway.
 func readWholeGateway(ctx context.Context, live client.Reader, g *gatewayv1.Gateway) (wholeGateway, error) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	raw := &unstructured.Unstructured{Object: map[string]any{"apiVersion": gatewayv1.GroupVersion.String(), "kind": "Gateway"}}
 	if err := live.Get(ctx, client.ObjectKeyFromObject(g), raw); err != nil {
-		// An API server that starts answers NotFound for the kind, without a Status.
+		// A starting API server returns NotFound for the whole kind, without a Status object. That does not mean that
+		// the Gateway was deleted.
 		if apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err) {
 			return wholeGateway{}, nil
 		}

@@ -7,22 +7,23 @@ import (
 	"time"
 )
 
-// changes collects changes of objects until none came for a while, so that many at once are translated once.
+// changes debounces object changes, so that a burst of changes causes only one translation.
 type changes struct {
-	// delay is the time without a change, and max that since the first one.
+	// delay is how long to wait after the latest change, and max limits the wait since the first change.
 	delay, max time.Duration
 
 	mu sync.Mutex
 	batch
 	last   time.Time
 	urgent bool
-	// taken is the time of the oldest change that next has returned and that is not done, or zero.
+	// taken is the time of the oldest change that next has returned but that is not yet published. It is zero if there
+	// is none.
 	taken time.Time
-	// wake has room for one event.
+	// wake signals a new change to next. It buffers one event.
 	wake chan struct{}
 }
 
-// batch are changes that are translated together.
+// batch summarizes the changes that are translated together.
 type batch struct {
 	count int
 	first time.Time
@@ -32,7 +33,7 @@ func newChanges(delay, limit time.Duration) *changes {
 	return &changes{delay: delay, max: limit, wake: make(chan struct{}, 1)}
 }
 
-// add adds a change. An urgent one ends the collection.
+// add records a change. An urgent change ends the debounce period immediately.
 func (c *changes) add(urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -48,7 +49,7 @@ func (c *changes) add(urgent bool) {
 	}
 }
 
-// next waits for changes and returns them.
+// next waits until a batch of changes is due for translation, and returns it.
 func (c *changes) next(ctx context.Context) (batch, error) {
 	for {
 		settled, left := c.take()
@@ -68,7 +69,8 @@ func (c *changes) next(ctx context.Context) (batch, error) {
 	}
 }
 
-// take returns the changes if they have settled, or how long that takes. 0: there is none.
+// take returns the batch of changes if it is due, and otherwise the remaining time to wait. Both results are zero if
+// there are no changes.
 func (c *changes) take() (batch, time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -85,14 +87,14 @@ func (c *changes) take() (batch, time.Duration) {
 	return settled, 0
 }
 
-// done records that the changes that next has returned are published.
+// done records that the changes returned by next have been published.
 func (c *changes) done() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.taken = time.Time{}
 }
 
-// pendingSince returns the time of the oldest change that is not done, or zero.
+// pendingSince returns the time of the oldest change that has not been published, or zero if there is none.
 func (c *changes) pendingSince() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -1,5 +1,5 @@
 // Package source watches the objects that configure Gateways, translates them after each change, and publishes the
-// result for the data planes. It runs on all replicas.
+// result for the proxy Pods. It runs on all control plane replicas.
 package source
 
 import (
@@ -31,11 +31,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// readTimeout is how long a translation waits for a Secret, or for the Pods of a new InferencePool. An API server that
-// is slower stops all translations, so this is as long as package cachefreshness waits for it.
+// readTimeout is how long a translation waits for a Secret, or for the Pods of a new InferencePool. A slower API server
+// blocks all translations, so the timeout matches the time that package cachefreshness waits for the API server.
 const readTimeout = 10 * time.Second
 
-// newBackoff returns the times between attempts to watch a kind or to translate.
+// newBackoff returns the backoff between attempts to watch a kind or to translate.
 func newBackoff() wait.Backoff {
 	return wait.Backoff{Duration: 100 * time.Millisecond, Factor: 2, Jitter: 0.1, Cap: 10 * time.Second, Steps: math.MaxInt}
 }
@@ -43,22 +43,26 @@ func newBackoff() wait.Backoff {
 // Options configure a Source.
 type Options struct {
 	Translate translate.Options
-	// Changes are translated when none came for SettleDelay, and at the latest after SettleMax.
+	// SettleDelay and SettleMax debounce changes. A translation starts when no change has arrived for SettleDelay, or
+	// at the latest SettleMax after the first change.
 	SettleDelay, SettleMax time.Duration
-	// Namespace is that of the control plane, with the parameters of GatewayClasses and the keys of issuers.
+	// Namespace is the control plane's namespace, which contains the parameters of GatewayClasses and the signing keys
+	// of OIDC issuers.
 	Namespace string
-	// HTTPProxy is the way out for issuers, providers and Wasm modules.
+	// HTTPProxy configures the outbound HTTP proxy for reaching issuers, providers and Wasm modules.
 	HTTPProxy httpproxy.Settings
-	// Store receives the configurations.
+	// Store receives each Gateway's translated xDS resources.
 	Store *store.Store
-	// OnResult is called after each translation, with the versions of the configurations. A Gateway has none if its
-	// configuration could not be built.
+	// OnResult is called after each translation with the result and each Gateway's configuration version. A Gateway has
+	// no version if its configuration could not be built.
 	OnResult func(*translate.Result, map[types.NamespacedName]string)
-	// OnPublish is optional. It is called after each translation with its objects and with what data planes get.
+	// OnPublish is optional. It is called after each translation with the input objects, the result and the xDS
+	// resources that the proxy Pods receive.
 	OnPublish func(*translate.Resources, *translate.Result, map[types.NamespacedName]*xds.Resources)
 }
 
-// Source is a Runnable of a manager.
+// Source watches the objects that configure Gateways and publishes their translation. It is a controller-runtime
+// Runnable.
 type Source struct {
 	options    Options
 	cache      cache.Cache
@@ -72,12 +76,14 @@ type Source struct {
 	proxy      readProxy
 	cacheKey   *cacheKey
 	kinds      []watcher
-	// auditSecrets has the keys of the references in the last translation's audit log parameters. Informers read it.
+	// auditSecrets contains the reference keys of the Secrets that the audit log parameters named in the last
+	// translation. It is atomic because informer event handlers read it.
 	auditSecrets atomic.Pointer[sets.Set[string]]
 	objects
 	published map[types.NamespacedName]*xds.Resources
 	limited   map[translate.RouteName]string
-	// wholeGateways are by the pointers of the informer.
+	// wholeGateways caches the Gateways that were read in unstructured form. The key is the informer's pointer to the
+	// Gateway.
 	wholeGateways map[*gatewayv1.Gateway]wholeGateway
 	// first is closed after the first translation.
 	first chan struct{}
@@ -88,7 +94,7 @@ type watcher interface {
 	status() (name string, known <-chan struct{})
 }
 
-// SetupWithManager adds a Source to the manager, whose cache must have CacheOptions.
+// SetupWithManager adds a Source to the manager. The manager's cache must be configured with CacheOptions.
 func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registerer) (*Source, error) {
 	if err := policies.Register(mgr.GetScheme()); err != nil {
 		return nil, err
@@ -130,10 +136,11 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 	return s, mgr.Add(s)
 }
 
-// NeedLeaderElection returns false: each replica serves its data planes.
+// NeedLeaderElection returns false, because every replica serves the proxy Pods that are connected to it.
 func (s *Source) NeedLeaderElection() bool { return false }
 
-// Missing returns what has to happen before the first translation is published, or nothing.
+// Missing describes what the Source is still waiting for before it publishes its first translation. It returns an empty
+// string after that.
 func (s *Source) Missing() string {
 	var unknown []string
 	for _, k := range s.kinds {
@@ -151,7 +158,7 @@ func (s *Source) Missing() string {
 	}
 }
 
-// PendingSince returns the time of the oldest change that is not published yet, or zero.
+// PendingSince returns the time of the oldest change that has not been published yet, or zero if there is none.
 func (s *Source) PendingSince() time.Time { return s.changes.pendingSince() }
 
 func isClosed(c <-chan struct{}) bool {
@@ -168,7 +175,8 @@ func (s *Source) Start(ctx context.Context) error {
 	for _, k := range s.kinds {
 		go k.watch(ctx)
 	}
-	// A translation with only some of the objects would remove routes that data planes have.
+	// Wait for all kinds, because a translation of only some of the objects would remove routes that the proxy Pods are
+	// serving.
 	for _, k := range s.kinds {
 		_, known := k.status()
 		select {
@@ -177,7 +185,7 @@ func (s *Source) Start(ctx context.Context) error {
 		case <-known:
 		}
 	}
-	s.changes.add(true) // also if no kind is served
+	s.changes.add(true) // Translate once even if the API server does not serve any of the kinds.
 	backoff, retry := newBackoff(), time.AfterFunc(math.MaxInt64, func() { s.changes.add(true) })
 	defer retry.Stop()
 	defer s.cacheKey.retry.Stop()
@@ -257,7 +265,7 @@ func (s *Source) build(ctx context.Context) error {
 	s.plugins.SetClusterRanges(clusterRanges)
 	r.Plugins = s.plugins.Load(ctx, s.pluginRequests(r))
 	result := s.translator.Translate(r)
-	// This comes first: a data plane asks for keys as soon as it has the policy.
+	// This must precede publishing, because a proxy Pod asks for an issuer's keys as soon as it receives the policy.
 	s.issuers.SetDesired(s.wantedIssuers(r, result, clusterRanges), keySetIDs)
 	versions := s.publish(ctx, result.Snapshots)
 	s.reportLimits(ctx, result)
@@ -268,7 +276,7 @@ func (s *Source) build(ctx context.Context) error {
 	return nil
 }
 
-// publish returns the versions of the snapshots.
+// publish converts the snapshots to xDS resources, updates the Store, and returns each Gateway's configuration version.
 func (s *Source) publish(ctx context.Context, snapshots map[types.NamespacedName]*ir.Snapshot) map[types.NamespacedName]string {
 	log := ctrl.LoggerFrom(ctx)
 	versions := make(map[types.NamespacedName]string, len(snapshots))
@@ -302,7 +310,7 @@ func (s *Source) publish(ctx context.Context, snapshots map[types.NamespacedName
 	return versions
 }
 
-// reportLimits writes one line for each route that is beyond a limit.
+// reportLimits logs and counts each route that has exceeded a limit since the previous translation.
 func (s *Source) reportLimits(ctx context.Context, result *translate.Result) {
 	limited := map[translate.RouteName]string{}
 	for name, parents := range result.Routes {

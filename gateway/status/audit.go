@@ -29,23 +29,26 @@ import (
 
 // A Gateway's parameters say whether an audit log is configured, and the Leases of its proxy Pods say whether it works.
 
-// maxAuditNames limits the Pods that one sentence of the message names.
+// maxAuditNames is the maximum number of Pods that one sentence of the audit log condition's message names.
 const maxAuditNames = 3
 
-// auditLog is what is known about the audit log of a Gateway.
+// auditLog collects the desired and the reported state of a Gateway's audit log.
 type auditLog struct {
-	// isWanted is true if the parameters have an endpoint, even if they are invalid and the Pods still have earlier ones.
+	// isWanted is true if the parameters set an audit log endpoint, even if the parameters are invalid and the Pods
+	// still run with earlier ones.
 	isWanted bool
-	// rules is the wanted auditlog.Settings.RulesID. It is empty while the parameters are invalid.
+	// rules is the desired auditlog.Settings.RulesID. It is empty while the parameters are invalid.
 	rules string
-	// updateProblem says why the Pods cannot get the current parameters.
+	// updateProblem explains why the proxy Pods cannot be updated to the current parameters.
 	updateProblem string
-	// pods have reported a state, and silentPods may be serving requests without having reported one. Both are sorted by name.
+	// pods are the proxy Pods that have reported an audit log state. silentPods may be serving requests, but have not
+	// reported a state. Both are sorted by name.
 	pods       []auditedPod
 	silentPods []string
-	// running has the names of all Pods that have not stopped.
+	// running contains the names of all proxy Pods that have not stopped.
 	running sets.Set[string]
-	// recentStop describes a Pod that has just stopped with records, and sizeNote a buffer that is smaller than the parameters say.
+	// recentStop describes a Pod that recently stopped with unsent records. sizeNote describes a buffer that is smaller
+	// than the parameters specify.
 	recentStop, sizeNote string
 }
 
@@ -54,14 +57,16 @@ type auditedPod struct {
 	auditlog.State
 }
 
-// auditProblems has series only in the leader. The label gateway is NAMESPACE/NAME.
+// auditProblems is the metric for audit log problems. Only the leader exports its series. The gateway label has the
+// form NAMESPACE/NAME.
 var auditProblems = promauto.With(ctrlmetrics.Registry).NewGaugeVec(prometheus.GaugeOpts{
 	Name: "gangway_gateway_audit_log_problem",
 	Help: "Equals 1 for each problem in a Gateway's `gangway.dev/AuditLogReady` condition, by its reason. " +
 		"The reason `PodStopped` means that a proxy Pod has stopped with unsent records in the last five minutes.",
 }, []string{"gateway", "reason"})
 
-// withAuditLog returns the translated conditions with the actual state of the audit log, and when they change by themselves.
+// withAuditLog returns the translated conditions, updated with the actual state of the audit log. recheck is the delay
+// after which the conditions change even without a new event.
 func (w *Writer) withAuditLog(ctx context.Context, g *gatewayv1.Gateway, d *dataPlanes, translated []metav1.Condition) (
 	_ []metav1.Condition, recheck time.Duration, _ error,
 ) {
@@ -73,7 +78,7 @@ func (w *Writer) withAuditLog(ctx context.Context, g *gatewayv1.Gateway, d *data
 	if err != nil {
 		return nil, 0, err
 	}
-	reports := map[string]auditlog.State{} // Unlike plane.Report, these leave out Pods that have been disconnected for long.
+	reports := map[string]auditlog.State{} // Unlike plane.Report, these reports exclude Pods that have been disconnected for a long time.
 	for _, r := range d.nodes {
 		if r.Load.CanReport {
 			reports[path.Base(r.Node)] = r.Load.AuditLog
@@ -89,7 +94,7 @@ func (w *Writer) withAuditLog(ctx context.Context, g *gatewayv1.Gateway, d *data
 	}
 	history.update(reports, a.running.Has, now)
 	if err := w.storeHolders(ctx, g, history); err != nil {
-		// A policy that forbids the patch must not keep the status from being written.
+		// An admission policy that forbids the patch must not prevent the status from being written.
 		ctrl.LoggerFrom(ctx).Error(err, "Cannot store which proxy Pods hold audit records")
 	}
 	a.recentStop = history.recentStop(now)
@@ -142,7 +147,7 @@ func (a *auditLog) problems(yield func(reason, message string) bool) {
 	}
 }
 
-// reasons returns the values for the label reason of auditProblems.
+// reasons returns the current values of the reason label of the auditProblems metric.
 func (a *auditLog) reasons() sets.Set[string] {
 	reasons := sets.New[string]()
 	for reason := range a.problems {
@@ -157,8 +162,8 @@ func (a *auditLog) reasons() sets.Set[string] {
 	return reasons
 }
 
-// condition has the reason of the first problem, and describes all of them. It contains no counts, which would cause a write
-// for every report.
+// condition returns the AuditLogReady condition, which has the reason of the most urgent problem and describes all
+// problems. The message omits record counts, which would cause a status write for every report.
 func (a *auditLog) condition() (_ metav1.Condition, exists bool) {
 	if !a.isWanted && !slices.ContainsFunc(a.pods, func(p auditedPod) bool { return p.Enabled }) {
 		return metav1.Condition{}, false
@@ -196,7 +201,7 @@ func (a *auditLog) condition() (_ metav1.Condition, exists bool) {
 func (a *auditLog) checkEnabled() (reason, message string) {
 	pods := a.podsWhere(func(s auditlog.State) bool { return !s.Enabled })
 	if len(a.pods) == 0 && a.updateProblem != "" {
-		pods = a.silentPods // Envoy never reports, and its Pods are not being replaced.
+		pods = a.silentPods // Envoy never reports an audit log state, and its Pods are not being replaced.
 	}
 	if len(pods) == 0 {
 		return "", ""
@@ -237,7 +242,8 @@ func (a *auditLog) checkExports() (reason, message string) {
 	return string(failure), fmt.Sprintf("Exports from %s are failing: %s. The proxy's log contains the error.", describePods(pods), failure.Explain())
 }
 
-// firstFailure returns the failure of the first Pod that has one, and all Pods with that failure.
+// firstFailure returns the audit log failure of the first Pod that has a failure, and the names of all Pods with that
+// same failure.
 func (a *auditLog) firstFailure(of func(auditlog.State) auditlog.Failure) (_ auditlog.Failure, pods []string) {
 	first := slices.IndexFunc(a.pods, func(p auditedPod) bool { return of(p.State) != "" })
 	if first < 0 {
@@ -281,7 +287,8 @@ func (a *auditLog) checkContent() (reason, message string) {
 		"because the endpoint kept refusing them; check the endpoint's log, and that it accepts requests as large as auditLogMaxRecordSize."
 }
 
-// unlessExportsFail leaves out advice that would distract from the fix for the failing endpoint.
+// unlessExportsFail returns the advice, or "" if any Pod's exports are failing. The advice would then distract from
+// fixing the failing endpoint.
 func (a *auditLog) unlessExportsFail(advice string) string {
 	if slices.ContainsFunc(a.pods, func(p auditedPod) bool { return p.Failure != "" }) {
 		return ""

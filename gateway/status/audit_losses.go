@@ -21,30 +21,35 @@ import (
 )
 
 const (
-	// recentLoss is how long a loss makes AuditLogReady False. Running Pods report theirs for as long.
+	// recentLoss is how long AuditLogReady stays False after audit records were lost. Running Pods report their own
+	// losses for the same period.
 	recentLoss = 5 * time.Minute
-	// lossRetention is how long AuditRecordsLost stays. It outlasts a long weekend, and then lets a healthy Gateway look healthy.
+	// lossRetention is how long the AuditRecordsLost condition is kept. The period outlasts a long weekend, and then
+	// lets a healthy Gateway look healthy again.
 	lossRetention = 7 * 24 * time.Hour
 
-	// annotationHolders tells the next leader which Pods held records, in case they are gone by then. It is on their ServiceAccount,
-	// because a change to their Deployment or Service would make other controllers act.
+	// annotationHolders tells the next leader which proxy Pods had unsent audit records, in case those Pods are gone by
+	// then. The annotation is on the Pods' ServiceAccount, because changing their Deployment or Service would trigger
+	// other controllers.
 	annotationHolders = "gangway.dev/audit-record-holders"
 )
 
-// auditHistory is what the leader remembers about the audit log of a Gateway. A Pod's Lease is deleted with the Pod, so only the
-// last report that the leader saw can show that the Pod took records with it.
+// auditHistory is what the leader remembers about a Gateway's audit log. A proxy Pod's Lease is deleted with the Pod,
+// so only the last report that the leader saw can show that the Pod stopped with unsent records.
 type auditHistory struct {
-	// pods has the last reported state by the name of the Pod.
+	// pods contains each proxy Pod's last reported state, by Pod name.
 	pods map[string]auditlog.State
-	// storedHolders is the current value of annotationHolders.
+	// storedHolders is the value of annotationHolders that is currently stored on the ServiceAccount.
 	storedHolders string
-	// loss is the condition AuditRecordsLost, or nil. The Gateway's status stores it, and this copy survives a failed write.
+	// loss is the AuditRecordsLost condition, or nil. The Gateway's status stores the condition, but this copy survives
+	// a failed status write.
 	loss *metav1.Condition
-	// published has the reasons for which auditProblems has a series.
+	// published contains the reasons for which the auditProblems metric currently has a series.
 	published sets.Set[string]
 }
 
-// auditHistoryOf returns a history that only the caller uses, because a Gateway is never reconciled concurrently.
+// auditHistoryOf returns a Gateway's audit history, which it restores from the cluster on first use. The caller can use
+// the history without locking, because a Gateway is never reconciled concurrently.
 func (w *Writer) auditHistoryOf(ctx context.Context, g *gatewayv1.Gateway) (*auditHistory, error) {
 	name := client.ObjectKeyFromObject(g)
 	w.mu.Lock()
@@ -72,7 +77,7 @@ func restoreAuditHistory(status []metav1.Condition, holders string) *auditHistor
 	return h
 }
 
-// holders returns the value of annotationHolders, which is empty if no Pod holds records.
+// holders returns the value of annotationHolders, which is empty if no Pod has unsent records.
 func (h *auditHistory) holders() string {
 	holders := map[string]auditlog.State{}
 	for name, s := range h.pods {
@@ -111,7 +116,7 @@ func serviceAccountOf(g *gatewayv1.Gateway) *corev1.ServiceAccount {
 	return &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: g.Namespace, Name: names.DataPlane(g.Name, string(g.Spec.GatewayClassName))}}
 }
 
-// publish sets the series of a Gateway in auditProblems.
+// publish updates a Gateway's series in the auditProblems metric to match the given reasons.
 func (h *auditHistory) publish(gateway types.NamespacedName, reasons sets.Set[string]) {
 	for reason := range h.published.Difference(reasons) {
 		auditProblems.DeleteLabelValues(gateway.String(), reason)
@@ -122,7 +127,8 @@ func (h *auditHistory) publish(gateway types.NamespacedName, reasons sets.Set[st
 	h.published = reasons
 }
 
-// update takes note of the current reports. exists says whether a Pod is still running.
+// update records the current reports, and sets or expires the AuditRecordsLost condition. exists reports whether a Pod
+// is still running.
 func (h *auditHistory) update(reports map[string]auditlog.State, exists func(pod string) bool, now time.Time) {
 	var stopped, dropping []string
 	known := map[string]auditlog.State{}
@@ -130,7 +136,7 @@ func (h *auditHistory) update(reports map[string]auditlog.State, exists func(pod
 		current, isReporting := reports[name]
 		hasRestarted := isReporting && current.Process != last.Process
 		if isReporting && !hasRestarted {
-			last = current // The Lease can outlive its Pod, and then has the final report.
+			last = current // A Lease can outlive its Pod, and then contains the Pod's final report.
 		}
 		if exists(name) && !hasRestarted {
 			known[name] = last
@@ -167,7 +173,7 @@ func (h *auditHistory) noteLoss(reason string, now time.Time, format string, pod
 	}
 }
 
-// recentStop returns the message about a Pod that has just stopped with records, or "".
+// recentStop returns the message about a Pod that recently stopped with unsent records, or "".
 func (h *auditHistory) recentStop(now time.Time) string {
 	if h.loss == nil || h.loss.Reason != conditions.ReasonPodStopped || now.Sub(h.loss.LastTransitionTime.Time) >= recentLoss {
 		return ""
@@ -175,7 +181,8 @@ func (h *auditHistory) recentStop(now time.Time) string {
 	return h.loss.Message
 }
 
-// nextChange returns when time alone changes a condition, or 0.
+// nextChange returns the delay until a condition changes only because time has passed, or 0 if no such change is
+// pending.
 func (h *auditHistory) nextChange(now time.Time) time.Duration {
 	if h.loss == nil {
 		return 0

@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/infra"
 )
 
-// The supported releases of the Gateway API.
+// oldestVersion and newestVersion bound the supported Gateway API releases.
 var oldestVersion, newestVersion = version.MajorMinor(1, 1), version.MustParse(consts.BundleVersion)
 
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=gatewayclasses,verbs=get;list;watch
@@ -68,14 +68,14 @@ func (w *Writer) reconcileClass(ctx context.Context, request reconcile.Request) 
 	return reconcile.Result{}, nil
 }
 
-// classesWith returns the GatewayClasses whose parameters are in a ConfigMap.
+// classesWith returns a reconcile request for each GatewayClass whose parametersRef names the ConfigMap.
 func (w *Writer) classesWith(ctx context.Context, parameters *corev1.ConfigMap) []reconcile.Request {
 	return w.classes(ctx, func(c *gatewayv1.GatewayClass) bool {
 		return c.Spec.ParametersRef != nil && c.Spec.ParametersRef.Name == parameters.Name
 	})
 }
 
-// classesOfCRD returns all GatewayClasses for a CRD of the Gateway API.
+// classesOfCRD returns a reconcile request for every GatewayClass if the CRD belongs to the Gateway API.
 func (w *Writer) classesOfCRD(ctx context.Context, crd client.Object) []reconcile.Request {
 	if !strings.HasSuffix(crd.GetName(), "."+gatewayv1.GroupName) {
 		return nil
@@ -97,7 +97,7 @@ func (w *Writer) classes(ctx context.Context, concerns func(*gatewayv1.GatewayCl
 	return requests
 }
 
-// readCRDs returns those of the Gateway API that are installed.
+// readCRDs returns the Gateway API CRDs that are installed.
 func (w *Writer) readCRDs(ctx context.Context) (crds []*apiextensionsv1.CustomResourceDefinition, _ error) {
 	for _, resource := range []string{
 		"gatewayclasses", "gateways", "listenersets", "httproutes", "grpcroutes", "tlsroutes", "tcproutes", "udproutes", "referencegrants", "backendtlspolicies",
@@ -115,8 +115,8 @@ func (w *Writer) readCRDs(ctx context.Context) (crds []*apiextensionsv1.CustomRe
 	return crds, nil
 }
 
-// storesFeatures reports whether a CRD has status.supportedFeatures in today's form. Older ones drop the field, and that of
-// the experimental channel of 1.1 would refuse the whole status.
+// storesFeatures reports whether a CRD defines status.supportedFeatures in its current form, a list of objects. Older
+// CRDs drop the field, and the CRD from the experimental channel of 1.1 would reject the whole status.
 func storesFeatures(crd *apiextensionsv1.CustomResourceDefinition) bool {
 	return slices.ContainsFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool {
 		if v.Schema == nil || v.Schema.OpenAPIV3Schema == nil {
@@ -127,7 +127,8 @@ func storesFeatures(crd *apiextensionsv1.CustomResourceDefinition) bool {
 	})
 }
 
-// supportedVersion returns the condition SupportedVersion. Kinds that other versions have in common with ours are used.
+// supportedVersion returns the SupportedVersion condition for the installed CRDs. With an unsupported version, Gangway
+// still uses the kinds that are the same as in its own version.
 func supportedVersion(crds []*apiextensionsv1.CustomResourceDefinition) metav1.Condition {
 	for _, crd := range crds {
 		installed := crd.Annotations[consts.BundleVersionAnnotation]

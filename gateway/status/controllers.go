@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
-// addControllers adds one controller for each kind.
+// addControllers adds the status controllers to the manager, with a separate controller for each kind.
 func (w *Writer) addControllers(mgr ctrl.Manager) error {
 	withoutKind := func(s workqueues.Group, kind string) *ctrl.Builder {
 		options := s.Options()
@@ -73,7 +73,8 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 	return errors.Join(errs...)
 }
 
-// gatewayOf returns the Gateway of an object that belongs to its data planes.
+// gatewayOf maps an object of a Gateway's data plane, such as a proxy Pod or its Lease, to a reconcile request for that
+// Gateway.
 func gatewayOf(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: fleet.GatewayOf(o)}}
 }

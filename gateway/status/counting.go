@@ -13,25 +13,26 @@ import (
 )
 
 const (
-	// countSettle is how long the numbers of attached routes must not change before they are written. While routes change
-	// all the time, there is a translation every 500 ms.
+	// countSettle is how long the counts of attached routes must be stable before they are written. It is longer than
+	// the 500 ms between translations while routes are changing continuously.
 	countSettle = 700 * time.Millisecond
-	// countMax is the time after which they are written nevertheless. While 1,000 routes are created, this is a handful of
-	// writes.
+	// countMax is the time after which the counts of attached routes are written even if they are still changing.
+	// Creating 1,000 routes then causes only a handful of writes.
 	countMax = 5 * time.Second
-	// conflictDelay is the time until an object that another client has changed is in the cache.
+	// conflictDelay is how long to wait after a write conflict, so that the other client's change can reach the cache.
 	conflictDelay = 100 * time.Millisecond
 )
 
-// changes are objects with a new status.
+// changes collects the Gateways and ListenerSets whose status must be written.
 type changes struct {
 	objects []client.Object
-	// counted are those of which only numbers of attached routes and ListenerSets differ, and counts these numbers.
+	// counted contains the objects whose status differs only in the counts of attached routes and ListenerSets. counts
+	// contains those counts.
 	counted []client.Object
 	counts  []int32
 }
 
-// add adds an object with its next status, unless that does not differ.
+// add records an object whose status is to change from before to next. It does nothing if the two are equal.
 func (c *changes) add(o client.Object, before, next *gatewayv1.GatewayStatus) {
 	if equality.Semantic.DeepEqual(before, next) {
 		return
@@ -54,7 +55,8 @@ func (c *changes) add(o client.Object, before, next *gatewayv1.GatewayStatus) {
 	c.counts = append(c.counts, counts...)
 }
 
-// write writes the changes of a Gateway and its ListenerSets. It returns when the next attempt is due, or 0.
+// write writes the status changes of a Gateway and its ListenerSets. It returns the delay until the next attempt, or 0
+// if nothing is left to write.
 func (w *Writer) write(ctx context.Context, gateway types.NamespacedName, c *changes) (time.Duration, error) {
 	wait := w.countingDelay(gateway, c.counts)
 	if wait <= 0 {
@@ -72,7 +74,7 @@ func (w *Writer) write(ctx context.Context, gateway types.NamespacedName, c *cha
 	return max(0, wait), nil
 }
 
-// countingDelay returns how long the numbers of attached routes of a Gateway are not to be written yet.
+// countingDelay returns how much longer to postpone writing a Gateway's counts of attached routes.
 func (w *Writer) countingDelay(gateway types.NamespacedName, counts []int32) time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -91,14 +93,14 @@ func (w *Writer) countingDelay(gateway types.NamespacedName, counts []int32) tim
 	return wait
 }
 
-// pendingRouteCounts has numbers of attached routes that are not written yet.
+// pendingRouteCounts contains counts of attached routes that have not been written to the status yet.
 type pendingRouteCounts struct {
 	counts []int32
-	// first is the time of the first change, and last that of the last one.
+	// first and last are the times of the first and the latest change to the counts.
 	first, last time.Time
 }
 
-// wait returns how long the counts are not to be written yet.
+// wait records the current counts, and returns how much longer to postpone writing them.
 func (c *pendingRouteCounts) wait(counts []int32, now time.Time) time.Duration {
 	if c.first.IsZero() {
 		c.first = now

@@ -26,11 +26,12 @@ import (
 
 const kindPool = "InferencePool"
 
-// sharedStatusKind is a kind whose status has entries of several controllers, one for each parent.
+// sharedStatusKind is a kind, such as a route or a policy, whose status has one entry for each parent. The entries can
+// belong to different controllers.
 type sharedStatusKind struct {
 	name    string
 	example client.Object
-	// limit is the number of entries that the CRD allows.
+	// limit is the maximum number of status entries that the CRD allows.
 	limit int
 	workqueues.Trigger
 }
@@ -56,7 +57,7 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 		result := w.result
 		w.mu.Unlock()
 		if result == nil {
-			// Entries for Gateways that do not exist any more can be removed only after the first translation.
+			// Entries for deleted Gateways can be removed only after the first translation.
 			return reconcile.Result{RequeueAfter: time.Second}, nil
 		}
 		o := kind.example.DeepCopyObject().(client.Object)
@@ -65,7 +66,7 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 		}
 		ours := translatedEntries(result, kind.name, request.NamespacedName)
 		if len(ours) > 0 && observedGeneration(ours[0].Conditions) != o.GetGeneration() {
-			return reconcile.Result{}, nil // The next translation starts another pass.
+			return reconcile.Result{}, nil // The next translation triggers another reconcile.
 		}
 		ours = slices.Clone(ours)
 		for i := range ours {
@@ -98,8 +99,8 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 	}
 }
 
-// mergeEntries replaces our entries. Those of other controllers do not change, and ours that are beyond the limit are left
-// out.
+// mergeEntries returns the current status entries with this controller's entries replaced by ours. Entries of other
+// controllers are unchanged, and new entries that would exceed the limit are omitted.
 func (w *Writer) mergeEntries(current, ours []gatewayv1.RouteParentStatus, limit int) []gatewayv1.RouteParentStatus {
 	next := make([]gatewayv1.RouteParentStatus, 0, len(current)+len(ours))
 	missing := slices.Clone(ours)
@@ -167,7 +168,8 @@ func setEntries(o client.Object, entries []gatewayv1.RouteParentStatus) {
 	}
 }
 
-// fromAncestors returns the entries of a policy, which differ from those of a route only in a name.
+// fromAncestors converts a policy's status entries to the type that routes use. The two types differ only in the name
+// of one field.
 func fromAncestors(ancestors []gatewayv1.PolicyAncestorStatus) []gatewayv1.RouteParentStatus {
 	entries := make([]gatewayv1.RouteParentStatus, 0, len(ancestors))
 	for _, a := range ancestors {

@@ -39,7 +39,7 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 	translated, versions := w.translated(name)
 	infrastructure := w.infrastructureOf(name)
 	if translated == nil || observedGeneration(translated.Conditions) != g.Generation || !infrastructure.known(g) {
-		return reconcile.Result{}, nil // The next translation, or SetInfrastructure, starts another pass.
+		return reconcile.Result{}, nil // The next translation, or SetInfrastructure, triggers another reconcile.
 	}
 	services := &corev1.ServiceList{}
 	if err := w.dataPlanes.List(ctx, services, ofGateway(name)...); err != nil {
@@ -71,7 +71,8 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 	next := g.DeepCopy()
 	next.Status = d.merge(g, translated, programmed)
 	if loss := meta.FindStatusCondition(translated.Conditions, conditions.AuditRecordsLost); loss != nil {
-		// A further loss does not change the condition's status, so merging would keep the time of the first.
+		// A further loss does not change the condition's status, so merging would keep the transition time of the first
+		// loss.
 		*meta.FindStatusCondition(next.Status.Conditions, loss.Type) = *loss
 	}
 	next.Status.Addresses = d.addresses()
@@ -89,7 +90,8 @@ func ofGateway(name types.NamespacedName) []client.ListOption {
 	return []client.ListOption{client.InNamespace(name.Namespace), client.MatchingLabels{gatewayv1.GatewayNameLabelKey: name.Name}, client.UnsafeDisableDeepCopy}
 }
 
-// translated returns what is known of a Gateway of ours, or nil.
+// translated returns a Gateway's translated status, and the configuration versions that reflect this status. It returns
+// nil if the last translation does not include the Gateway.
 func (w *Writer) translated(name types.NamespacedName) (status *gatewayv1.GatewayStatus, versions []string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -99,7 +101,8 @@ func (w *Writer) translated(name types.NamespacedName) (status *gatewayv1.Gatewa
 	return w.result.Gateways[name], w.history.since(name, w.history.gateways[name])
 }
 
-// reports returns the data planes of a Gateway by name, and when the next of them is not used any more.
+// reports returns the unexpired reports of a Gateway's proxy Pods, sorted by name. stale is the time until the next
+// report expires, or 0 if none will.
 func (w *Writer) reports(ctx context.Context, name types.NamespacedName) (reports []*discovery.Report, stale time.Duration, err error) {
 	leases := &coordinationv1.LeaseList{}
 	if err := w.dataPlanes.List(ctx, leases, ofGateway(name)...); err != nil {
@@ -124,8 +127,8 @@ func (w *Writer) reports(ctx context.Context, name types.NamespacedName) (report
 	return reports, stale, nil
 }
 
-// merge returns the next conditions and listeners of a Gateway, or of a ListenerSet in its place. state is the condition
-// Programmed if the spec is valid.
+// merge returns a Gateway's status with updated conditions and listeners. It is also used for a ListenerSet that is
+// passed as a Gateway. state is the Programmed condition to use if the spec is valid.
 func (d *dataPlanes) merge(g *gatewayv1.Gateway, translated *gatewayv1.GatewayStatus, state metav1.Condition) gatewayv1.GatewayStatus {
 	next := *g.Status.DeepCopy()
 	conditions := slices.Clone(translated.Conditions)

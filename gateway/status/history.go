@@ -9,26 +9,29 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 )
 
-// maxVersions is how many versions of a Gateway's configuration are remembered. Data planes acknowledge a version soon after
-// it was published.
+// maxVersions is how many versions of a Gateway's configuration are remembered. The limit is sufficient because proxy
+// Pods acknowledge a version soon after it is published.
 const maxVersions = 256
 
-// history has the versions that were published for data planes, to find those that contain an object as it is now.
+// history records the configuration versions that were published to proxy Pods, in order to find the versions that
+// reflect the current state of a Gateway or ListenerSet.
 type history struct {
-	// translations is their number.
+	// translations counts the translations so far. It serves as the sequence number of the latest translation.
 	translations int
-	// These have the first translation with the present conditions, which include the generation.
+	// gateways and listenerSets map each object to the number of the first translation that produced its current
+	// conditions. The conditions include the observed generation.
 	gateways, listenerSets map[types.NamespacedName]int
 	versions               map[types.NamespacedName][]configuration
 }
 
-// configuration is the version of a Gateway's configuration, with the last translation that had it.
+// configuration is a version of a Gateway's configuration, with the number of the last translation that produced it.
 type configuration struct {
 	name        string
 	translation int
 }
 
-// add adds a translation that follows last.
+// add records the result and configuration versions of a new translation. last is the result of the previous
+// translation, or nil.
 func (h *history) add(last, result *translate.Result, versions map[types.NamespacedName]string) {
 	h.translations++
 	gateways, listenerSets := make(map[types.NamespacedName]int, len(result.Gateways)), make(map[types.NamespacedName]int, len(result.ListenerSets))
@@ -53,7 +56,7 @@ func (h *history) add(last, result *translate.Result, versions map[types.Namespa
 	h.gateways, h.listenerSets, h.versions = gateways, listenerSets, published
 }
 
-// since returns the versions of a Gateway's configuration from a translation on.
+// since returns the versions of a Gateway's configuration that the given translation or a later translation produced.
 func (h *history) since(gateway types.NamespacedName, translation int) []string {
 	var names []string
 	for _, v := range h.versions[gateway] {
@@ -64,7 +67,7 @@ func (h *history) since(gateway types.NamespacedName, translation int) []string 
 	return names
 }
 
-// current returns the last version of a Gateway's configuration, or nothing if none could be built.
+// current returns the latest version of a Gateway's configuration, or "" if no configuration could be built.
 func (h *history) current(gateway types.NamespacedName) string {
 	versions := h.versions[gateway]
 	if len(versions) == 0 {
@@ -79,7 +82,7 @@ func sameConditions(a, b *gatewayv1.GatewayStatus) bool {
 	})
 }
 
-// asGatewayStatus returns the status of a ListenerSet, which has the same conditions as a Gateway.
+// asGatewayStatus converts a ListenerSet's status to a GatewayStatus, which has the same conditions.
 func asGatewayStatus(s *gatewayv1.ListenerSetStatus) *gatewayv1.GatewayStatus {
 	result := &gatewayv1.GatewayStatus{Conditions: s.Conditions}
 	for _, l := range s.Listeners {

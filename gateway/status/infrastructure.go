@@ -7,17 +7,17 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 )
 
-// infrastructure is the result of the last attempt to update the data planes of a Gateway.
+// infrastructure is the result of the last attempt to update a Gateway's proxy Pods.
 type infrastructure struct {
 	generation int64
-	// problem says why they are not up to date. Empty: they are.
+	// problem explains why the proxy Pods are not up to date. It is empty if they are up to date.
 	problem string
-	// invalidParameters: parametersRef of the Gateway is the cause.
+	// invalidParameters is true if the Gateway's parametersRef causes the problem.
 	invalidParameters bool
 }
 
-// SetInfrastructure is called after each attempt to update the data planes of a Gateway. problem says why they are not up
-// to date, and invalidParameters that parametersRef of the Gateway is the cause.
+// SetInfrastructure records the result of an attempt to update a Gateway's proxy Pods. problem explains why the Pods
+// are not up to date, and invalidParameters is true if the Gateway's parametersRef is the cause.
 func (w *Writer) SetInfrastructure(g *gatewayv1.Gateway, problem string, invalidParameters bool) {
 	name, next := client.ObjectKeyFromObject(g), infrastructure{g.Generation, problem, invalidParameters}
 	w.mu.Lock()
@@ -47,12 +47,13 @@ func (w *Writer) forget(name types.NamespacedName) {
 	}
 }
 
-// known reports whether it is known if the parameters of a Gateway are valid. Until then, its status is not written.
+// known reports whether the parameters of the Gateway's current generation have been validated, or the Gateway has no
+// parameters. Until then, its status is not written.
 func (i infrastructure) known(g *gatewayv1.Gateway) bool {
 	return g.Spec.Infrastructure == nil || g.Spec.Infrastructure.ParametersRef == nil || i.generation == g.Generation
 }
 
-// refuse changes the condition Accepted of a Gateway with invalid parameters.
+// rejectInvalidParameters changes a Gateway's Accepted condition from True to False if its parameters are invalid.
 func (i infrastructure) refuse(conditions []metav1.Condition) {
 	for j := range conditions {
 		c := &conditions[j]

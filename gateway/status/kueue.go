@@ -29,7 +29,8 @@ func (w *Writer) withGatedPods(ctx context.Context, gateway types.NamespacedName
 	return message + ". " + explainGatedPod(newest), nil
 }
 
-// isNewer compares creation times. It breaks a tie by name, so that the message does not depend on the order of a list.
+// isNewer reports whether Pod a was created after Pod b. It breaks ties by name, so that the condition's message does
+// not depend on list order.
 func isNewer(a, b *corev1.Pod) bool {
 	return a.CreationTimestamp.After(b.CreationTimestamp.Time) || a.CreationTimestamp.Equal(&b.CreationTimestamp) && a.Name > b.Name
 }

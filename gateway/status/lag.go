@@ -17,21 +17,23 @@ import (
 )
 
 const (
-	// lagTolerance is how long a data plane may keep an outdated configuration before the status says so. An ordinary
-	// change takes two seconds to show in its Lease, and a move to another replica of the control plane some more.
+	// lagTolerance is how long a proxy Pod may keep an outdated configuration before the status reports it. An ordinary
+	// change takes two seconds to appear in the Pod's Lease, and a move to another control plane replica takes somewhat
+	// longer.
 	lagTolerance = 30 * time.Second
-	// maxLaggingNames limits the Pods that a message names.
+	// maxLaggingNames is the maximum number of Pods that the DataPlanesBehind message names.
 	maxLaggingNames = 5
 )
 
-// outdatedDataPlane is a data plane with a version that is not the current one.
+// outdatedDataPlane is a proxy Pod, with the outdated configuration version that it runs.
 type outdatedDataPlane struct{ pod, version string }
 
-// lag has the outdated data planes of a Gateway, with the times at which they were first seen so. The time starts anew with
-// each version: while changes never pause, a data plane that follows them is always a moment behind.
+// lag maps a Gateway's outdated proxy Pods to the time at which each was first seen with its outdated version. The
+// clock restarts with each version, because during continuous changes, a Pod that keeps up is always slightly behind.
 type lag map[outdatedDataPlane]time.Time
 
-// update returns the lag of the data planes that are outdated now. Those that were not before get the time given.
+// update returns a new lag for the proxy Pods that are currently outdated. Pods that were already outdated with the
+// same version keep their time, and the others get the time seen.
 func (l lag) update(planes []outdatedDataPlane, seen time.Time) lag {
 	next := lag{}
 	for _, p := range planes {
@@ -44,7 +46,8 @@ func (l lag) update(planes []outdatedDataPlane, seen time.Time) lag {
 	return next
 }
 
-// overdue returns the sorted Pods that have used up the lagTolerance, and the time until the next one has, or 0.
+// overdue returns the sorted names of the Pods that have been outdated for at least lagTolerance. next is the time
+// until another Pod becomes overdue, or 0 if none will.
 func (l lag) overdue(now time.Time) (pods []string, next time.Duration) {
 	for p, since := range l {
 		left := lagTolerance - now.Sub(since)
@@ -58,7 +61,7 @@ func (l lag) overdue(now time.Time) (pods []string, next time.Duration) {
 	return pods, next
 }
 
-// sooner returns the shorter of two delays, of which 0 means never.
+// sooner returns the shorter of two delays, where 0 means never.
 func sooner(a, b time.Duration) time.Duration {
 	if a == 0 || b == 0 {
 		return max(a, b)
@@ -66,7 +69,8 @@ func sooner(a, b time.Duration) time.Duration {
 	return min(a, b)
 }
 
-// lagConditions returns the condition DataPlanesBehind if a Gateway has it, and when to look again, or 0.
+// lagConditions returns the DataPlanesBehind condition if it applies to the Gateway, and the delay until the next
+// check, or 0 if no check is needed.
 func (w *Writer) lagConditions(ctx context.Context, g *gatewayv1.Gateway) ([]metav1.Condition, time.Duration, error) {
 	name := client.ObjectKeyFromObject(g)
 	planes, err := w.loads.Of(ctx, name)
@@ -86,7 +90,7 @@ func (w *Writer) lagConditions(ctx context.Context, g *gatewayv1.Gateway) ([]met
 	seen := time.Now()
 	last, known := w.lags[name]
 	if !known && meta.IsStatusConditionTrue(g.Status.Conditions, conditions.DataPlanesBehind) {
-		// The previous leader has already waited.
+		// The previous leader has already waited for lagTolerance.
 		seen = seen.Add(-lagTolerance)
 	}
 	w.lags[name] = last.update(behind, seen)
@@ -97,7 +101,8 @@ func (w *Writer) lagConditions(ctx context.Context, g *gatewayv1.Gateway) ([]met
 	return []metav1.Condition{dataPlanesBehind(g, pods)}, next, nil
 }
 
-// dataPlanesBehind names no version, so that further changes cause no further writes.
+// dataPlanesBehind returns the DataPlanesBehind condition for the given Pods. The message omits configuration versions,
+// so that further changes do not cause further status writes.
 func dataPlanesBehind(g *gatewayv1.Gateway, pods []string) metav1.Condition {
 	names := words.Abridge(pods, maxLaggingNames)
 	return metav1.Condition{

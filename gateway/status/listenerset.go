@@ -13,14 +13,14 @@ import (
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=listenersets,verbs=get;list;watch
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=listenersets/status,verbs=update
 
-// addListenerSets adds the changes of the ListenerSets of a Gateway. They have the same data planes, and the same kinds of
-// conditions.
+// addListenerSets adds the status changes for a Gateway's ListenerSets. They share the Gateway's proxy Pods, and have
+// the same condition types.
 func (w *Writer) addListenerSets(ctx context.Context, changes *changes, g *gatewayv1.Gateway, d *dataPlanes) error {
 	w.mu.Lock()
 	translated, history := w.result.ListenerSets, w.history
 	w.mu.Unlock()
 	if len(translated) == 0 {
-		return nil // The CRD may be missing.
+		return nil // Do not list ListenerSets, because their CRD may be missing.
 	}
 	all := &gatewayv1.ListenerSetList{}
 	if err := w.client.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
@@ -35,7 +35,7 @@ func (w *Writer) addListenerSets(ctx context.Context, changes *changes, g *gatew
 		if parent != client.ObjectKeyFromObject(g) || status == nil || observedGeneration(status.Conditions) != set.Generation {
 			continue
 		}
-		// In the place of the Gateway, the conditions are computed in the same way.
+		// Treat the ListenerSet as a Gateway, because its conditions are computed in the same way.
 		before := *g
 		before.Generation, before.Status = set.Generation, *asGatewayStatus(&set.Status)
 		of := *d

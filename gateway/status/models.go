@@ -32,16 +32,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// The leader tells the manager what data planes have reported to any replica: which models can sleep, and which Pods are
-// drained or hang. It does so in each model's own HTTPRoute, so it needs no permission to change models.
+// The leader tells the manager what proxy Pods have reported to any replica: which models can scale to zero, and which
+// Pods are drained or hung. It writes this to each model's own HTTPRoute, so that it does not need permission to change
+// models.
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=get;list;watch
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=patch
 
-// Loads returns the load of models in all data planes, which the Writer reads from their Leases.
+// Loads returns a view of the models' load across all proxy Pods, which the Writer reads from the Pods' Leases.
 func (w *Writer) Loads() fleet.Loads { return w.loads }
 
-// routesOfLease returns the HTTPRoutes of the models whose Pods a data plane reports on.
+// routesOfLease returns a reconcile request for the HTTPRoute of each model whose Pods are mentioned in a proxy Pod's
+// Lease.
 func (w *Writer) routesOfLease(_ context.Context, lease *coordinationv1.Lease) (requests []reconcile.Request) {
 	if report := w.loads.Read(lease); report != nil {
 		for model, l := range report.Load.ByModel {
@@ -53,8 +55,8 @@ func (w *Writer) routesOfLease(_ context.Context, lease *coordinationv1.Lease) (
 	return requests
 }
 
-// beyondLoad lets the changes of a Lease pass that concern more than the load. The others are frequent, and must not start a
-// pass for every model.
+// beyondLoad filters out Lease updates that change only the reported load. Such updates are frequent, and must not
+// trigger a reconcile for every model.
 var beyondLoad = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	state := func(o client.Object) []any {
 		lease := o.(*coordinationv1.Lease)
@@ -91,9 +93,10 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	}
 	switch err := w.annotate(ctx, route, report); {
 	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
-		return result, nil // The change of the route starts another pass.
+		return result, nil // The change to the route triggers another reconcile.
 	case err != nil:
-		// A policy that forbids the patch must not keep a model from waking or draining.
+		// An admission policy that forbids the patch must not prevent a model from scaling up from zero or from
+		// draining.
 		ctrl.LoggerFrom(ctx).Error(err, "The report on the servers of a model is only in the condition of its route")
 	}
 	var pods *metav1.Condition
@@ -112,7 +115,8 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	return result, nil
 }
 
-// setSleep sets the conditions for windows and sleep in a route that has our entry. It does not store the route.
+// setScaleToZeroConditions sets the schedule and idle conditions in a route that has this controller's status entry. It
+// does not write the route to the API server.
 func (w *Writer) setSleep(ctx context.Context, route *gatewayv1.HTTPRoute) (changed bool, recheck time.Duration, _ error) {
 	model, entry, own := w.ownEntry(route)
 	window, err := w.scaleToZero.Schedule(ctx, model, entry.Conditions)
@@ -133,7 +137,8 @@ func (w *Writer) setSleep(ctx context.Context, route *gatewayv1.HTTPRoute) (chan
 	return windowChanged || hadTurn || idleChanged, recheck, nil
 }
 
-// ownEntry returns the model of a route, our entry in its status, and the Gateway of that entry. All are empty if one is missing.
+// ownEntry returns the model that owns a route, this controller's entry in the route's status, and the Gateway of that
+// entry. All results are empty if the model or the entry is missing.
 func (w *Writer) ownEntry(route *gatewayv1.HTTPRoute) (model string, entry *gatewayv1.RouteParentStatus, gateway types.NamespacedName) {
 	i := slices.IndexFunc(route.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.ControllerName == w.options.ControllerName })
 	if i < 0 || modelbackends.OfRoute(route) == "" {
@@ -144,7 +149,8 @@ func (w *Writer) ownEntry(route *gatewayv1.HTTPRoute) (model string, entry *gate
 	return modelbackends.OfRoute(route), entry, gateway
 }
 
-// ownRoutes implements scaletozero.Routes.
+// ownRoutes implements scaletozero.Routes. It lets the scale-to-zero loop read and write this controller's status entry
+// in a model's HTTPRoute.
 type ownRoutes struct{ w *Writer }
 
 func (r ownRoutes) Entry(route *gatewayv1.HTTPRoute) (string, *gatewayv1.RouteParentStatus, types.NamespacedName) {
@@ -161,7 +167,7 @@ func (r ownRoutes) Store(ctx context.Context, route *gatewayv1.HTTPRoute, v scal
 	return r.w.update(ctx, route)
 }
 
-// annotate stores a report in the annotation of a route, and updates the metadata of route from the result.
+// annotate stores a report in the route's annotation, and copies the patched metadata back to route.
 func (w *Writer) annotate(ctx context.Context, route *gatewayv1.HTTPRoute, report *podreport.Report) error {
 	annotated := route.DeepCopy()
 	report.Annotate(annotated)
@@ -175,7 +181,8 @@ func (w *Writer) annotate(ctx context.Context, route *gatewayv1.HTTPRoute, repor
 	return nil
 }
 
-// setCondition removes the condition if c is nil.
+// setCondition sets a condition in a route's status entry, or removes the condition if c is nil. It reports whether the
+// entry changed.
 func setCondition(entry *gatewayv1.RouteParentStatus, conditionType string, c *metav1.Condition, generation int64) (changed bool) {
 	if c == nil {
 		return meta.RemoveStatusCondition(&entry.Conditions, conditionType)
@@ -184,7 +191,7 @@ func setCondition(entry *gatewayv1.RouteParentStatus, conditionType string, c *m
 	return meta.SetStatusCondition(&entry.Conditions, *c)
 }
 
-// onAllReplicas starts a cache without waiting to be the leader.
+// onAllReplicas is a Runnable that starts a cache without waiting for leader election.
 type onAllReplicas struct {
 	start func(context.Context) error
 }

@@ -22,16 +22,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// newField is a field of a policy or a model that the data planes of earlier releases lack.
+// newField describes a field of a policy or model that proxy Pods from earlier releases do not support.
 type newField struct {
 	feature proxyfeature.Feature
-	// consequence is what the field does in a proxy Pod that lacks the feature.
+	// consequence describes what happens to the field in a proxy Pod that lacks the feature.
 	consequence string
 }
 
 func (f *newField) isLacking(r *discovery.Report) bool { return !proxyfeature.Has(&r.Load, f.feature) }
 
-// newFieldOf returns nil if a policy, or the route of a model, has no such field.
+// newFieldOf returns the first field that a policy, or a model's route, uses and that older proxy Pods do not support.
+// It returns nil if there is no such field.
 func newFieldOf(o client.Object) *newField {
 	if p, ok := o.(*gangwayv1alpha1.BackendLBPolicy); ok && p.Spec.KeepAlive != nil {
 		return &newField{proxyfeature.KeepAlive, "spec.keepAlive has no effect"}
@@ -55,15 +56,16 @@ func hasModelChoice(r *gatewayv1.HTTPRoute) bool {
 	return modelinfo.ControllerOf(r).IsModel() && (r.Annotations[routerules.AnnotationWeight] != "" || r.Annotations[routerules.AnnotationFallback] != "")
 }
 
-// isIgnoredByEnvoy reports whether an object's newField has no effect because its Gateway runs Envoy. The translation has already
-// said so, and no upgrade would help.
+// isIgnoredByEnvoy reports whether an object's newField has no effect because its Gateway runs Envoy. The translation
+// already reports that, and upgrading the proxy Pods would not help.
 func isIgnoredByEnvoy(o client.Object, gateway *gatewayv1.GatewayStatus) bool {
 	_, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy)
 	return !isTokenPolicy && gateway != nil && meta.IsStatusConditionTrue(gateway.Conditions, names.ConditionEnvoy)
 }
 
-// addOlderDataPlanes names, in the accepted entries of an object with a newField, a data plane that lacks the field.
-// For such an object, it returns the time of the next pass.
+// addOlderDataPlanes handles objects that use a newField. It extends the message of each accepted status entry with the
+// name of a proxy Pod that does not support the field, if there is such a Pod. It returns the delay until the next
+// check, or 0 for objects without a newField.
 func (w *Writer) addOlderDataPlanes(ctx context.Context, result *translate.Result, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
 	field := newFieldOf(o)
 	if field == nil {

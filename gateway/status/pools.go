@@ -6,7 +6,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 )
 
-// fromPool returns the entries of an InferencePool, whose types differ from those of a route.
+// fromPool converts an InferencePool's status entries to the type that routes use.
 func fromPool(pool *inferencev1.InferencePool) []gatewayv1.RouteParentStatus {
 	entries := make([]gatewayv1.RouteParentStatus, 0, len(pool.Status.Parents))
 	for _, p := range pool.Status.Parents {

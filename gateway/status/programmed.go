@@ -16,20 +16,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// maxAddresses is the limit of the CRD.
+// maxAddresses is the maximum number of status addresses that the Gateway CRD allows.
 const maxAddresses = 16
 
-// dataPlanes is what is known of the data planes of a Gateway.
+// dataPlanes contains the observed state of a Gateway's proxy Pods and their Services.
 type dataPlanes struct {
 	infrastructure
 	services []corev1.Service
-	// versions are the configurations that contain the generation of the Gateway.
+	// versions are the configuration versions that reflect the Gateway's current generation.
 	versions []string
-	// nodes are sorted by name.
+	// nodes are the reports of the proxy Pods, sorted by name.
 	nodes []*discovery.Report
 }
 
-// servicesOf returns the Services of our data planes of a Gateway, sorted by name. There are two while its class changes.
+// servicesOf returns the Services that Gangway manages for a Gateway's proxy Pods, sorted by name. There are two
+// Services while the Gateway's class is changing.
 func servicesOf(g *gatewayv1.Gateway, labelled []corev1.Service) []corev1.Service {
 	services := slices.DeleteFunc(labelled, func(s corev1.Service) bool {
 		return s.Labels[names.LabelManagedBy] != names.ManagedByGangway || !metav1.IsControlledBy(&s, g)
@@ -38,7 +39,7 @@ func servicesOf(g *gatewayv1.Gateway, labelled []corev1.Service) []corev1.Servic
 	return services
 }
 
-// addresses returns where clients reach the data planes.
+// addresses returns the addresses at which clients can reach the proxy Pods.
 func (d *dataPlanes) addresses() []gatewayv1.GatewayStatusAddress {
 	var addresses []gatewayv1.GatewayStatusAddress
 	add := func(t gatewayv1.AddressType, value string) {
@@ -65,7 +66,7 @@ func (d *dataPlanes) addresses() []gatewayv1.GatewayStatusAddress {
 	return addresses
 }
 
-// programmed returns the condition Programmed of a Gateway whose spec is valid.
+// programmed returns the Programmed condition for a Gateway whose spec is valid.
 func (d *dataPlanes) programmed(g *gatewayv1.Gateway) metav1.Condition {
 	condition := func(status metav1.ConditionStatus, reason gatewayv1.GatewayConditionReason, format string, args ...any) metav1.Condition {
 		return metav1.Condition{
@@ -81,7 +82,8 @@ func (d *dataPlanes) programmed(g *gatewayv1.Gateway) metav1.Condition {
 			return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonInvalid, "Proxy Pod %s reports an error for %s: %s", n.Node, t, n.Errors[t])
 		}
 	}
-	// A new leader does not know earlier versions, and data planes may still have one of them.
+	// Keep an existing True condition, because a new leader does not know the earlier configuration versions that the
+	// proxy Pods may still have.
 	before := meta.FindStatusCondition(g.Status.Conditions, string(gatewayv1.GatewayConditionProgrammed))
 	still := before != nil && before.Status == metav1.ConditionTrue && before.ObservedGeneration == g.Generation
 	addresses := d.addresses()
@@ -109,7 +111,7 @@ func (d *dataPlanes) programmed(g *gatewayv1.Gateway) metav1.Condition {
 	}
 }
 
-// unassigned returns the addresses that a Gateway requests and does not have.
+// unassigned returns the addresses that a Gateway requests in its spec but has not been assigned.
 func unassigned(g *gatewayv1.Gateway, addresses []gatewayv1.GatewayStatusAddress) []string {
 	var missing []string
 	for _, requested := range g.Spec.Addresses {
@@ -120,13 +122,13 @@ func unassigned(g *gatewayv1.Gateway, addresses []gatewayv1.GatewayStatusAddress
 	return missing
 }
 
-// acknowledged reports whether a data plane has a configuration with the present state of the Gateway.
+// acknowledged reports whether any proxy Pod has a configuration that reflects the Gateway's current state.
 func (d *dataPlanes) acknowledged() bool {
 	return slices.ContainsFunc(d.nodes, func(n *discovery.Report) bool { return slices.Contains(d.versions, n.Version) })
 }
 
-// ofListener returns the condition Programmed of a valid listener. A listener can become valid later than the Gateway, for
-// example with its certificate.
+// ofListener derives the Programmed condition of a valid listener from the Gateway's. The two can differ, because a
+// listener can become valid later than its Gateway, for example when its certificate is created.
 func (d *dataPlanes) ofListener(gateway metav1.Condition, before []metav1.Condition) metav1.Condition {
 	c := gateway
 	switch gatewayv1.GatewayConditionReason(c.Reason) {

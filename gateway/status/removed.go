@@ -18,7 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
-// removedFields are those of older experimental CRDs that the Go types lack.
+// removedFields lists the fields of older experimental CRDs that the Go types lack, with the effect of ignoring each
+// field.
 var removedFields = []struct{ path, effect string }{
 	{"spec.listeners.tls.frontendValidation", "a listener that terminates TLS is not served with it; remove that listener, " +
 		"install Gateway API 1.4 or later, which drops the field, and add the listener again with spec.tls.frontend"},
@@ -26,10 +27,10 @@ var removedFields = []struct{ path, effect string }{
 	{"spec.rules.sessionPersistence.idleTimeout", "idle sessions do not expire; use absoluteTimeout"},
 }
 
-// maxChecked is the number of objects of which it is remembered whether they have removedFields.
+// maxChecked is the maximum number of cached results of checkRemovedFields.
 const maxChecked = 4096
 
-// kindToCheck returns the kind of an object that can have removedFields, or "".
+// kindToCheck returns the object's kind if the object could contain any of the removedFields, and "" otherwise.
 func kindToCheck(o client.Object) string {
 	switch o := o.(type) {
 	case *gatewayv1.Gateway:
@@ -46,7 +47,8 @@ func kindToCheck(o client.Object) string {
 	return ""
 }
 
-// withRemovedFields returns the conditions of an object, with its removedFields in the condition IgnoredFields.
+// withRemovedFields returns an object's conditions, with any removedFields that the object uses reported in the
+// IgnoredFields condition.
 func (w *Writer) withRemovedFields(ctx context.Context, o client.Object, list []metav1.Condition) ([]metav1.Condition, error) {
 	message, err := w.checkRemovedFields(ctx, o)
 	if message == "" {
@@ -62,7 +64,8 @@ func (w *Writer) withRemovedFields(ctx context.Context, o client.Object, list []
 	}), nil
 }
 
-// checkRemovedFields reads each generation of an object once without its Go type.
+// checkRemovedFields returns a message about the removedFields that an object uses, or "". It reads the object in
+// unstructured form, and caches the result for each generation.
 func (w *Writer) checkRemovedFields(ctx context.Context, o client.Object) (string, error) {
 	kind := kindToCheck(o)
 	if kind == "" {
@@ -87,7 +90,8 @@ func (w *Writer) checkRemovedFields(ctx context.Context, o client.Object) (strin
 	return message, nil
 }
 
-// followUpgrades checks all objects again when a CRD may have dropped their removedFields.
+// followUpgrades checks all objects again after a CRD upgrade, because the new CRD may have dropped their
+// removedFields.
 func (w *Writer) followUpgrades(ctx context.Context, mgr ctrl.Manager) error {
 	checkAgain := func() {
 		w.checked.Clear()
@@ -107,7 +111,8 @@ func (w *Writer) followUpgrades(ctx context.Context, mgr ctrl.Manager) error {
 	return nil
 }
 
-// hasField looks into all items of the lists on the path.
+// hasField reports whether an unstructured value has a field at the dot-separated path. It searches every item of any
+// list along the path.
 func hasField(value any, path string) bool {
 	switch value := value.(type) {
 	case []any:

@@ -18,12 +18,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// slotsInterval is how often the condition Slots is compared with the caches. It depends on Pods and Leases, which change too
-// often to start a pass each time.
+// slotsInterval is how often the Slots condition is recomputed from the caches. The condition depends on Pods and
+// Leases, which change too often to trigger a reconcile each time.
 const slotsInterval = 5 * time.Second
 
-// addSlots adds the condition Slots to the accepted entries of a BackendLBPolicy whose queue follows the engines. For such a
-// policy, it returns the time of the next pass.
+// addSlots adds the Slots condition to the accepted status entries of a BackendLBPolicy whose queue takes its slot
+// count from the engines. It returns the delay until the next check, or 0 for any other object.
 func (w *Writer) addSlots(ctx context.Context, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
 	policy, isBalancing := o.(*gangwayv1alpha1.BackendLBPolicy)
 	if !isBalancing || policy.Spec.Queue == nil || policy.Spec.Queue.RequestsPerServer > 0 {
@@ -45,7 +45,8 @@ func (w *Writer) addSlots(ctx context.Context, o client.Object, entries []gatewa
 	return slotsInterval, nil
 }
 
-// slotsCondition gets the size of a server of each target.
+// slotsCondition returns the Slots condition for a policy. sizes contains the capacity of one server of each target, in
+// the order of targetRefs.
 func slotsCondition(policy *gangwayv1alpha1.BackendLBPolicy, sizes []demand.Size) metav1.Condition {
 	var sentences []string
 	for i, target := range policy.Spec.TargetRefs {

@@ -24,11 +24,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
-// The translation knows whether a TokenPolicy uses a store of rate limits, but only data planes know whether that store
-// works. This file adds what their Leases say to the status of the policy.
+// The translation knows whether a TokenPolicy uses Valkey (the rateLimitStore), but only the proxy Pods know whether
+// Valkey works. This file adds what their Leases report to the policy's status.
 
-// addStoreFailures changes the entries of a TokenPolicy for the Gateways whose store fails, or can lose usage. If a data plane
-// of such a Gateway is disconnected, it returns the time after which that data plane's report no longer counts.
+// addValkeyFailures updates a TokenPolicy's status entries for the Gateways whose Valkey is failing or can lose usage
+// data. If a proxy Pod of such a Gateway is disconnected, it returns the time until that Pod's report expires.
 func (w *Writer) addStoreFailures(ctx context.Context, namespace string, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
 	for i, entry := range entries {
 		if !promises(entry.Conditions, conditions.SharedLimitsNote) && !promises(entry.Conditions, conditions.StoredUsageNote) {
@@ -50,7 +50,7 @@ func (w *Writer) addStoreFailures(ctx context.Context, namespace string, entries
 	return recheck, nil
 }
 
-// promises reports whether the translated conditions of a policy have a note.
+// hasAcceptedNote reports whether the message of a policy's translated Accepted condition contains the note.
 func promises(translated []metav1.Condition, note string) bool {
 	accepted := meta.FindStatusCondition(translated, string(gatewayv1.PolicyConditionAccepted))
 	return accepted != nil && strings.Contains(accepted.Message, note)
@@ -60,7 +60,8 @@ func findsFaultWithStore(r *discovery.Report) bool {
 	return r != nil && (r.Load.StoreFailure != "" || r.Load.UsageStore != valkeyerror.Usage{})
 }
 
-// withStoreFailure returns a copy of the conditions that takes back each promise which the store breaks, and says why.
+// withValkeyFailure returns a copy of a policy's conditions that reflects a Valkey failure. It replaces the notes about
+// shared limits and stored usage that are no longer true, and adds a StoreUnavailable condition with the cause.
 func withStoreFailure(translated []metav1.Condition, reports []*discovery.Report) []metav1.Condition {
 	result := slices.Clone(translated)
 	accepted := meta.FindStatusCondition(result, string(gatewayv1.PolicyConditionAccepted))
@@ -89,7 +90,7 @@ func withStoreFailure(translated []metav1.Condition, reports []*discovery.Report
 	return result
 }
 
-// withUsageAtRisk adds that condition if the policy keeps usage in a store whose settings can lose it.
+// withUsageAtRisk adds the UsageAtRisk condition if the policy stores usage in a Valkey whose settings can lose data.
 func withUsageAtRisk(translated []metav1.Condition, reports []*discovery.Report) []metav1.Condition {
 	var reason string
 	var risks []string
@@ -111,8 +112,9 @@ func withUsageAtRisk(translated []metav1.Condition, reports []*discovery.Report)
 	})
 }
 
-// policiesOfLease returns the TokenPolicies of a data plane's Gateway if the Lease has a failure of the store. An update
-// calls it with the old and the new Lease, so the end of a failure starts a pass too.
+// policiesOfLease returns a reconcile request for each TokenPolicy of a proxy Pod's Gateway if the Pod's Lease reports
+// a Valkey problem. On an update it is called with both the old and the new Lease, so the end of a problem also
+// triggers a reconcile.
 func (w *Writer) policiesOfLease(ctx context.Context, lease client.Object) (requests []reconcile.Request) {
 	w.mu.Lock()
 	result := w.result

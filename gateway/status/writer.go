@@ -1,8 +1,8 @@
 // Package status writes the status of GatewayClasses, Gateways, routes and policies.
 //
-// The conditions come from gateway/translate. This package adds what depends on the cluster: the addresses of a Gateway,
-// whether data planes have its configuration, and the time of each transition. It also stores what
-// gateway/internal/scaletozero decides, so that the status of a route has one writer. Only the leader writes.
+// The conditions come from gateway/translate. This package adds what depends on the cluster's state: a Gateway's
+// addresses, whether its proxy Pods have its configuration, and the time of each transition. It also stores the
+// decisions of gateway/internal/scaletozero, so that a route's status has a single writer. Only the leader writes.
 package status
 
 import (
@@ -40,49 +40,50 @@ import (
 
 // Options configure a Writer.
 type Options struct {
-	// ControllerName is that of our GatewayClasses, and of our entries in the status of routes.
+	// ControllerName identifies this controller in GatewayClasses and in the status entries of routes.
 	ControllerName gatewayv1.GatewayController
-	// Namespace is the namespace of the control plane, with the parameters of GatewayClasses.
+	// Namespace is the control plane's namespace, which contains the parameters of GatewayClasses.
 	Namespace string
-	// ReplicasArePods says that the holders of Leases are Pods in that namespace.
+	// ReplicasArePods is true if the control plane replicas that hold the proxy Pods' Leases are Pods in Namespace.
 	ReplicasArePods bool
 	// SkipNameValidation allows several Writers in one process, for tests.
 	SkipNameValidation bool
 }
 
-// Writer writes the last published translation.
+// Writer writes the status from the last published translation to the cluster.
 type Writer struct {
 	loads   *fleet.View
 	options Options
 	client  client.Client
 	live    client.Reader
-	// dataPlanes has the Leases, Pods and Services of data planes, and the parameters of GatewayClasses.
+	// dataPlanes caches the proxy Pods with their Leases and Services, and the ConfigMaps with the parameters of
+	// GatewayClasses.
 	dataPlanes cache.Cache
 	gateways   workqueues.Trigger
-	// modelRoutes starts reconcileModel.
+	// modelRoutes triggers reconcileModel for a model's HTTPRoute.
 	modelRoutes workqueues.Trigger
 	scaleToZero *scaletozero.Loop
 	shared      []*sharedStatusKind
-	// checked has the results of checkRemovedFields.
+	// checked caches the results of checkRemovedFields.
 	checked *lru.Cache
 
 	mu      sync.Mutex
 	result  *translate.Result
 	history history
-	// counting has the Gateways of which only numbers of routes have to be written.
+	// counting contains, by Gateway, the counts of attached routes whose write is being postponed.
 	counting       map[types.NamespacedName]*pendingRouteCounts
 	infrastructure map[types.NamespacedName]infrastructure
 	lags           map[types.NamespacedName]lag
 	auditHistories map[types.NamespacedName]*auditHistory
 }
 
-// SetupWithManager adds a Writer to the manager. Each kind has a queue of its own, so that they do not wait for each
+// SetupWithManager adds a Writer to the manager. Each kind has its own work queue, so that kinds do not wait for each
 // other.
 func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if err := policies.Register(mgr.GetScheme()); err != nil {
 		return nil, err
 	}
-	// The manager's cache would have all Leases, of which those of nodes change every 10 seconds.
+	// The manager's cache would contain all Leases, including node Leases, which change every 10 seconds.
 	ofGateways, err := labels.NewRequirement(gatewayv1.GatewayNameLabelKey, selection.Exists, nil)
 	if err != nil {
 		return nil, err
@@ -124,8 +125,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	return w, nil
 }
 
-// Publish is called after each translation, on all replicas. versions are those of the configurations that data planes
-// get; a Gateway has none if its configuration could not be built.
+// Publish gives the Writer the result of a translation, and is called on all replicas. versions contains the version of
+// each Gateway's published configuration. A Gateway has no version if its configuration could not be built.
 func (w *Writer) Publish(result *translate.Result, versions map[types.NamespacedName]string) {
 	w.mu.Lock()
 	last := w.result
@@ -148,13 +149,13 @@ func (w *Writer) triggerGateways(result *translate.Result) {
 	}
 }
 
-// triggerShared starts a pass for each route and policy whose translation has changed.
+// triggerShared triggers a reconcile for each route, policy and InferencePool whose translated status has changed.
 func (w *Writer) triggerShared(last, result *translate.Result) {
 	byKind := map[string]*sharedStatusKind{}
 	for _, kind := range w.shared {
 		byKind[kind.name] = kind
 	}
-	// After a change of endpoints, the statuses are still the same map.
+	// If only endpoints have changed, both results share the same map of route statuses.
 	if reflect.ValueOf(last.Routes).Pointer() != reflect.ValueOf(result.Routes).Pointer() {
 		for _, name := range changed(last.Routes, result.Routes, func(a, b gatewayv1.RouteParentStatus) bool {
 			return a.ParentRef == b.ParentRef && slices.Equal(a.Conditions, b.Conditions)
@@ -178,7 +179,8 @@ func (w *Writer) triggerShared(last, result *translate.Result) {
 	}
 }
 
-// changed returns the keys whose values differ. same can return false for equal values of different objects.
+// changed returns the keys whose values differ between last and next. same may return false for values that are equal
+// but come from different objects.
 func changed[K comparable, V any](last, next map[K][]V, same func(a, b V) bool) []K {
 	var keys []K
 	for key, value := range next {
@@ -194,7 +196,8 @@ func changed[K comparable, V any](last, next map[K][]V, same func(a, b V) bool) 
 	return keys
 }
 
-// observedGeneration is the same for all conditions of an object.
+// observedGeneration returns the generation that an object's translated conditions refer to, which is the same for all
+// of them. It returns 0 if there are no conditions.
 func observedGeneration(conditions []metav1.Condition) int64 {
 	if len(conditions) == 0 {
 		return 0
@@ -202,7 +205,8 @@ func observedGeneration(conditions []metav1.Condition) int64 {
 	return conditions[0].ObservedGeneration
 }
 
-// optionalConditions are those of our conditions that an object does not always have.
+// optionalConditions are the condition types that this controller sets only sometimes, and removes when they no longer
+// apply.
 var optionalConditions = sets.New(
 	string(gatewayv1.GatewayConditionInsecureFrontendValidationMode), string(gatewayv1.ListenerConditionOverlappingTLSConfig),
 	string(gatewayv1.RouteConditionResolvedRefs), string(gatewayv1.RouteConditionPartiallyInvalid), conditions.IgnoredFields,
@@ -211,8 +215,9 @@ var optionalConditions = sets.New(
 	conditions.GuardsDiffer, conditions.AuditLogReady, conditions.AuditRecordsLost, conditions.SharedCaches,
 )
 
-// mergeConditions returns the current conditions with ours as they are next, and the time at which their status has changed.
-// Those of other controllers stay as and where they are. Otherwise, each controller would undo the changes of the other one.
+// mergeConditions returns the current conditions with this controller's conditions updated to next. A transition time
+// changes only if the condition's status does. Conditions of other controllers keep their values and order, because
+// otherwise the controllers would keep undoing each other's changes.
 func mergeConditions(current, next []metav1.Condition) []metav1.Condition {
 	result := slices.DeleteFunc(slices.Clone(current), func(c metav1.Condition) bool {
 		return optionalConditions.Has(c.Type) && meta.FindStatusCondition(next, c.Type) == nil
@@ -223,8 +228,8 @@ func mergeConditions(current, next []metav1.Condition) []metav1.Condition {
 	return result
 }
 
-// update writes the status of an object. After a conflict, the change of the other client is on its way to the cache and
-// starts the next pass.
+// update writes an object's status. A conflict is not an error, because the other client's change will reach the cache
+// and trigger the next reconcile.
 func (w *Writer) update(ctx context.Context, o client.Object) (written bool, err error) {
 	err = w.client.Status().Update(ctx, o)
 	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {

@@ -1,6 +1,6 @@
-// Package store has the current xDS resources of each Gateway and passes new ones to its data planes.
+// Package store keeps the current xDS resources of each Gateway, and passes updates to the Gateway's proxy Pods.
 //
-// No call waits for a data plane: one that is slow gets only the newest resources.
+// Calls never wait for a proxy Pod. A slow Pod skips intermediate updates and gets only the newest resources.
 package store
 
 import (
@@ -14,13 +14,13 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
 
-// Update has new resources and the time at which they were published.
+// Update contains a Gateway's new resources and the time at which they were published.
 type Update struct {
 	*xds.Resources
 	Published time.Time
 }
 
-// Store is safe for concurrent use.
+// Store keeps each Gateway's current xDS resources and delivers them to subscribers. It is safe for concurrent use.
 type Store struct {
 	replaced prometheus.Counter
 
@@ -37,7 +37,7 @@ type gateway struct {
 type Subscription struct {
 	store   *Store
 	gateway types.NamespacedName
-	// updates has room for one Update. Only the Store sends, and holds its lock.
+	// updates buffers one Update. Only the Store sends to the channel, while it holds its lock.
 	updates chan Update
 }
 
@@ -52,7 +52,8 @@ func New(registry prometheus.Registerer) *Store {
 	}
 }
 
-// Publish passes the resources to the data planes of the Gateway, unless they have the current version.
+// Publish passes the resources to the Gateway's subscribers, unless the resources have the same version as the current
+// ones.
 func (s *Store) Publish(name types.NamespacedName, r *xds.Resources) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -71,8 +72,7 @@ func (s *Store) Publish(name types.NamespacedName, r *xds.Resources) {
 	}
 }
 
-// Delete removes the resources of a Gateway that does not exist any more. Its data planes keep what they have until
-// they end.
+// Delete removes the resources of a deleted Gateway. Its proxy Pods keep their configuration until they stop.
 func (s *Store) Delete(name types.NamespacedName) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -80,7 +80,8 @@ func (s *Store) Delete(name types.NamespacedName) {
 	s.clean(name)
 }
 
-// Subscribe returns a Subscription that has the current resources, if there are any. It must be closed.
+// Subscribe returns a Subscription that immediately delivers the Gateway's current resources, if there are any. The
+// caller must close it.
 func (s *Store) Subscribe(name types.NamespacedName) *Subscription {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -93,10 +94,10 @@ func (s *Store) Subscribe(name types.NamespacedName) *Subscription {
 	return subscription
 }
 
-// Updates returns a channel with the newest resources that were not received yet.
+// Updates returns a channel that delivers the newest resources that the subscriber has not received yet.
 func (s *Subscription) Updates() <-chan Update { return s.updates }
 
-// Close ends the updates.
+// Close cancels the subscription. It does not close the Updates channel.
 func (s *Subscription) Close() {
 	s.store.mu.Lock()
 	defer s.store.mu.Unlock()

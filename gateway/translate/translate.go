@@ -1,9 +1,10 @@
-// Package translate makes the configuration of data planes and the conditions of status of Gateway API resources.
+// Package translate converts Gateway API resources into data plane configuration and status conditions.
 //
-// It is a pure function of Resources: it reads neither a cluster nor a clock, and equal objects give equal results on
-// all replicas. A mistake in an object affects only what depends on this object.
+// The translation is a pure function of Resources. It reads neither a cluster nor a clock, so equal objects give equal
+// results on all replicas. A mistake in an object affects only what depends on that object.
 //
-// New lists the steps. To learn which policies apply to a route, read levels.go and decide.go in internal/policy/targets.
+// New lists the steps. To learn which policies apply to a route, read levels.go and decide.go in
+// internal/policy/targets.
 package translate
 
 import (
@@ -27,7 +28,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// policyKinds has a line for each kind of policy.
+// policyKinds lists every kind of policy that the translator supports.
 var policyKinds = []policy.Kind{
 	token.Kind,
 	wasmplugin.Kind,
@@ -36,32 +37,33 @@ var policyKinds = []policy.Kind{
 	backendtls.Kind,
 }
 
-// Translator keeps parts of the last Result, to translate only what changed. Its methods must not be called at the same
-// time.
+// Translator translates Resources incrementally: it caches parts of the last Result, and recomputes only what has
+// changed. It is not safe for concurrent use.
 type Translator struct {
 	cluster *objectindex.Cluster
 	result  func() *Result
 }
 
-// New returns a Translator. Each of its steps is a package that reads only the results of earlier ones, and says how to compute
-// its own from nothing. Package memo finds out which of them a change concerns.
+// New returns a Translator. Each step is a package that reads only the results of earlier steps, and describes how to
+// compute its own results from scratch. Package memo works out which results a change affects.
 func New(o Options) *Translator {
-	// The objects, by name.
+	// Index the objects by name.
 	objects := objectindex.New()
 
-	// Which listeners of our Gateways are accepted, and how they share their ports.
+	// Decide which listeners of our Gateways are accepted, and how they share ports.
 	gateways := listeners.New(objects, o.ControllerName, report.Limit(o.Limits.Listeners))
 
-	// What a backendRef stands for, and which servers that has. The two are apart so that no route depends on a Pod.
+	// Resolve each backendRef, and find the backend's servers. These are separate steps so that routes do not depend on
+	// Pods.
 	allBackends := backends.New(objects)
 	allServers := backendservers.New(objects, allBackends)
 
-	// What the rules of a route match, and what they do.
+	// Translate the matches and actions of each route's rules.
 	allRoutes := routes.New(objects, gateways, allBackends, routes.Limits{
 		RulesPerRoute: report.Limit(o.Limits.RulesPerRoute), BackendsPerRule: report.Limit(o.Limits.BackendsPerRule),
 	})
 
-	// On which listeners and host names a route is served.
+	// Decide on which listeners and hostnames each route is served.
 	attachments := attachment.New(attachment.Input{
 		Cluster: objects, Gateways: gateways, Servers: allServers, Routes: allRoutes, Controller: o.ControllerName,
 		Limits: attachment.Limits{
@@ -69,21 +71,23 @@ func New(o Options) *Translator {
 		},
 	})
 
-	// Which policies apply where. A policy reaches only the Gateways that serve its target, so this follows the attachments.
+	// Decide which policies apply where. This follows the attachments, because a policy reaches only the Gateways that
+	// serve its target.
 	allPolicies := targets.New(targets.Input{
 		Cluster: objects, Kinds: policyKinds, Gateways: gateways, Attachments: attachments, Controller: o.ControllerName,
 	})
 
-	// The status of policies, with the prices and clients that do not fit the models behind them and the policies above them.
+	// Compute the status of policies, including prices and clients that do not match the targeted models or the
+	// higher-level policies.
 	policyStatus := crosscheck.New(objects, attachments, allPolicies)
 
-	// The models that share an alias, but not their guards.
+	// Find the models that share an alias but have different access policies.
 	differingGuards := aliaspolicycheck.New(objects, attachments)
 
-	// The rules of each host name, with their policies, by their precedence.
+	// Order each hostname's rules by precedence, together with their policies.
 	allHosts := hosts.New(objects, gateways, attachments, allPolicies)
 
-	// The Snapshots and the status.
+	// Assemble the Snapshots and the status.
 	assembled := assembly.New(assembly.Input{
 		Cluster: objects, Gateways: gateways, Backends: allBackends, Servers: allServers, Attachments: attachments,
 		Policies: allPolicies, DifferingAccessPolicies: differingGuards, Hosts: allHosts, Controller: o.ControllerName,
@@ -91,7 +95,8 @@ func New(o Options) *Translator {
 	return &Translator{cluster: objects, result: collectResult(gateways, allPolicies, policyStatus, assembled)}
 }
 
-// Translate returns the Result of r. It depends on nothing else: a new Translator returns the same.
+// Translate returns the Result for r. The Result does not depend on earlier calls: a new Translator would return the
+// same.
 func (t *Translator) Translate(r *Resources) *Result {
 	t.cluster.Update((*objectindex.Objects)(r))
 	return t.result()

@@ -21,9 +21,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// Resources are the objects of a cluster, in any order. Neither objects nor lists may be changed after a translation: an
-// object that changed in the cluster is another pointer. Results are kept by pointer, so use those of the informers, not
-// copies.
+// Resources are the cluster objects to translate, in any order. Neither the objects nor the lists may be modified after
+// a translation, and an object that has changed in the cluster must be a new pointer. Results are cached by pointer, so
+// pass the informers' pointers instead of copies.
 type Resources struct {
 	GatewayClasses  []*gatewayv1.GatewayClass
 	Gateways        []*gatewayv1.Gateway
@@ -34,41 +34,44 @@ type Resources struct {
 	TCPRoutes       []*gatewayv1.TCPRoute
 	UDPRoutes       []*gatewayv1.UDPRoute
 	ReferenceGrants []*gatewayv1.ReferenceGrant
-	// BackendTLSPolicies apply to Services.
+	// BackendTLSPolicies configure TLS for connections to Services.
 	BackendTLSPolicies []*gatewayv1.BackendTLSPolicy
 	Namespaces         []*corev1.Namespace
 	Services           []*corev1.Service
 	EndpointSlices     []*discoveryv1.EndpointSlice
 	Secrets            []*corev1.Secret
-	// ConfigMaps have certificate authorities.
+	// ConfigMaps contain CA certificates, among other data that objects refer to.
 	ConfigMaps     []*corev1.ConfigMap
 	ModelServings  []*workloadv1alpha1.ModelServing
 	VLLMServices   []*aiinfrav1alpha1.VLLMService
 	InferencePools []*inferencev1.InferencePool
 	ServiceImports []*mcsv1alpha1.ServiceImport
-	// Pods are those of ModelServings, VLLMServices and InferencePools.
+	// Pods are the Pods of ModelServings, VLLMServices and InferencePools.
 	Pods []*corev1.Pod
-	// Revisions are those of ModelServings. They say which roles and workers a ServingGroup needs.
+	// Revisions are the ControllerRevisions of ModelServings. They specify which roles and workers a ServingGroup
+	// needs.
 	Revisions []*appsv1.ControllerRevision
-	// Policies are pointers to the policies and AIServices of the group gangway.dev.
+	// Policies contains pointers to the policies and AIServices of the API group gangway.dev.
 	Policies []metav1.Object
-	// Parameters have the parameters of each Gateway, including those of its GatewayClass.
+	// Parameters contains each Gateway's parameters, including those inherited from its GatewayClass.
 	Parameters map[types.NamespacedName]map[string]string
-	// Plugins have the modules of the WasmPlugins.
+	// Plugins contains the loaded module of each WasmPlugin.
 	Plugins map[types.NamespacedName]*policies.Plugin
-	// FrontendValidations have the listeners with tls.frontendValidation, a field of older CRDs that the Go type lacks.
-	// Like its Gateway, an entry must not change.
+	// FrontendValidations lists each Gateway's listeners that set tls.frontendValidation, a field of older CRDs that
+	// the Go type lacks. Like its Gateway, an entry must not be modified.
 	FrontendValidations map[*gatewayv1.Gateway][]gatewayv1.SectionName
-	// AutoscaledModels are the targets of ModelAutoscalers, as KIND/NAMESPACE/NAME. The control plane counts their requests,
-	// and the data planes find the sizes of their servers.
+	// AutoscaledModels are the targets of ModelAutoscalers, as KIND/NAMESPACE/NAME. The control plane counts these
+	// models' requests, and the proxy Pods determine the capacity of their servers.
 	AutoscaledModels sets.Set[string]
-	// KeySets have the keys of the issuers of TokenPolicies, by ID.
+	// KeySets contains the signing keys of the TokenPolicies' OIDC issuers, by key set ID.
 	KeySets map[string]policies.KeySet
-	// HTTPProxy is the way out for the requests to providers.
+	// HTTPProxy is the outbound HTTP proxy for requests to providers.
 	HTTPProxy egress.Proxy
-	// Nodes say which Pods of models are about to stop, or have lost a worker. A node that is missing counts as healthy.
+	// Nodes are used to determine which model Pods are about to stop or have lost a worker. A node that is missing from
+	// the list counts as healthy.
 	Nodes []*corev1.Node
-	// CacheKey is the secret from which cache salts are derived. Without it, a TokenPolicy with cacheIsolation closes its routes.
+	// CacheKey is the secret from which cache salts are derived. Without it, the routes of a TokenPolicy with
+	// cacheIsolation fail closed.
 	CacheKey []byte
 }
 
@@ -79,63 +82,67 @@ type Options struct {
 	Limits         Limits
 }
 
-// Limits protect the control plane and the data planes. 0 is no limit. Beyond a limit, the youngest routes are not
-// accepted; the others do not change.
+// Limits protect the control plane and the data plane from oversized configurations. Zero means no limit. When a limit
+// is exceeded, the newest routes are not accepted, and the other routes are unaffected.
 type Limits struct {
-	// Listeners are those of a Gateway and its ListenerSets. Beyond it, those of the youngest ListenerSets are not accepted.
+	// Listeners limits the total number of listeners in a Gateway and its ListenerSets. Above the limit, the listeners
+	// of the newest ListenerSets are not accepted.
 	Listeners int
-	// Routes and RoutesPerListener are the routes of a Gateway and of one of its listeners.
+	// Routes limits the number of routes on a Gateway, and RoutesPerListener limits the number on each listener.
 	Routes, RoutesPerListener int
 	RulesPerRoute             int
 	BackendsPerRule           int
-	// Endpoints are the addresses of all backends of a Gateway.
+	// Endpoints limits the total number of addresses across all backends of a Gateway.
 	Endpoints int
 }
 
-// ReasonLimitExceeded is the reason of the condition Accepted of routes beyond one of the Limits.
+// ReasonLimitExceeded is the reason in the Accepted condition of a route that exceeds one of the Limits.
 const ReasonLimitExceeded gatewayv1.RouteConditionReason = attachment.ReasonLimitExceeded
 
-// ReasonHostnameConflict is the reason of the condition Accepted of an HTTPRoute or GRPCRoute if an older route of the other
-// kind has one of its host names on the same listener. The specification allows one kind.
+// ReasonHostnameConflict is the reason in the Accepted condition of an HTTPRoute or GRPCRoute if an older route of the
+// other kind uses one of its hostnames on the same listener. The specification allows only one of the two kinds per
+// hostname.
 const ReasonHostnameConflict gatewayv1.RouteConditionReason = attachment.ReasonHostnameConflict
 
-// Result has the Gateways of our GatewayClasses, and the routes that refer to them. It shares memory with other
-// Results: do not change it.
+// Result contains the configuration and status for the Gateways of this controller's GatewayClasses, and for the routes
+// that refer to them. It shares memory with other Results, so it must not be modified.
 //
-// Conditions have no lastTransitionTime. Programmed is set only if it is False because of the spec: otherwise it
-// depends on the data planes.
+// Conditions have no lastTransitionTime. Programmed is set only if the spec makes it False, because it otherwise
+// depends on the proxy Pods.
 type Result struct {
 	Snapshots map[types.NamespacedName]*ir.Snapshot
 	Gateways  map[types.NamespacedName]*gatewayv1.GatewayStatus
-	// Routes have one status for each parentRef to one of the Gateways.
+	// Routes contains, for each route, one status entry per parentRef that refers to one of the Gateways.
 	Routes map[RouteName][]gatewayv1.RouteParentStatus
-	// ListenerSets are those of the Gateways.
+	// ListenerSets contains the status of the Gateways' ListenerSets.
 	ListenerSets map[types.NamespacedName]*gatewayv1.ListenerSetStatus
-	// BackendTLSPolicies have one status for each Gateway whose routes use the Service.
+	// BackendTLSPolicies contains, for each BackendTLSPolicy, one status entry per Gateway whose routes use the
+	// targeted Service.
 	BackendTLSPolicies map[types.NamespacedName][]gatewayv1.PolicyAncestorStatus
-	// Policies are those of all kinds. They have one status for each Gateway, and for each target that none serves.
+	// Policies contains the status of policies of all kinds. A policy has one entry for each Gateway, and one for each
+	// target that no Gateway serves.
 	Policies map[PolicyName][]gatewayv1.PolicyAncestorStatus
-	// InferencePools have one status for each Gateway whose routes refer to them.
+	// InferencePools contains, for each InferencePool, one status entry per Gateway whose routes refer to it.
 	InferencePools map[types.NamespacedName][]gatewayv1.RouteParentStatus
-	// Issuers are those whose keys each Gateway needs for its TokenPolicies, sorted by the ID of their keys.
+	// Issuers lists the OIDC issuers whose keys each Gateway needs for its TokenPolicies, sorted by key set ID.
 	Issuers map[types.NamespacedName][]policies.Issuer
 }
 
-// RouteName is the name of a route of any kind.
+// RouteName identifies a route by its kind, namespace and name.
 type RouteName struct {
 	// Kind is HTTPRoute, GRPCRoute, TLSRoute, TCPRoute or UDPRoute.
 	Kind string
 	types.NamespacedName
 }
 
-// PolicyName is the name of a policy of any kind.
+// PolicyName identifies a policy by its kind, namespace and name.
 type PolicyName struct {
 	Kind string
 	types.NamespacedName
 }
 
-// PoolSelector returns the labels of the Pods of an InferencePool, in the form KEY=VALUE,KEY=VALUE. It returns "" if no
-// Pod can have these labels.
+// PoolSelector returns the label selector for an InferencePool's Pods, in the form KEY=VALUE,KEY=VALUE. It returns ""
+// if the labels are invalid, so that no Pod can have them.
 func PoolSelector(pool *inferencev1.InferencePool) string {
 	return labels.Set(backends.PoolLabels(pool)).String()
 }

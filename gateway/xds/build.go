@@ -19,12 +19,12 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// Build returns the resources of a Snapshot. Equal Snapshots give equal resources. All are valid: a route that is not
-// is replaced by one that responds with status 500, and listed in Resources.Invalid.
+// Build converts a Snapshot to xDS resources. Equal Snapshots give equal resources. All resources are valid, because an
+// invalid route is replaced by a route that responds with status 500, and is listed in Resources.Invalid.
 func Build(s *ir.Snapshot) (*Resources, error) { return (*Resources)(nil).Update(s) }
 
-// Update returns the resources of another Snapshot, as Build does. It takes those that did not change from r, which can
-// be nil. The Routes of both Snapshots are compared by pointer, so they must not be changed.
+// Update converts a Snapshot to xDS resources like Build, but reuses the unchanged resources from r, which can be nil.
+// The Routes of the two Snapshots are compared by pointer, so they must not be modified.
 func (r *Resources) Update(s *ir.Snapshot) (*Resources, error) {
 	if r == nil {
 		r = &Resources{}
@@ -79,7 +79,7 @@ func secret(s, _ *ir.Secret) (*discoveryv3.Resource, error) {
 	return encode(s.Name, out)
 }
 
-// ads says that a resource comes from the same stream.
+// ads returns a config source that tells the client to fetch a resource over the same aggregated (ADS) stream.
 func ads() *corev3.ConfigSource {
 	return &corev3.ConfigSource{
 		ConfigSourceSpecifier: &corev3.ConfigSource_Ads{Ads: &corev3.AggregatedConfigSource{}},
@@ -87,12 +87,13 @@ func ads() *corev3.ConfigSource {
 	}
 }
 
-// hint returns metadata for gangway-proxy. Envoy and earlier versions ignore it.
+// hint returns xDS metadata with one entry for gangway-proxy. Envoy ignores such hints, and so do earlier proxy
+// versions that do not know the key.
 func hint(key string, value *structpb.Value) *corev3.Metadata {
 	return &corev3.Metadata{FilterMetadata: map[string]*structpb.Struct{"gangway.dev": {Fields: map[string]*structpb.Value{key: value}}}}
 }
 
-// addHint adds a hint to metadata, which can be nil.
+// addHint adds an entry for gangway-proxy to xDS metadata, and creates the metadata if *m is nil.
 func addHint(m **corev3.Metadata, key string, value *structpb.Value) {
 	if *m == nil {
 		*m = hint(key, value)
@@ -108,13 +109,13 @@ func socketAddress(address string, port int32) *corev3.Address {
 	}}}
 }
 
-// message has the validation that is generated from the definition of its type.
+// message is a protobuf message with generated validation.
 type message interface {
 	proto.Message
 	ValidateAll() error
 }
 
-// encode validates and encodes a resource.
+// encode validates a message, and encodes it as a named xDS resource.
 func encode(name string, m message) (*discoveryv3.Resource, error) {
 	body, err := pack(m)
 	if err != nil {
@@ -123,8 +124,8 @@ func encode(name string, m message) (*discoveryv3.Resource, error) {
 	return newResource(name, body), nil
 }
 
-// pack validates and encodes a message. ValidateAll does not look into the configuration of extensions: each needs a call
-// of its own. Equal messages give equal bytes.
+// pack validates a message, and encodes it deterministically as an Any. ValidateAll does not inspect the packed
+// configuration of extensions, so each extension needs its own call to pack.
 func pack(m message) (*anypb.Any, error) {
 	if err := m.ValidateAll(); err != nil {
 		return nil, err

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// upstream is a Backend with the Secret that data planes present to it.
+// upstream is a Backend, together with the name of the client certificate that proxy Pods present to it.
 type upstream struct {
 	ir.Backend
 	clientCertificate string
@@ -25,7 +25,8 @@ type upstream struct {
 
 func compareUpstreams(a, b *upstream) int { return cmp.Compare(a.Name, b.Name) }
 
-// equalUpstreams compares the settings by value: with prefill and decode, each Snapshot has its own copy.
+// equalUpstreams reports whether two upstreams are equal. It compares the load balancing settings by value, because
+// with prefill and decode roles, each Snapshot has its own copy of them.
 func equalUpstreams(a, b *upstream) bool {
 	same := *a
 	if a.Balancing != nil && b.Balancing != nil && *a.Balancing == *b.Balancing {
@@ -49,12 +50,13 @@ func cluster(b, _ *upstream) (*discoveryv3.Resource, error) {
 		Name:                 b.Name,
 		ClusterDiscoveryType: &clusterv3.Cluster_Type{Type: clusterv3.Cluster_EDS},
 		EdsClusterConfig:     &clusterv3.Cluster_EdsClusterConfig{EdsConfig: ads()},
-		// Requests to models take different times.
+		// Requests to models vary widely in duration, so balance by open requests.
 		LbPolicy: clusterv3.Cluster_LEAST_REQUEST,
-		// Envoy ignores the health of servers if less than half of them are healthy, and would then use draining ones.
-		// With 1% it does so only if all are draining.
+		// By default, Envoy ignores server health if fewer than half of the servers are healthy, and would then use
+		// draining servers. With a threshold of 1%, it does so only if virtually all servers are draining.
 		CommonLbConfig: &clusterv3.Cluster_CommonLbConfig{HealthyPanicThreshold: &typev3.Percent{Value: 1}},
-		// Envoy refuses more than 1024 requests and 3 retries by default. Model servers have queues of their own.
+		// By default, Envoy allows only 1024 concurrent requests and 3 concurrent retries. Remove the limits, because
+		// model servers have their own queues.
 		CircuitBreakers: &clusterv3.CircuitBreakers{Thresholds: []*clusterv3.CircuitBreakers_Thresholds{{
 			MaxConnections:     wrapperspb.UInt32(math.MaxUint32),
 			MaxPendingRequests: wrapperspb.UInt32(math.MaxUint32),
@@ -106,7 +108,7 @@ func endpoints(e, _ *ir.Endpoints) (*discoveryv3.Resource, error) {
 	if len(e.Addresses) == 0 {
 		return encode(e.Backend, a)
 	}
-	// gRPC's client ignores localities without a name or weight.
+	// The gRPC xDS client ignores localities without a name or weight.
 	locality := &endpointv3.LocalityLbEndpoints{Locality: &corev3.Locality{}, LoadBalancingWeight: wrapperspb.UInt32(1)}
 	for _, address := range e.Addresses {
 		endpoint := &endpointv3.LbEndpoint{HostIdentifier: &endpointv3.LbEndpoint_Endpoint{

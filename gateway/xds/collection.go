@@ -6,14 +6,15 @@ import (
 	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 )
 
-// collection has the resources of one type, and the values that they were made of in the same order.
+// collection contains the xDS resources of one type, and the values that they were built from, in the same order.
 type collection[S any] struct {
 	sources []S
 	set     *Set
 }
 
-// update returns the resources of sources. Those whose source is equal to one of last are taken from there. build gets
-// the source of last with the same name, or nil. Both lists are sorted by name, as compare does it.
+// update returns a collection with one resource for each source. If a source is equal to its counterpart in last, the
+// previous resource is reused. Otherwise, build is called with the source and its counterpart of the same name, or nil.
+// Both lists of sources must be sorted by compare.
 func update[S any](last *collection[S], sources []S, compare func(a, b *S) int, equal func(a, b *S) bool, build func(source, last *S) (*discoveryv3.Resource, error)) (*collection[S], error) {
 	if last == nil {
 		last = &collection[S]{set: NewSet()}

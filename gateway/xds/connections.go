@@ -9,15 +9,17 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// connectAttempts is how many servers a connection is tried with.
+// connectAttempts is the maximum number of attempts to connect to a server of a backend.
 const connectAttempts = 5
 
-// tcpProxy forwards connections. Those to invalidBackend are closed.
+// tcpProxy returns the filter that forwards connections to the weighted backends. Connections that go to invalidBackend
+// are closed.
 func tcpProxy(listener string, backends []ir.WeightedBackend) *tcpproxyv3.TcpProxy {
 	out := &tcpproxyv3.TcpProxy{
 		StatPrefix:         listener,
 		MaxConnectAttempts: wrapperspb.UInt32(connectAttempts),
-		// Clients of databases and message brokers keep connections without data. Keepalive closes those whose peer is gone.
+		// Disable the idle timeout, because clients of databases and message brokers keep idle connections open. TCP
+		// keepalive closes connections whose peer is gone.
 		IdleTimeout: durationpb.New(0),
 	}
 	if totalWeight(backends) == 0 {

@@ -14,11 +14,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/corsorigins"
 )
 
-// corsFilter is the name of the HTTP filter, which has an effect only on Routes with a CorsPolicy.
+// corsFilter is the name of the HTTP filter for CORS, which affects only routes with a CorsPolicy.
 const corsFilter = "envoy.filters.http.cors"
 
-// corsPolicy returns the configuration of the filter for a Route. For a * in the methods and headers, the filter responds
-// with those that the preflight request asks for.
+// corsPolicy returns the CORS filter's configuration for a route. If the allowed methods or headers contain *, the
+// filter responds with the methods or headers that the preflight request asks for.
 func corsPolicy(c *ir.CORS) (map[string]*anypb.Any, error) {
 	policy := &corsv3.CorsPolicy{
 		AllowMethods:                 strings.Join(c.AllowMethods, ", "),
@@ -37,7 +37,7 @@ func corsPolicy(c *ir.CORS) (map[string]*anypb.Any, error) {
 	return map[string]*anypb.Any{corsFilter: packed}, err
 }
 
-// originMatch compares the header Origin.
+// originMatch returns a matcher for the Origin header that accepts the given origin, which can contain a wildcard.
 func originMatch(origin string) *matcherv3.StringMatcher {
 	if origin == "*" {
 		return stringMatch(ir.Value{Kind: ir.Regex, Value: ".*"})

@@ -16,10 +16,10 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// maxDatagram is the size of the largest datagram. Envoy's default is 1500 bytes.
+// maxDatagram is the maximum size of a UDP datagram, in bytes. Envoy's default is 1500 bytes.
 const maxDatagram = 65535
 
-// udpListener forwards the datagrams of a port. Those to invalidBackend are dropped.
+// udpListener returns the listener that forwards a port's datagrams. Datagrams that go to invalidBackend are dropped.
 func udpListener(l *ir.Listener) (*listenerv3.Listener, error) {
 	out := &listenerv3.Listener{Name: fmt.Sprintf("port-%d-udp", l.Port), Address: socketAddress("0.0.0.0", l.Port)}
 	out.Address.GetSocketAddress().Protocol = corev3.SocketAddress_UDP
@@ -42,8 +42,9 @@ func udpListener(l *ir.Listener) (*listenerv3.Listener, error) {
 	return out, err
 }
 
-// sessionMatcher selects a backend by weight. Envoy has no weights for UDP. So a hash of the client's port is compared
-// with the share of the first backend, then with that of the first two, and so on.
+// sessionMatcher returns a matcher that selects a backend for a UDP session by weight. Envoy does not support weights
+// for UDP, so a hash of the client's port is compared with the first backend's fraction of the total weight, then with
+// the fraction of the first two backends, and so on.
 func sessionMatcher(backends []ir.WeightedBackend) (*matcherv3.Matcher, error) {
 	total, sum, last := totalWeight(backends), uint64(0), invalidBackend
 	var matchers []*matcherv3.Matcher_MatcherList_FieldMatcher
@@ -74,7 +75,7 @@ func sessionMatcher(backends []ir.WeightedBackend) (*matcherv3.Matcher, error) {
 	return out, err
 }
 
-// share matches a part of the clients.
+// clientFraction returns a predicate that matches the fraction part/total of clients, based on their source port.
 func share(part, total uint64) (*matcherv3.Matcher_MatcherList_Predicate, error) {
 	input, err := extension("envoy.matching.inputs.source_port", &networkv3.SourcePortInput{})
 	if err != nil {

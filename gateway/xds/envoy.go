@@ -16,44 +16,50 @@ import (
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 )
 
-// Envoy needs fields that releases of gangway-proxy refuse. It gets the common resources with these added.
+// Envoy needs fields that released versions of gangway-proxy reject. Envoy therefore gets a copy of the common
+// resources with these fields added.
 
-// IPv6Feature says that the Pod of an Envoy has an IPv6 address.
+// IPv6Feature is the xDS client feature that marks an Envoy whose Pod has an IPv6 address. The control plane adds it
+// based on the xDS node metadata.
 const IPv6Feature = "dev.gangway.ipv6"
 
-// EnvoyFeature stands for the user agent of Envoy among the client features of a data plane.
+// EnvoyFeature is the xDS client feature that marks a proxy as Envoy. The control plane adds it based on the client's
+// user agent.
 const EnvoyFeature = "dev.gangway.envoy"
 
-// envoyFilters are the names of the ir.Filters that have a translation for Envoy.
+// envoyFilters lists the names of the ir.Filters that can be translated for Envoy.
 var envoyFilters = []string{settings.Filter}
 
-// signatureAlgorithms are those of gangway-proxy. By default, Envoy accepts no certificate of a peer with Ed25519 or P-521.
+// signatureAlgorithms are the TLS signature algorithms that gangway-proxy supports. By default, Envoy rejects peer
+// certificates with Ed25519 or P-521 keys.
 var signatureAlgorithms = []string{
 	"ecdsa_secp256r1_sha256", "ecdsa_secp384r1_sha384", "ecdsa_secp521r1_sha512", "ed25519",
 	"rsa_pss_rsae_sha256", "rsa_pss_rsae_sha384", "rsa_pss_rsae_sha512", "rsa_pkcs1_sha256", "rsa_pkcs1_sha384", "rsa_pkcs1_sha512",
 }
 
-// envoyPod is what the listeners of an Envoy depend on.
+// envoyPod contains the properties of an Envoy Pod that its listeners depend on.
 type envoyPod struct {
 	ipv6  bool
 	trust trust
 }
 
-// maxEnvoyPods is more than the kinds of Pods that a Gateway has during a rollout.
+// maxEnvoyPods bounds the number of envoyPod variants for which listeners are cached. It is higher than the number of
+// variants that a Gateway has during a rollout.
 const maxEnvoyPods = 8
 
-// envoyCache has the last resources for Envoy. The versions of a Gateway's Resources share it.
+// envoyCache contains the most recently built resources for Envoy. All versions of a Gateway's Resources share it.
 type envoyCache struct {
 	mu       sync.Mutex
 	clusters *collection[upstream]
-	// The listeners depend on the filters, and the hosts on the affinities.
+	// listeners is valid only for the current value of filters, and hosts only for the current value of affinities.
 	listeners  map[envoyPod]*collection[ir.Listener]
 	filters    *collection[ir.Filter]
 	hosts      *collection[host]
 	affinities map[string]affinity
 }
 
-// adapt replaces those of the sets of r that differ for Envoy, and returns its hosts.
+// adapt replaces the entries in sets that differ for Envoy with Envoy's version of r's resources. It returns Envoy's
+// hosts.
 func (c *envoyCache) adapt(r *Resources, sets map[string]*Set, pod envoyPod) (*collection[host], error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -84,8 +90,8 @@ func (c *envoyCache) adapt(r *Resources, sets map[string]*Set, pod envoyPod) (*c
 	return c.hosts, nil
 }
 
-// usedSecrets returns those that a listener or cluster names. Envoy requests no others, so that a configuration with them would
-// never count as accepted.
+// usedSecrets returns the Secrets that a listener or backend cluster refers to. Envoy does not request any other
+// Secrets, so a configuration that included them would never count as accepted.
 func (r *Resources) usedSecrets() *Set {
 	used := map[string]bool{}
 	for _, b := range r.clusters.sources {
@@ -106,7 +112,8 @@ func (r *Resources) usedSecrets() *Set {
 	return NewSet(slices.DeleteFunc(slices.Clone(r.secrets.set.Resources), func(s *discoveryv3.Resource) bool { return !used[s.GetName()] })...)
 }
 
-// edit changes an encoded message, unless it has another type or is nil.
+// edit decodes a message, applies change, and encodes the message again in place. It does nothing if encoded is nil or
+// contains another type.
 func edit[T any, M interface {
 	*T
 	message

@@ -20,24 +20,26 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 )
 
-// These client features are followed by the parameters trustedHops and trustedRanges of the Pod of an Envoy. As with the flags of
-// gangway-proxy, a change arrives with new Pods.
+// These prefixes of xDS client features are followed by the values of an Envoy Pod's trustedHops and trustedRanges
+// parameters. As with gangway-proxy's flags, a change takes effect with new Pods.
 const (
 	trustedHopsFeature   = "dev.gangway.trusted-hops="
 	trustedRangesFeature = "dev.gangway.trusted-ranges="
 )
 
-// trust says which proxies before an Envoy are believed. The zero value believes none.
+// trust specifies which proxies in front of Envoy are trusted to report the client's address. The zero value does not
+// trust any proxy.
 type trust struct {
 	hops uint32
-	// ranges are separated by commas. Empty: the hops apply to all peers.
+	// ranges lists the address ranges of trusted proxies, separated by commas. If it is empty, hops applies to all
+	// peers.
 	ranges string
 }
 
 func trustOf(features []string) (t trust) {
 	for _, f := range features {
 		if text, found := strings.CutPrefix(f, trustedHopsFeature); found {
-			hops, _ := strconv.ParseUint(text, 10, 8) // It is empty without the parameter.
+			hops, _ := strconv.ParseUint(text, 10, 8) // The text is empty if the parameter is not set.
 			t.hops = uint32(hops)
 		}
 		if text, found := strings.CutPrefix(f, trustedRangesFeature); found && !isReference(text) {
@@ -47,11 +49,12 @@ func trustOf(features []string) (t trust) {
 	return t
 }
 
-// isReference reports whether a container lacks the variable for a parameter. Kubernetes then keeps its name.
+// isReference reports whether a parameter's value is an unexpanded $(NAME). Kubernetes leaves the reference as it is if
+// the container does not define that variable.
 func isReference(text string) bool { return strings.HasPrefix(text, "$(") }
 
-// cidrs returns the ranges in a form in which Envoy can select a filter chain by them: none occurs twice, and none has all
-// addresses, as the chain for other peers does.
+// cidrs returns the trusted ranges in a form that Envoy can use to select a filter chain. The result has no duplicates.
+// A range that covers all addresses is split in two, because it would clash with the filter chain for other peers.
 func (t trust) cidrs() ([]*corev3.CidrRange, error) {
 	var prefixes []netip.Prefix
 	for text := range strings.SplitSeq(t.ranges, ",") {
@@ -76,8 +79,8 @@ func (t trust) cidrs() ([]*corev3.CidrRange, error) {
 	return cidrs, nil
 }
 
-// describeClients makes Envoy tell servers who the client is, as gangway-proxy does. If only some peers are trusted, each filter
-// chain for HTTP gets a copy for them.
+// describeClients configures a listener to send X-Forwarded-* headers that identify the client to backends, as
+// gangway-proxy does. If only some peers are trusted, each HTTP filter chain gets a copy for those peers.
 func describeClients(l *listenerv3.Listener, t trust) error {
 	var errs []error
 	describe := func(chain *listenerv3.FilterChain, t trust) {
@@ -102,9 +105,10 @@ func describeClients(l *listenerv3.Listener, t trust) error {
 	return errors.Join(errs...)
 }
 
-// describeClient trusts all peers of m, or none if t is the zero value.
+// describeClient configures the forwarding headers for one HTTP connection manager. It trusts all of the manager's
+// peers, or none of them if t is the zero value.
 func describeClient(m *hcmv3.HttpConnectionManager, t trust) error {
-	// Envoy obeys some of its own headers, and logs x-envoy-original-path.
+	// Remove the x-envoy- headers, because Envoy obeys some of them, and logs x-envoy-original-path.
 	mutations := []*mutationv3.HeaderMutation{removeHeader("forwarded"), removeHeaders("x-envoy-")}
 	var trustErr error
 	if t == (trust{}) {
@@ -112,14 +116,15 @@ func describeClient(m *hcmv3.HttpConnectionManager, t trust) error {
 	} else {
 		trustErr = believeProxies(m, t)
 	}
-	// Envoy adds X-Forwarded-For and -Proto itself, after these changes.
+	// Envoy adds X-Forwarded-For and X-Forwarded-Proto itself, after these mutations.
 	mutations = append(mutations, addIfAbsent("x-forwarded-host", "%REQ(:AUTHORITY)%"))
 	config, err := pack(&earlymutationv3.HeaderMutation{Mutations: mutations})
 	m.EarlyHeaderMutationExtensions = []*corev3.TypedExtensionConfig{{Name: "envoy.http.early_header_mutation.header_mutation", TypedConfig: config}}
 	return errors.Join(trustErr, err)
 }
 
-// trimForwardedFor removes the addresses before that of the client, which the client itself has sent. Envoy has no setting for it.
+// trimForwardedFor is a Lua filter that removes the addresses before the client's address from X-Forwarded-For, because
+// the client itself supplied them. Envoy has no setting for this.
 const trimForwardedFor = `function envoy_on_request(request)
   local client = request:streamInfo():downstreamRemoteAddress():match("^%[?(.-)%]?:%d+$")
   local believed, last
@@ -136,7 +141,7 @@ const trimForwardedFor = `function envoy_on_request(request)
 end
 `
 
-// believeProxies takes the address of the client from X-Forwarded-For.
+// trustProxies configures Envoy to take the client's address from X-Forwarded-For.
 func believeProxies(m *hcmv3.HttpConnectionManager, t trust) error {
 	m.XffNumTrustedHops = t.hops
 	if t.hops == 0 {
@@ -148,7 +153,7 @@ func believeProxies(m *hcmv3.HttpConnectionManager, t trust) error {
 		if err != nil {
 			return err
 		}
-		// Envoy accepts only one of the two.
+		// Envoy does not accept UseRemoteAddress together with an IP detection extension.
 		m.UseRemoteAddress = nil
 		m.OriginalIpDetectionExtensions = []*corev3.TypedExtensionConfig{{Name: "envoy.http.original_ip_detection.xff", TypedConfig: config}}
 	}

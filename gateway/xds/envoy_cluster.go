@@ -19,10 +19,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// upstreamIdleTimeout is that of gangway-proxy, and shorter than the 5 s of uvicorn. Envoy's default is one hour.
+// upstreamIdleTimeout is how long an idle connection to a backend is kept. It matches gangway-proxy, and is shorter
+// than uvicorn's 5 s keep-alive timeout. Envoy's default is one hour.
 const upstreamIdleTimeout = 4 * time.Second
 
-// envoyCluster adds the defaults of gangway-proxy, and the settings of a BackendLBPolicy.
+// envoyCluster returns Envoy's version of a backend cluster, which adds gangway-proxy's defaults and the settings of a
+// BackendLBPolicy.
 func envoyCluster(b, _ *upstream) (*discoveryv3.Resource, error) {
 	common, err := cluster(b, nil)
 	if err != nil {
@@ -36,7 +38,8 @@ func envoyCluster(b, _ *upstream) (*discoveryv3.Resource, error) {
 			c.ConnectTimeout = durationpb.New(s.ConnectTimeout)
 		}
 		if s.HealthCheck.Path != "" {
-			// Otherwise a Pod that left the endpoints gets requests for as long as it passes.
+			// Without IgnoreHealthOnHostRemoval, a Pod that has left the endpoints gets requests for as long as it
+			// passes its health check.
 			c.HealthChecks, c.IgnoreHealthOnHostRemoval = []*corev3.HealthCheck{b.healthCheck(s.HealthCheck)}, true
 		}
 		limits := c.GetCircuitBreakers().GetThresholds()[0]
@@ -51,7 +54,8 @@ func envoyCluster(b, _ *upstream) (*discoveryv3.Resource, error) {
 				// As a client, Envoy offers at most TLS 1.2 by default.
 				TlsMaximumProtocolVersion: tlsv3.TlsParameters_TLSv1_3,
 				SignatureAlgorithms:       signatureAlgorithms,
-				// In TLS 1.2, these also limit the key of the server's certificate. The default lacks the last two.
+				// In TLS 1.2, these curves also restrict the key in the server's certificate. Envoy's default lacks the
+				// last two.
 				EcdhCurves: []string{"X25519MLKEM768", "X25519", "P-256", "P-384", "P-521"},
 			}
 			return nil
@@ -88,7 +92,7 @@ func outlierDetection(o balancing.Outliers) *clusterv3.OutlierDetection {
 		BaseEjectionTime:   durationpb.New(o.BaseEjection),
 		MaxEjectionTime:    durationpb.New(o.MaxEjection()),
 		MaxEjectionPercent: wrapperspb.UInt32(uint32(o.MaxPercent)),
-		// Both are on by default. A model server can pass its health check and fail all requests.
+		// Envoy enables both by default. However, a model server can pass its health check and still fail all requests.
 		EnforcingSuccessRate:                   wrapperspb.UInt32(0),
 		SuccessfulActiveHealthCheckUnejectHost: wrapperspb.Bool(false),
 	}
@@ -97,10 +101,11 @@ func outlierDetection(o balancing.Outliers) *clusterv3.OutlierDetection {
 func (b *upstream) healthCheck(h balancing.HealthCheck) *corev3.HealthCheck {
 	request := &corev3.HealthCheck_HttpHealthCheck{
 		Path: h.Path,
-		// The default is the name of the cluster, which is no valid host.
+		// The default is the backend cluster's name, which is not a valid hostname.
 		Host:             "localhost",
 		ExpectedStatuses: []*typev3.Int64Range{{Start: 200, End: 300}},
-		// Otherwise one such response is enough, whatever the threshold.
+		// Otherwise, a single response with one of these statuses marks the server as unhealthy, regardless of the
+		// threshold.
 		RetriableStatuses: []*typev3.Int64Range{{Start: 300, End: 600}},
 	}
 	if b.TLS != nil {
@@ -132,7 +137,7 @@ func (b *upstream) setHTTPOptions(c *clusterv3.Cluster, idle time.Duration) erro
 		UpstreamProtocolOptions:   &httpv3.HttpProtocolOptions_ExplicitHttpConfig_{ExplicitHttpConfig: protocol},
 	})
 	c.TypedExtensionProtocolOptions = map[string]*anypb.Any{string(options.MessageName()): options}
-	// Requests have no time limit, so nothing else ends those to a lost node.
+	// Requests have no time limit, so only TCP keepalive ends requests to a lost node.
 	c.UpstreamConnectionOptions = &clusterv3.UpstreamConnectionOptions{TcpKeepalive: keepalive()}
 	return err
 }

@@ -29,23 +29,26 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// These are the limits of gangway-proxy for its clients. Envoy has none for handshakes and headers.
+// These timeouts for clients match gangway-proxy. By default, Envoy has no timeout for TLS handshakes or request
+// headers.
 const (
 	headerTimeout     = 10 * time.Second
 	clientIdleTimeout = 10 * time.Minute
 )
 
-// pickerTimeout is the longest that Envoy allows: a picker with flow control holds requests in a queue. The default is 200 ms.
+// pickerTimeout is how long Envoy waits for an endpoint picker. It is the maximum that Envoy allows, because a picker
+// with flow control queues requests. Envoy's default is 200 ms.
 const pickerTimeout = time.Hour
 
-// envoyListener adds the defaults of gangway-proxy, and the filters of policies.
+// envoyListener returns Envoy's version of a listener, which adds gangway-proxy's defaults and the filters of policies.
 func envoyListener(l *ir.Listener, filters []ir.Filter, pod envoyPod) (*discoveryv3.Resource, error) {
 	common, err := listener(l, nil)
 	if err != nil {
 		return nil, err
 	}
 	err = edit(common.GetResource(), func(out *listenerv3.Listener) error {
-		// Not always: Envoy refuses the listener if the kernel has no IPv6.
+		// Listen on IPv6 only if the Pod has such an address, because Envoy rejects the listener if the kernel lacks
+		// IPv6.
 		if address := out.GetAddress().GetSocketAddress(); pod.ipv6 {
 			address.Address, address.Ipv4Compat = "::", true
 		}
@@ -68,8 +71,8 @@ func envoyListener(l *ir.Listener, filters []ir.Filter, pod envoyPod) (*discover
 	return newResource(common.GetName(), common.GetResource()), err
 }
 
-// anyUpgradeButWebSocket matches the protocols that gangway-proxy ignores in the header Upgrade. Envoy would respond with 403.
-// RE2 has no negation.
+// anyUpgradeButWebSocket matches every protocol in an Upgrade header except "websocket". gangway-proxy ignores those
+// protocols, whereas Envoy would respond with status 403. The expression is convoluted because RE2 has no negation.
 const anyUpgradeButWebSocket = `(?i).{0,8}|.{10,}|(?:[^w]|.[^e]|.{2}[^b]|.{3}[^s]|.{4}[^o]|.{5}[^c]|.{6}[^k]|.{7}[^e]|.{8}[^t]).*`
 
 func tuneHTTP(m *hcmv3.HttpConnectionManager) error {
@@ -78,7 +81,7 @@ func tuneHTTP(m *hcmv3.HttpConnectionManager) error {
 	m.HttpProtocolOptions = &corev3.Http1ProtocolOptions{
 		IgnoreHttp_11Upgrade: []*matcherv3.StringMatcher{stringMatch(ir.Value{Kind: ir.Regex, Value: anyUpgradeButWebSocket})},
 	}
-	// Otherwise Envoy's name replaces the header Server of the backend, and that of the route.
+	// Otherwise, Envoy overwrites the Server header from the backend or the route with its own name.
 	m.ServerHeaderTransformation = hcmv3.HttpConnectionManager_PASS_THROUGH
 	for _, f := range m.GetHttpFilters() {
 		if err := edit(f.GetTypedConfig(), tunePicker); err != nil {
@@ -93,15 +96,16 @@ func tuneHTTP(m *hcmv3.HttpConnectionManager) error {
 		&hcmv3.HttpFilter{Name: sessionFilter, ConfigType: &hcmv3.HttpFilter_TypedConfig{TypedConfig: sessions}, Disabled: true})
 	m.AccessLog, err = accessLog(map[string]any{
 		"requestId": "%REQ(X-REQUEST-ID)%", "method": "%REQ(:METHOD)%", "host": "%REQ(:AUTHORITY)%", "protocol": "%PROTOCOL%",
-		"path":   "%PATH(NQ:ORIG_OR_PATH)%", // A query can have a key.
+		"path":   "%PATH(NQ:ORIG_OR_PATH)%", // Omit the query string, which can contain an API key.
 		"status": "%RESPONSE_CODE%", "details": "%RESPONSE_CODE_DETAILS%", "route": "%ROUTE_NAME%", "userAgent": "%REQ(USER-AGENT)%",
 	})
 	return err
 }
 
-// keepRequestID passes the client's X-Request-Id on, or a new one. The response has it too, unless the server sends its own.
+// keepRequestID configures Envoy to forward the client's X-Request-Id, or to generate an ID if there is none. The
+// response gets the same ID, unless the server sends its own.
 func keepRequestID(m *hcmv3.HttpConnectionManager) error {
-	// By default, Envoy overwrites one character of an ID with its decision about tracing.
+	// By default, Envoy overwrites one character of the ID with its tracing decision.
 	config, err := pack(&uuidv3.UuidRequestIdConfig{PackTraceReason: wrapperspb.Bool(false)})
 	if err != nil {
 		return err
@@ -126,13 +130,15 @@ func tuneTLS(c *tlsv3.DownstreamTlsContext) error {
 func tunePicker(p *extprocv3.ExternalProcessor) error {
 	p.MessageTimeout = durationpb.New(pickerTimeout)
 	p.StatusOnError = &typev3.HttpStatus{Code: typev3.StatusCode_ServiceUnavailable}
-	// Envoy closes the stream after the last part that it has to send. The picker takes that for the end of the request.
+	// Send the response body too. Envoy closes the stream after the last part that it has to send, and the picker
+	// interprets that as the end of the request.
 	p.ProcessingMode.ResponseBodyMode = extprocv3.ProcessingMode_FULL_DUPLEX_STREAMED
 	p.ProcessingMode.ResponseTrailerMode = extprocv3.ProcessingMode_SEND
 	return nil
 }
 
-// tuneTCP and tuneUDP always set a hash policy. Only clusters with consistent hashing use it.
+// tuneTCP adds an access log and a source IP hash policy to a TCP proxy, as tuneUDP does for UDP. The hash policy is
+// always set, but only backend clusters with consistent hashing use it.
 func tuneTCP(p *tcpproxyv3.TcpProxy) (err error) {
 	p.HashPolicy = []*typev3.HashPolicy{{PolicySpecifier: &typev3.HashPolicy_SourceIp_{SourceIp: &typev3.HashPolicy_SourceIp{}}}}
 	p.AccessLog, err = accessLog(map[string]any{"protocol": "TCP", "listener": p.GetStatPrefix(), "host": "%REQUESTED_SERVER_NAME%"})
@@ -145,7 +151,8 @@ func tuneUDP(p *udpproxyv3.UdpProxyConfig) (err error) {
 	return err
 }
 
-// accessLog writes lines of JSON to standard output. Fields that mean the same as in gangway-proxy have the same name.
+// accessLog returns the configuration for a JSON access log on standard output, with the given fields and some common
+// fields. Fields that have the same meaning as in gangway-proxy's log have the same name.
 func accessLog(fields map[string]any) ([]*accesslogv3.AccessLog, error) {
 	maps.Copy(fields, map[string]any{
 		"time": "%START_TIME%", "client": "%DOWNSTREAM_REMOTE_ADDRESS_WITHOUT_PORT%", "durationMs": "%DURATION%", "bytes": "%BYTES_SENT%",

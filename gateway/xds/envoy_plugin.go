@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 )
 
-// addPlugins adds an HTTP filter for each plugin after that for CORS. Routes enable theirs.
+// addPlugins inserts an HTTP filter for each Wasm plugin after the CORS filter. The filters are disabled by default,
+// and each route enables its own plugins.
 func addPlugins(m *hcmv3.HttpConnectionManager, filters []ir.Filter) error {
 	for _, f := range slices.Backward(filters) {
 		if f.Name != settings.Filter {
@@ -42,7 +43,7 @@ func pluginFilter(f *ir.Filter) (*anypb.Any, error) {
 	if err != nil {
 		return nil, err
 	}
-	// With FAIL_CLOSED, one trap would close the routes until the next change.
+	// With FAIL_CLOSED, a single Wasm trap would make the routes fail until the next configuration change.
 	onFailure := wasmv3.FailurePolicy_FAIL_RELOAD
 	if s.FailOpen {
 		onFailure = wasmv3.FailurePolicy_FAIL_OPEN
@@ -63,7 +64,7 @@ func enablePlugins(out *routev3.Route, r *ir.Route) (err error) {
 		if out.TypedPerFilterConfig == nil {
 			out.TypedPerFilterConfig = map[string]*anypb.Any{}
 		}
-		// Envoy requires a config, and takes an empty one for "enabled".
+		// Envoy requires a config, and interprets an empty config as "enabled".
 		if out.TypedPerFilterConfig[ref.ID()], err = pack(&routev3.FilterConfig{Config: &anypb.Any{}}); err != nil {
 			return err
 		}

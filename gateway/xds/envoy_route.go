@@ -25,16 +25,18 @@ import (
 
 const sessionFilter = "envoy.filters.http.stateful_session"
 
-// maxBufferedBodySize is that of gangway-proxy. Envoy keeps a body for further attempts and for plugins, by default up to 1 MiB.
+// maxBufferedBodySize is the limit for buffering a request body, and matches gangway-proxy. Envoy buffers a body for
+// retries and for plugins, by default only up to 1 MiB.
 const maxBufferedBodySize = 32 << 20
 
-// affinity is the part of a BackendLBPolicy that Envoy has in routes.
+// affinity contains the hashing and session settings of a BackendLBPolicy, which Envoy configures in routes instead of
+// in backend clusters.
 type affinity struct {
 	hashKey, hashHeader string
 	session             balancing.Session
 }
 
-// affinities returns them by backend.
+// affinities returns the affinity of each backend that uses hashing or sessions, by backend name.
 func affinities(backends []upstream) map[string]affinity {
 	all := map[string]affinity{}
 	for i := range backends {
@@ -45,7 +47,8 @@ func affinities(backends []upstream) map[string]affinity {
 	return all
 }
 
-// matchEscapedQuery lets exact values of query parameters match with any escapes. Envoy does not decode them.
+// matchEscapedQuery makes exact matches on query parameters accept any percent-encoding of the value, because Envoy
+// does not decode query parameters before matching.
 func matchEscapedQuery(m *routev3.RouteMatch) {
 	for _, q := range m.GetQueryParameters() {
 		if value := q.GetStringMatch().GetExact(); value != "" {
@@ -56,7 +59,7 @@ func matchEscapedQuery(m *routev3.RouteMatch) {
 	}
 }
 
-// spellings returns a regular expression for all parts of a query that are decoded to a value.
+// spellings returns a regular expression that matches every query string encoding of the value.
 func spellings(value string) string {
 	var expression strings.Builder
 	for _, r := range value {
@@ -66,7 +69,7 @@ func spellings(value string) string {
 		}
 		expression.WriteString(")")
 		switch r {
-		case '%', '+': // Without an escape, they mean something else.
+		case '%', '+': // These characters have a special meaning unless they are escaped.
 		case ' ':
 			expression.WriteString(`|\+`)
 		default:
@@ -77,14 +80,15 @@ func spellings(value string) string {
 	return expression.String()
 }
 
-// tuneAction adds the defaults of gangway-proxy, and the affinities of the backends. action is nil if the route has none.
+// tuneAction adds gangway-proxy's default retries, and the backends' affinities, to a route's action. action is nil if
+// the route does not forward requests.
 func tuneAction(action *routev3.RouteAction, r *ir.Route, byBackend map[string]affinity) error {
 	if action == nil {
 		return nil
 	}
 	if action.GetRetryPolicy() == nil {
 		var err error
-		// No server has handled such a request.
+		// These failures are safe to retry, because no server has processed the request.
 		if action.RetryPolicy, err = retryPolicy("connect-failure,refused-stream", connectAttempts-1); err != nil {
 			return err
 		}
@@ -96,7 +100,7 @@ func tuneAction(action *routev3.RouteAction, r *ir.Route, byBackend map[string]a
 			action.HashPolicy = append(action.HashPolicy, p)
 		}
 		errs = append(errs, setSession(c, cmp.Or(r.Session, &a.session)), edit(c.GetTypedPerFilterConfig()[pickerFilter], func(p *extprocv3.ExtProcPerRoute) error {
-			// The default is the name of the cluster, which is no valid host.
+			// The default is the backend cluster's name, which is not a valid hostname.
 			p.GetOverrides().GetGrpcService().GetEnvoyGrpc().Authority = "endpoint-picker"
 			return nil
 		}))
@@ -104,7 +108,7 @@ func tuneAction(action *routev3.RouteAction, r *ir.Route, byBackend map[string]a
 	return errors.Join(errs...)
 }
 
-// hashPolicy returns nil without consistent hashing.
+// hashPolicy returns the route's hash policy for the affinity, or nil if the backend does not use consistent hashing.
 func (a *affinity) hashPolicy() *routev3.RouteAction_HashPolicy {
 	switch a.hashKey {
 	case "":

@@ -17,13 +17,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 )
 
-// filterFeature followed by the name of a filter is a client feature of the data planes that have it.
+// filterFeature is the prefix of the xDS client features with which a proxy announces the filters that it supports. The
+// filter's name follows the prefix.
 const filterFeature = proxyfeature.FilterPrefix
 
-// routeFilter is something that a data plane must know to serve a route.
+// routeFilter is a built-in feature that a proxy must support in order to serve the routes that use it.
 type routeFilter struct {
 	name string
-	// assumed: data planes that name no filters have it. These are Envoy and the first release of gangway-proxy.
+	// assumed is true if proxies that do not announce any filters are assumed to support this one. Those proxies are
+	// Envoy and the first release of gangway-proxy.
 	assumed  bool
 	neededBy func(*ir.Route) bool
 }
@@ -38,13 +40,13 @@ var routeFilters = []routeFilter{
 	{"retry", true, func(r *ir.Route) bool { return r.Retry != nil }},
 }
 
-// variant is what the resources of a data plane depend on.
+// variant contains the properties of a proxy that determine which xDS resources it gets.
 type variant struct {
 	virtualHosts, envoy bool
 	pod                 envoyPod
-	// missing has a bit for each of the routeFilters that the data plane does not have.
+	// missing is a bit mask of the routeFilters that the proxy does not support.
 	missing uint64
-	// unknown are the names of the ir.Filters that it does not have, each between spaces.
+	// unknown contains the names of the ir.Filters that the proxy does not support, each surrounded by spaces.
 	unknown string
 }
 
@@ -70,7 +72,7 @@ func (r *Resources) variantOf(features []string) variant {
 	return v
 }
 
-// lacks returns a filter that a route needs and the data plane does not have, or "".
+// lacks returns the name of a filter that the route requires and the proxy does not support, or "".
 func (v variant) lacks(r *ir.Route) string {
 	for i, f := range routeFilters {
 		if v.missing&(1<<i) != 0 && f.neededBy(r) {
@@ -85,10 +87,11 @@ func (v variant) lacks(r *ir.Route) string {
 	return ""
 }
 
-// For returns the Sets for a data plane with these client features.
+// For returns the resource Sets for a proxy with the given xDS client features.
 //
-// A route that needs a filter which the data plane does not have responds with status 503. With the filter, the data plane
-// would refuse all routes. Without the route, its requests would match another one, which does not have its filters.
+// A route that requires a filter that the proxy does not support is replaced by a route that responds with status 503.
+// If the filter were sent, the proxy would reject all routes. If the route were omitted, its requests would match
+// another route, which lacks its filters.
 func (r *Resources) For(clientFeatures []string) (map[string]*Set, error) {
 	v := r.variantOf(clientFeatures)
 	sets, _ := r.variants.LoadOrStore(v, sync.OnceValues(func() (map[string]*Set, error) {
@@ -101,7 +104,8 @@ func (r *Resources) For(clientFeatures []string) (map[string]*Set, error) {
 	return sets.(func() (map[string]*Set, error))()
 }
 
-// servable replaces the routes that a data plane cannot serve.
+// servable returns the resource Sets for a proxy variant, in which the routes that the variant cannot serve are
+// replaced by routes that respond with status 503.
 func (r *Resources) servable(v variant) (map[string]*Set, error) {
 	sets, all := maps.Clone(r.Sets), r.hosts
 	if v.envoy {
@@ -138,7 +142,8 @@ func (r *Resources) servable(v variant) (map[string]*Set, error) {
 	return sets, nil
 }
 
-// unavailable returns an encoded Route that refuses the requests of another one.
+// unavailable returns an encoded Route that matches the same requests as the given route, and responds with status 503
+// because the proxy lacks a filter.
 func unavailable(encoded []byte, source *ir.Route, filter string) ([]byte, error) {
 	r := &routev3.Route{}
 	if err := proto.Unmarshal(encoded, r); err != nil {
@@ -147,13 +152,13 @@ func unavailable(encoded []byte, source *ir.Route, filter string) ([]byte, error
 	reason := "the route needs the filter " + filter + ", which this version of the data plane does not have"
 	closed := &routev3.Route{Name: r.GetName(), Match: r.GetMatch(), Action: refuse(reason)}
 	if isGuarded := slices.ContainsFunc(source.Filters, func(f ir.FilterRef) bool { return !f.Optional }); isGuarded {
-		// Without the hint, a data plane takes it for an open route, and lists its model for everybody.
+		// Without this hint, the proxy would treat the route as unrestricted, and list its model for all clients.
 		addHint(&closed.Metadata, "closed", structpb.NewStringValue(reason))
 	}
 	return proto.MarshalOptions{Deterministic: true}.Marshal(closed)
 }
 
-// refuse responds with status 503.
+// reject returns a route action that responds with status 503 and the reason as its body.
 func refuse(reason string) *routev3.Route_DirectResponse {
 	action := respond(http.StatusServiceUnavailable)
 	action.DirectResponse.Body = &corev3.DataSource{Specifier: &corev3.DataSource_InlineString{InlineString: reason + "\n"}}

@@ -15,19 +15,20 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// host is an ir.Host with its table.
+// host is an ir.Host, together with the name of its route table.
 type host struct {
 	table string
 	ir.Host
-	// encoded are the Routes. Thousands of HTTPRoutes can have the same host, and usually one of them changes.
+	// encoded caches the encoding of each Route. Thousands of HTTPRoutes can share a host, and usually only one of them
+	// changes.
 	encoded []encodedRoute
 }
 
-// encodedRoute is the result of an ir.Route.
+// encodedRoute is the xDS encoding of an ir.Route.
 type encodedRoute struct {
-	// body is a Route, or nil if it has no effect.
+	// body is the serialized xDS Route, or nil if the route is omitted because its match is invalid.
 	body []byte
-	// invalid is the reason why it responds with status 500 or has no effect.
+	// invalid is the reason why the route responds with status 500 or is omitted. It is nil for a valid route.
 	invalid error
 }
 
@@ -55,7 +56,8 @@ func (h *host) addInvalid(invalid map[string]error) {
 	}
 }
 
-// table returns a RouteConfiguration without its hosts.
+// table returns the RouteConfiguration for a route table. It does not contain the hosts, which are separate resources
+// (VHDS).
 func table(t, _ *ir.RouteTable) (*discoveryv3.Resource, error) {
 	c := routeConfiguration(t.Name)
 	c.Vhds = &routev3.Vhds{ConfigSource: ads()}
@@ -65,17 +67,20 @@ func table(t, _ *ir.RouteTable) (*discoveryv3.Resource, error) {
 func routeConfiguration(name string) *routev3.RouteConfiguration {
 	return &routev3.RouteConfiguration{
 		Name: name,
-		// A domain such as *.example.com cannot be combined with a wildcard for the port.
+		// Ignore the port, because a domain such as *.example.com cannot be combined with a wildcard for the port.
 		IgnorePortInHostMatching: true,
-		// The changes of a backend apply after those of its route.
+		// A backend's header changes apply after those of its route.
 		MostSpecificHeaderMutationsWins: true,
 	}
 }
 
-// virtualHost returns the VirtualHost TABLE/DOMAIN. It takes the Routes that did not change from last.
+// virtualHost returns the VirtualHost resource for a host, which is named TABLE/DOMAIN. It reuses the encoding of
+// unchanged Routes from last.
 func virtualHost(h, last *host) (*discoveryv3.Resource, error) { return h.encode(last, nil) }
 
-// encode is virtualHost with an optional change of each Route. An invalid one must still match the same requests.
+// encode returns the VirtualHost resource for a host, and reuses the encoding of unchanged Routes from last. If adapt
+// is not nil, it modifies each newly encoded Route. It also runs for invalid Routes, whose replacement must still match
+// the same requests.
 func (h *host) encode(last *host, adapt func(*routev3.Route, *ir.Route) error) (*discoveryv3.Resource, error) {
 	known := map[*ir.Route]encodedRoute{}
 	if last != nil {
@@ -97,7 +102,7 @@ func (h *host) encode(last *host, adapt func(*routev3.Route, *ir.Route) error) (
 	return h.resource()
 }
 
-// resource returns a VirtualHost with the encoded Routes.
+// resource returns the VirtualHost resource that contains the host's already encoded Routes.
 func (h *host) resource() (*discoveryv3.Resource, error) {
 	bodies := make([][]byte, 0, len(h.encoded))
 	for _, e := range h.encoded {
@@ -128,7 +133,7 @@ func encodeRoute(r *ir.Route, adapt func(*routev3.Route, *ir.Route) error) (enco
 	return encodedRoute{body, invalid}, err
 }
 
-// The fields to which encoded messages are appended.
+// These are the numbers of the repeated protobuf fields to which already encoded messages are appended.
 var (
 	virtualHostsField = field(&routev3.RouteConfiguration{}, "virtual_hosts")
 	routesField       = field(&routev3.VirtualHost{}, "routes")
@@ -138,7 +143,8 @@ func field(m proto.Message, name protoreflect.Name) protowire.Number {
 	return m.ProtoReflect().Descriptor().Fields().ByName(name).Number()
 }
 
-// appendMessages appends elements of a repeated field to an encoded message.
+// appendMessages returns a copy of an encoded message with already encoded elements appended to one of its repeated
+// fields.
 func appendMessages(message []byte, field protowire.Number, elements [][]byte) []byte {
 	size := len(message)
 	for _, e := range elements {

@@ -32,7 +32,7 @@ func listener(l, _ *ir.Listener) (*discoveryv3.Resource, error) {
 	}
 	chains, secure := l.Chains, false
 	if len(chains) == 0 {
-		// Envoy needs one. It closes all connections.
+		// Envoy requires at least one filter chain. An empty Chain closes all connections.
 		chains = []ir.Chain{{}}
 	}
 	for i := range chains {
@@ -100,17 +100,18 @@ func connectionManager(listener, table string) (*hcmv3.HttpConnectionManager, er
 			RouteConfigName: table,
 		}},
 		HttpFilters: []*hcmv3.HttpFilter{
-			// gRPC's client does not know these filters, and does not need them.
+			// These filters are optional, because the gRPC xDS client neither knows nor needs them.
 			{Name: corsFilter, ConfigType: &hcmv3.HttpFilter_TypedConfig{TypedConfig: cors}, IsOptional: true},
 			{Name: pickerFilter, ConfigType: &hcmv3.HttpFilter_TypedConfig{TypedConfig: picker}, IsOptional: true, Disabled: true},
 			{Name: "envoy.filters.http.router", ConfigType: &hcmv3.HttpFilter_TypedConfig{TypedConfig: router}},
 		},
 		UpgradeConfigs: []*hcmv3.HttpConnectionManager_UpgradeConfig{{UpgradeType: "websocket"}},
-		// Clients cannot set the headers with which Envoy reports their address.
+		// Prevent clients from spoofing the headers in which Envoy reports their address.
 		UseRemoteAddress: wrapperspb.Bool(true),
-		// /a/../b is routed as /b, which is what a backend makes of it.
+		// Route /a/../b as /b, which is how a backend interprets that path.
 		NormalizePath: wrapperspb.Bool(true),
-		// Envoy's limit of five minutes is too short for a model that computes. Routes have their own limits.
+		// Envoy's default of five minutes is too short for a model that is still computing. Routes have their own
+		// timeouts.
 		StreamIdleTimeout: durationpb.New(0),
 	}, errors.Join(corsErr, pickerErr, routerErr)
 }

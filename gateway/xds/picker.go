@@ -13,17 +13,18 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// pickerFilter is the name of the HTTP filter that asks endpoint pickers. It is disabled, except for backends with a Picker.
+// pickerFilter is the name of the HTTP filter that consults endpoint pickers. It is enabled only for backends with a
+// Picker.
 const pickerFilter = "envoy.filters.http.ext_proc"
 
-// pickerNamespace is the part of the metadata of a request that pickers write and read.
+// pickerNamespace is the namespace in a request's metadata that endpoint pickers read and write.
 const pickerNamespace = "envoy.lb"
 
-// pickerProcessor returns the part of the filter's configuration that is the same for all pickers.
+// pickerProcessor returns the part of the picker filter's configuration that is the same for all endpoint pickers.
 func pickerProcessor() *extprocv3.ExternalProcessor {
 	namespaces := &extprocv3.MetadataOptions_MetadataNamespaces{Untyped: []string{pickerNamespace}}
 	return &extprocv3.ExternalProcessor{
-		// Envoy needs one here. Each Picker replaces it.
+		// Envoy requires a gRPC service here. Each Picker overrides this placeholder.
 		GrpcService: pickerService(invalidBackend),
 		ProcessingMode: &extprocv3.ProcessingMode{
 			RequestHeaderMode:   extprocv3.ProcessingMode_SEND,
@@ -32,7 +33,7 @@ func pickerProcessor() *extprocv3.ExternalProcessor {
 			ResponseHeaderMode:  extprocv3.ProcessingMode_SEND,
 			ResponseTrailerMode: extprocv3.ProcessingMode_SKIP,
 		},
-		// Changes of a picker must not lead to another route or backend.
+		// A picker's changes to a request must not select a different route or backend.
 		RouteCacheAction: extprocv3.ExternalProcessor_RETAIN,
 		MetadataOptions:  &extprocv3.MetadataOptions{ForwardingNamespaces: namespaces, ReceivingNamespaces: namespaces},
 	}
@@ -42,7 +43,8 @@ func pickerService(cluster string) *corev3.GrpcService {
 	return &corev3.GrpcService{TargetSpecifier: &corev3.GrpcService_EnvoyGrpc_{EnvoyGrpc: &corev3.GrpcService_EnvoyGrpc{ClusterName: cluster}}}
 }
 
-// pickerConfig enables the filter for a backend.
+// pickerConfig returns the per-backend configuration that enables the picker filter and points it at the backend's
+// endpoint picker.
 func pickerConfig(p *ir.Picker) (map[string]*anypb.Any, error) {
 	config, err := pack(&extprocv3.ExtProcPerRoute{Override: &extprocv3.ExtProcPerRoute_Overrides{Overrides: &extprocv3.ExtProcOverrides{
 		GrpcService: pickerService(p.Backend), FailureModeAllow: wrapperspb.Bool(p.FailOpen),
@@ -50,7 +52,8 @@ func pickerConfig(p *ir.Picker) (map[string]*anypb.Any, error) {
 	return map[string]*anypb.Any{pickerFilter: config}, err
 }
 
-// pickedPolicy uses the servers that a picker selected. Others than those of the backend are ignored.
+// pickedPolicy returns the load balancing policy that uses the servers that an endpoint picker selected. Selected
+// servers that do not belong to the backend are ignored.
 func pickedPolicy() (*clusterv3.LoadBalancingPolicy, error) {
 	fallback, err := pack(&leastrequestv3.LeastRequest{})
 	if err != nil {
@@ -62,7 +65,7 @@ func pickedPolicy() (*clusterv3.LoadBalancingPolicy, error) {
 		}}
 	}
 	override, err := pack(&overridehostv3.OverrideHost{
-		// Clients could set the header.
+		// Read the selection from metadata, because clients could set the header of the same name.
 		OverrideHostSources: []*overridehostv3.OverrideHost_OverrideHostSource{{Metadata: key("x-gateway-destination-endpoint")}},
 		SelectedHostKey:     key("x-gateway-destination-endpoint-served"),
 		FallbackPolicy:      policy("envoy.load_balancing_policies.least_request", fallback),

@@ -15,8 +15,9 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// An ir.Filter is a Secret, which routes and clusters name in their metadata. So its settings and credentials change
-// together, arrive before the routes that need them, and are sent once for any number of routes.
+// An ir.Filter is sent as an xDS Secret, which routes and backend clusters refer to in their metadata. This way, its
+// settings and credentials change together, arrive before the routes that need them, and are sent only once for any
+// number of routes.
 
 func compareFilters(a, b *ir.Filter) int {
 	return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Policy, b.Policy))
@@ -32,7 +33,7 @@ func filterSecret(f, _ *ir.Filter) (*discoveryv3.Resource, error) {
 	}}})
 }
 
-// setFilters names the Filters of a route.
+// setFilters lists a route's Filter references in the route's metadata.
 func setFilters(out *routev3.Route, refs []ir.FilterRef) {
 	if len(refs) == 0 {
 		return
@@ -46,7 +47,8 @@ func setFilters(out *routev3.Route, refs []ir.FilterRef) {
 	addHint(&out.Metadata, "filters", structpb.NewListValue(list))
 }
 
-// secretsWith returns the Secrets for a data plane that has some filters. It gets no credentials of the others.
+// secretsWith returns the xDS Secrets for a proxy that supports the filters for which has returns true. The proxy does
+// not get the credentials of other filters.
 func (r *Resources) secretsWith(has func(filter string) bool) *Set {
 	secrets := slices.Clip(r.secrets.set.Resources)
 	for i := range r.filters.sources {
@@ -60,7 +62,8 @@ func (r *Resources) secretsWith(has func(filter string) bool) *Set {
 	return NewSet(secrets...)
 }
 
-// addSettings adds a hint with a struct of plain values in JSON, unless it is nil.
+// addSettings adds a hint that contains settings encoded as JSON, unless settings is nil. The settings must be a struct
+// of plain values.
 func addSettings[T any](m **corev3.Metadata, key string, settings *T) {
 	if settings != nil {
 		encoded, _ := json.Marshal(settings)

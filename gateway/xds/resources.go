@@ -1,5 +1,5 @@
-// Package xds makes the xDS resources of a Gateway's data planes from their configuration in gateway/ir. Envoy, gRPC's
-// client and Gangway's own proxy read the same resources.
+// Package xds converts a Gateway's configuration from gateway/ir into the xDS resources for its proxy Pods. Envoy, the
+// gRPC xDS client and gangway-proxy read the same resources.
 package xds
 
 import (
@@ -16,17 +16,18 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// VirtualHostsFeature is the client feature of data planes that request VirtualHosts as resources of their own (VHDS).
+// VirtualHostsFeature is the xDS client feature of proxies that request VirtualHosts as separate resources (VHDS).
 const VirtualHostsFeature = "dev.gangway.virtual-hosts"
 
-// Resources are the xDS resources of the data planes of one Gateway. They must not be changed.
+// Resources are the xDS resources for one Gateway's proxy Pods. They must not be modified.
 type Resources struct {
 	// Version is a hash of the content.
 	Version string
-	// Sets have the resources by type URL. VirtualHosts are resources of their own, so that a change of one host does not
-	// concern the others.
+	// Sets contains the resources by type URL. VirtualHosts are separate resources, so that a change to one host does
+	// not affect the others.
 	Sets map[string]*Set
-	// Invalid are the ir.Routes that respond with status 500 because they are not valid, by name, with the reason.
+	// Invalid maps the name of each invalid ir.Route to the reason. Such a route responds with status 500, or is
+	// omitted if its match is invalid.
 	Invalid map[string]error
 
 	clusters  *collection[upstream]
@@ -38,14 +39,16 @@ type Resources struct {
 	filters   *collection[ir.Filter]
 	envoy     *envoyCache
 
-	// variants has a function that returns the Sets of each variant.
+	// variants caches the result of For. It maps each proxy variant to a function that computes the variant's Sets
+	// once.
 	variants sync.Map
 }
 
-// Complete returns the Sets for clients without the VirtualHostsFeature: RouteConfigurations contain all VirtualHosts.
+// Complete returns the Sets for clients without VirtualHostsFeature, in which each RouteConfiguration contains all of
+// its VirtualHosts.
 func (r *Resources) Complete() (map[string]*Set, error) { return r.For(nil) }
 
-// inlineHosts moves the VirtualHosts into their RouteConfigurations.
+// inlineHosts returns a copy of sets in which the VirtualHosts are embedded in their RouteConfigurations.
 func inlineHosts(sets map[string]*Set) (map[string]*Set, error) {
 	hosts := map[string][][]byte{}
 	for _, h := range sets[resource.VirtualHostType].Resources {
@@ -66,7 +69,7 @@ func inlineHosts(sets map[string]*Set) (map[string]*Set, error) {
 	return sets, nil
 }
 
-// Set has the resources of one type.
+// Set contains the xDS resources of one type.
 type Set struct {
 	// Version is a hash of the content.
 	Version   string
@@ -74,7 +77,8 @@ type Set struct {
 	byName    func() map[string]*discoveryv3.Resource
 }
 
-// NewSet returns a Set of resources that have different names, and versions that are hashes of their content.
+// NewSet returns a Set of the given resources. The resources must have distinct names, and their versions must be
+// hashes of their content.
 func NewSet(resources ...*discoveryv3.Resource) *Set {
 	hash := sha256.New()
 	for _, r := range resources {
@@ -89,7 +93,7 @@ func NewSet(resources ...*discoveryv3.Resource) *Set {
 	})}
 }
 
-// Get returns a resource, or nil.
+// Get returns the resource with the given name, or nil. The Set can be nil.
 func (s *Set) Get(name string) *discoveryv3.Resource {
 	if s == nil {
 		return nil
@@ -102,5 +106,5 @@ func newResource(name string, body *anypb.Any) *discoveryv3.Resource {
 	return &discoveryv3.Resource{Name: name, Version: version(hash[:]), Resource: body}
 }
 
-// version returns the first bytes of a hash.
+// version returns a version string that consists of the first eight bytes of a hash, in hexadecimal.
 func version(hash []byte) string { return fmt.Sprintf("%x", hash[:8]) }

@@ -12,14 +12,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// retryOn are all failures without a response, also because of the time-out of an attempt, and the status codes of the
-// Route.
+// retryOn lists the conditions for a retry: any failure without a response, including an attempt's timeout, and the
+// status codes that the Route specifies.
 const retryOn = "reset,retriable-status-codes"
 
-// setAttempts sets the limits for the request and its attempts.
+// setAttempts sets a route's timeouts for the whole request and for each attempt, and its retry policy.
 func setAttempts(out *routev3.RouteAction, r *ir.Route) error {
 	if r.Retry == nil {
-		// In Envoy, the limit of an attempt ends with the headers of the response.
+		// Use the request timeout for both limits, because Envoy's per-attempt timeout ends when the response headers
+		// arrive.
 		out.Timeout = durationpb.New(shorter(r.RequestTimeout, r.BackendTimeout))
 		return nil
 	}
@@ -45,7 +46,7 @@ func retryPolicy(on string, retries int) (*routev3.RetryPolicy, error) {
 	return &routev3.RetryPolicy{
 		RetryOn:    on,
 		NumRetries: wrapperspb.UInt32(uint32(min(max(0, retries), math.MaxInt32))),
-		// Each attempt goes to another server, if there is one.
+		// Send each attempt to a different server, if there is one.
 		RetryHostPredicate: []*routev3.RetryPolicy_RetryHostPredicate{{
 			Name:       "envoy.retry_host_predicates.previous_hosts",
 			ConfigType: &routev3.RetryPolicy_RetryHostPredicate_TypedConfig{TypedConfig: previousHosts},
@@ -54,7 +55,7 @@ func retryPolicy(on string, retries int) (*routev3.RetryPolicy, error) {
 	}, err
 }
 
-// shorter returns the shorter one of two limits, of which 0 is none.
+// shorter returns the shorter of two timeouts, where 0 means no timeout.
 func shorter(a, b time.Duration) time.Duration {
 	if a == 0 || b > 0 && b < a {
 		return b

@@ -18,12 +18,12 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// invalidBackend is a cluster that does not exist. Requests to it get status 500, as the Gateway API requires for
-// references that are not valid. A cluster without servers would respond with 503.
+// invalidBackend is the name of a backend cluster that does not exist. Requests to it get status 500, as the Gateway
+// API requires for invalid references. A cluster without servers would respond with 503 instead.
 const invalidBackend = "invalid-backend"
 
-// route returns an error if the route is not valid, and then a route that responds with status 500 to the same
-// requests. It returns no route if it cannot say which requests these are.
+// route converts an ir.Route to an xDS Route. If the route is invalid, it returns an error together with a Route that
+// responds to the same requests with status 500. If the match itself is invalid, it returns only the error.
 func route(r *ir.Route) (*routev3.Route, error) {
 	match, err := routeMatch(&r.Match)
 	if err != nil {
@@ -33,7 +33,7 @@ func route(r *ir.Route) (*routev3.Route, error) {
 	out.RequestHeadersToAdd, out.RequestHeadersToRemove = headerChanges(r.RequestHeaders)
 	out.ResponseHeadersToAdd, out.ResponseHeadersToRemove = headerChanges(r.ResponseHeaders)
 	if r.CORS != nil {
-		// The headers of the filter depend on the origin: a cache must not use the response for another one.
+		// The CORS headers depend on the origin, so a cache must not reuse the response for another origin.
 		vary := &corev3.HeaderValue{Key: "vary", Value: "Origin"}
 		out.ResponseHeadersToAdd = append(out.ResponseHeadersToAdd, &corev3.HeaderValueOption{Header: vary, AppendAction: corev3.HeaderValueOption_APPEND_IF_EXISTS_OR_ADD})
 	}
@@ -57,7 +57,7 @@ func route(r *ir.Route) (*routev3.Route, error) {
 		action, err = forward(r)
 		out.Action = &routev3.Route_Route{Route: action}
 		if action.GetTimeout().AsDuration() != r.RequestTimeout {
-			// The access log names the field whose time has passed.
+			// This hint lets the access log name the timeout field that expired.
 			out.Metadata = hint("timeout", structpb.NewStringValue("backendRequest"))
 		}
 	}
@@ -213,8 +213,8 @@ func redirect(r *ir.Redirect, path ir.Value) (*routev3.RedirectAction, error) {
 	return out, nil
 }
 
-// replacePrefix returns the change that replaces complete elements of a path. Envoy replaces characters: with /v1 and /,
-// it would make //models of /v1/models.
+// replacePrefix returns either a prefix rewrite or a regular expression rewrite that replaces complete path segments.
+// Envoy's prefix rewrite replaces characters, so replacing /v1 with / would turn /v1/models into //models.
 func replacePrefix(match ir.Value, replacement string) (string, *matcherv3.RegexMatchAndSubstitute, error) {
 	if match.Kind != ir.Prefix {
 		return "", nil, errors.New("the path has no prefix that can be replaced; match a prefix, or replace the full path")
@@ -233,7 +233,7 @@ func replacePrefix(match ir.Value, replacement string) (string, *matcherv3.Regex
 func substitute(pattern, replacement string) *matcherv3.RegexMatchAndSubstitute {
 	return &matcherv3.RegexMatchAndSubstitute{
 		Pattern: &matcherv3.RegexMatcher{Regex: pattern},
-		// A backslash begins a reference to a group of the pattern.
+		// Escape backslashes, which would start a reference to a capture group.
 		Substitution: strings.ReplaceAll(replacement, `\`, `\\`),
 	}
 }
@@ -243,7 +243,7 @@ func headerChanges(c *ir.HeaderChanges) (add []*corev3.HeaderValueOption, remove
 		return nil, nil
 	}
 	option := func(h ir.Header, action corev3.HeaderValueOption_HeaderAppendAction) *corev3.HeaderValueOption {
-		// Envoy replaces %NAME% by data of the request.
+		// Escape percent signs, because Envoy replaces %NAME% with data from the request.
 		value := strings.ReplaceAll(h.Value, "%", "%%")
 		return &corev3.HeaderValueOption{Header: &corev3.HeaderValue{Key: h.Name, Value: value}, AppendAction: action}
 	}
@@ -256,7 +256,8 @@ func headerChanges(c *ir.HeaderChanges) (add []*corev3.HeaderValueOption, remove
 	return add, c.Remove
 }
 
-// checkHeaders returns an error for changes that Envoy refuses, together with all other routes of the table.
+// checkHeaders returns an error for header changes that would make Envoy reject the route, and with it all other routes
+// in the table.
 func checkHeaders(r *ir.Route) error {
 	all := []*ir.HeaderChanges{r.RequestHeaders, r.ResponseHeaders}
 	for i := range r.Backends {

@@ -8,11 +8,11 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// systemAuthorities is the file with the certificate authorities of the system in the images of Envoy, which has no other
-// setting for them.
+// systemAuthorities is the path of the system's CA certificates in Envoy's images. Envoy has no other way to select the
+// system's CA certificates.
 const systemAuthorities = "/etc/ssl/certs/ca-certificates.crt"
 
-// transportSocket returns the configuration for TLS to a backend.
+// transportSocket returns the TLS configuration for connections to the backend.
 func (b *upstream) transportSocket() (*corev3.TransportSocket, error) {
 	common := &tlsv3.CommonTlsContext{}
 	switch b.Protocol {
@@ -41,7 +41,7 @@ func tlsSocket(context message) (*corev3.TransportSocket, error) {
 	}, nil
 }
 
-// validate adds the validation of the certificate of a backend.
+// validate adds the rules for validating a backend's certificate to a TLS context.
 func validate(common *tlsv3.CommonTlsContext, settings *ir.BackendTLS) {
 	validation := &tlsv3.CertificateValidationContext{}
 	names := settings.SubjectAltNames

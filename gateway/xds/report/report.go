@@ -1,7 +1,8 @@
-// Package report is the gRPC service by which a data plane reports its health and its errors to the control plane.
+// Package report implements the gRPC service through which a proxy Pod reports its health and its errors to the control
+// plane.
 //
-// What it accepted or refused is known from ADS. The service is for what happens later: a port that is in use, for
-// example. The messages are Envoy's standard type for the state of an xDS client.
+// The ADS stream already shows which configuration the Pod accepted or rejected. This service covers what happens
+// later, such as a port that is already in use. Its messages use Envoy's standard type for the state of an xDS client.
 package report
 
 import (
@@ -22,34 +23,35 @@ import (
 const (
 	service = "gangway.gateway.v1.Reports"
 	method  = "Report"
-	// healthy and demand are fields of the node's metadata.
+	// healthy and demand are the names of fields in the xDS node's metadata.
 	healthy = "healthy"
 	demand  = "demand"
 )
 
-// Report is the state of a data plane. It replaces earlier ones.
+// Report is the current state of a proxy Pod. Each Report replaces the Pod's earlier Reports.
 type Report struct {
-	// Node is the same as in ADS: NAMESPACE/GATEWAY/POD.
+	// Node identifies the proxy Pod as NAMESPACE/GATEWAY/POD, which is also its node ID in ADS.
 	Node string
-	// Healthy says whether the data plane can serve requests.
+	// Healthy is true if the proxy Pod can serve requests.
 	Healthy bool
-	// Errors have the reason why a listener does not work, by the name of the listener.
+	// Errors maps the name of each failing listener to the reason.
 	Errors map[string]string
-	// Demand says whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
+	// Demand maps each model that scales to zero, as KIND/NAMESPACE/NAME, to its state: Active, Idle or Unknown.
 	Demand map[string]string
 }
 
 type (
-	// Server is the control plane's side of a stream. It responds only when the stream ends.
+	// Server is the control plane's side of a report stream. It responds only when the stream ends.
 	Server = grpc.ClientStreamingServer[statusv3.ClientConfig, emptypb.Empty]
-	// Client is the data plane's side of a stream.
+	// Client is the proxy Pod's side of a report stream.
 	Client struct {
 		stream grpc.ClientStreamingClient[statusv3.ClientConfig, emptypb.Empty]
 	}
 )
 
-// Open starts a stream. The data plane must have received a response of ADS on the same connection before: other replicas
-// of the control plane do not know it. Both streams end together, so the context should be that of ADS.
+// Open starts a report stream. The proxy Pod must already have received an ADS response on the same connection, because
+// other control plane replicas do not know the Pod. Both streams end together, so ctx should be the ADS stream's
+// context.
 func Open(ctx context.Context, connection grpc.ClientConnInterface) (*Client, error) {
 	stream, err := connection.NewStream(ctx, &grpc.StreamDesc{StreamName: method, ClientStreams: true}, "/"+service+"/"+method)
 	if err != nil {
@@ -66,13 +68,13 @@ func (c *Client) Send(r *Report) error {
 	return c.Close()
 }
 
-// Close ends the stream after the control plane has read all reports. The error says why one was refused.
+// Close ends the stream after the control plane has read all reports. If a report was rejected, the error says why.
 func (c *Client) Close() error {
 	_, err := c.stream.CloseAndRecv()
 	return err
 }
 
-// Register adds the service to a gRPC server.
+// Register adds the report service to a gRPC server, which calls handle for each stream.
 func Register(r grpc.ServiceRegistrar, handle func(Server) error) {
 	r.RegisterService(&grpc.ServiceDesc{
 		ServiceName: service,
@@ -104,7 +106,7 @@ func (r *Report) encode() *statusv3.ClientConfig {
 	return m
 }
 
-// Decode reads a message of a data plane.
+// Decode validates a message from a proxy Pod, and converts it to a Report.
 func Decode(m *statusv3.ClientConfig) (*Report, error) {
 	if err := m.ValidateAll(); err != nil {
 		return nil, err

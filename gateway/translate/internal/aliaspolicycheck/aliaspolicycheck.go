@@ -1,5 +1,6 @@
-// Package aliaspolicycheck is the step of the translator that reports the models which share an alias, but not their guards. The step
-// changes only the status. The rules, which admission shares, are in package aliaspolicydiff.
+// Package aliaspolicycheck is the translation step that reports models that share an alias but have different access
+// policies. The step affects only the status. The comparison rules are in package aliaspolicydiff, because the
+// admission webhooks also use them.
 package aliaspolicycheck
 
 import (
@@ -18,19 +19,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// alias is a name that models can share.
+// alias is an additional model name that several models can share, together with the scope in which the name applies.
 type alias struct {
 	place aliaspolicydiff.AliasScope
 	name  string
 }
 
-// step has the models of each alias, and the TokenPolicies that name each object or one of its sections.
+// step indexes the models by alias, and the TokenPolicies by the object that they target, whether as a whole or by
+// section.
 type step struct {
 	models   *memo.Table[alias, []*aliaspolicydiff.Model]
 	policies *memo.Table[policies.Level, []metav1.Object]
 }
 
-// New adds the step. It returns the problem of the condition GuardsDiffer for each route that has the condition.
+// New adds the alias policy check to the translator. The returned table contains the problem to report for each route
+// that gets the GuardsDiffer condition.
 func New(c *objectindex.Cluster, attachments *attachment.Attachments) *memo.Table[objectindex.Ref, *report.Problem] {
 	models := memo.Each(attachments.Routes, func(name objectindex.Ref, a *attachment.Attachment) *aliaspolicydiff.Model {
 		if !a.Route.IsOfModel || !a.Route.Choice.HasWeight || len(a.Bindings) == 0 {
@@ -67,7 +70,7 @@ func (s step) problemOf(_ objectindex.Ref, m *aliaspolicydiff.Model) *report.Pro
 	return new(report.Join(problems))
 }
 
-// peersOf returns each model once that shares any alias with a model.
+// peersOf returns the other models that share at least one alias with m, without duplicates.
 func (s step) peersOf(m *aliaspolicydiff.Model) (peers []*aliaspolicydiff.Model) {
 	isSeen := map[policies.Level]bool{m.Route: true}
 	for _, name := range m.Aliases {
@@ -81,7 +84,7 @@ func (s step) peersOf(m *aliaspolicydiff.Model) (peers []*aliaspolicydiff.Model)
 	return peers
 }
 
-// policiesOn returns each policy once that names any of some objects, the oldest first.
+// policiesOn returns the TokenPolicies that target any of the objects, oldest first and without duplicates.
 func (s step) policiesOn(objects ...policies.Level) (all []gangwayv1alpha1.TokenPolicy) {
 	var named []metav1.Object
 	for _, object := range objects {

@@ -1,5 +1,5 @@
-// Package assembly is the last step of the translator. It joins the results of the others to the Snapshot of each Gateway, and to
-// the status of each object.
+// Package assembly is the last translation step. It combines the results of the other steps into each Gateway's
+// Snapshot and each object's status.
 package assembly
 
 import (
@@ -28,7 +28,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// Input is what the step reads.
+// Input contains the results of the earlier translation steps, which the assembly step combines.
 type Input struct {
 	Cluster     *objectindex.Cluster
 	Gateways    *listeners.Gateways
@@ -38,18 +38,19 @@ type Input struct {
 	Policies    *targets.Policies
 	Hosts       *hosts.Hosts
 	Controller  gatewayv1.GatewayController
-	// DifferingAccessPolicies is the result of package aliaspolicycheck.
+	// DifferingAccessPolicies contains, by route, the problems of models that share an alias but have different access
+	// policies. Package aliaspolicycheck computes it.
 	DifferingAccessPolicies *memo.Table[objectindex.Ref, *report.Problem]
 }
 
-// Assembly has the results of the step.
+// Assembly provides the final results of a translation: the Snapshots and the status of objects.
 type Assembly struct {
-	// RouteStatus and PoolStatus have the parents in the status of routes and InferencePools.
+	// RouteStatus and PoolStatus contain the status.parents entries of routes and InferencePools.
 	RouteStatus *memo.Table[objectindex.Ref, *[]gatewayv1.RouteParentStatus]
 	PoolStatus  *memo.Table[types.NamespacedName, *[]gatewayv1.RouteParentStatus]
 
 	in Input
-	// These are the parts of the Snapshots. Each changes without the others.
+	// These tables contain the parts of each Gateway's Snapshot. Each part is recomputed independently.
 	listeners *memo.Table[types.NamespacedName, *[]ir.Listener]
 	filters   *memo.Table[types.NamespacedName, *[]ir.Filter]
 	backends  *memo.Table[types.NamespacedName, []ir.Backend]
@@ -57,7 +58,7 @@ type Assembly struct {
 	secrets   *memo.Table[types.NamespacedName, []ir.Secret]
 }
 
-// New adds the step.
+// New adds the assembly step to the translator.
 func New(in Input) *Assembly {
 	used := memo.Each(in.Attachments.Uses, func(use attachment.BackendUse, _ []struct{}) *policy.Backend { return in.backend(use) })
 	return &Assembly{
@@ -83,7 +84,8 @@ func New(in Input) *Assembly {
 	}
 }
 
-// Snapshot returns the configuration of the data planes of a Gateway. It only points to its large parts.
+// Snapshot returns the configuration for a Gateway's proxy Pods. The Snapshot shares its large parts with the Assembly
+// instead of copying them.
 func (a *Assembly) Snapshot(g *listeners.Gateway) *ir.Snapshot {
 	name := g.NamespacedName
 	s := &ir.Snapshot{
@@ -121,7 +123,8 @@ func (in Input) listeners(_ types.NamespacedName, g *listeners.Gateway) *[]ir.Li
 	return &all
 }
 
-// chains returns one Chain for HTTP, and otherwise one for each host, whose first rule gets all connections.
+// chains returns the Chains for a listener table. HTTP needs a single Chain. Other protocols get one Chain for each
+// host, and the host's first rule receives all connections.
 func (in Input) chains(t listeners.Table) (chains []ir.Chain) {
 	if t.Chain.Table != "" {
 		return []ir.Chain{t.Chain}
@@ -137,8 +140,9 @@ func (in Input) chains(t listeners.Table) (chains []ir.Chain) {
 	return chains
 }
 
-// filters adds the Filters of the Gateway itself to those of its policies. No route refers to them, so a data plane that does
-// not know one serves all routes, and does not get it.
+// filters returns the Filters of a Gateway's policies, plus the Filters that configure the Gateway itself. Routes do
+// not refer to the latter, so a proxy Pod that does not support one of them still serves all routes, and is not sent
+// that Filter.
 func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.Filter {
 	all := in.Policies.Filters.Get(name)
 	if in.Cluster.RunsEnvoy(name) {
@@ -149,7 +153,8 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 		i, _ := slices.BinarySearchFunc(all, f, targets.CompareFilters)
 		all = slices.Insert(slices.Clip(all), i, f)
 	}
-	// The seed for the ids of stored responses is a UID, as for sessions. Without one, anyone could derive the key.
+	// The seed for the IDs of stored responses is a UID, as it is for sessions. Without a UID, anyone could derive the
+	// key.
 	if g.UID != "" {
 		add(ir.Filter{Name: balancing.ResponsesFilter, Secret: []byte(g.UID)})
 	}
@@ -157,12 +162,13 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 	if audit != nil {
 		add(ir.Filter{Name: auditlog.Filter, Secret: audit.Encode()})
 	}
-	// The Pods keep their audit log while its parameters are invalid, and then still need the company's proxy and authorities.
+	// The Pods keep their audit log while its parameters are invalid, so they still need the outbound HTTP proxy and
+	// its CA certificates.
 	mayExport := in.Cluster.Parameter(name, auditlog.TargetParameter) != ""
 	if !mayExport && !slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
 		return &all
 	}
-	// No provider may have an address of the cluster.
+	// A provider's URL must not resolve to an address inside the cluster.
 	if ranges := in.Cluster.Parameter(name, egress.ClusterParameter); ranges != "" {
 		add(policy.NewFilter(egress.ClusterFilter, egress.ParseRanges(ranges), nil))
 	}
@@ -176,7 +182,8 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 	return &all
 }
 
-// auditDestination returns nil unless a Gateway has valid parameters for an audit log.
+// auditDestination returns the destination of a Gateway's audit log, or nil if the Gateway has no valid audit log
+// parameters.
 func (in Input) auditDestination(gateway types.NamespacedName) *auditlog.Destination {
 	target := auditlog.DecodeTarget(in.Cluster.Parameter(gateway, auditlog.TargetParameter))
 	if target.Endpoint == "" {

@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// backend returns a backend with its servers and its policies.
+// backend returns the configuration of a backend on one Gateway, with its servers added and its policies applied.
 func (in Input) backend(use attachment.BackendUse) *policy.Backend {
 	b, found := in.Backends.Get(use.Backend), in.Servers.Of(use.Backend)
 	plain := policy.Backend{Backend: b.Backend, Addresses: found.Addresses, FollowsTLSListener: use.Encrypted}
@@ -29,7 +29,7 @@ func (in Input) backend(use attachment.BackendUse) *policy.Backend {
 	result := in.Policies.ApplyToBackend(use.Gateway, b, plain)
 	result.Balancing = in.withChecked(result.Balancing, b.OfModel)
 	if in.Cluster.RunsEnvoy(use.Gateway) {
-		// It can neither hold nor report requests, and gets only the decode servers of a model.
+		// Envoy can neither buffer nor report requests, and it gets only the decode servers of a prefill/decode model.
 		result.ScaleToZero = demand.Settings{}
 		return &result
 	}
@@ -42,9 +42,11 @@ func (in Input) backend(use attachment.BackendUse) *policy.Backend {
 
 func hasRequests(b *backends.Backend) bool { return b.Protocol != ir.TCP && b.Protocol != ir.UDP }
 
-// The following functions get the settings of a policy, which can be nil. They return a copy if they add something.
+// The following functions take a policy's load balancing settings, which can be nil. If they add anything, they return
+// a copy.
 
-// withChecked adds the servers that healthCheck.generate must follow.
+// withChecked returns the settings with the list of servers that healthCheck.generate must check, if that health check
+// is enabled for a model.
 func (in Input) withChecked(settings *balancing.Settings, of backends.ModelPort) *balancing.Settings {
 	if settings == nil || !settings.HealthCheck.Generate || !of.Model.IsModel() {
 		return settings
@@ -54,7 +56,7 @@ func (in Input) withChecked(settings *balancing.Settings, of backends.ModelPort)
 	return &own
 }
 
-// withRoles adds the servers for prefill and decode.
+// withRoles returns the settings with the model's prefill and decode servers added, if it has those roles.
 func withRoles(settings *balancing.Settings, roles *balancing.PrefillDecode) *balancing.Settings {
 	if roles == nil {
 		return settings
@@ -64,7 +66,8 @@ func withRoles(settings *balancing.Settings, roles *balancing.PrefillDecode) *ba
 	return &own
 }
 
-// withPods adds what the Pods of a model show of its servers.
+// withPods returns the settings with the server details that come from a model's Pods: model names, data-parallel
+// ranks, versions and lost workers.
 func withPods(settings *balancing.Settings, found *backendservers.Servers) *balancing.Settings {
 	if found.Names == nil && found.Ranks == nil && found.Versions == nil && found.LostWorkers == nil {
 		return settings
@@ -74,11 +77,12 @@ func withPods(settings *balancing.Settings, found *backendservers.Servers) *bala
 	return &own
 }
 
-// withSizes adds the sizes of the servers, if a queue, an autoscaler or the balancer needs them.
+// withSizes returns the settings with the capacity of each server added, if a queue, an autoscaler or the load balancer
+// needs it.
 func (in Input) withSizes(settings *balancing.Settings, b *backends.Backend) *balancing.Settings {
 	own := ptr.Deref(settings, balancing.Settings{})
 	watchesEngines := in.watchesEngines(own.Queue, b)
-	// With prefill and decode, the balancer chooses among prefill servers, which have no slots.
+	// With prefill and decode roles, the load balancer chooses among prefill servers, which do not have slots.
 	picksBySlots := hasRequests(b) && cmp.Or(own.Type, balancing.PrefixAware) == balancing.PrefixAware && own.PrefillDecode == nil
 	var sizes backendservers.Sizes
 	if b.OfModel.Model.IsModel() && (watchesEngines || picksBySlots) {
@@ -94,7 +98,8 @@ func (in Input) withSizes(settings *balancing.Settings, b *backends.Backend) *ba
 	return &own
 }
 
-// watchesEngines is also true for a queue with a fixed number of slots, which needs to know how fast a model reads prompts.
+// watchesEngines reports whether the proxy must monitor the backend's engines for a queue or an autoscaler. This
+// includes a model's queue with a fixed number of slots, which needs to know how fast the model processes prompts.
 func (in Input) watchesEngines(queue balancing.Queue, b *backends.Backend) bool {
 	model := b.OfModel.Model
 	return queue.FollowsEngines || model.IsModel() && hasRequests(b) && (queue.RequestsPerServer > 0 || in.Cluster.IsAutoscaled(model))

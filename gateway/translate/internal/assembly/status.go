@@ -15,19 +15,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
-// GatewayStatus returns the status of a Gateway.
+// GatewayStatus returns a Gateway's translated status, including its attached route counts and the conditions from its
+// policies.
 func (a *Assembly) GatewayStatus(g *listeners.Gateway) *gatewayv1.GatewayStatus {
 	status := g.Status(a.in.Attachments.AttachedRoutes)
 	status.Conditions = append(status.Conditions, a.in.Policies.GatewayConditions(g)...)
 	return status
 }
 
-// ListenerSetStatus returns the status of a ListenerSet.
+// ListenerSetStatus returns a ListenerSet's translated status, including its attached route counts.
 func (a *Assembly) ListenerSetStatus(s *listeners.Parent) *gatewayv1.ListenerSetStatus {
 	return s.SetStatus(a.in.Attachments.AttachedRoutes)
 }
 
-// routeStatus adds what later steps have found out about a route. The manager reads it from the route of a model.
+// routeStatus returns a route's status entries, extended with the conditions from the steps after attachment. The
+// manager reads these conditions from a model's route.
 func (in Input) routeStatus(_ objectindex.Ref, a *attachment.Attachment) *[]gatewayv1.RouteParentStatus {
 	var ofPolicies []metav1.Condition
 	if a.Route.IsOfModel {
@@ -46,7 +48,8 @@ func (in Input) routeStatus(_ objectindex.Ref, a *attachment.Attachment) *[]gate
 	return parents
 }
 
-// poolStatus has an entry for each Gateway whose routes refer to an InferencePool. It is nil without one.
+// poolStatus returns an InferencePool's status entries, one for each Gateway whose routes refer to the pool. It returns
+// nil if there is no such Gateway.
 func (in Input) poolStatus(name types.NamespacedName, pool *inferencev1.InferencePool) *[]gatewayv1.RouteParentStatus {
 	var parents []gatewayv1.RouteParentStatus
 	for _, gateway := range in.Attachments.GatewaysReferringTo(objectindex.Ref{Kind: objectindex.InferencePool, NamespacedName: name}) {

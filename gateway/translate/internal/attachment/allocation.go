@@ -19,16 +19,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// reducedRequest is what is left of a parentRequest after the older routes of its Gateway have had their turn.
+// reducedRequest is what remains of a parentRequest after its Gateway's older routes have been allocated their
+// listeners and hostnames.
 type reducedRequest struct {
 	route objectindex.Ref
-	// position is that of the claim in its claimant.
+	// position is the index of the request in routeCandidate.requests.
 	position int
 	left     parentRequest
 }
 
-// findReducedRequests returns each route's reduced requests. Most routes have none, so a new route concerns only
-// those that it displaces.
+// findReducedRequests returns, for each route, the parentRequests that were not granted in full. Most routes have none,
+// so adding a route invalidates only the routes that it displaces.
 func findReducedRequests(claimants *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limits Limits) *memo.Table[objectindex.Ref, []reducedRequest] {
 	byGateway := memo.Group(claimants, func(a, b *routeCandidate) int { return routes.CompareAge(a.route, b.route) },
 		func(_ objectindex.Ref, c *routeCandidate, put func(types.NamespacedName, *routeCandidate)) {
@@ -52,8 +53,8 @@ func findReducedRequests(claimants *memo.Table[objectindex.Ref, *routeCandidate]
 		})
 }
 
-// findCrowding has an entry for each Gateway whose claimants have more endpoints together than the limit. Only there does the
-// contest depend on endpoints, which change all the time.
+// findOverEndpointLimit returns a table with an entry for each Gateway whose candidate routes together have more
+// endpoints than the limit. Only for those Gateways does the allocation depend on endpoints, which change constantly.
 func findCrowding(claimants *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
 	wanted := memo.Count(claimants, func(c *routeCandidate, put func(BackendUse)) {
 		if limit == 0 {
@@ -79,28 +80,30 @@ func findCrowding(claimants *memo.Table[objectindex.Ref, *routeCandidate], finde
 	})
 }
 
-// gatewayAllocation has what the routes of one Gateway have got so far.
+// gatewayAllocation tracks what has been allocated so far to the routes of one Gateway, which are admitted oldest
+// first.
 type gatewayAllocation struct {
 	limits    Limits
 	routes    int
 	listeners map[string]*listenerAllocation
-	// last is the youngest route that the Gateway has accepted.
+	// last is the newest route that the Gateway has accepted so far.
 	last *routes.Route
-	// hasGRPC: without a GRPCRoute, no HTTPRoute has a rival.
+	// hasGRPC is true if any candidate is a GRPCRoute. Otherwise, HTTPRoutes cannot have a hostname conflict.
 	hasGRPC bool
 
 	countServers func(*backends.Backend) int
 	backends     sets.Set[string]
 	endpoints    int
-	// isFull: a route was not accepted because of its endpoints. No younger one is accepted in its place.
+	// isFull is true once a route has exceeded the endpoint limit. Newer routes that add endpoints are then rejected
+	// too, even if they would fit.
 	isFull bool
 }
 
-// listenerAllocation is the part of a gatewayAllocation for one listener.
+// listenerAllocation tracks the routes and domains that have been allocated on one listener.
 type listenerAllocation struct {
 	routes int
 	last   *routes.Route
-	// domains have the kind of their routes as the key.
+	// domains contains the domains in use, by route kind.
 	domains map[string]sets.Set[string]
 }
 
@@ -120,7 +123,8 @@ func allocateGateway(gateway types.NamespacedName, oldestFirst []*routeCandidate
 	return setbacks
 }
 
-// admit gives a route what older ones have left of a claim. It returns that, or nil if it is all.
+// admit grants a route the part of a parentRequest that older routes have left available. It returns the reduced or
+// rejected request, or nil if the request is unchanged.
 func (c *gatewayAllocation) admit(r *routes.Route, wanted *parentRequest) *parentRequest {
 	isNew := c.last != r
 	if isNew && c.limits.Routes.IsExceededBy(c.routes+1) {
@@ -157,10 +161,12 @@ func (c *gatewayAllocation) allocationOf(p ListenerBinding) *listenerAllocation 
 	return h
 }
 
-// rivals have the other kind, because the specification allows either HTTPRoutes or GRPCRoutes on a host name.
+// conflictingKind maps HTTPRoute and GRPCRoute to each other, because the specification allows only one of the two
+// kinds on a hostname.
 var rivals = map[string]string{objectindex.HTTPRoute: objectindex.GRPCRoute, objectindex.GRPCRoute: objectindex.HTTPRoute}
 
-// withoutRivals leaves out the listeners on which an older route of the other kind has one of the host names.
+// withoutConflicts returns the bindings without the listeners on which an older route of the conflicting kind
+// (HTTPRoute or GRPCRoute) uses one of the route's hostnames.
 func (c *gatewayAllocation) withoutRivals(r *routes.Route, places []ListenerBinding) []ListenerBinding {
 	if !c.hasGRPC {
 		return places
@@ -187,7 +193,8 @@ func intersectsAny(domain string, others sets.Set[string]) bool {
 	return false
 }
 
-// refusal returns why a route cannot have the places that its rivals have left.
+// checkBindings returns the problem that prevents a route from using the bindings that remain after hostname conflicts:
+// either none remain, or a listener has reached its route limit.
 func (c *gatewayAllocation) refusal(r *routes.Route, places []ListenerBinding) report.Problem {
 	if len(places) == 0 {
 		return report.New(ReasonHostnameConflict, "An older route of another kind has the same hostname on the listener; use another hostname")
@@ -200,7 +207,8 @@ func (c *gatewayAllocation) refusal(r *routes.Route, places []ListenerBinding) r
 	return report.Problem{}
 }
 
-// reserveEndpoints counts the addresses of the backends that no older route has, unless they are too many.
+// reserveEndpoints adds the addresses of the route's backends to the Gateway's total, except for backends that an older
+// route already uses. It returns a problem instead if the addresses do not fit within the limit.
 func (c *gatewayAllocation) reserveEndpoints(r *routes.Route) report.Problem {
 	if c.limits.Endpoints == 0 {
 		return report.Problem{}
@@ -222,14 +230,15 @@ func (c *gatewayAllocation) reserveEndpoints(r *routes.Route) report.Problem {
 	return report.Problem{}
 }
 
-// occupy notes that a route has some places. All connections for a domain go to one route, so it returns the places without the
-// domains that older ones have, and the names of those listeners.
+// occupy records that a route uses the given bindings. On a listener that does not serve HTTP, all connections for a
+// domain go to a single route. It therefore returns the bindings without the domains that older routes use, and the
+// quoted names of the affected listeners.
 func (c *gatewayAllocation) occupy(r *routes.Route, places []ListenerBinding) (left []ListenerBinding, shared []string) {
 	left = places
 	for i, p := range places {
 		h := c.allocationOf(p)
 		if h.last == r {
-			continue // An earlier parentRef has selected the listener too.
+			continue // An earlier parentRef of this route has already selected the listener.
 		}
 		h.routes, h.last = h.routes+1, r
 		if p.IsHTTP() && !c.hasGRPC {

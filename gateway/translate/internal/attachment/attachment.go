@@ -1,9 +1,10 @@
-// Package attachment is the step of the translator that decides on which listeners and host names each route is served, in three
-// parts:
+// Package attachment is the translation step that decides on which listeners and hostnames each route is served. It has
+// three parts:
 //
-//  1. parent_requests.go: what each parentRef asks for and its listeners allow, whatever other routes there are.
-//  2. allocation.go: what a route does not get of that, because older ones have it or have used up a limit.
-//  3. this file: what is left, and the status that says so.
+//  1. parent_requests.go finds what each parentRef requests and its listeners allow, regardless of other routes.
+//  2. allocation.go finds which parts of a request are denied, because older routes already use them or have exhausted
+//     a limit.
+//  3. This file computes the remaining attachments and the status that reports them.
 package attachment
 
 import (
@@ -22,61 +23,66 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// Attachment is where a route is served.
+// Attachment describes on which Gateways and listeners a route is served, and contains the route's status.
 type Attachment struct {
 	Route *routes.Route
-	// Gateways and Bindings have each Gateway and each listener once.
+	// Gateways and Bindings list the Gateways and listeners that the route is attached to, without duplicates.
 	Gateways []types.NamespacedName
 	Bindings []ListenerBinding
-	// Status has an entry for each parentRef to one of our Gateways.
+	// Status has an entry for each parentRef that refers to one of this controller's Gateways.
 	Status []gatewayv1.RouteParentStatus
-	// claims have what each entry of the Status has asked for.
+	// requests contains the original parentRequest for each entry in Status.
 	claims []parentRequest
 }
 
-// AcceptedOn reports whether an entry of the Status is accepted and selects the listener with an ID, and returns its Gateway.
+// AcceptedOn reports whether the Status entry at index parent is accepted and selects the listener with the given ID.
+// It also returns that entry's Gateway.
 func (a *Attachment) AcceptedOn(parent int, listener string) (gateway types.NamespacedName, ok bool) {
 	c := a.claims[parent]
 	isAccepted := meta.IsStatusConditionTrue(a.Status[parent].Conditions, string(gatewayv1.RouteConditionAccepted))
 	return c.gateway, isAccepted && slices.ContainsFunc(c.places, func(p ListenerBinding) bool { return p.ID == listener })
 }
 
-// ListenerBinding is a listener, with the domains on which it serves a route. It can have none.
+// ListenerBinding is a listener together with the domains on which it serves a route. The list of domains can be empty.
 type ListenerBinding struct {
 	*listeners.AttachPoint
 	Domains []string
 }
 
-// Encrypts reports whether the connections to a backend get TLS again after the listener has terminated it.
+// Encrypts reports whether connections to the backend are encrypted again after this TLS listener has terminated TLS.
 func (p ListenerBinding) Encrypts(b *backends.Backend) bool {
 	return p.Protocol == gatewayv1.TLSProtocolType && !p.Passthrough && b.HasTLSPolicy
 }
 
-// BackendUse is a backend to which a Gateway sends requests or connections.
+// BackendUse records that a Gateway sends requests or connections to a backend.
 type BackendUse struct {
 	Gateway types.NamespacedName
 	Backend backends.ID
-	// Encrypted is the result of ListenerBinding.Encrypts.
+	// Encrypted is true if a TLS listener terminates the connections and encrypts them again for the backend. See
+	// ListenerBinding.Encrypts.
 	Encrypted bool
 }
 
-// Attachments are the results of the step.
+// Attachments contains the results of the attachment step: where each route is served, and which backends each Gateway
+// uses.
 type Attachments struct {
 	Routes *memo.Table[objectindex.Ref, *Attachment]
 	Uses   *memo.Table[BackendUse, []struct{}]
 
-	// accepted counts the routes with valid rules, by the ID of their listener.
+	// accepted counts the attached routes that have valid rules, by listener ID.
 	accepted *memo.Table[string, []struct{}]
-	// referrers have a Gateway once for each route that refers to an object.
+	// referrers maps a backend object to the Gateways whose routes refer to it. A Gateway appears once for each
+	// reference.
 	referrers *memo.Table[objectindex.Ref, []types.NamespacedName]
 }
 
-// Limits protect the data planes. Beyond one, the youngest routes are not accepted.
+// Limits protect the data plane from oversized configurations. When a limit is exceeded, the newest routes are not
+// accepted.
 type Limits struct {
 	Routes, RoutesPerListener, Endpoints report.Limit
 }
 
-// Input is what the step reads.
+// Input contains the settings, and the results of earlier translation steps, that the attachment step reads.
 type Input struct {
 	Cluster    *objectindex.Cluster
 	Gateways   *listeners.Gateways
@@ -86,7 +92,7 @@ type Input struct {
 	Limits     Limits
 }
 
-// New adds the step.
+// New adds the attachment step to the translator.
 func New(in Input) *Attachments {
 	claimants := memo.Each(in.Routes, func(_ objectindex.Ref, r *routes.Route) *routeCandidate {
 		return routeCandidateOf(in.Cluster, in.Gateways, r)
@@ -103,10 +109,11 @@ func New(in Input) *Attachments {
 	return a
 }
 
-// AttachedRoutes returns that field of the status of a listener.
+// AttachedRoutes returns the value of attachedRoutes for a listener's status.
 func (a *Attachments) AttachedRoutes(l *listeners.AttachPoint) int { return len(a.accepted.Get(l.ID)) }
 
-// GatewaysReferringTo returns the Gateways whose routes have a backend that is an object, or belongs to it.
+// GatewaysReferringTo returns the Gateways whose routes use the object as a backend, or use a backend that belongs to
+// the object.
 func (a *Attachments) GatewaysReferringTo(object objectindex.Ref) []types.NamespacedName {
 	return slices.Compact(slices.Clone(a.referrers.Get(object)))
 }

@@ -14,16 +14,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
-// These are the reasons of the condition Accepted that the Gateway API does not have.
+// These are Gangway's own reasons for the Accepted condition, which the Gateway API does not define.
 const (
 	ReasonLimitExceeded    = "LimitExceeded"
 	ReasonHostnameConflict = "HostnameConflict"
 )
 
-// reasonOtherListener is a reason of the condition Shadowed.
+// reasonOtherListener is the reason in the Shadowed condition if a listener with a more specific hostname receives all
+// of a model's requests.
 const reasonOtherListener = "OtherListener"
 
-// conditions returns those of a parentRef.
+// conditions returns the conditions for the parentRef's entry in the route's status.
 func (c parentRequest) conditions(r *routes.Route) []metav1.Condition {
 	const accepted = gatewayv1.RouteConditionAccepted
 	if c.isUnread {

@@ -15,13 +15,13 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// routeCandidate is a route with a parentRequest for each entry of its status.
+// routeCandidate is a route that is waiting for allocation, with one parentRequest for each entry in its status.
 type routeCandidate struct {
 	route  *routes.Route
 	claims []parentRequest
 }
 
-// gateways yields each Gateway once on which the route has a claim.
+// gateways yields each Gateway that the route requests, without duplicates.
 func (c *routeCandidate) gateways(yield func(types.NamespacedName) bool) {
 	for i := range c.claims {
 		gateway := c.claims[i].gateway
@@ -32,22 +32,25 @@ func (c *routeCandidate) gateways(yield func(types.NamespacedName) bool) {
 	}
 }
 
-// parentRequest is what one parentRef asks for.
+// parentRequest describes the listeners that one parentRef of a route asks to attach to, or why it is rejected.
 type parentRequest struct {
 	ref *gatewayv1.ParentReference
-	// gateway is empty for a claim that does not even count as an attempt.
+	// gateway is the requested Gateway. It is empty if the request was rejected early, and so does not take part in any
+	// Gateway's allocation.
 	gateway types.NamespacedName
-	// envoy: the Gateway runs Envoy, and that makes a difference for the route.
+	// envoy is true if the Gateway runs Envoy and the route uses a feature that behaves differently on Envoy.
 	envoy bool
-	// There are either places or a refusal. isUnread: the refusal comes before anything is said about the rules.
+	// A request has either bindings or a rejection. isRejectedEarly is true if the request is rejected regardless of
+	// the route's rules, so that the status does not report on the rules.
 	places   []ListenerBinding
 	refusal  report.Problem
 	isUnread bool
-	// shared are the quoted names of the listeners on which older routes get some of the connections.
+	// shared contains the quoted names of the listeners on which older routes receive some of this route's connections.
 	shared []string
 }
 
-// unread returns the claim of a route that is refused as a whole.
+// rejectedEarly returns a copy of the request that is rejected as a whole, without any conditions about the route's
+// rules.
 func (c parentRequest) unread(why report.Problem) parentRequest {
 	return parentRequest{ref: c.ref, refusal: why, isUnread: true}
 }
@@ -84,11 +87,11 @@ func parentRequestFor(c *objectindex.Cluster, parent *listeners.Parent, r *route
 	return result
 }
 
-// selectListeners returns the listeners that ref selects and that allow the route, or why there are none. Whether a
-// listener is accepted has no influence, as the specification demands.
+// selectListeners returns the listeners that ref selects and that allow the route, or the reason why there are none. As
+// the specification requires, it does not matter whether a listener is accepted.
 func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference, namespaceLabels map[string]string) ([]ListenerBinding, report.Problem) {
 	var places []ListenerBinding
-	// These tell how near the listeners come to a match.
+	// These record how close the listeners came to a match, which determines the reason for a rejection.
 	var isAllowed bool
 	var notAllowed string
 	for _, l := range p.Listeners {
@@ -126,8 +129,8 @@ func describeListeners(p *listeners.Parent) string {
 	return strings.Join(list, ", ")
 }
 
-// refusedDefaults refuses a route for each of our default Gateways that it does not name. Otherwise, a route without parentRefs
-// would have no status.
+// rejectedDefaults returns a rejected request for each of this controller's default Gateways that the route does not
+// name in parentRefs. Otherwise, a route without parentRefs would have no status.
 func refusedDefaults(defaults []types.NamespacedName, r *routes.Route) (claims []parentRequest) {
 	for _, name := range defaults {
 		isNamed := slices.ContainsFunc(r.ParentRefs, func(ref gatewayv1.ParentReference) bool {

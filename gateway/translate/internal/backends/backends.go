@@ -1,5 +1,6 @@
-// Package backends is the step of the translator that finds what a backendRef stands for: a port of a Service, a ServiceImport,
-// an InferencePool or a model, or an AIService. It reads no Pod and no EndpointSlice, so that routes do not depend on them.
+// Package backends is the translation step that resolves a backendRef to an AIService, or to a port of a Service, a
+// ServiceImport, an InferencePool or a model. It does not read Pods or EndpointSlices, so that routes do not depend on
+// them.
 package backends
 
 import (
@@ -23,14 +24,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
-// ID identifies a backend.
+// ID identifies a backend by its object, port and protocol.
 type ID struct {
 	objectindex.Ref
 	Port     int32
 	Protocol ir.Protocol
 }
 
-// Name returns that of the ir.Backend.
+// Name returns the name of the ir.Backend for this ID: KIND/NAMESPACE/NAME/PORT, followed by the protocol unless that
+// is HTTP1.
 func (id ID) Name() string {
 	name := strings.Join([]string{id.Kind, id.Namespace, id.Ref.Name, strconv.Itoa(int(id.Port))}, "/")
 	if id.Protocol != ir.HTTP1 {
@@ -39,55 +41,60 @@ func (id ID) Name() string {
 	return name
 }
 
-// Backend is what routes send requests or connections to.
+// Backend is a resolved backendRef: a destination to which routes send requests or connections.
 type Backend struct {
 	ir.Backend
 	ID ID
 
-	// Service is the Service or ServiceImport whose EndpointSlices have the servers, on the port with the name PortName.
+	// Service is the Service or ServiceImport whose EndpointSlices list the servers. PortName selects the port in those
+	// EndpointSlices.
 	Service  objectindex.Ref
 	PortName string
-	// ClusterSet is the virtual address of a ServiceImport. Not all implementations import EndpointSlices.
+	// ClusterSet is the virtual address of a ServiceImport. It is needed because not all multi-cluster implementations
+	// import EndpointSlices.
 	ClusterSet ir.Endpoint
-	// Pods are the servers if there is no Service. Each of their PodPorts is a server of its own.
+	// Pods selects the server Pods if the backend has no Service. Each of a Pod's PodPorts counts as a separate server.
 	Pods     objectindex.Selector
 	PodPorts []int32
 
-	// Owner is the model that a Service belongs to, whose policies apply to it.
+	// Owner is the model that owns the backend's Service, if any. The model's policies also apply to the Service.
 	Owner objectindex.Ref
-	// OfModel is set if the backend is a ModelServing or VLLMService, or the Service of its route.
+	// OfModel is set if the backend is a ModelServing or VLLMService, or the Service that such a model's own route
+	// uses.
 	OfModel ModelPort
-	// HasTLSPolicy: the protocol is TCP, and a BackendTLSPolicy applies to the port.
+	// HasTLSPolicy is true if the protocol is TCP and a BackendTLSPolicy applies to the port.
 	HasTLSPolicy bool
-	// IsFallback: it is an AIService with spec.fallback.
+	// IsFallback is true if the backend is an AIService with spec.fallback set.
 	IsFallback bool
-	// Picker selects the servers of an InferencePool. FailsOpen: they also get requests without its answer.
+	// Picker is the endpoint picker that selects the servers of an InferencePool. FailsOpen is true if the servers get
+	// requests even when the picker does not respond.
 	Picker    *Backend
 	FailsOpen bool
 }
 
-// Object returns the object that the backend is a port of.
+// Object returns the Kubernetes object that the backend refers to. For an endpoint picker, that is its Service.
 func (b *Backend) Object() objectindex.Ref { return cmp.Or(b.Service, b.ID.Ref) }
 
-// NameWithTLS returns the name of the ir.Backend for connections that are encrypted again after a listener has terminated TLS.
-// Other listeners can forward to the same port as it is.
+// NameWithTLS returns the name of the ir.Backend for connections that are encrypted again after a listener has
+// terminated TLS. The name is distinct because other listeners can forward to the same port without adding TLS.
 func (b *Backend) NameWithTLS() string { return b.Name + "/TLS" }
 
-// Backends finds backends.
+// Backends resolves backend references, and caches the results.
 type Backends struct {
 	cluster *objectindex.Cluster
-	// tlsPolicies counts the BackendTLSPolicies of a port, and without its name those of the whole Service.
+	// tlsPolicies counts the BackendTLSPolicies that target each Service port. A key without a port name counts the
+	// policies for the whole Service.
 	tlsPolicies *memo.Table[servicePort, []struct{}]
 	find        func(ID) lookupResult
 }
 
-// lookupResult has either a backend, or the reason why there is none.
+// lookupResult contains either a backend, or the reason why the lookup failed.
 type lookupResult struct {
 	backend *Backend
 	problem report.Problem
 }
 
-// New adds the step.
+// New adds the step that resolves backends to the translator.
 func New(c *objectindex.Cluster) *Backends {
 	b := &Backends{cluster: c, tlsPolicies: memo.Count(c.Policies, portsWithTLS)}
 	b.find = memo.Func(c.Graph, func(wanted ID) lookupResult {
@@ -97,7 +104,7 @@ func New(c *objectindex.Cluster) *Backends {
 	return b
 }
 
-// groups have the API group of each kind that a route can refer to.
+// groups maps each kind that a route can use as a backend to its API group.
 var groups = map[string]gatewayv1.Group{
 	objectindex.Service:       corev1.GroupName,
 	objectindex.ServiceImport: mcsv1alpha1.GroupName,
@@ -107,7 +114,7 @@ var groups = map[string]gatewayv1.Group{
 	objectindex.InferencePool: inferencev1.GroupName,
 }
 
-// Resolve returns what a route refers to, or why that is nothing.
+// Resolve returns the backend that a route's backendRef refers to, or the reason why the reference is invalid.
 func (b *Backends) Resolve(from objectindex.Ref, ref *gatewayv1.BackendObjectReference) (*Backend, report.Problem) {
 	group := ptr.Deref(ref.Group, "")
 	to := objectindex.NewRef(string(ptr.Deref(ref.Kind, objectindex.Service)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
@@ -116,7 +123,7 @@ func (b *Backends) Resolve(from objectindex.Ref, ref *gatewayv1.BackendObjectRef
 			group, withGroup(objectindex.ServiceImport), withGroup(objectindex.ModelServing), withGroup(objectindex.VLLMService),
 			withGroup(objectindex.AIService), withGroup(objectindex.InferencePool))
 	}
-	// Whether the object exists is not disclosed to other namespaces.
+	// Check the grant first, so that other namespaces cannot learn whether the object exists.
 	if !b.cluster.Granted(from, string(group), to) {
 		return nil, problemOf(to, gatewayv1.RouteReasonRefNotPermitted, "is in another namespace; a ReferenceGrant there must allow %ss of namespace %s",
 			from.Kind, from.Namespace)
@@ -125,11 +132,12 @@ func (b *Backends) Resolve(from objectindex.Ref, ref *gatewayv1.BackendObjectRef
 	return result.backend, result.problem
 }
 
-// Get returns the backend with an ID, or nil if it is gone.
+// Get returns the backend with the given ID, or nil if it no longer resolves.
 func (b *Backends) Get(id ID) *Backend { return b.find(id).backend }
 
-// read gets what a route wants: the port is 0 if it names none, and HTTP1 stands for the version of HTTP that the port has. The
-// ID of the result has the actual values, and leads to the same result.
+// read resolves the backend that a route asks for. In wanted, the port is 0 if the route does not name a port, and
+// HTTP1 means whichever HTTP version the port speaks. The result's ID has the actual values, and resolves to the same
+// backend.
 func (b *Backends) read(wanted ID) (*Backend, report.Problem) {
 	switch wanted.Kind {
 	case objectindex.Service:
@@ -165,7 +173,8 @@ func onlyForHTTPRoutes(object objectindex.Ref) report.Problem {
 	return problemOf(object, gatewayv1.RouteReasonUnsupportedProtocol, "is not supported for this kind of route; use an HTTPRoute")
 }
 
-// provider returns an AIService as a backend without servers. Its filter sends the requests.
+// provider resolves an AIService to a backend without servers, because the AIService's filter sends the requests
+// itself.
 func (b *Backends) provider(wanted ID) (*Backend, report.Problem) {
 	s, exists := b.cluster.Policies.Get(wanted.Ref).(*gangwayv1alpha1.AIService)
 	if !exists {

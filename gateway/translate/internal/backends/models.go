@@ -18,17 +18,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// ModelPort is a port of the servers of a ModelServing or VLLMService.
+// ModelPort identifies a port on the servers of a ModelServing or VLLMService.
 type ModelPort struct {
 	Model objectindex.Ref
 	Port  int32
-	// IsOfRoute: it is the port of the model's Service or of its spec, and so stands for the one on which each Pod takes requests.
+	// IsOfRoute is true if Port is the port of the model's Service or spec. It then stands for whichever port each Pod
+	// accepts requests on.
 	IsOfRoute bool
-	// Disaggregated: the model has gatewayRef.prefillDecode for this port, whichever HTTPRoute refers to it.
+	// Disaggregated is true if the model's gatewayRef.prefillDecode applies to this port, regardless of which HTTPRoute
+	// refers to the port.
 	Disaggregated bool
 }
 
-// ModelOf returns the entry Pods of a ModelServing or VLLMService, or nil if it does not exist.
+// ModelOf returns the routing description of a ModelServing or VLLMService, including the selector and port of its
+// entry Pods. It returns nil if the model does not exist.
 func ModelOf(c *objectindex.Cluster, model objectindex.Ref) *route.Input {
 	if model.Kind == objectindex.ModelServing {
 		if ms := c.ModelServings.Get(model.NamespacedName); ms != nil {
@@ -40,7 +43,7 @@ func ModelOf(c *objectindex.Cluster, model objectindex.Ref) *route.Input {
 	return nil
 }
 
-// model returns a port of the entry Pods of a ModelServing or VLLMService. They need no Service.
+// model resolves a reference to a ModelServing or VLLMService to a port of its entry Pods. No Service is needed.
 func (b *Backends) model(wanted ID) (*Backend, report.Problem) {
 	model := ModelOf(b.cluster, wanted.Ref)
 	if model == nil {
@@ -64,7 +67,7 @@ func (b *Backends) model(wanted ID) (*Backend, report.Problem) {
 	return result, report.Problem{}
 }
 
-// modelPort gets the ID of the model itself, or of its Service.
+// modelPort returns the ModelPort for a backend. id is the backend ID of either the model itself or its Service.
 func (b *Backends) modelPort(model objectindex.Ref, id ID, isOfRoute bool) ModelPort {
 	result := ModelPort{Model: model, Port: id.Port, IsOfRoute: isOfRoute}
 	if model.Kind == objectindex.ModelServing && isOfRoute && id.Protocol == ir.HTTP1 {
@@ -74,7 +77,8 @@ func (b *Backends) modelPort(model objectindex.Ref, id ID, isOfRoute bool) Model
 	return result
 }
 
-// scaleToZero returns zero unless the model can sleep.
+// scaleToZero returns a model's scale-to-zero settings. They are empty if the model does not exist or cannot scale to
+// zero.
 func (b *Backends) scaleToZero(model objectindex.Ref) demand.Settings {
 	if model.Kind == objectindex.ModelServing {
 		if ms := b.cluster.ModelServings.Get(model.NamespacedName); ms != nil {
@@ -86,7 +90,8 @@ func (b *Backends) scaleToZero(model objectindex.Ref) demand.Settings {
 	return demand.Settings{}
 }
 
-// withTurn adds what the leader has decided for a model with yieldSeconds, and what the manager says of its start.
+// withSwapState adds the model swapping state to the settings of a model with yieldSeconds: the leader's swap decision,
+// and what the manager reports about the model's startup.
 func (b *Backends) withTurn(s demand.Settings, status *workloadv1alpha1.TurnStatus, conditions []metav1.Condition) demand.Settings {
 	if s.Yield == 0 {
 		return s

@@ -18,13 +18,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
-// kindEndpointPicker is a Service in the ID of a backend. Routes can refer to the same port, with other settings for TLS.
+// kindEndpointPicker is the kind in the backend ID of an endpoint picker's Service. A separate kind is needed because
+// routes can refer to the same Service port with different TLS settings.
 const kindEndpointPicker = "EndpointPicker"
 
-// FailOpenOnEnvoy is what the status of a pool says if the Gateway runs Envoy, which does less than was asked for.
+// FailOpenOnEnvoy is the note in an InferencePool's status if its Gateway runs Envoy, which supports FailOpen only
+// partially.
 const FailOpenOnEnvoy = "The Gateway runs Envoy, which applies FailOpen only until the request body arrives; later endpoint picker failures return status 503"
 
-// PoolLabels returns the labels of the Pods of an InferencePool, or none if no Pod can have them.
+// PoolLabels returns the labels that select an InferencePool's Pods, or nil if the selector is invalid.
 func PoolLabels(pool *inferencev1.InferencePool) map[string]string {
 	if selectorProblem(pool) != "" {
 		return nil
@@ -36,7 +38,8 @@ func PoolLabels(pool *inferencev1.InferencePool) map[string]string {
 	return set
 }
 
-// selectorProblem returns why the selector of an InferencePool is not valid, or "". Its CRD checks only the values.
+// selectorProblem returns why an InferencePool's selector is invalid, or "". It checks the label keys, because the CRD
+// validates only the values.
 func selectorProblem(pool *inferencev1.InferencePool) string {
 	for _, key := range slices.Sorted(maps.Keys(pool.Spec.Selector.MatchLabels)) {
 		if len(validation.IsQualifiedName(string(key))) > 0 {
@@ -46,9 +49,10 @@ func selectorProblem(pool *inferencev1.InferencePool) string {
 	return ""
 }
 
-// pool returns the Pods of an InferencePool. The Inference Extension demands that the port of the reference has no effect. If
-// the reference to the endpoint picker is not valid, requests are handled as if the picker did not respond: with the failure
-// mode FailClose no Pod gets them. So are connections of TCPRoutes and TLSRoutes.
+// pool resolves a reference to an InferencePool to the pool's Pods. The port in the reference is ignored, as the
+// Inference Extension requires. If the reference to the endpoint picker is invalid, requests are handled as if the
+// picker did not respond, so with the failure mode FailClose they do not reach any Pod. Connections from TCPRoutes and
+// TLSRoutes are handled in the same way.
 func (b *Backends) pool(wanted ID) (*Backend, report.Problem) {
 	pool := b.cluster.InferencePools.Get(wanted.NamespacedName)
 	if pool == nil {
@@ -67,7 +71,7 @@ func (b *Backends) pool(wanted ID) (*Backend, report.Problem) {
 	}
 	result := newBackend(id, true)
 	if hasPicker(pool) && id.Protocol != ir.TCP {
-		result.Picker, _ = b.pickerOf(pool) // The status of the pool has the problem.
+		result.Picker, _ = b.pickerOf(pool) // The pool's status reports the problem.
 		result.Picked, result.FailsOpen = result.Picker != nil, !failsClosed(pool)
 	}
 	if result.Picked || !failsClosed(pool) {
@@ -88,10 +92,12 @@ func (b *Backends) pickerOf(pool *inferencev1.InferencePool) (*Backend, report.P
 	return b.picker(to.NamespacedName, int32(ref.Port.Number))
 }
 
-// unverified is for endpoint pickers, whose certificates are self-signed by default.
+// unverified is the TLS configuration for endpoint pickers. It skips verification, because their certificates are
+// self-signed by default.
 var unverified = &ir.BackendTLS{Unverified: true}
 
-// picker returns the Service of an endpoint picker. It has TLS, unless the port says that it has not.
+// picker resolves the Service of an endpoint picker. Connections use TLS unless the port's appProtocol is
+// kubernetes.io/h2c.
 func (b *Backends) picker(name types.NamespacedName, number int32) (*Backend, report.Problem) {
 	asService := objectindex.Ref{Kind: objectindex.Service, NamespacedName: name}
 	service, port, problem := b.portOfService(ID{asService, number, ir.H2C})
@@ -106,14 +112,14 @@ func (b *Backends) picker(name types.NamespacedName, number int32) (*Backend, re
 	return result, report.Problem{}
 }
 
-// hasPicker reports whether an InferencePool has an endpoint picker, which became optional in a later version.
+// hasPicker reports whether an InferencePool has an endpoint picker, which is optional in later versions of the API.
 func hasPicker(pool *inferencev1.InferencePool) bool { return pool.Spec.EndpointPickerRef.Name != "" }
 
 func failsClosed(pool *inferencev1.InferencePool) bool {
 	return hasPicker(pool) && pool.Spec.EndpointPickerRef.FailureMode != inferencev1.EndpointPickerFailOpen
 }
 
-// PoolConditions returns the conditions of an InferencePool for a Gateway whose routes refer to it.
+// PoolConditions returns an InferencePool's status conditions for a Gateway whose routes refer to the pool.
 func (b *Backends) PoolConditions(pool *inferencev1.InferencePool, gateway types.NamespacedName) []metav1.Condition {
 	if problem := selectorProblem(pool); problem != "" {
 		return []metav1.Condition{

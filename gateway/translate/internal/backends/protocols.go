@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 )
 
-// protocolOfRoutes returns how the routes of a kind use their backends.
+// protocolOfRoutes returns the protocol that routes of the given kind use to reach their backends.
 func protocolOfRoutes(kind string) ir.Protocol {
 	switch kind {
 	case objectindex.GRPCRoute:
@@ -24,7 +24,8 @@ func protocolOfRoutes(kind string) ir.Protocol {
 	}
 }
 
-// protocolOnPort lets the port choose the version of HTTP for an HTTPRoute. It returns nothing if that cannot use the port.
+// protocolOnPort returns the protocol to use on a port. For an HTTPRoute, which asks for HTTP1, the port's appProtocol
+// selects the HTTP version. It returns "" if an HTTPRoute cannot use the port.
 func protocolOnPort(wanted ir.Protocol, appProtocol string) ir.Protocol {
 	if wanted != ir.HTTP1 {
 		return wanted
@@ -39,13 +40,14 @@ func protocolOnPort(wanted ir.Protocol, appProtocol string) ir.Protocol {
 	}
 }
 
-// needsTLS reports whether the servers of a port would not understand requests without TLS.
+// needsTLS reports whether a port's appProtocol requires TLS.
 func needsTLS(port *corev1.ServicePort) bool {
 	protocol := strings.ToLower(ptr.Deref(port.AppProtocol, ""))
 	return protocol == "https" || protocol == "kubernetes.io/wss"
 }
 
-// Transport returns the protocol that the port has in a Service and in its EndpointSlices.
+// Transport returns the transport protocol, TCP or UDP, that the backend's port has in a Service and its
+// EndpointSlices.
 func (id ID) Transport() corev1.Protocol {
 	if id.Protocol == ir.UDP {
 		return corev1.ProtocolUDP

@@ -65,8 +65,9 @@ func (b *Backends) service(wanted ID) (*Backend, report.Problem) {
 	return result, report.Problem{}
 }
 
-// ResolveOwn is Resolve for the HTTPRoute of a model. The manager changes the port of the model's Service and that of the route in
-// two writes, and no request must fail between them. So the port of the Service counts.
+// ResolveOwn resolves a backendRef in a model's own HTTPRoute. Unlike Resolve, it falls back to the current port of the
+// model's Service. The manager changes the Service's port and the route's port in two separate writes, and requests
+// must not fail in between.
 func (b *Backends) ResolveOwn(from objectindex.Ref, ref *gatewayv1.BackendObjectReference) (*Backend, report.Problem) {
 	result, problem := b.Resolve(from, ref)
 	if !problem.Found() {
@@ -87,14 +88,14 @@ func (b *Backends) portOfService(wanted ID) (*corev1.Service, *corev1.ServicePor
 		return nil, nil, notFound(wanted.Ref)
 	}
 	if service.Spec.Type == corev1.ServiceTypeExternalName {
-		// The specification advises against it because of CVE-2021-25740.
+		// The specification advises against supporting ExternalName Services, because of CVE-2021-25740.
 		return nil, nil, problemOf(wanted.Ref, gatewayv1.RouteReasonInvalidKind, "is of type ExternalName, which is not supported; use a Service with EndpointSlices")
 	}
 	port, problem := findPort(service.Spec.Ports, wanted)
 	return service, port, problem
 }
 
-// findPort returns the port that a route wants, if the route can use it.
+// findPort returns the Service port that a route asks for, or the reason why the route cannot use it.
 func findPort(ports []corev1.ServicePort, wanted ID) (*corev1.ServicePort, report.Problem) {
 	i := slices.IndexFunc(ports, func(p corev1.ServicePort) bool {
 		return p.Port == wanted.Port && cmp.Or(p.Protocol, corev1.ProtocolTCP) == wanted.Transport()
@@ -110,7 +111,7 @@ func findPort(ports []corev1.ServicePort, wanted ID) (*corev1.ServicePort, repor
 	return port, report.Problem{}
 }
 
-// on returns the ID with the protocol that it has on a port.
+// on returns a copy of the ID with the protocol that the port's appProtocol selects.
 func (id ID) on(port *corev1.ServicePort) ID {
 	id.Protocol = protocolOnPort(id.Protocol, ptr.Deref(port.AppProtocol, "http"))
 	return id
@@ -132,7 +133,7 @@ func ownerOf(service *corev1.Service) objectindex.Ref {
 	return objectindex.NewRef(model.APIKind(), model.Namespace, model.Name)
 }
 
-// serviceImport returns a port of a ServiceImport of the Multi-Cluster Services API.
+// serviceImport resolves a reference to a port of a ServiceImport from the Multi-Cluster Services API.
 func (b *Backends) serviceImport(wanted ID) (*Backend, report.Problem) {
 	imported := b.cluster.ServiceImports.Get(wanted.NamespacedName)
 	if imported == nil {
@@ -142,7 +143,7 @@ func (b *Backends) serviceImport(wanted ID) (*Backend, report.Problem) {
 	for _, p := range imported.Spec.Ports {
 		ports = append(ports, corev1.ServicePort{Name: p.Name, Protocol: p.Protocol, AppProtocol: p.AppProtocol, Port: p.Port})
 	}
-	// The CRDs of routes require a port only for Services.
+	// The route CRDs require a port only for Services.
 	if wanted.Port == 0 {
 		return nil, problemOf(wanted.Ref, gatewayv1.RouteReasonBackendNotFound, "needs a port in the backendRef; it has %s", describePorts(ports))
 	}
@@ -157,7 +158,7 @@ func (b *Backends) serviceImport(wanted ID) (*Backend, report.Problem) {
 			"has the appProtocol %q on port %d, but a BackendTLSPolicy applies only to Services; use a port without TLS", *port.AppProtocol, port.Port)
 	}
 	if ips := imported.Spec.IPs; len(ips) > 0 && ips[0] != corev1.ClusterIPNone {
-		// The API server has this rule for EndpointSlices, but does not validate a ServiceImport.
+		// The API server enforces this rule for EndpointSlices, but does not validate a ServiceImport's addresses.
 		ip, err := netip.ParseAddr(ips[0])
 		if err != nil || !ip.IsGlobalUnicast() || ip.Zone() != "" {
 			return nil, problemOf(wanted.Ref, gatewayv1.RouteReasonBackendNotFound,

@@ -1,5 +1,5 @@
-// Package backendservers is the step of the translator that finds the servers of a backend. It is the only one that reads Pods and
-// EndpointSlices, which change most often.
+// Package backendservers is the translation step that finds the servers of each backend. Pods and EndpointSlices change
+// more often than other objects, so reading their addresses is confined to this step.
 package backendservers
 
 import (
@@ -14,37 +14,40 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// Servers are those of one backend.
+// Servers describes the servers of one backend.
 type Servers struct {
-	// Addresses are those that are ready, and those that still serve while they terminate.
+	// Addresses lists the servers that are ready, and the servers that still serve while they terminate.
 	Addresses []ir.Endpoint
-	// Roles is nil without gatewayRef.prefillDecode. With it, the Addresses are the decode servers.
+	// Roles lists the prefill and decode servers of a model with gatewayRef.prefillDecode, and is otherwise nil. If it
+	// is set, Addresses contains only the decode servers.
 	Roles *balancing.PrefillDecode
-	// Names is nil unless the servers of a model differ in their names.
+	// Names records which model names each server serves. It is nil unless the model's servers differ in their names.
 	Names *balancing.Names
-	// Ranks is nil unless some of them have data-parallel ranks.
+	// Ranks describes the servers' data-parallel ranks. It is nil if no server has ranks.
 	Ranks *balancing.Ranks
-	// Versions is nil outside a rollout, and LostWorkers unless the node of a worker is unreachable.
+	// Versions identifies the new and the failed servers during a rollout, and is otherwise nil. LostWorkers lists the
+	// servers with a worker Pod on an unreachable node, and is nil if there are none.
 	Versions    *balancing.Versions
 	LostWorkers *balancing.LostWorkers
-	// Count is for the limit of a Gateway.
+	// Count is the number of servers that count toward the Gateway's endpoint limit.
 	Count int
-	// CannotActivate: the model scales to zero, and its Pods cannot be scheduled.
+	// CannotActivate is true if the model scales to zero, has no active server, and its Pods cannot be scheduled.
 	CannotActivate bool
 	// WaitsForQuota is true if the model scales to zero, and Kueue has not admitted any of its replicas.
 	WaitsForQuota bool
 }
 
-// Finder finds servers. Each of its results is computed only for those who ask for it.
+// Finder finds the servers of backends. Each result is computed on demand and cached.
 type Finder struct {
 	Of func(backends.ID) *Servers
-	// Checked returns the servers of a model that have served and still run, or nil if there are none.
+	// Checked returns the servers that a model's health checks must cover: those that have served and are still
+	// running. It returns nil if there are none.
 	Checked func(backends.ModelPort) *balancing.Checked
-	// Sizes returns what the Pods of a model say of their sizes.
+	// Sizes returns the capacity of a model's servers, as the engine flags in their Pods specify it.
 	Sizes func(backends.ModelPort) *Sizes
 }
 
-// New adds the step.
+// New adds the step that finds the servers of backends to the translator.
 func New(c *objectindex.Cluster, all *backends.Backends) *Finder {
 	lineupOf := memo.Func(c.Graph, func(of backends.ModelPort) modelbackends.ServedRevisions { return lineup(c, of) })
 	ranksAt := memo.Func(c.Graph, func(of backends.ModelPort) ranks { return ranksOf(c, of, lineupOf(of)) })
@@ -97,10 +100,10 @@ func serversOf(c *objectindex.Cluster, b *backends.Backend, lineupOf func(backen
 	return s
 }
 
-// endpoints have whether they are draining.
+// endpoints is a set of servers. The value is true if the server is draining.
 type endpoints map[ir.Endpoint]bool
 
-// add adds a server. If it is there already, it is draining only if both are.
+// add adds a server to the set. A server that is added more than once is draining only if it was draining every time.
 func (e endpoints) add(address string, port int32, draining bool) {
 	server := ir.Endpoint{Address: address, Port: port}
 	other, found := e[server]

@@ -15,10 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// An engine that hangs can fail a probe, its own or that of a worker, and so leave the endpoints long before
-// healthCheck.replaceAfter. This file lists the servers that healthCheck.generate must follow all the same.
+// A hung engine can fail its own probe or a worker's probe, and so drop out of the endpoints long before
+// healthCheck.replaceAfter has passed. This file lists the servers that healthCheck.generate must keep checking even
+// then.
 
-// checked returns the servers of a model that have served and still run, or nil if there are none.
+// checked returns the servers that a model's health checks must cover: those that have served and are still running. It
+// returns nil if there are none.
 func checked(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions, r ranks) *balancing.Checked {
 	hasServed := func(p furtherPort) bool { return p.isLost || p.isReady && !p.Draining }
 	var all []balancing.Server
@@ -31,13 +33,14 @@ func checked(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.Serv
 	return &balancing.Checked{Servers: onePerAddress(all)}
 }
 
-// podServer is a server with its Pod.
+// podServer is a server together with the Pod that runs it.
 type podServer struct {
 	balancing.Server
 	pod *corev1.Pod
 }
 
-// serversAmong returns the servers among some Pods of a model: the entry Pods of the roles that get requests.
+// serversAmong returns the servers among the given Pods of a model, which are the entry Pods of the roles that receive
+// requests.
 func serversAmong(c *objectindex.Cluster, pods []*corev1.Pod, of backends.ModelPort, l modelbackends.ServedRevisions) (all []podServer) {
 	model := backends.ModelOf(c, of.Model)
 	if model == nil {
@@ -54,7 +57,8 @@ func serversAmong(c *objectindex.Cluster, pods []*corev1.Pod, of backends.ModelP
 	return all
 }
 
-// podsThatHaveServed leaves out the Pods that load, and those that are Ready but still wait for the rest of their group.
+// podsThatHaveServed returns the Pods of a model that serve, or that have lost their readiness. It omits Pods that are
+// still loading, and Pods that are Ready but still wait for the rest of their ServingGroup.
 func podsThatHaveServed(c *objectindex.Cluster, model objectindex.Ref) (pods []*corev1.Pod) {
 	for _, pod := range modelbackends.Newest(c.PodsOfModel(model)) {
 		needsNoLabel := model.Kind != objectindex.ModelServing
@@ -67,12 +71,14 @@ func podsThatHaveServed(c *objectindex.Cluster, model objectindex.Ref) (pods []*
 	return pods
 }
 
-// wasSelected reports whether the manager has let a Pod get requests.
+// wasSelected reports whether the manager has ever marked a Pod to receive requests, as shown by its serving label or
+// its served-until annotation.
 func wasSelected(pod *corev1.Pod) bool {
 	return modelbackends.ServingValue(pod) != "" || pod.Annotations[names.AnnotationServedUntil] != ""
 }
 
-// isEntryOf reports whether a Pod is an entry Pod of a role. Those of a VLLMService have no role.
+// isEntryOf reports whether a Pod is an entry Pod of the role. An empty role matches every Pod, because the Pods of a
+// VLLMService have no role.
 func isEntryOf(pod *corev1.Pod, role string) bool {
 	return role == "" || pod.Labels[names.LabelRole] == role && pod.Labels[names.LabelEntry] == names.EntryValue
 }

@@ -17,14 +17,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// A Ready Pod can still be a bad choice, because of its version or because of the nodes of its role replica. No EndpointSlice
-// shows either.
+// A Ready Pod can still be a bad choice for a request, because of its revision or because of the nodes that run its
+// role replica. EndpointSlices show neither.
 
-// endpointState says which servers of a model are new, have failed, have lost a worker or will stop. It is zero for a model at rest.
+// endpointState records which servers of a model are new, have failed, have lost a worker or are about to stop. It is
+// the zero value for a model in a steady state.
 type endpointState struct {
 	versions    *balancing.Versions
 	lostWorkers *balancing.LostWorkers
-	// ending has the addresses of the servers that are about to stop.
+	// ending contains the addresses of the servers that are about to stop.
 	ending []string
 	// standby lists the servers that no Service selects because they are on standby. They remain as draining servers, so that their
 	// stored responses can be reached, and so that they serve if the replacement fails while the manager is down.
@@ -61,7 +62,8 @@ func endpointStateOf(c *objectindex.Cluster, of backends.ModelPort, l modelbacke
 	return s
 }
 
-// standbyServers leaves out prefill servers, which are not among the addresses of a backend.
+// standbyServers returns the servers of a model's standby Pods. It omits prefill servers, which are not among a
+// backend's addresses.
 func standbyServers(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions, r ranks) (all []ir.Endpoint) {
 	pods := c.PodsOfModel(of.Model)
 	if !slices.ContainsFunc(pods, modelbackends.IsStandby) {
@@ -86,7 +88,8 @@ func judgedRevisions(c *objectindex.Cluster, model objectindex.Ref) []workloadv1
 	return nil
 }
 
-// versionsOfPods returns a function for the version of a Pod.
+// versionsOfPods returns a function that classifies a Pod as old, new or failed, based on the revisions that the
+// rollout analysis covers. A Pod that is itself blamed for failed requests also counts as failed.
 func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) balancing.Version {
 	isOpen := func(j workloadv1alpha1.JudgedRevision) bool { return j.Failure == nil }
 	all, failed := podreport.PodsOf(judged...), podreport.PodsOf(slices.DeleteFunc(slices.Clone(judged), isOpen)...)
@@ -101,7 +104,8 @@ func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) 
 	}
 }
 
-// troubledReplicas returns the replicas with a Pod on a node that shuts down, and with a worker on a node that is unreachable.
+// disruptedReplicas returns two sets of a model's role replicas: those with any Pod on a node that is shutting down,
+// and those with a worker Pod on an unreachable node.
 func troubledReplicas(c *objectindex.Cluster, model objectindex.Ref) (shutsDown, hasLostWorker map[string]bool) {
 	shutsDown, hasLostWorker = map[string]bool{}, map[string]bool{}
 	for _, pod := range c.PodsOfModel(model) {
@@ -115,7 +119,8 @@ func troubledReplicas(c *objectindex.Cluster, model objectindex.Ref) (shutsDown,
 	return shutsDown, hasLostWorker
 }
 
-// entriesByAddress returns the entry Pod for each HOST:PORT at which a replica takes requests, or will take them.
+// entriesByAddress maps each HOST:PORT at which a replica accepts requests, or will accept them, to the replica's entry
+// Pod.
 func entriesByAddress(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions, r ranks) map[string]*corev1.Pod {
 	entries, portOf := map[string]*corev1.Pod{}, entryPorts(c, of, l)
 	for _, pod := range byPrecedence(c.PodsOfModel(of.Model)) {
@@ -134,15 +139,16 @@ func entriesByAddress(c *objectindex.Cluster, of backends.ModelPort, l modelback
 	return entries
 }
 
-// withStanding returns the Servers with their standing.
+// withEndpointState returns the Servers with the model's standby servers, stopping servers, rollout versions and lost
+// workers applied.
 func (s *Servers) withStanding(of endpointState) *Servers {
 	s = s.withStandby(of.standby).withDraining(of.ending)
 	s.Versions, s.LostWorkers = of.versions, of.lostWorkers
 	if of.versions == nil {
 		return s
 	}
-	// A data plane before 0.7.0 avoids a failed version only if its servers are draining. But a model or a name that has only
-	// draining servers counts as down there.
+	// A proxy Pod older than 0.7.0 avoids a failed version only if its servers are marked as draining. However, such a
+	// Pod treats a model or model name that has only draining servers as down.
 	if marked := s.withDraining(of.versions.Failed); marked.Names == nil && marked.canServe() {
 		return marked
 	}
@@ -166,7 +172,7 @@ func (s *Servers) withStandby(standby []ir.Endpoint) *Servers {
 	return &extended
 }
 
-// withDraining returns Servers in which some addresses are draining. It does not change s.
+// withDraining returns s with the given addresses marked as draining. It does not modify s.
 func (s *Servers) withDraining(addresses []string) *Servers {
 	if len(addresses) == 0 {
 		return s

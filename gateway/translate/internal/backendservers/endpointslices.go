@@ -14,7 +14,7 @@ func serviceEndpoints(all []*discoveryv1.EndpointSlice, b *backends.Backend) []i
 	if len(all) == 0 && b.ClusterSet.Address != "" {
 		return []ir.Endpoint{b.ClusterSet}
 	}
-	// With two families, each Pod has an address of both. One of them is enough.
+	// In a dual-stack Service, each Pod has an address in both IP families. One family is enough.
 	if list := endpointsOfFamily(all, b, discoveryv1.AddressTypeIPv4); len(list) > 0 {
 		return list
 	}

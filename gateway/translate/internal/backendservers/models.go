@@ -13,32 +13,35 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// servingPods returns the Pods of a backend, without those of a ModelServing that could not answer a request.
+// servingPods returns the Pods that a backend selects. For a ModelServing, it omits the Pods that could not serve a
+// request.
 func servingPods(c *objectindex.Cluster, b *backends.Backend) []*corev1.Pod {
 	pods, model := c.Pods(b.Pods), b.OfModel.Model
 	if model.Kind != objectindex.ModelServing {
 		return pods
 	}
 	if b.ScaleToZero.Model != "" {
-		// Only the manager knows whether a group is still waking.
+		// Only the manager knows whether a ServingGroup is still in its cold start.
 		return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool { return pod.Labels[names.LabelServing] != names.EntryValue })
 	}
 	targets, err := modelbackends.Targets(c.ModelServings.Get(model.NamespacedName), c.Revisions.Get(model.NamespacedName), c.PodsOfModel(model))
 	if err != nil {
-		// The manager reports a broken revision. It must not become an outage.
+		// The manager reports a broken revision, which must not cause an outage here.
 		return pods
 	}
 	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
-		// The drain of the last Pods would not end while they get requests.
+		// Exclude draining Pods even if they are the last ones, because their drain would not end while they get
+		// requests.
 		isLastResort := len(targets) == 0 && pod.Annotations[names.AnnotationServedUntil] == ""
 		// Terminating Pods stay as draining servers, as in EndpointSlices.
 		return !targets.Has(pod.Name) && !isLastResort && pod.DeletionTimestamp == nil
 	})
 }
 
-// mustFinishDrain reports whether the terminating Pods of a VLLMService get no requests although it has no other servers. They
-// end when their requests do. While a successor loads, they are welcome to bridge the gap. Otherwise new requests would only
-// keep them from freeing their GPUs, and be cut in the end.
+// mustFinishDrain reports whether a VLLMService's terminating Pods must get no new requests, even though the model has
+// no other servers. Such Pods exit when their requests finish. While a replacement Pod is loading, they may bridge the
+// gap. Without a replacement, new requests would only keep them from freeing their GPUs, and would eventually be cut
+// off.
 func mustFinishDrain(c *objectindex.Cluster, model objectindex.Ref, servers []ir.Endpoint) bool {
 	if model.Kind != objectindex.VLLMService || len(servers) == 0 || hasActiveServer(servers) {
 		return false
@@ -46,7 +49,7 @@ func mustFinishDrain(c *objectindex.Cluster, model objectindex.Ref, servers []ir
 	pods := c.PodsOfModel(model)
 	waitsForRequests := func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && podstate.HasDrainHook(pod) }
 	if !slices.ContainsFunc(pods, waitsForRequests) {
-		return false // Pods that only sleep end no sooner without requests.
+		return false // Pods whose preStop hook only sleeps would not exit any sooner without requests.
 	}
 	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		hasEnded := pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodFailed

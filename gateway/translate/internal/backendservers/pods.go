@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// podEndpoints returns the servers of Pods. The conditions are those that Kubernetes uses for EndpointSlices: a Pod gets
-// requests while it is ready, and after its deletion only if no other is left.
+// podEndpoints returns the servers of the given Pods. It applies the same rules as Kubernetes does for EndpointSlices:
+// a Pod gets requests while it is ready, and a terminating Pod gets them only if no other Pod is left.
 func podEndpoints(pods []*corev1.Pod, ports []int32) []ir.Endpoint {
 	all := endpoints{}
 	for _, pod := range pods {
@@ -32,8 +32,8 @@ func podEndpoints(pods []*corev1.Pod, ports []int32) []ir.Endpoint {
 	return all.list()
 }
 
-// byPrecedence returns each Pod once. Of two Pods with one address, its owner comes first. With the network of the host, a Pod
-// that terminates can have the address of its successor.
+// byPrecedence returns the Pods without duplicates, sorted so that the current owner of an address comes before other
+// Pods with that address. With host networking, a terminating Pod can have the same address as its replacement.
 func byPrecedence(pods []*corev1.Pod) []*corev1.Pod {
 	pods = modelbackends.Newest(pods)
 	slices.SortFunc(pods, func(a, b *corev1.Pod) int {
@@ -46,7 +46,7 @@ func podReady(pod *corev1.Pod) bool {
 	return pod.Status.Phase != corev1.PodFailed && pod.Status.Phase != corev1.PodSucceeded && podstate.IsReady(pod)
 }
 
-// podAddress prefers IPv4, as for Services.
+// podAddress returns a Pod's IP address, or "" if it has none. It prefers IPv4, as serviceEndpoints does.
 func podAddress(pod *corev1.Pod) string {
 	address := ""
 	for _, ip := range pod.Status.PodIPs {

@@ -17,8 +17,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// prefillDecode returns the servers of both roles. They are those that the manager has labeled: it drains a Pod from the
-// moment at which it takes the label, and leaves no gap between a Pod and its successor.
+// prefillDecode returns a model's prefill and decode servers. It uses the Pods that the manager has labeled as serving,
+// because the manager starts to drain a Pod when it removes the label, and leaves no gap between a Pod and its
+// replacement.
 func prefillDecode(c *objectindex.Cluster, model objectindex.Ref, r ranks) *balancing.PrefillDecode {
 	ms := c.ModelServings.Get(model.NamespacedName)
 	if ms == nil {
@@ -43,8 +44,8 @@ func prefillDecode(c *objectindex.Cluster, model objectindex.Ref, r ranks) *bala
 			result.Servers = append(result.Servers, r.servers(server, func(p furtherPort) bool { return p.isReady })...)
 		}
 	}
-	// A prefill server without a partner is left out: the first server of a model ends the wait of held requests, so it must be
-	// able to answer them.
+	// A prefill server without a decode partner is omitted. A model's first server releases the buffered requests, so
+	// it must be able to serve them.
 	for group, pods := range rolesByGroup(c.PodsOfModel(model), isSGLang) {
 		for i, partners := range origins.Partners(pods.prefill, pods.decode) {
 			if i == 0 {
@@ -65,8 +66,9 @@ func isLastResort(pod *corev1.Pod) bool {
 
 type rolePods struct{ prefill, decode []*corev1.Pod }
 
-// rolesByGroup returns the Pods that get requests. A prefill server that terminates is a last resort only where decode cannot
-// serve alone: if it exits before a hand-over is read, vLLM's decode engine can crash.
+// rolesByGroup returns the prefill and decode Pods that get requests, by ServingGroup. A terminating or standby prefill
+// server is kept as a last resort only if decode cannot serve alone, because vLLM's decode engine can crash if the
+// prefill server exits before its KV cache transfer is read.
 func rolesByGroup(pods []*corev1.Pod, needsPrefill bool) map[string]rolePods {
 	groups := map[string]rolePods{}
 	for _, pod := range modelbackends.Newest(pods) {
@@ -86,7 +88,8 @@ func rolesByGroup(pods []*corev1.Pod, needsPrefill bool) map[string]rolePods {
 	return groups
 }
 
-// onePerAddress sorts servers. With the network of the host, a Pod that terminates can have the address of its successor.
+// onePerAddress sorts the servers and keeps one for each address, preferring a server that is not draining. With host
+// networking, a terminating Pod can have the same address as its replacement.
 func onePerAddress(all []balancing.Server) []balancing.Server {
 	drains := func(s balancing.Server) string { return strconv.FormatBool(s.Draining) }
 	slices.SortFunc(all, func(a, b balancing.Server) int {

@@ -22,30 +22,34 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// With data parallelism, a role replica can take requests on its workers, and on several ports of each Pod. Yet the manager labels,
-// drains and counts only entry Pods, and a Service has only their first port. So the other files find that port, and this one adds
-// the further ports of its role replica. They come and go with it, in one change of the configuration.
+// With data parallelism, a role replica can accept requests on its worker Pods, and on several ports of each Pod.
+// However, the manager labels, drains and counts only entry Pods, and a Service lists only their first port. The other
+// files therefore find that first port, and this file adds the role replica's extra ports. The extra ports appear and
+// disappear together with the first port, in a single configuration change.
 
-// ranks are those of a model. They are zero if none of its Pods has any.
+// ranks describes the data-parallel ranks of a model. It is the zero value if none of the model's Pods has ranks.
 type ranks struct {
-	// all is for data planes.
+	// all describes the ranks of every port, in the form that proxy Pods receive.
 	all *balancing.Ranks
-	// further has the other ports of each role replica, by the HOST:PORT of its entry Pod.
+	// extraPorts contains each role replica's additional ports, keyed by the HOST:PORT of its entry Pod.
 	further map[string][]furtherPort
 }
 
-// furtherPort is one of an entry Pod, or of a worker. The former is always in the state of the entry's first port.
+// extraPort is an additional port on which a role replica accepts requests, either on its entry Pod or on a worker Pod.
+// An extra port on the entry Pod is always in the same state as that Pod's first port.
 type furtherPort struct {
-	// Endpoint is Draining if the worker terminates.
+	// Endpoint is the port's address. It is Draining if the port is on a terminating worker Pod.
 	ir.Endpoint
-	// isReady is false for a worker that is not. isLost says that it has been, and still runs.
+	// isReady is false if the port is on a worker Pod that is not ready. isLost is true if that worker was ready before
+	// and is still running.
 	isReady, isLost bool
 	size            demand.Size
 }
 
 func hostPort(e ir.Endpoint) string { return net.JoinHostPort(e.Address, strconv.Itoa(int(e.Port))) }
 
-// ranksOf reads each Pod by itself, so a rollout from one layout to another needs no special case.
+// ranksOf returns the data-parallel ranks of a model. It reads each Pod's own spec, so a rollout from one rank layout
+// to another needs no special case.
 func ranksOf(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions) ranks {
 	if !of.IsOfRoute || !haveRanks(c.PodsOfModel(of.Model)) {
 		return ranks{}
@@ -70,7 +74,8 @@ func ranksOf(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.Serv
 	return ranks{&balancing.Ranks{Ports: list.ports}, list.further}
 }
 
-// haveRanks reads one entry Pod of each template, so that the models without ranks pay almost nothing.
+// haveRanks reports whether any entry Pod has data-parallel ranks. It reads only one entry Pod per template, so the
+// check is cheap for models without ranks.
 func haveRanks(pods []*corev1.Pod) bool {
 	isRead := map[modelbackends.Template]bool{}
 	for _, pod := range pods {
@@ -90,7 +95,8 @@ func isWorker(pod *corev1.Pod) bool {
 	return pod.Labels[names.LabelModelServing] != "" && pod.Labels[names.LabelEntry] != names.EntryValue
 }
 
-// replicaOf is equal for the Pods of one role replica. Each Pod of a VLLMService is a replica.
+// replicaOf returns a key that is the same for all Pods of one role replica. Each Pod of a VLLMService is its own
+// replica.
 func replicaOf(pod *corev1.Pod) string {
 	if pod.Labels[names.LabelModelServing] == "" {
 		return pod.Name
@@ -98,8 +104,8 @@ func replicaOf(pod *corev1.Pod) string {
 	return pod.Labels[names.LabelGroup] + "/" + pod.Labels[names.LabelRoleID]
 }
 
-// entryPorts returns a function for the port on which a Pod gets the requests of a backend. It is 0 for workers, and for the roles
-// behind a router.
+// entryPorts returns a function that gives the port on which a Pod receives a backend's requests. The port is 0 for
+// worker Pods, and for roles that are behind a router role.
 func entryPorts(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions) func(*corev1.Pod) int32 {
 	portOf := func(pod *corev1.Pod) int32 { return cmp.Or(l.Ports[pod.Name], of.Port) }
 	if of.Model.Kind != objectindex.ModelServing {
@@ -115,7 +121,8 @@ func entryPorts(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.S
 	}
 	roles := []string{engine.RequestRole(ms), prefilldecode.Of(ms).PrefillRole}
 	return func(pod *corev1.Pod) int32 {
-		// After the rename of a role, only the marks of the manager show that its Pods serve, or are being drained.
+		// After a role is renamed, only the manager's label or annotation shows that the old role's Pods are serving or
+		// draining.
 		if isWorker(pod) || !slices.Contains(roles, pod.Labels[names.LabelRole]) && !wasSelected(pod) {
 			return 0
 		}
@@ -123,14 +130,15 @@ func entryPorts(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.S
 	}
 }
 
-// rankList collects the ports of role replicas. The first one to have an address keeps it.
+// rankList collects the ports of role replicas. If two replicas have the same address, the replica that is added first
+// keeps it.
 type rankList struct {
 	ports   map[string]balancing.PortRanks
 	further map[string][]furtherPort
 	isTaken map[string]bool
 }
 
-// rankedPod is a Pod that takes requests from a port on.
+// rankedPod is a Pod whose data-parallel ranks accept requests on consecutive ports, starting at port.
 type rankedPod struct {
 	*corev1.Pod
 	port  int32
@@ -152,7 +160,7 @@ func (l rankList) addReplica(entry *corev1.Pod, port int32, workers []*corev1.Po
 	}
 }
 
-// rankedPods returns the Pods of a role replica that take requests, or nil if it is one server.
+// rankedPods returns the Pods of a role replica that accept requests, or nil if the replica counts as a single server.
 func rankedPods(entry *corev1.Pod, server *engine.Server, port int32, workers []*corev1.Pod) []rankedPod {
 	own := server.RanksAt(port)
 	if own == (engine.Ranks{}) {
@@ -167,9 +175,9 @@ func rankedPods(entry *corev1.Pod, server *engine.Server, port int32, workers []
 		at := worker.RequestPort(port, server)
 		switch {
 		case !worker.Ranks().AreOnWorkers():
-			return nil // The Pods disagree, so nobody can tell for which ranks the entry takes requests.
+			return nil // The Pods' settings disagree, so it is unknown for which ranks the entry Pod accepts requests.
 		case server.IsPortOfSidecar(port) && !worker.IsPortOfSidecar(at):
-			// Requests must not get around a proxy, which may check them.
+			// Skip this worker, because requests must not bypass a sidecar proxy that may check them.
 		case !modelbackends.HasEnded(pod):
 			pods = append(pods, rankedPod{pod, at, worker.RanksAt(at)})
 		}
@@ -177,7 +185,8 @@ func rankedPods(entry *corev1.Pod, server *engine.Server, port int32, workers []
 	return pods
 }
 
-// addPod adds the ports at a Pod's address of one family. first is the address of its entry Pod in that family.
+// addPod adds the ports on a Pod's address in one IP family. first is the HOST:PORT of the replica's entry Pod in that
+// family.
 func (l rankList) addPod(pod rankedPod, first string, entry *corev1.Pod, engineName string, family utilnet.IPFamily) {
 	i := slices.IndexFunc(pod.Status.PodIPs, func(ip corev1.PodIP) bool { return utilnet.IPFamilyOfString(ip.IP) == family })
 	if i < 0 {
@@ -201,7 +210,7 @@ func (l rankList) addPod(pod rankedPod, first string, entry *corev1.Pod, engineN
 	}
 }
 
-// endpoints adds the further ports of some entry Pods.
+// endpoints returns the endpoints of the given entry Pods, plus the ready extra ports of their role replicas.
 func (r ranks) endpoints(entries []ir.Endpoint) []ir.Endpoint {
 	if len(r.further) == 0 {
 		return entries
@@ -218,7 +227,8 @@ func (r ranks) endpoints(entries []ir.Endpoint) []ir.Endpoint {
 	return all.list()
 }
 
-// servers returns that of an entry Pod, and a copy for each of its further ports that counts.
+// servers returns an entry Pod's server, plus a copy for each extra port of its role replica for which counts returns
+// true.
 func (r ranks) servers(entry balancing.Server, counts func(furtherPort) bool) []balancing.Server {
 	all := []balancing.Server{entry}
 	for _, p := range r.further[entry.Address] {
@@ -231,7 +241,7 @@ func (r ranks) servers(entry balancing.Server, counts func(furtherPort) bool) []
 	return all
 }
 
-// names returns a copy in which the further ports have the names of their entry Pod.
+// names returns a copy of ofEntries in which each extra port serves the same model names as its entry Pod.
 func (r ranks) names(ofEntries *balancing.Names) *balancing.Names {
 	if ofEntries == nil || len(r.further) == 0 {
 		return ofEntries

@@ -12,10 +12,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
 
-// A Service has one port and a spec has one list of names, but the Pods of a rollout differ in both. This file makes a backend
-// follow its Pods.
+// A Service has one port and a spec has one list of model names, but during a rollout the Pods can differ in both. This
+// file makes a backend use each Pod's own port and names.
 
-// lineup reads no EndpointSlice, so a change of one does not read the Pods again.
+// servedRevisions returns the port and model names that each of a model's Pods serves. It does not read EndpointSlices,
+// so a change to an EndpointSlice does not cause the Pods to be read again.
 func lineup(c *objectindex.Cluster, of backends.ModelPort) modelbackends.ServedRevisions {
 	name := of.Model.NamespacedName
 	if of.Model.Kind == objectindex.ModelServing {
@@ -28,7 +29,8 @@ func lineup(c *objectindex.Cluster, of backends.ModelPort) modelbackends.ServedR
 	return modelbackends.ServedRevisions{}
 }
 
-// atOwnPorts gives each endpoint the port of its Pod. One whose Pod is not known stays as it is.
+// atOwnPorts returns the endpoints with each port replaced by the port that the endpoint's Pod listens on. An endpoint
+// whose Pod is unknown is unchanged.
 func atOwnPorts(found []ir.Endpoint, pods []*corev1.Pod, ports map[string]int32) []ir.Endpoint {
 	byAddress := map[string][]*corev1.Pod{}
 	for _, pod := range modelbackends.Newest(pods) {
@@ -45,7 +47,7 @@ func atOwnPorts(found []ir.Endpoint, pods []*corev1.Pod, ports map[string]int32)
 		if len(candidates) == 0 {
 			all.add(e.Address, e.Port, e.Draining)
 		}
-		// With the network of the host, an address can be that of several Pods, not all of which get requests.
+		// With host networking, several Pods can have the same address, and not all of them get requests.
 		for _, pod := range candidates {
 			comesBefore := func(other *corev1.Pod) bool { return modelbackends.Precedence(other) < modelbackends.Precedence(pod) }
 			if !slices.ContainsFunc(candidates, comesBefore) {

@@ -9,13 +9,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// A user states the size of an engine once, in its flags. This file finds it for the data planes. It comes from each Pod and
-// not from the model's spec, because the Pods of a rollout differ.
+// A user specifies an engine's capacity only once, in the engine's flags. This file extracts the capacity for the proxy
+// Pods. It reads each Pod instead of the model's spec, because the Pods differ during a rollout.
 
-// Sizes is what the Pods of a model say of their sizes.
+// Sizes contains the capacity of a model's servers, as the engine flags in their Pods specify it.
 type Sizes struct {
 	ByAddress map[string]demand.Size
-	// Mean is the mean number of slots, without the prefill servers, which have none. It is 0 if no server states a size.
+	// Mean is the mean number of slots per server, excluding prefill servers, which do not have slots. It is 0 if no
+	// server specifies its capacity.
 	Mean int
 }
 
@@ -30,7 +31,7 @@ func statedSizes(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.
 	}
 	for _, s := range serversAmong(c, modelbackends.Newest(c.PodsOfModel(of.Model)), of, l) {
 		size := engine.SizeOf(&s.pod.Spec)
-		// With the network of the host, a Pod that terminates can have the address of its successor.
+		// With host networking, a terminating Pod can have the same address as its replacement.
 		isSucceeded := s.pod.DeletionTimestamp != nil && flags[s.Address].IsKnown()
 		if !size.IsKnown() || podAddress(s.pod) == "" || isSucceeded {
 			continue

@@ -1,4 +1,5 @@
-// Package certificates reads certificates for listeners and for policies, and refuses those that data planes could not load.
+// Package certificates reads the certificates of listeners and policies, and rejects certificates that proxy Pods could
+// not load.
 package certificates
 
 import (
@@ -11,26 +12,28 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// AuthoritiesKey is the key of a ConfigMap or Secret with the certificates of authorities.
+// AuthoritiesKey is the key under which a ConfigMap or Secret stores CA certificates.
 const AuthoritiesKey = "ca.crt"
 
-// Use says to whom data planes present a certificate.
+// Use specifies to whom proxy Pods present a certificate.
 type Use int
 
-// These are the uses.
+// A certificate is presented either to a listener's clients, or to backends as a client certificate.
 const (
 	ForListener Use = iota
 	ForBackends
 )
 
-// KeyPair is what data planes get of a Secret, in PEM.
+// KeyPair is the certificate chain and private key from a Secret, in PEM format, as proxy Pods receive them.
 type KeyPair struct {
 	Chain, Key []byte
-	// Problem continues "Secret NAME". It is empty if the pair is valid.
+	// Problem explains why the pair is invalid, as the rest of a sentence that starts with "Secret NAME". It is empty
+	// if the pair is valid.
 	Problem string
 }
 
-// ReadKeyPair returns the certificate of a Secret, which can be nil.
+// ReadKeyPair reads and validates the certificate and key in a Secret, which is nil if it does not exist. If envoy is
+// true, it also applies Envoy's stricter rules.
 func ReadKeyPair(secret *corev1.Secret, use Use, envoy bool) KeyPair {
 	if secret == nil {
 		return KeyPair{Problem: "does not exist"}
@@ -49,7 +52,8 @@ func ReadKeyPair(secret *corev1.Secret, use Use, envoy bool) KeyPair {
 	return KeyPair{Chain: chain, Key: key}
 }
 
-// ReadAuthorities returns the certificates without the text between them. Data planes would refuse anything else.
+// ReadAuthorities validates a PEM bundle of CA certificates, and returns the certificates without any text between
+// them. Proxy Pods would reject a bundle with any other content.
 func ReadAuthorities(data []byte, envoy bool) ([]byte, error) {
 	var certificates []byte
 	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {

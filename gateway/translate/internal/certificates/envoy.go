@@ -15,8 +15,9 @@ import (
 	"slices"
 )
 
-// Envoy is stricter about certificates than Go. When it refuses one, it also drops the other Secrets of the same response, so
-// that a new Pod serves no TLS at all. It must therefore get only those that it can load.
+// Envoy is stricter about certificates than Go. When Envoy rejects a certificate, it also drops the other Secrets in
+// the same xDS response, so that a new Pod cannot serve TLS at all. Envoy must therefore get only certificates that it
+// can load.
 
 const (
 	minRSABits = 2048
@@ -27,11 +28,13 @@ var (
 	oidCommonName = asn1.ObjectIdentifier{2, 5, 4, 3}
 	oidKeyUsage   = asn1.ObjectIdentifier{2, 5, 29, 15}
 	oidTLSFeature = asn1.ObjectIdentifier{1, 3, 6, 1, 5, 5, 7, 1, 24}
-	// mustStaple is the value of the extension oidTLSFeature that promises an OCSP response in each handshake.
+	// mustStaple is the value of the TLS feature extension (oidTLSFeature) for OCSP Must-Staple, which promises an OCSP
+	// response in each handshake.
 	mustStaple = []byte{0x30, 0x03, 0x02, 0x01, 0x05}
 )
 
-// checkForEnvoy returns what is wrong with a certificate and its key, and how to correct it. The text continues "Secret NAME".
+// checkForEnvoy returns an error that explains why Envoy would reject a certificate or its key, and how to fix that.
+// The error text is the rest of a sentence that starts with "Secret NAME".
 func checkForEnvoy(pair *tls.Certificate, use Use) error {
 	for i, certificate := range pair.Certificate {
 		if err := checkEncoding(certificate); err != nil {
@@ -80,7 +83,7 @@ func checkServerCertificate(c *x509.Certificate) error {
 	return nil
 }
 
-// extension returns the value of an extension, or nil.
+// extension returns the value of the certificate extension with the given ID, or nil.
 func extension(c *x509.Certificate, id asn1.ObjectIdentifier) []byte {
 	for _, e := range c.Extensions {
 		if e.Id.Equal(id) {
@@ -90,12 +93,12 @@ func extension(c *x509.Certificate, id asn1.ObjectIdentifier) []byte {
 	return nil
 }
 
-// checkEncoding finds the violations of RFC 5280 that Go ignores and Envoy does not. Go does not even parse the certificates
-// that follow the first one of a chain.
+// checkEncoding detects violations of RFC 5280 that Go ignores but Envoy rejects. Go does not even parse the
+// certificates after the first in a chain.
 func checkEncoding(der []byte) error {
 	var c struct {
 		Signed struct {
-			// Version counts from 0.
+			// Version is zero-based, so 2 means X.509 version 3.
 			Version                   int `asn1:"optional,explicit,default:0,tag:0"`
 			Serial, Algorithm, Issuer asn1.RawValue
 			Validity                  []asn1.RawValue
@@ -128,8 +131,8 @@ func envoyReadsTime(t asn1.RawValue) bool {
 	return len(t.Bytes) == len("YYYYMMDDhhmmssZ")
 }
 
-// plainPEM encodes a certificate and its key again. Go skips broken blocks, and ignores headers and the label of a key. Envoy
-// refuses all of these.
+// plainPEM re-encodes a certificate chain and its key as clean PEM. Go skips broken blocks, and ignores PEM headers and
+// a wrong label on the key, but Envoy rejects all of these.
 func plainPEM(pair *tls.Certificate) (chain, key []byte, err error) {
 	for _, certificate := range pair.Certificate {
 		chain = append(chain, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate})...)

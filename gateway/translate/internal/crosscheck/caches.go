@@ -20,7 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// cause is why clients share a cache in spite of cacheIsolation.
+// cause is a reason why clients share a prefix cache despite cacheIsolation.
 type cause int
 
 const (
@@ -31,7 +31,7 @@ const (
 	partlySalted
 )
 
-// causeMessages each take a list of objects.
+// causeMessages contains the status message for each cause, as a format string that takes the list of affected objects.
 var causeMessages = [...]string{
 	noAuthentication:  "No policy authenticates the clients of %s, so all requests share one salt; add apiKeys or jwt",
 	provider:          "Providers get the original request, so the caches of %s are not isolated; use a separate provider account for each team",
@@ -40,7 +40,7 @@ var causeMessages = [...]string{
 	partlySalted:      "SGLang uses cache_salt only to generate text, so embeddings, reranking and scoring on %s are not isolated; use vLLM for those",
 }
 
-// isolationGap is a route or a backend on which clients share a cache.
+// isolationGap is a route or backend on which clients share a prefix cache despite cacheIsolation.
 type isolationGap struct {
 	cause  cause
 	object objectindex.Ref
@@ -57,27 +57,31 @@ type isolationGapOfPolicy struct {
 	isolationGap
 }
 
-// servedName is a model name that a route matches. A fallback is looked up only in the namespace of its route.
+// servedName is a model name that a route matches on a Gateway. It includes the namespace, because a fallback is looked
+// up only in its route's namespace.
 type servedName struct {
 	gateway         types.NamespacedName
 	namespace, name string
 }
 
-// isolation is what the policies of a chain require. It is empty unless one of them has cacheIsolation.
+// isolation describes the cache isolation that the policies in a chain require. It is empty unless one of the policies
+// sets cacheIsolation.
 type isolation struct {
 	policies      []objectindex.Ref
 	authenticates bool
 }
 
-// caches finds where a policy with cacheIsolation cannot isolate its clients.
+// caches finds the routes and backends on which a policy with cacheIsolation cannot isolate its clients.
 type caches struct {
 	cluster     *objectindex.Cluster
 	attachments *attachment.Attachments
 	gaps        *memo.Table[policyOnGateway, []isolationGap]
-	// routesByName resolves fallbacks, whose own routes need not have any policy.
+	// routesByName indexes all routes by model name, in order to resolve fallbacks. A fallback's own route may not have
+	// any policy.
 	routesByName *memo.Table[servedName, []objectindex.Ref]
 	causesOf     func(backend objectindex.Ref) []cause
-	// isolationOf keeps routes from depending on the rest of a policy, such as its status.
+	// isolationOf returns a chain's isolation requirements. It is memoized so that routes do not depend on the rest of
+	// a policy, such as its status.
 	isolationOf func(chain) isolation
 }
 
@@ -146,7 +150,8 @@ func (all *caches) gapsOf(route objectindex.Ref, passages *[]requestFlow) *[]iso
 	return &found
 }
 
-// receivers returns all objects that can get the prompts of a passage: its backends and mirrors, including the fallback's.
+// receivers returns all objects that can receive the prompts of a request flow: its backends and mirrors, and those of
+// its fallback model.
 func (all *caches) receivers(route objectindex.Ref, way requestFlow) []objectindex.Ref {
 	ways := []requestFlow{way}
 	if name := all.attachments.Routes.Get(route).Route.Choice.Fallback; name != "" {
@@ -201,7 +206,7 @@ func (all *caches) findCauses(object objectindex.Ref) (causes []cause) {
 	return causes
 }
 
-// shared returns the problem of the condition SharedCaches.
+// shared returns the problem to report in a policy's SharedCaches condition for a Gateway, if any.
 func (all *caches) shared(policy objectindex.Ref, gateway types.NamespacedName) report.Problem {
 	const most = 10
 	var objects [len(causeMessages)][]string

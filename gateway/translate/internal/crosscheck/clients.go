@@ -15,10 +15,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// clients compares the names and keys of policies with the policies above them. A policy with its own clients needs no route to
-// check its names, so its kind does that.
+// clients checks each policy's client names and keys against the higher-level policies. The names in a policy that
+// authenticates its own clients do not depend on any route, so the policy's kind checks those instead.
 type clients struct {
-	// chains are those that each policy is a part of. Closed routes are left out, since the policy with the keys may be missing.
+	// chains lists the policy chains that each policy belongs to. Routes that fail closed are omitted, because the
+	// policy with the keys may be missing from their chain.
 	chains *memo.Table[objectindex.Ref, []chain]
 	finder func(objectindex.Ref) *tokenpolicycheck.Authenticator
 }
@@ -47,13 +48,13 @@ func finderOf(c *objectindex.Cluster, name objectindex.Ref) *tokenpolicycheck.Au
 	var keys tokenpolicy.Keys
 	if p.Spec.APIKeys != nil {
 		if secret := c.Secrets.Get(types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.APIKeys.Secret}); secret != nil {
-			keys, _ = tokenpolicy.ReadKeys(secret.Data) // The status of that policy has the problems.
+			keys, _ = tokenpolicy.ReadKeys(secret.Data) // That policy's own status reports any problems with its keys.
 		}
 	}
 	return tokenpolicycheck.NewAuthenticator(p, keys)
 }
 
-// waysTo returns the Authenticators above a policy in each of some chains.
+// authenticatorsAbove returns, for each chain, the Authenticators of the policies that precede the named policy.
 func (c *clients) waysTo(name objectindex.Ref, chains []chain) (ways []tokenpolicycheck.AuthenticatorChain) {
 	for _, one := range chains {
 		var way tokenpolicycheck.AuthenticatorChain
@@ -68,7 +69,8 @@ func (c *clients) waysTo(name objectindex.Ref, chains []chain) (ways []tokenpoli
 	return ways
 }
 
-// problem returns what the condition ResolvedRefs gets. A name may be a client on any Gateway of its policy.
+// problem returns the client problem to report in a policy's ResolvedRefs condition, if any. A client name is valid if
+// it is known on any of the policy's Gateways.
 func (c *clients) problem(name objectindex.Ref, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) report.Problem {
 	if own := c.finder(name); own != nil {
 		here := slices.DeleteFunc(slices.Clone(c.chains.Get(name)), func(one chain) bool { return one.gateway != gateway })
@@ -81,13 +83,14 @@ func (c *clients) problem(name objectindex.Ref, p *gangwayv1alpha1.TokenPolicy, 
 	return problemOf(conditions.ReasonUnknownClient, tokenpolicycheck.UnknownClients(p, finders...))
 }
 
-// note is for the owner of a route who lists a team in clients, and may think that this keeps the Gateway's other clients out.
-// That is also how a team gets its own limits, so it is no problem.
+// note returns a hint for a route's owner who lists a team in spec.clients, and may think that this blocks the
+// Gateway's other clients. It is only a hint and not a problem, because the same configuration is how a team gets its
+// own limits.
 func (c *clients) note(name objectindex.Ref, p *gangwayv1alpha1.TokenPolicy) string {
 	isRoute := func(t policies.Target) bool {
 		return t.Kind == objectindex.HTTPRoute || t.Kind == objectindex.GRPCRoute
 	}
-	// With jwt alone and without allowUnlisted, clients does list all who can pass.
+	// With only jwt and without allowUnlisted, spec.clients really does list everyone who is admitted.
 	admitsUnlisted := len(p.Spec.JWT) == 0 || p.Spec.APIKeys != nil ||
 		slices.ContainsFunc(p.Spec.JWT, func(issuer gangwayv1alpha1.TokenPolicyIssuer) bool { return issuer.AllowUnlisted })
 	if len(p.Spec.Clients) == 0 || len(p.Spec.AllowedClients) > 0 || !admitsUnlisted || !slices.ContainsFunc(policies.TargetsOf(p), isRoute) {

@@ -1,13 +1,13 @@
-// Package crosscheck is the step of the translator that compares each TokenPolicy with the models behind it and the policies above
-// it, from which it takes clients and prices. The step changes only the status:
+// Package crosscheck is the translation step that checks each TokenPolicy against the models that it covers, and
+// against the higher-level policies from which it inherits clients and prices. The step affects only the status:
 //
-//   - request_flows.go: which policies the requests of each rule pass, and which backends they reach.
-//   - prices.go: the models that a budget does not count, and the prices that match no model.
-//   - clients.go: the names that are no clients, and the keys that a policy above refuses.
-//   - scopes.go: the clients that have limits only for each of their users.
-//   - caches.go: the routes and backends on which clients share a prefix cache in spite of cacheIsolation.
+//   - request_flows.go finds which policies each rule's requests pass through, and which backends they reach.
+//   - prices.go finds models that a budget does not count, and prices that match no model.
+//   - clients.go finds names that are not known clients, and keys that a higher-level policy rejects.
+//   - scopes.go finds clients that have only per-user limits.
+//   - caches.go finds routes and backends on which clients share a prefix cache despite cacheIsolation.
 //
-// The rules that admission shares are in package tokenpolicycheck.
+// The rules that the admission webhooks also use are in package tokenpolicycheck.
 package crosscheck
 
 import (
@@ -28,7 +28,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
-// New adds the step. It returns the status of each policy, with what the step has found.
+// New adds the cross-check step to the translator. The returned table contains each policy's status, extended with the
+// step's findings.
 func New(c *objectindex.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[objectindex.Ref, *[]gatewayv1.PolicyAncestorStatus] {
 	passages := newRequestFlows(c, attachments, all)
 	prices, clients := newPrices(c, passages), newClients(c, passages)
@@ -45,7 +46,7 @@ func New(c *objectindex.Cluster, attachments *attachment.Attachments, all *targe
 			}
 			gateway := types.NamespacedName{Namespace: string(*entry.AncestorRef.Namespace), Name: string(entry.AncestorRef.Name)}
 			list := withCondition(slices.Clone(entry.Conditions), conditions.UnpricedModels, prices.unpriced(name, gateway), p.Generation)
-			// A policy that does not apply has no models and no clients, and its status says why.
+			// A policy that is not accepted has no models or clients to check, and its status already says why.
 			if accepted := meta.FindStatusCondition(list, string(gatewayv1.PolicyConditionAccepted)); accepted.Status == metav1.ConditionTrue {
 				accepted.Message = withSentence(accepted.Message, clients.note(name, p))
 				accepted.Message = withSentence(accepted.Message, unlimitedNote(c, clients.chains.Get(name), p, gateway))
@@ -59,7 +60,7 @@ func New(c *objectindex.Cluster, attachments *attachment.Attachments, all *targe
 	})
 }
 
-// tokenPolicy returns nil for a policy of another kind, or one that is gone.
+// tokenPolicy returns the named TokenPolicy. It returns nil if the policy is of another kind or does not exist.
 func tokenPolicy(c *objectindex.Cluster, name objectindex.Ref) *gangwayv1alpha1.TokenPolicy {
 	p, _ := c.Policies.Get(name).(*gangwayv1alpha1.TokenPolicy)
 	return p
@@ -72,7 +73,8 @@ func withCondition(list []metav1.Condition, conditionType string, problem report
 	return append(list, report.True(conditionType, problem, generation))
 }
 
-// addUnresolved puts a problem into the condition ResolvedRefs, after the problem that it may have.
+// addUnresolved reports a problem in the ResolvedRefs condition. If the condition already reports a problem, the new
+// message is appended.
 func addUnresolved(list []metav1.Condition, problem report.Problem) {
 	switch resolved := meta.FindStatusCondition(list, string(gatewayv1.RouteConditionResolvedRefs)); {
 	case !problem.Found():

@@ -19,14 +19,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// prices compares the prices of policies with the backends behind them.
+// prices checks the prices in policies against the backends that the policies cover.
 type prices struct {
 	rules *memo.Table[objectindex.Ref, *spending.Rules]
-	// withoutPrice has the models that a budget in money does not count.
+	// withoutPrice lists the models that a policy's cost budget does not count, because they have no price.
 	withoutPrice *memo.Table[policyOnGateway, []string]
-	// matches counts the backends that an entry of prices matches.
+	// matches counts the backends that each entry in spec.prices matches.
 	matches *memo.Table[entry, []struct{}]
-	// models are those behind each policy that keeps usage. They are read only to explain a mistake.
+	// models lists the models covered by each policy that tracks usage. The list is read only to explain a mistake.
 	models      *memo.Table[objectindex.Ref, []backend]
 	servedNames func(objectindex.Ref) []string
 }
@@ -36,19 +36,20 @@ type policyOnGateway struct {
 	gateway types.NamespacedName
 }
 
-// entry is a value of prices[].model in a policy.
+// entry identifies one value of prices[].model in a policy.
 type entry struct {
 	policy objectindex.Ref
 	name   string
 }
 
-// billedBackend is a backend behind a policy that keeps usage.
+// billedBackend is a backend that is covered by a policy that tracks usage.
 type billedBackend struct {
 	policyOnGateway
 	backend
-	// matched are the names in the policy's prices that match the backend.
+	// matched contains the model names in the policy's spec.prices that match the backend.
 	matched []string
-	// escapesBudget: the policy has a budget in money, and neither it nor a policy above it has a price for the model.
+	// escapesBudget is true if the policy has a cost budget, but neither it nor a higher-level policy has a price for
+	// the model.
 	escapesBudget bool
 }
 
@@ -91,7 +92,7 @@ func compareModels(a, b backend) int {
 		strings.Compare(a.route, b.route), strings.Compare(a.requested, b.requested))
 }
 
-// modelNamed returns a ModelServing, a VLLMService, an AIService or nil.
+// modelNamed returns the referenced ModelServing, VLLMService or AIService, or nil if there is none.
 func modelNamed(c *objectindex.Cluster, object objectindex.Ref) metav1.Object {
 	switch object.Kind {
 	case objectindex.ModelServing:
@@ -126,7 +127,7 @@ func (p *prices) chargesOf(_ objectindex.Ref, passages *[]requestFlow) *[]billed
 					_, isListed := rules.Prices[name]
 					return !isListed
 				})
-				pricings[i].Pass(rules, false) // The price in a budget does not depend on which policy finds the client.
+				pricings[i].Pass(rules, false) // The price that a budget uses does not depend on which policy authenticates the client.
 				found = append(found, billedBackend{policyOnGateway{policy, way.gateway}, b, matched, isInMoney && b.isModel && !pricings[i].InBudget.IsListed})
 			}
 		}
@@ -137,7 +138,7 @@ func (p *prices) chargesOf(_ objectindex.Ref, passages *[]requestFlow) *[]billed
 	return &found
 }
 
-// unpriced returns the problem of the condition UnpricedModels.
+// unpriced returns the problem to report in a policy's UnpricedModels condition for a Gateway, if any.
 func (p *prices) unpriced(policy objectindex.Ref, gateway types.NamespacedName) report.Problem {
 	const most = 20
 	models := slices.Compact(slices.Clone(p.withoutPrice.Get(policyOnGateway{policy, gateway})))
@@ -149,7 +150,8 @@ func (p *prices) unpriced(policy objectindex.Ref, gateway types.NamespacedName) 
 		`These models have no price, so they do not count toward cost budgets: %s. Add them to spec.prices, with input: "0" if they are free`, list)
 }
 
-// unmatched returns the problem of the condition UnmatchedPrices. A price may match on any Gateway of its policy.
+// unmatched returns the problem to report in a policy's UnmatchedPrices condition, if any. A price counts as matched if
+// it matches a model on any of the policy's Gateways.
 func (p *prices) unmatched(name objectindex.Ref, policy *gangwayv1alpha1.TokenPolicy) report.Problem {
 	matches := func(written string) bool { return len(p.matches.Get(entry{name, written})) > 0 }
 	models := func() (all []tokenpolicycheck.Model) {

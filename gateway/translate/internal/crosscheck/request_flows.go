@@ -19,20 +19,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// requestFlow is what the requests of some rules of a route pass, and where they end.
+// requestFlow describes which TokenPolicies the requests for some rules of a route pass through, and which backends
+// they reach.
 type requestFlow struct {
 	chain
-	// isClosed: a policy cannot be enforced, and is missing in the chain.
+	// isClosed is true if the rules fail closed because a policy cannot be enforced. That policy is missing from the
+	// chain.
 	isClosed bool
 	backends []backend
 	// mirrors are the objects that get copies of the requests.
 	mirrors []objectindex.Ref
 }
 
-// chain has TokenPolicies that apply together. Thousands of routes can have the same chain, so it can be the key of a Table.
+// chain is an ordered list of TokenPolicies that apply together on a Gateway. Thousands of routes can have the same
+// chain, so the type is comparable and can be the key of a memo.Table.
 type chain struct {
 	gateway types.NamespacedName
-	// names has KIND/NAMESPACE/NAME of each policy, the widest first, separated by spaces.
+	// names contains KIND/NAMESPACE/NAME for each policy, separated by spaces, starting with the policy that has the
+	// widest scope.
 	names string
 }
 
@@ -50,12 +54,12 @@ func (c chain) compare(other chain) int {
 
 // backend is an object to which a rule sends requests.
 type backend struct {
-	// id is the name under which the backend counts in the usage.
+	// id is the name under which the backend's usage is recorded.
 	id     string
 	object objectindex.Ref
-	// route is the name of the route, and requested the name of a model that the rule matches, or "".
+	// route is the route's name. requested is the model name that the rule matches, or "".
 	route, requested string
-	// isModel is false if nothing shows the backend to be a model, as with a web page on the same Gateway.
+	// isModel is false if nothing indicates that the backend is a model, as with a web application on the same Gateway.
 	isModel bool
 }
 
@@ -67,7 +71,7 @@ func newRequestFlows(c *objectindex.Cluster, attachments *attachment.Attachments
 			put(struct{}{})
 		}
 	})
-	// Routes read this instead of the count, which changes with each new policy.
+	// Routes depend on this table instead of on the count, which changes with each new policy.
 	anyPolicy := memo.Each(count, func(struct{}, []struct{}) *struct{} { return &struct{}{} })
 	return memo.Each(attachments.Routes, func(_ objectindex.Ref, a *attachment.Attachment) *[]requestFlow {
 		if anyPolicy.Get(struct{}{}) == nil {
@@ -93,7 +97,8 @@ func newRequestFlows(c *objectindex.Cluster, attachments *attachment.Attachments
 	})
 }
 
-// needsRequestFlows is false for the most common policy, which has the keys and limits of a whole Gateway.
+// needsRequestFlows reports whether checking a policy requires the routes' request flows. It is false for the most
+// common policy, which sets the keys and limits for a whole Gateway.
 func needsRequestFlows(p *gangwayv1alpha1.TokenPolicy) bool {
 	switch {
 	case policies.Spending(&p.Spec) != nil, p.Spec.Scope == tokenpolicy.ScopeUser, policies.IsolatesCaches(&p.Spec):

@@ -9,8 +9,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// unlimitedNote says that a policy limits each user while no policy limits the client, or returns "". Admission warns of this too,
-// but it does not notice when the policy with the per-client limits is changed or deleted later.
+// unlimitedNote returns a status note if a policy limits each user while no policy limits the client as a whole, and ""
+// otherwise. The admission webhook also warns about this, but it does not notice if the policy with the per-client
+// limits is changed or deleted later.
 func unlimitedNote(c *objectindex.Cluster, chains []chain, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) string {
 	if p.Spec.Scope != tokenpolicy.ScopeUser {
 		return ""

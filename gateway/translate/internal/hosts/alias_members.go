@@ -8,14 +8,14 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// teamName is the name of a model within a namespace. Weights and fallbacks never leave their namespace.
+// teamName is a model name qualified by its namespace. Traffic weights and fallbacks never cross namespaces.
 type teamName struct {
 	namespace, name string
 }
 
 func (e entry) teamName() teamName { return teamName{e.source.Namespace, e.exactName()} }
 
-// exactName returns the only model that a rule matches, or "".
+// exactName returns the model name that a rule matches exactly, or "" if it has no such match.
 func (e entry) exactName() string {
 	for _, h := range e.Match.Headers {
 		if h.Name == routes.ModelHeader && h.Kind == ir.Exact {
@@ -31,8 +31,8 @@ func (e entry) sharesAliasWith(other entry) bool {
 
 func (e entry) forwards() bool { return len(e.Backends) > 0 && e.served.Closed == "" }
 
-// heaviestFirst lets the rules that share an alias swap their positions, because Envoy and data planes before 0.6.0 take the
-// first rule that matches. All other rules get the same requests as before.
+// heaviestFirst reorders the rules that share an alias so that the highest traffic weight comes first, because Envoy
+// and proxy Pods older than 0.6.0 use the first matching rule. All other rules get the same requests as before.
 func heaviestFirst(entries []entry) []entry {
 	positions := map[teamName][]int{}
 	for i, e := range entries {
@@ -56,8 +56,8 @@ func heaviestFirst(entries []entry) []entry {
 	return sorted
 }
 
-// interchangeable divides the positions of one alias into groups that can swap. If a rule between them competes for the alias,
-// only rules with the same path can.
+// interchangeable divides the positions of one alias's rules into groups whose rules can be reordered among themselves.
+// If another rule between them competes for the alias, only rules with the same path can be reordered.
 func interchangeable(entries []entry, positions []int) map[ir.Value][]int {
 	first, last := positions[0], positions[len(positions)-1]
 	alias := entries[first].exactName()
@@ -74,8 +74,8 @@ func interchangeable(entries []entry, positions []int) map[ir.Value][]int {
 	return groups
 }
 
-// weight is lowest for a rule that answers with an error, as when the Service of a deleted model goes before its route. In the
-// first position, such a rule would fail the whole alias in older data planes.
+// weight returns the rule's traffic weight, or -1 if the rule responds with an error, as when a deleted model's Service
+// is removed before its route. In the first position, such a rule would make the whole alias fail on older proxy Pods.
 func (e entry) weight() int32 {
 	if !e.forwards() {
 		return -1

@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
-// resolveFallbacks returns the condition FallbackResolved for each model with a fallback. The entries are those of a host by
-// their precedence, and the first own of them are not inherited.
+// resolveFallbacks returns the FallbackResolved condition for each model that has a fallback. entries are a host's
+// rules in order of precedence. entries[:own] are the host's own rules, and the remainder are inherited.
 func resolveFallbacks(entries []entry, own int, known *comparisons) (findings []finding) {
 	var models []objectindex.Ref
 	rulesOf := map[objectindex.Ref][]entry{}
@@ -40,8 +40,9 @@ func resolveFallbacks(entries []entry, own int, known *comparisons) (findings []
 	return findings
 }
 
-// resolveFallback gets the rules of a model, and those of its namespace that match the name of its fallback. The fallback
-// is found if the first rule that forwards any of the model's paths is another route's, or shares the name with one.
+// resolveFallback returns the FallbackResolved condition for one model. rules are the model's rules, and named are the
+// rules in its namespace that match the fallback's name. The fallback is resolved if the first rule that forwards any
+// of the model's paths belongs to another route, or shares its alias with another route's rule.
 func resolveFallback(rules, named []entry, known *comparisons) metav1.Condition {
 	model := rules[0].source
 	notFound := func(format string, args ...any) metav1.Condition {

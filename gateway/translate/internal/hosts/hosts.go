@@ -1,5 +1,5 @@
-// Package hosts is the step of the translator that gives each host name its routes, with their policies and in the order of
-// their precedence.
+// Package hosts is the translation step that builds the list of routes for each hostname, with their policies applied
+// and in order of precedence.
 package hosts
 
 import (
@@ -22,28 +22,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
-// Hosts are the results of the step.
+// Hosts contains the ordered routes of every hostname, and the conditions that result from routes sharing a hostname.
 type Hosts struct {
-	// OfTable has the hosts of each listeners.Table by its ID, sorted by domain.
+	// OfTable maps the ID of each listeners.Table to its hosts, sorted by domain.
 	OfTable *memo.Table[string, []ir.Host]
 
 	cluster  *objectindex.Cluster
 	findings *memo.Table[objectindex.Ref, []finding]
 }
 
-// hostName identifies a host.
+// hostName identifies a host by its route table and domain.
 type hostName struct {
 	table, domain string
 }
 
-// entry is a rule on a host. One without a rule only makes the host exist.
+// entry is a route rule on a host. An entry without a rule only ensures that the host exists.
 type entry struct {
 	*routes.Rule
-	// source is nil for what a listener has without a route.
+	// source is the route that the rule belongs to. It is nil for entries that a listener creates without a route.
 	source *routes.Route
-	// listener is the ID of the one that serves the source.
+	// listener is the ID of the listener that serves the source route.
 	listener string
-	// served is the rule as data planes get it. They are sent only those that are another pointer than before.
+	// served is the rule as proxy Pods receive it. A rule is sent again only if this pointer has changed.
 	served *ir.Route
 }
 
@@ -54,15 +54,16 @@ type host struct {
 	findings []finding
 }
 
-// finding is a condition that a route gets because of the other routes of a host.
+// finding is a condition that a route gets because of other routes on the same host.
 type finding struct {
 	route objectindex.Ref
-	// listener is the ID of the one that serves the route.
+	// listener is the ID of the listener that serves the route.
 	listener string
-	// domain makes the findings of different hosts differ, as memo.Group needs.
+	// domain distinguishes the findings of different hosts, as memo.Group requires.
 	domain    string
 	condition metav1.Condition
-	// needsNameFromBody: the finding does not hold on Envoy, which does not route by the model in the body.
+	// needsNameFromBody is true if the finding depends on routing by the model name in the request body. Such a finding
+	// does not apply to Envoy, which cannot do that.
 	needsNameFromBody bool
 }
 
@@ -75,7 +76,7 @@ func compareFindings(a, b finding) int {
 		cmp.Compare(a.listener, b.listener), cmp.Compare(a.domain, b.domain))
 }
 
-// New adds the step.
+// New adds the step that orders the routes of each hostname to the translator.
 func New(c *objectindex.Cluster, gateways *listeners.Gateways, attachments *attachment.Attachments, policies *targets.Policies) *Hosts {
 	served := memo.Each(attachments.Routes, func(_ objectindex.Ref, a *attachment.Attachment) *[]placement { return new(serve(a, policies)) })
 	entries := memo.Merge(c.Graph, compareEntries, memo.From(gateways.All, entriesOfListeners), memo.From(served, entriesOfRoute))
@@ -100,8 +101,8 @@ func New(c *objectindex.Cluster, gateways *listeners.Gateways, attachments *atta
 	}
 }
 
-// Conditions returns Shadowed and FallbackResolved, where they apply, for an entry of a route's status. A condition that the
-// entry has already is left out.
+// Conditions returns the Shadowed and FallbackResolved conditions that apply to the route's status entry at index
+// parent. It omits condition types that the entry already has.
 func (h *Hosts) Conditions(a *attachment.Attachment, parent int) (list []metav1.Condition) {
 	for _, f := range h.findings.Get(a.Route.Ref) {
 		isNew := meta.FindStatusCondition(list, f.condition.Type) == nil && meta.FindStatusCondition(a.Status[parent].Conditions, f.condition.Type) == nil
@@ -158,8 +159,9 @@ func newHost(name hostName, own []entry, modelsOn, usersOn func(hostName) []entr
 	return h
 }
 
-// inherited returns the rules of the models on wider hosts of the same listener. Data planes look only at the narrowest host,
-// so without them any HTTPRoute on it would cut these models off.
+// inherited returns the rules of models on wildcard hosts that cover this host on the same listener. Proxy Pods consult
+// only the most specific host, so without these rules, any HTTPRoute on that host would make those models unreachable
+// there.
 func inherited(name hostName, own []entry, modelsOn func(hostName) []entry) (rules []entry) {
 	i := slices.IndexFunc(own, func(e entry) bool { return e.source != nil })
 	if i < 0 || own[i].source.Kind != objectindex.HTTPRoute {

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// compareEntries sorts as on a host without models. Entries without a rule come first.
+// compareEntries orders entries by the precedence that applies on a host without models. Entries without a rule come
+// first.
 func compareEntries(a, b entry) int {
 	switch {
 	case a.Rule != nil && b.Rule != nil:
@@ -23,7 +24,8 @@ func compareEntries(a, b entry) int {
 	}
 }
 
-// byPrecedence returns the rules among the entries of a host, which compareEntries has sorted. The first that matches applies.
+// byPrecedence returns a host's rules in the order in which they are matched. entries must already be sorted with
+// compareEntries.
 func byPrecedence(entries []entry) []entry {
 	for len(entries) > 0 && entries[0].Rule == nil {
 		entries = entries[1:]
@@ -36,11 +38,11 @@ func byPrecedence(entries []entry) []entry {
 	return entries
 }
 
-// pathKinds are in the order of their precedence. The specification has none for regular expressions; after the prefix / they
-// would never apply.
+// pathKinds lists the kinds of path match in order of precedence. The specification does not define a precedence for
+// regular expressions. They come before prefixes, because they would never apply after the prefix /.
 var pathKinds = []ir.MatchKind{ir.Exact, ir.Regex, ir.Prefix}
 
-// comparePrecedence sorts by the precedence of the specification.
+// comparePrecedence orders two rules by the precedence that the Gateway API specifies.
 func comparePrecedence(a, b entry, hasModels bool) int {
 	byMatch := cmp.Or(
 		cmp.Compare(b.ServiceLength, a.ServiceLength),
@@ -59,14 +61,14 @@ func comparePrecedence(a, b entry, hasModels bool) int {
 
 var noSource = &routes.Route{}
 
-// compareSources has the oldest route first, then the order of NAMESPACE/NAME.
+// compareSources orders routes by age, oldest first, and then by NAMESPACE/NAME.
 func compareSources(a, b *routes.Route) int {
 	a, b = cmp.Or(a, noSource), cmp.Or(b, noSource)
 	return cmp.Or(a.Created.Compare(b.Created), strings.Compare(a.Path, b.Path))
 }
 
-// pathRank is the length of the path, by which a rule ranks. Beside models, the default of the host ranks as it does without
-// paths: otherwise it would take the requests for those that have a shorter path.
+// pathRank returns the path length by which a rule is ranked. On a host that also has named models, the host's default
+// model ranks as if it had no paths. Otherwise, it would take the requests for models with a shorter path.
 func (e entry) pathRank(hasModels bool) int {
 	if e.IsHostDefault && hasModels {
 		return len(routes.AllPaths.Value)
@@ -74,7 +76,8 @@ func (e entry) pathRank(hasModels bool) int {
 	return len(e.Match.Path.Value)
 }
 
-// listedLength orders rules of the same rank: the longer paths of a default come first, and the 404 for other paths last.
+// listedLength breaks ties between rules of the same rank. A default model's longer paths come first, and the rule that
+// returns 404 for unlisted paths comes last.
 func (e entry) listedLength() int {
 	if e.IsUnlisted {
 		return 0

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// placement has the rules of a route as one listener serves them, on each of some domains.
+// placement contains a route's rules as one listener serves them, and the domains on which they are served.
 type placement struct {
 	table   string
 	domains []string
@@ -27,7 +27,7 @@ func serve(a *attachment.Attachment, policies *targets.Policies) (placements []p
 			continue
 		}
 		entries := make([]entry, max(1, len(r.Rules)))
-		entries[0] = entry{source: r, listener: place.ID} // A route without rules still has its hosts.
+		entries[0] = entry{source: r, listener: place.ID} // A route without rules still creates its hosts.
 		var applying targets.OnRule
 		for i := range r.Rules {
 			rule := &r.Rules[i]
@@ -42,7 +42,7 @@ func serve(a *attachment.Attachment, policies *targets.Policies) (placements []p
 	return placements
 }
 
-// The following functions return a copy if they change something, because other listeners have the same rule.
+// The following functions return a copy if they change anything, because other listeners share the same rule.
 
 func withPolicies(rule *ir.Route, applying targets.OnRule) *ir.Route {
 	if len(applying.Filters) == 0 && applying.Failure == nil {
@@ -80,8 +80,9 @@ func withRedirectPort(rule *ir.Route, l *listeners.AttachPoint) *ir.Route {
 	return &served
 }
 
-// redirectPort returns the port of the HTTPRoute, the default one of its scheme, or that of the listener. It returns 0 if
-// the new URL needs none and data planes would not keep one of the request.
+// redirectPort returns the port for a redirect: the port that the HTTPRoute specifies, or else the default port of its
+// scheme, or else the listener's port. It returns 0 if the new URL needs no explicit port and the proxy would not carry
+// over a port from the request.
 func redirectPort(r *ir.Redirect, l *listeners.AttachPoint) int32 {
 	defaults := map[string]int32{"http": 80, "https": 443}
 	scheme := strings.ToLower(string(l.Protocol))

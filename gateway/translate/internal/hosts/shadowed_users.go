@@ -12,11 +12,13 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
-// reasonModelRoute is the reason of the condition Shadowed on the route of a user.
+// reasonModelRoute is the reason in the Shadowed condition of a user-written route that loses requests to a model's
+// route.
 const reasonModelRoute = "ModelRoute"
 
-// findShadowedUsers returns a finding for each route of a user that loses requests to the route of a model. own has the rules
-// of a host by their precedence. wider has rules of users on wider hosts, which data planes do not look at for this host.
+// findShadowedUsers returns a finding for each user-written route that loses requests to a model's route. own contains
+// the host's rules in order of precedence. wider contains user-written rules on wildcard hosts that cover this host,
+// which proxy Pods do not consult for it.
 func findShadowedUsers(domain string, own, wider []entry, known *comparisons) (findings []finding) {
 	var models []entry
 	present, found := sets.New[objectindex.Ref](), sets.New[objectindex.Ref]()
@@ -49,8 +51,9 @@ func findShadowedUsers(domain string, own, wider []entry, known *comparisons) (f
 	return findings
 }
 
-// losesOnSameHost reports whether the rule of a model, which has precedence, gets all requests of e, or some that e is meant for.
-// A web page or a default beside the models is meant only for the requests that they leave.
+// losesOnSameHost reports whether a model's rule, which has precedence, takes all of e's requests, or some requests
+// that e is intended for. A web application or a default route next to the models is intended only for the requests
+// that the models do not match.
 func (e entry) losesOnSameHost(model entry, known *comparisons) bool {
 	name := model.exactName()
 	hasSameName := name == e.exactName()
@@ -61,13 +64,16 @@ func (e entry) losesOnSameHost(model entry, known *comparisons) bool {
 	return (isSecondDefault || e.isMeantFor(model)) && e.competesWith(model, known)
 }
 
-// losesOnNarrowerHost says nothing of the hosts of other teams, which may well use the same names.
+// losesOnNarrowerHost reports whether a model on a more specific host takes requests that e is intended for. It ignores
+// models in other namespaces unless e routes to them, because other teams may well use the same model names on their
+// own hosts.
 func (e entry) losesOnNarrowerHost(model entry, known *comparisons) bool {
 	isRelated := e.source.Namespace == model.source.Namespace || e.reaches(model)
 	return isRelated && e.isMeantFor(model) && e.competesWith(model, known)
 }
 
-// isMeantFor reports whether e has the name of a model, or does more with the model than to make it the default for other names.
+// isMeantFor reports whether e is intended for a model's requests. That is the case if e matches the model's name, or
+// if e matches no exact name and routes to the model as more than a plain default for other names.
 func (e entry) isMeantFor(model entry) bool {
 	if name := e.exactName(); name != "" {
 		return name == model.exactName()
@@ -80,13 +86,15 @@ func (e entry) hasModelBackend() bool {
 	return slices.ContainsFunc(e.Backends, func(b ir.WeightedBackend) bool { return b.Backend != "" && e.source.Backend(b.Backend).Model })
 }
 
-// isUsersRuleForModels is false for the rules that no model on a narrower host can shadow.
+// isUsersRuleForModels reports whether e is a user-written HTTPRoute rule that matches a model name or has a model
+// backend. A model on a more specific host cannot shadow any other rule.
 func (e entry) isUsersRuleForModels() bool {
 	return e.Rule != nil && e.source != nil && e.source.Kind == objectindex.HTTPRoute && !e.source.IsOfModel && !e.IsUnlisted &&
 		(routes.ModelOf(e.Route) != "" || e.hasModelBackend())
 }
 
-// describeLoss names the model's route, name and host only in the same namespace, whose readers may know them.
+// describeLoss returns the Shadowed message for a user-written rule that loses requests to a model. It reveals the
+// model's route, name and host only if both are in the same namespace, whose readers are allowed to know them.
 func describeLoss(domain string, user, model entry) string {
 	rule := "spec.rules[" + strings.Split(user.Name, "/")[2] + "]" // The name is NAMESPACE/NAME/RULE/MATCH.
 	if user.source.Namespace != model.source.Namespace {

@@ -17,22 +17,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
-// The manager divides a host among gatewayRefs, but not among the HTTPRoutes that users write. Those have the precedence of
-// the specification, and the status of a model's route says when one gets its requests. shadowed_users.go has the reverse.
+// The manager divides a host among the models' gatewayRefs, but not among user-written HTTPRoutes. Those routes follow
+// the specification's precedence, and the status of a model's route reports when one of them takes the model's
+// requests. shadowed_users.go handles the reverse case.
 
-// reasonOtherRoute is a reason of the condition Shadowed.
+// reasonOtherRoute is the reason in the Shadowed condition of a model's route that loses requests to a user-written
+// route.
 const reasonOtherRoute = "OtherRoute"
 
 func (e entry) shadowed(reason, message string) finding {
 	return e.finding(report.True(conditions.Shadowed, report.New(reason, message), e.source.Generation))
 }
 
-// findShadowedModels returns a finding for each model that loses requests to a user's route. The entries are those of a host by
-// their precedence, and the first own of them are not inherited.
+// findShadowedModels returns a finding for each model that loses requests to a user-written route. entries are a host's
+// rules in order of precedence. entries[:own] are the host's own rules, and the remainder are inherited.
 func findShadowedModels(entries []entry, own int, known *comparisons) (findings []finding) {
 	var users []entry
 	found := sets.New[objectindex.Ref]()
-	// reached has the paths on which a shared alias gets its requests. The later sharers get their part of these.
+	// reached contains the paths on which requests reach each shared alias. Later members of the alias get their
+	// portion of those requests.
 	reached := map[teamName][]ir.Value{}
 	for i, e := range entries {
 		overlaps := func(path ir.Value) bool { return known.shareOperation(path, e.Match.Path) }
@@ -55,8 +58,9 @@ func findShadowedModels(entries []entry, own int, known *comparisons) (findings 
 	return findings
 }
 
-// shadows reports whether e, which has precedence, gets requests that would run a model. A team can still set some of its
-// own requests aside, by a header, a query or a narrower host, and can put its own route in front of its model.
+// shadows reports whether e, which has precedence, takes inference requests away from a model. It does not count if a
+// team diverts some of its own requests by a header, a query parameter or a more specific host, or if e itself routes
+// to the model.
 func (e entry) shadows(model entry, onNarrowerHost bool, known *comparisons) bool {
 	hasOtherHeader := slices.ContainsFunc(e.Match.Headers, func(h ir.NamedValue) bool { return h.Name != routes.ModelHeader })
 	conditional := onNarrowerHost || len(e.Match.Query) > 0 || hasOtherHeader
@@ -64,7 +68,8 @@ func (e entry) shadows(model entry, onNarrowerHost bool, known *comparisons) boo
 	return !setAside && e.competesWith(model, known) && !e.reaches(model)
 }
 
-// competesWith reports whether a request that runs a model can match both rules, of which only one then gets it.
+// competesWith reports whether an inference request can match both e and the model's rule, so that only one of them
+// gets it.
 func (e entry) competesWith(model entry, known *comparisons) bool {
 	for _, h := range e.Match.Headers {
 		if h.Name == routes.ModelHeader && !known.matches(h.Value, routes.ModelOf(model.Route)) {
@@ -76,14 +81,16 @@ func (e entry) competesWith(model entry, known *comparisons) bool {
 
 func (e entry) canPost() bool { return e.Match.Method == "" || e.Match.Method == http.MethodPost }
 
-// reaches reports whether e has a model, or the Service of its route, as a backend.
+// reaches reports whether e sends traffic to the model, either directly or through the Service that the model's route
+// uses.
 func (e entry) reaches(model entry) bool {
 	return slices.ContainsFunc(e.Backends, func(b ir.WeightedBackend) bool {
 		return b.Weight > 0 && b.Backend != "" && e.source.Backend(b.Backend).ID.NamespacedName == model.source.NamespacedName
 	})
 }
 
-// comparisons keeps what is costly to find out, since each route of a user is compared with each of a model.
+// comparisons caches compiled regular expressions and path comparisons, because every user-written rule is compared
+// with every model's rule.
 type comparisons struct {
 	patterns map[string]*regexp.Regexp
 	shared   map[[2]ir.Value]bool
@@ -93,7 +100,8 @@ func newComparisons() *comparisons {
 	return &comparisons{patterns: map[string]*regexp.Regexp{}, shared: map[[2]ir.Value]bool{}}
 }
 
-// shareOperation reports whether a path that runs a model matches both. The second is a prefix.
+// shareOperation reports whether the path of some inference operation satisfies both path matches. model must be a
+// prefix match.
 func (c *comparisons) shareOperation(user, model ir.Value) bool {
 	pair := [2]ir.Value{user, model}
 	if shared, known := c.shared[pair]; known {
@@ -121,7 +129,7 @@ func (c *comparisons) matches(v ir.Value, text string) bool {
 	case ir.Regex:
 		re, known := c.patterns[v.Value]
 		if !known {
-			re, _ = regexp.Compile("^(?:" + v.Value + ")$") // An invalid one matches nothing.
+			re, _ = regexp.Compile("^(?:" + v.Value + ")$") // An invalid regular expression matches nothing.
 			c.patterns[v.Value] = re
 		}
 		return re != nil && re.MatchString(text)
@@ -129,7 +137,8 @@ func (c *comparisons) matches(v ir.Value, text string) bool {
 	return text == v.Value
 }
 
-// describeShadow names the other route only in the same namespace, whose readers may know it.
+// describeShadow returns the Shadowed message for a model that loses requests to a user-written route. It names that
+// route only if both are in the same namespace, whose readers are allowed to know it.
 func describeShadow(user, model entry) string {
 	requests := "requests for this host"
 	if name := routes.ModelOf(model.Route); name != "" {

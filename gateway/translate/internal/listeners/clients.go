@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
-// frontendTLS returns the part of spec.tls.frontend for a port, and a name for it.
+// frontendTLS returns the part of spec.tls.frontend that applies to a port, and a name for the ir.Secret with its CA
+// certificates.
 func (r reader) frontendTLS(port gatewayv1.PortNumber) (gatewayv1.TLSConfig, string) {
 	tls := r.gateway.Spec.TLS
 	if tls == nil || tls.Frontend == nil {
@@ -28,7 +29,7 @@ func (r reader) frontendTLS(port gatewayv1.PortNumber) (gatewayv1.TLSConfig, str
 	return tls.Frontend.Default, "tls/frontend/default"
 }
 
-// addClientValidation applies spec.tls.frontend of the Gateway, also to listeners of ListenerSets.
+// addClientValidation applies the Gateway's spec.tls.frontend to a listener, which may belong to a ListenerSet.
 func (r reader) addClientValidation(l *Listener) {
 	config, name := r.frontendTLS(l.Port)
 	if config.Validation == nil {
@@ -43,7 +44,7 @@ func (r reader) addClientValidation(l *Listener) {
 	}
 	l.unresolved = cmp.Or(unresolved, l.unresolved)
 	if len(authorities.Authorities) == 0 {
-		// Without the validation, everybody would have access.
+		// Reject the listener, because serving it without validation would give everyone access.
 		l.unsupported = report.New(gatewayv1.ListenerReasonNoValidCACertificate, "Client certificates cannot be validated: "+unresolved.Message)
 		return
 	}
@@ -51,7 +52,7 @@ func (r reader) addClientValidation(l *Listener) {
 	l.validation = &ir.ClientValidation{Authorities: name, Optional: config.Validation.Mode == gatewayv1.AllowInsecureFallback}
 }
 
-// clientAuthorities returns the certificates to which an entry of caCertificateRefs refers, in PEM.
+// clientAuthorities returns the CA certificates that an entry in caCertificateRefs refers to, in PEM format.
 func (r reader) clientAuthorities(ref *gatewayv1.ObjectReference) ([]byte, report.Problem) {
 	to := objectindex.NewRef(string(ref.Kind), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(r.gateway.Namespace))), string(ref.Name))
 	if ref.Group != "" || to.Kind != objectindex.ConfigMap && to.Kind != objectindex.Secret {
@@ -84,7 +85,8 @@ func (r reader) authoritiesIn(object objectindex.Ref) (data []byte, exists bool)
 	return nil, false
 }
 
-// allowsInvalidClients reports whether some listeners accept clients without a valid certificate, although they validate it.
+// allowsInvalidClients reports whether spec.tls.frontend uses the mode AllowInsecureFallback anywhere, which accepts
+// clients even if their certificate fails validation.
 func (r reader) allowsInvalidClients() bool {
 	tls := r.gateway.Spec.TLS
 	if tls == nil || tls.Frontend == nil {

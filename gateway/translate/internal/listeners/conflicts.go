@@ -8,9 +8,10 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
-// markConflicts marks the listeners of a Gateway or ListenerSet that cannot be served because of others on their port.
-// Those that precede them are the listeners of the Gateway and of older ListenerSets. Among the listeners of one object
-// none has precedence: all that conflict are affected. It returns all listeners that precede those of the next object.
+// markConflicts marks the listeners of one Gateway or ListenerSet that conflict with other listeners on their port.
+// preceding contains the listeners that have precedence: those of the Gateway and of older ListenerSets. Within one
+// object, no listener has precedence, so all conflicting listeners are marked. It returns the preceding listeners for
+// the next object.
 func markConflicts(preceding, listeners []*Listener) []*Listener {
 	var rest []*Listener
 	for _, l := range listeners {
@@ -25,7 +26,7 @@ func markConflicts(preceding, listeners []*Listener) []*Listener {
 	return append(preceding, rest...)
 }
 
-// conflictWith returns why a listener cannot be served together with some of the others.
+// conflictWith returns the reason why l conflicts with any of the other listeners, if it does.
 func (l *Listener) conflictWith(others []*Listener) report.Problem {
 	var result report.Problem
 	for _, other := range others {
@@ -42,12 +43,14 @@ func (l *Listener) conflictWith(others []*Listener) report.Problem {
 	return result
 }
 
-// canSharePort reports whether a host name can tell two listeners apart: that of the TLS handshake, or that of HTTP.
+// canSharePort reports whether two listeners on one port can be told apart by hostname, either from the TLS handshake
+// (SNI) or from the HTTP Host header.
 func (l *Listener) canSharePort(other *Listener) bool {
 	return l.hasTLS() && other.hasTLS() || l.Protocol == gatewayv1.HTTPProtocolType && other.Protocol == gatewayv1.HTTPProtocolType
 }
 
-// markOverlaps marks the listeners for HTTPS for which clients can use a connection for another listener.
+// markOverlaps marks the HTTPS listeners whose hostname overlaps with that of another TLS listener on the same port.
+// Clients may reuse a connection to one of those listeners for requests to the other.
 func markOverlaps(listeners []*Listener) {
 	type name struct {
 		port   int32
@@ -75,8 +78,8 @@ func markOverlaps(listeners []*Listener) {
 	}
 }
 
-// describe returns the name of another listener for the status of l. The status of a ListenerSet must not show what its
-// readers may not know: the content of the Gateway and of other ListenerSets.
+// describe returns how the status of l refers to another listener. It names the listener only if both belong to the
+// same object, because the readers of a ListenerSet may not be allowed to see the Gateway or other ListenerSets.
 func (l *Listener) describe(other *Listener) string {
 	if l.Parent == other.Parent {
 		return fmt.Sprintf("Listener %q", other.Name)

@@ -6,12 +6,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
-// AllDomains is the domain of the ir.Host for all host names. A listener or route has the empty host name for that.
+// AllDomains is the ir.Host domain that matches every hostname. Listeners and routes express the same with an empty
+// hostname.
 const AllDomains = "*"
 
 func domainOf(hostname string) string { return cmp.Or(hostname, AllDomains) }
 
-// HostnameOf returns the host name of a domain.
+// HostnameOf converts an ir.Host domain to a Gateway API hostname, which is empty for AllDomains.
 func HostnameOf(domain string) string {
 	if domain == AllDomains {
 		return ""
@@ -19,7 +20,7 @@ func HostnameOf(domain string) string {
 	return domain
 }
 
-// ServerNames returns those of the Chain for a domain.
+// ServerNames returns the value of ir.Chain.ServerNames for a domain, which is nil for AllDomains.
 func ServerNames(domain string) []string {
 	if domain == AllDomains {
 		return nil
@@ -27,7 +28,8 @@ func ServerNames(domain string) []string {
 	return []string{domain}
 }
 
-// DomainsCovering returns the domains that match a host name: itself, *, *.example.com and *.com.
+// DomainsCovering returns all domains that match a hostname. For a.example.com, they are a.example.com, *,
+// *.example.com and *.com.
 func DomainsCovering(host string) []string {
 	return append([]string{host, AllDomains}, hostpattern.Wildcards(host)...)
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// reader reads one Gateway.
+// reader translates the listeners of one Gateway and its ListenerSets.
 type reader struct {
 	cluster *objectindex.Cluster
 	keyPair func(keySource) certificates.KeyPair
@@ -22,7 +22,8 @@ type reader struct {
 	envoy   bool
 }
 
-// read gives the listeners of the Gateway precedence over those of its ListenerSets, which have the oldest first.
+// read translates the Gateway and its ListenerSets, which must be sorted oldest first. The Gateway's own listeners take
+// precedence over those of the ListenerSets.
 func (r reader) read(sets []*gatewayv1.ListenerSet, limit report.Limit) *Gateway {
 	g := &Gateway{Parent: r.parent(objectindex.Gateway, r.gateway), UID: r.gateway.UID, isDefault: HasScope(r.gateway.Spec.DefaultScope)}
 	for i := range r.gateway.Spec.Listeners {
@@ -59,8 +60,8 @@ func (r reader) parent(kind string, o metav1.Object) Parent {
 	return Parent{Ref: objectindex.Ref{Kind: kind, NamespacedName: objectindex.NameOf(o)}, Gateway: objectindex.NameOf(r.gateway), Generation: o.GetGeneration()}
 }
 
-// refusalOfSet returns why a Gateway does not use the ListenerSets of a namespace. The rules for namespaces are those for
-// routes, but without a value none is allowed.
+// rejectionOfSet returns why a Gateway does not accept ListenerSets from a namespace, if it does not. The namespace
+// rules are the same as for routes, except that no namespace is allowed by default.
 func (r reader) refusalOfSet(g *Gateway, namespace string) report.Problem {
 	allowed := gatewayv1.RouteNamespaces{From: new(gatewayv1.NamespacesFromNone)}
 	if spec := r.gateway.Spec.AllowedListeners; spec != nil && spec.Namespaces != nil {
@@ -76,7 +77,8 @@ func (r reader) refusalOfSet(g *Gateway, namespace string) report.Problem {
 	return report.Problem{}
 }
 
-// markExcess refuses the listeners of a ListenerSet that a Gateway cannot have in addition to others, and returns the rest.
+// markExcess rejects the listeners of a ListenerSet that would exceed the Gateway's limit, and returns the listeners
+// that fit. others is the number of listeners that precede them.
 func markExcess(others int, listeners []*Listener, limit report.Limit) []*Listener {
 	if !limit.IsExceededBy(others + len(listeners)) {
 		return listeners
@@ -89,7 +91,7 @@ func markExcess(others int, listeners []*Listener, limit report.Limit) []*Listen
 	return listeners[:room]
 }
 
-// SortSecrets sorts a list by name, and leaves one of each name.
+// SortSecrets sorts the secrets by name in place, and returns them without duplicate names.
 func SortSecrets(secrets []ir.Secret) []ir.Secret {
 	slices.SortStableFunc(secrets, func(a, b ir.Secret) int { return cmp.Compare(a.Name, b.Name) })
 	return slices.CompactFunc(secrets, func(a, b ir.Secret) bool { return a.Name == b.Name })

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// routeKinds are the kinds of routes for each protocol of listeners. Other protocols are not supported.
+// routeKinds maps each supported listener protocol to the kinds of routes that can attach to it.
 var routeKinds = map[gatewayv1.ProtocolType][]string{
 	gatewayv1.HTTPProtocolType:  {objectindex.HTTPRoute, objectindex.GRPCRoute},
 	gatewayv1.HTTPSProtocolType: {objectindex.HTTPRoute, objectindex.GRPCRoute},
@@ -24,8 +24,8 @@ var routeKinds = map[gatewayv1.ProtocolType][]string{
 	gatewayv1.UDPProtocolType:   {objectindex.UDPRoute},
 }
 
-// AttachPoint is what a route keeps of a listener that it is attached to. It leaves out the certificates and the status, so that
-// their changes do not concern the route.
+// AttachPoint is the part of a listener that an attached route refers to. It omits the certificates and the status, so
+// that changes to those do not cause the route to be translated again.
 type AttachPoint struct {
 	// ID is unique among the listeners of all Gateways.
 	ID       string
@@ -34,37 +34,41 @@ type AttachPoint struct {
 	Name     string
 	Port     int32
 	Protocol gatewayv1.ProtocolType
-	// Passthrough: the backends terminate TLS.
+	// Passthrough is true if the listener forwards TLS connections for the backends to terminate.
 	Passthrough bool
-	// Table is the ID of the Table with its hosts. It is empty if the listener is not accepted or has no certificate.
+	// Table is the ID of the Table that contains the listener's hosts. It is empty if the listener is not accepted or
+	// lacks a certificate.
 	Table string
 }
 
-// IsHTTP reports whether the listener selects a route for each request, not for each connection.
+// IsHTTP reports whether the protocol is HTTP or HTTPS, so that the listener selects a route for each request instead
+// of for each connection.
 func (p *AttachPoint) IsHTTP() bool {
 	return p.Protocol == gatewayv1.HTTPProtocolType || p.Protocol == gatewayv1.HTTPSProtocolType
 }
 
-// hasTLS reports whether clients send a server name.
+// hasTLS reports whether the protocol is HTTPS or TLS, so that clients send a server name (SNI).
 func (p *AttachPoint) hasTLS() bool {
 	return p.Protocol == gatewayv1.HTTPSProtocolType || p.Protocol == gatewayv1.TLSProtocolType
 }
 
-// Listener is a listener of a Gateway or ListenerSet.
+// Listener is a translated listener of a Gateway or ListenerSet.
 type Listener struct {
 	*AttachPoint
-	// Hostname is empty for all host names.
+	// Hostname is the hostname that the listener matches. It is empty if the listener matches all hostnames.
 	Hostname string
 
 	spec  *gatewayv1.Listener
 	kinds []gatewayv1.RouteGroupKind
-	// narrower are the more specific host names that other listeners on its port have.
+	// narrower contains the more specific hostnames of other listeners on the same port.
 	narrower     []string
 	certificates []ir.Secret
-	// validation and authorities are for the certificates of clients.
+	// validation specifies how client certificates are validated, and authorities contains the CA certificates for
+	// that.
 	validation  *ir.ClientValidation
 	authorities []ir.Secret
-	// These are the problems of the spec. Only the first two prevent that the listener is accepted.
+	// These fields record the problems in the listener's spec. Only unsupported and conflict prevent the listener from
+	// being accepted.
 	unsupported, conflict, unresolved, overlap report.Problem
 }
 
@@ -91,7 +95,8 @@ func (r reader) listener(p *Parent, spec *gatewayv1.Listener) *Listener {
 	return l
 }
 
-// allowedKinds returns the supported kinds of allowedRoutes, and names the others.
+// allowedKinds returns the supported route kinds in a listener's allowedRoutes, and a problem that names any
+// unsupported kinds.
 func allowedKinds(l *gatewayv1.Listener) (kinds []gatewayv1.RouteGroupKind, unresolved report.Problem) {
 	group, supported := gatewayv1.Group(gatewayv1.GroupName), routeKinds[l.Protocol]
 	if l.AllowedRoutes == nil || len(l.AllowedRoutes.Kinds) == 0 {
@@ -122,14 +127,16 @@ func hasKind(kinds []gatewayv1.RouteGroupKind, kind string) bool {
 
 func (l *Listener) isAccepted() bool { return !l.unsupported.Found() && !l.conflict.Found() }
 
-// lacksCertificate reports whether the listener cannot be served for this reason.
+// lacksCertificate reports whether the listener terminates TLS but has no valid certificate, so that it cannot be
+// served.
 func (l *Listener) lacksCertificate() bool {
 	return l.hasTLS() && !l.Passthrough && len(l.certificates) == 0
 }
 
 func (l *Listener) isServed() bool { return l.isAccepted() && !l.lacksCertificate() }
 
-// Refusal returns why allowedRoutes does not allow a route whose namespace has some labels, or "".
+// Refusal returns why the listener's allowedRoutes rejects a route, or "" if the route is allowed. namespaceLabels are
+// the labels of the route's namespace.
 func (l *Listener) Refusal(of objectindex.Ref, namespaceLabels map[string]string) string {
 	if !hasKind(l.kinds, of.Kind) {
 		return "the kind " + of.Kind + " is not allowed or not supported"
@@ -137,8 +144,9 @@ func (l *Listener) Refusal(of objectindex.Ref, namespaceLabels map[string]string
 	return route.NamespaceNotAllowed(l.spec, l.Parent.Namespace, of.Namespace, namespaceLabels)
 }
 
-// Domains returns the domains of its Table on which the listener would serve a route, and whether any host name of the route
-// matches it at all. The most specific listener of a port handles a request, even if only a route of another one matches.
+// Domains returns the domains in the listener's Table on which it would serve a route with the given hostnames, and
+// whether any of the hostnames matches the listener at all. Domains that a more specific listener on the port covers
+// are omitted, because that listener handles their requests even if it has no matching route.
 func (l *Listener) Domains(hostnames []gatewayv1.Hostname) (domains []string, matches bool) {
 	if len(hostnames) == 0 {
 		hostnames = []gatewayv1.Hostname{""}
@@ -150,7 +158,7 @@ func (l *Listener) Domains(hostnames []gatewayv1.Hostname) (domains []string, ma
 		}
 		matches = true
 		if !route.HostCovers(l.Hostname, host) {
-			host = l.Hostname // Of the two, the more specific one applies.
+			host = l.Hostname // The more specific of the two hostnames applies.
 		}
 		isForAnother := slices.ContainsFunc(l.narrower, func(other string) bool { return route.HostCovers(other, host) })
 		if l.Table != "" && !isForAnother && !slices.Contains(domains, domainOf(host)) {

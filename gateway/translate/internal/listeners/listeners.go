@@ -1,5 +1,5 @@
-// Package listeners is the step of the translator that reads Gateways, ListenerSets and their certificates. It decides which
-// listeners are accepted, and how they share their ports. It knows nothing of routes.
+// Package listeners is the translation step that reads Gateways, ListenerSets and their certificates. It decides which
+// listeners are accepted, and how they share ports. It does not depend on routes.
 package listeners
 
 import (
@@ -18,43 +18,46 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// Gateways are those of our GatewayClasses.
+// Gateways contains the translated Gateways of this controller's GatewayClasses.
 type Gateways struct {
 	All *memo.Table[types.NamespacedName, *Gateway]
-	// Parent returns a Gateway or ListenerSet, or nil if it is not ours.
+	// Parent returns the referenced Gateway or ListenerSet, or nil if it does not belong to this controller.
 	Parent func(objectindex.Ref) *Parent
-	// IsOurs reports whether there is such a Parent. Who asks only that does not depend on its listeners.
+	// IsOurs reports whether Parent would return a result. A caller that uses IsOurs instead of Parent is not
+	// recomputed when the listeners change.
 	IsOurs func(objectindex.Ref) bool
 
 	defaults *memo.Table[struct{}, []types.NamespacedName]
 }
 
-// Gateway is a Gateway with its ListenerSets.
+// Gateway is a translated Gateway, together with its ListenerSets.
 type Gateway struct {
 	Parent
 	UID types.UID
-	// Sets have the oldest first.
+	// Sets are the Gateway's ListenerSets, oldest first.
 	Sets []*Parent
-	// Ports and Secrets are sorted as in a Snapshot.
+	// Ports and Secrets are sorted in the same order as the listeners and secrets of an ir.Snapshot.
 	Ports   []Port
 	Secrets []ir.Secret
-	// ClientCertificate is the name of the Secret for backends, or empty.
+	// ClientCertificate is the name of the Secret with the client certificate for backends, or empty.
 	ClientCertificate string
 
 	isDefault bool
 }
 
-// Parent is a Gateway or ListenerSet, to which the parentRefs of routes refer.
+// Parent is a Gateway or ListenerSet, which routes can name in their parentRefs.
 type Parent struct {
 	objectindex.Ref
 	Gateway    types.NamespacedName
 	Generation int64
-	// Listeners are all in its spec, also those that are not accepted. A ListenerSet that is refused has none.
+	// Listeners contains all listeners in the spec, including those that are not accepted. It is empty for a rejected
+	// ListenerSet.
 	Listeners  []*Listener
 	conditions []metav1.Condition
 }
 
-// New adds the step. A Gateway can have limit listeners, together with its ListenerSets.
+// New adds the listeners step to the translator. limit is the maximum number of listeners in a Gateway and its
+// ListenerSets combined.
 func New(c *objectindex.Cluster, controller gatewayv1.GatewayController, limit report.Limit) *Gateways {
 	sets := memo.Group(c.ListenerSets, func(a, b *gatewayv1.ListenerSet) int { return policies.CompareAge(a, b) },
 		func(_ types.NamespacedName, s *gatewayv1.ListenerSet, put func(types.NamespacedName, *gatewayv1.ListenerSet)) {
@@ -83,15 +86,17 @@ func New(c *objectindex.Cluster, controller gatewayv1.GatewayController, limit r
 	return gateways
 }
 
-// Defaults returns the Gateways that have spec.defaultScope.
+// Defaults returns the default Gateways, which set spec.defaultScope.
 func (g *Gateways) Defaults() []types.NamespacedName { return g.defaults.Get(struct{}{}) }
 
-// HasScope reports whether spec.defaultScope of a Gateway, or spec.useDefaultGateways of a route, is in use.
+// HasScope reports whether a Gateway's spec.defaultScope, or a route's spec.useDefaultGateways, is set to a value other
+// than None.
 func HasScope(scope gatewayv1.GatewayDefaultScope) bool {
 	return scope != "" && scope != gatewayv1.GatewayDefaultScopeNone
 }
 
-// ParentOf returns what a parentRef of an object in a namespace names. It is empty for another group than the Gateway API.
+// ParentOf returns the object that a parentRef names, where namespace is the referring object's namespace. The result
+// is empty if the reference is to an API group other than the Gateway API.
 func ParentOf(ref *gatewayv1.ParentReference, namespace string) objectindex.Ref {
 	if ptr.Deref(ref.Group, gatewayv1.GroupName) != gatewayv1.GroupName {
 		return objectindex.Ref{}

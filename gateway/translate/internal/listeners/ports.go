@@ -13,28 +13,30 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Port is a port that data planes open.
+// Port is a port on which the proxy Pods listen.
 type Port struct {
 	Number int32
 	UDP    bool
-	// Tables are one for all listeners with the protocol HTTP, and otherwise one for each listener.
+	// Tables contains one Table shared by all listeners if the protocol is HTTP, and otherwise one Table for each
+	// listener.
 	Tables []Table
 }
 
-// Table is where the routes of some listeners get their hosts. For HTTP it becomes the RouteTable that its Chain names. For
-// other connections, each host becomes a copy of the Chain.
+// Table groups the hosts that the routes of one or more listeners are served on. For HTTP and HTTPS, it becomes the
+// ir.RouteTable that its Chain names. For other protocols, each host becomes a copy of the Chain.
 type Table struct {
 	// ID is unique among the Tables of all Gateways.
 	ID    string
 	Chain ir.Chain
-	// Reserved are the domains that are present also without a route, so that no less specific one gets their requests.
+	// Reserved lists the domains that exist even without a route, so that a less specific domain does not get their
+	// requests.
 	Reserved []string
-	// Misdirected are the domains of other listeners. Clients ask for them if they use a connection again for another host name
-	// of its certificate, and repeat the request on a new connection after status 421.
+	// Misdirected lists the domains of other listeners, which get status 421 here. A client sends such requests when it
+	// reuses a connection for another hostname in the certificate, and retries them on a new connection after the 421.
 	Misdirected []string
 }
 
-// socket is what several listeners can share.
+// socket is a port number and transport protocol, which several listeners can share.
 type socket struct {
 	port int32
 	udp  bool
@@ -42,7 +44,8 @@ type socket struct {
 
 func (l *Listener) socket() socket { return socket{l.Port, l.Protocol == gatewayv1.UDPProtocolType} }
 
-// openPorts gives each listener that is served its Table. It returns the Ports, and the Secrets that they refer to.
+// openPorts assigns a Table to each listener that is served. It returns the Ports to open, and the Secrets that they
+// refer to.
 func openPorts(listeners []*Listener) (ports []Port, secrets []ir.Secret) {
 	sharing := map[socket]neighbors{}
 	for _, l := range listeners {
@@ -64,10 +67,10 @@ func openPorts(listeners []*Listener) (ports []Port, secrets []ir.Secret) {
 	return ports, secrets
 }
 
-// neighbors are the accepted listeners of a port, which have different host names.
+// neighbors are the accepted listeners that share one port. Their hostnames all differ.
 type neighbors []*Listener
 
-// divide divides the host names of the port among the listeners, and returns their Tables.
+// divide partitions the port's hostnames among its listeners, and returns the listeners' Tables.
 func (n neighbors) divide() []Table {
 	slices.SortFunc(n, func(a, b *Listener) int { return cmp.Compare(a.nameInGateway(), b.nameInGateway()) })
 	for _, l := range n {
@@ -86,7 +89,7 @@ func (n neighbors) divide() []Table {
 	return tables
 }
 
-// nameInGateway is unique among the listeners of a Gateway and its ListenerSets.
+// nameInGateway returns a name for the listener that is unique within a Gateway and its ListenerSets.
 func (l *Listener) nameInGateway() string {
 	if l.Parent.Kind == objectindex.Gateway {
 		return l.Name
@@ -106,7 +109,8 @@ func (n neighbors) narrowerThan(l *Listener) (hostnames []string) {
 	return hostnames
 }
 
-// shareTable gives all listeners the same Table, because without TLS only the request has the host name.
+// shareTable assigns a single Table to all listeners on a plain HTTP port, because without TLS the hostname is known
+// only from the request.
 func (n neighbors) shareTable() Table {
 	name := strconv.Itoa(int(n[0].Port))
 	t := Table{ID: n[0].Gateway.String() + "/" + name, Chain: ir.Chain{Table: name}}
@@ -120,7 +124,7 @@ func (n neighbors) shareTable() Table {
 func (n neighbors) tableOf(l *Listener) Table {
 	own := domainOf(l.Hostname)
 	if l.lacksCertificate() {
-		// Its connections are closed, and no less specific listener gets them.
+		// Close this listener's connections, so that a less specific listener does not get them.
 		return Table{ID: l.ID, Chain: ir.Chain{Passthrough: true}, Reserved: []string{own}}
 	}
 	t := Table{ID: l.ID, Chain: ir.Chain{Passthrough: l.Passthrough, ClientValidation: l.validation}, Reserved: []string{own}}
@@ -134,7 +138,8 @@ func (n neighbors) tableOf(l *Listener) Table {
 	return t
 }
 
-// reservedFor returns the domain of a listener for HTTP, if another one could get its requests.
+// reservedFor returns the domain of an HTTP or HTTPS listener if it must be reserved, because another listener on the
+// port could otherwise get its requests.
 func (n neighbors) reservedFor(l *Listener) []string {
 	if len(n) == 1 || l.Hostname == "" {
 		return nil
@@ -142,12 +147,13 @@ func (n neighbors) reservedFor(l *Listener) []string {
 	return []string{l.Hostname}
 }
 
-// maxMisdirected is the number of listeners of a port up to which each has a host for each other one.
+// maxMisdirected is the maximum number of listeners on a port for which each listener's Table lists every other
+// listener's domain separately.
 const maxMisdirected = 32
 
-// misdirectedAt returns the domains of the other listeners. One domain stands for all that are outside of the listener's own if
-// another listener serves all host names, or if the tables would become too large. Then requests for host names that no
-// listener has get status 421 instead of 404.
+// misdirectedAt returns the domains of the port's other listeners, for which l responds with status 421. If another
+// listener serves all hostnames, or if the tables would become too large, a single * covers all domains outside l's
+// own. Requests for hostnames that match no listener then get status 421 instead of 404.
 func (n neighbors) misdirectedAt(l *Listener) (domains []string) {
 	if l.Hostname != "" && (len(n) > maxMisdirected || slices.ContainsFunc(n, func(other *Listener) bool { return other.Hostname == "" })) {
 		return append([]string{AllDomains}, l.narrower...)

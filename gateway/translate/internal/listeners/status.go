@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Status returns the status of a Gateway, given the number of routes of each listener.
+// Status returns the Gateway's translated status. attachedRoutes returns the number of routes attached to a listener.
 func (g *Gateway) Status(attachedRoutes func(*AttachPoint) int) *gatewayv1.GatewayStatus {
 	status := &gatewayv1.GatewayStatus{Conditions: slices.Clip(g.conditions)}
 	for _, l := range g.Listeners {
@@ -33,7 +33,8 @@ func (g *Gateway) Status(attachedRoutes func(*AttachPoint) int) *gatewayv1.Gatew
 	return status
 }
 
-// SetStatus is Status for a ListenerSet.
+// SetStatus returns the translated status of a ListenerSet. attachedRoutes returns the number of routes attached to a
+// listener.
 func (p *Parent) SetStatus(attachedRoutes func(*AttachPoint) int) *gatewayv1.ListenerSetStatus {
 	status := &gatewayv1.ListenerSetStatus{Conditions: p.conditions}
 	for _, l := range p.Listeners {
@@ -75,7 +76,8 @@ func (l *Listener) status(attachedRoutes int, generation int64) gatewayv1.Listen
 	return gatewayv1.ListenerStatus{Name: l.spec.Name, SupportedKinds: l.kinds, AttachedRoutes: int32(attachedRoutes), Conditions: all}
 }
 
-// gatewayConditions gets the problem of the certificate for backends.
+// gatewayConditions returns a Gateway's conditions. unresolved is the problem with its client certificate for backends,
+// if any.
 func (r reader) gatewayConditions(g *Gateway, unresolved report.Problem) []metav1.Condition {
 	if list := g.quote(func(l *Listener) bool { return l.unresolved.Found() }); list != "" {
 		unresolved = cmp.Or(unresolved, report.Newf(gatewayv1.GatewayReasonListenersNotResolved,
@@ -92,7 +94,8 @@ func (r reader) gatewayConditions(g *Gateway, unresolved report.Problem) []metav
 	}
 	target := auditlog.DecodeTarget(r.cluster.Parameter(g.Gateway, auditlog.TargetParameter))
 	if target.IsMistyped || r.cluster.Parameter(g.Gateway, auditlog.EndpointParameter) != "" {
-		// The status writer replaces this condition with what the proxy Pods report, and compares their rules with the message.
+		// This is a placeholder. The status writer replaces it with what the proxy Pods report, and compares their
+		// audit rules with the rules ID in the message.
 		all = append(all, metav1.Condition{
 			Type: conditions.AuditLogReady, Status: metav1.ConditionUnknown, Reason: conditions.ReasonAuditLogPending, Message: target.Rules,
 			ObservedGeneration: g.Generation,
@@ -105,12 +108,13 @@ func (r reader) gatewayConditions(g *Gateway, unresolved report.Problem) []metav
 	return append(all, ignored.Conditions(g.Generation)...)
 }
 
-// acceptance returns the condition Accepted of a Gateway, and Programmed if it cannot be.
+// acceptance returns a Gateway's Accepted condition. If the Gateway is rejected because none of its listeners is
+// accepted, it also returns a Programmed condition that is False.
 func (r reader) acceptance(g *Gateway) []metav1.Condition {
 	const accepted = gatewayv1.GatewayConditionAccepted
 	for i, a := range r.gateway.Spec.Addresses {
 		if ptr.Deref(a.Type, gatewayv1.IPAddressType) != gatewayv1.IPAddressType {
-			// Its data planes continue: a mistake in the spec must not stop the traffic.
+			// The proxy Pods keep serving, because a mistake in the spec must not stop traffic.
 			return []metav1.Condition{report.False(accepted, report.Newf(gatewayv1.GatewayReasonUnsupportedAddress,
 				"spec.addresses[%d]: the type %q is not supported; use IPAddress", i, *a.Type), g.Generation)}
 		}
@@ -152,7 +156,7 @@ func refusedSet(why report.Problem, generation int64) []metav1.Condition {
 	}
 }
 
-// quote lists the names of some listeners.
+// quote returns the quoted, comma-separated names of the listeners for which isMeant returns true.
 func (p *Parent) quote(isMeant func(*Listener) bool) string {
 	var list []string
 	for _, l := range p.Listeners {

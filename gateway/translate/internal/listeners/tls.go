@@ -16,14 +16,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
-// keySource is a Secret, with what decides whether its certificate is valid.
+// keySource is the cache key for a validated certificate. It identifies the Secret, and the settings that decide
+// whether its certificate is valid.
 type keySource struct {
 	secret types.NamespacedName
 	use    certificates.Use
 	envoy  bool
 }
 
-// addTLS sets the certificates of a listener, and how it validates those of clients.
+// addTLS sets a listener's TLS mode and certificates, and how it validates client certificates.
 func (r reader) addTLS(l *Listener) {
 	config := ptr.Deref(l.spec.TLS, gatewayv1.ListenerTLSConfig{})
 	if ptr.Deref(config.Mode, gatewayv1.TLSModeTerminate) == gatewayv1.TLSModePassthrough {
@@ -46,7 +47,7 @@ func (r reader) addTLS(l *Listener) {
 	}
 }
 
-// serverCertificates returns the valid certificates of a listener, and the problem of the first other one.
+// serverCertificates returns a listener's valid certificates, and the problem with the first invalid reference.
 func (r reader) serverCertificates(from objectindex.Ref, refs []gatewayv1.SecretObjectReference) (valid []ir.Secret, first report.Problem) {
 	if len(refs) == 0 {
 		return nil, report.New(gatewayv1.ListenerReasonInvalidCertificateRef, "tls.certificateRefs is empty; add a Secret with a certificate")
@@ -62,7 +63,8 @@ func (r reader) serverCertificates(from objectindex.Ref, refs []gatewayv1.Secret
 	return valid, first
 }
 
-// clientCertificate returns the certificate that a Gateway presents to backends. It has no name if there is none.
+// clientCertificate returns the certificate that a Gateway presents to backends. The result has an empty name if there
+// is no valid certificate.
 func (r reader) clientCertificate(gateway objectindex.Ref) (ir.Secret, report.Problem) {
 	tls := r.gateway.Spec.TLS
 	if tls == nil || tls.Backend == nil || tls.Backend.ClientCertificateRef == nil {
@@ -75,7 +77,7 @@ func (r reader) clientCertificate(gateway objectindex.Ref) (ir.Secret, report.Pr
 	return certificate, problem.At("spec.tls.backend.clientCertificateRef")
 }
 
-// certificate returns the certificate to which a Gateway or ListenerSet refers.
+// certificate resolves a certificate reference from a Gateway or ListenerSet.
 func (r reader) certificate(from objectindex.Ref, ref *gatewayv1.SecretObjectReference, use certificates.Use) (ir.Secret, report.Problem) {
 	to := objectindex.NewRef(string(ptr.Deref(ref.Kind, objectindex.Secret)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(from.Namespace))), string(ref.Name))
 	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != objectindex.Secret {
@@ -92,7 +94,8 @@ func (r reader) certificate(from objectindex.Ref, ref *gatewayv1.SecretObjectRef
 	return ir.Secret{Name: to.String(), Certificate: pair.Chain, Key: pair.Key}, report.Problem{}
 }
 
-// permit returns a problem if a Gateway or ListenerSet must not refer to a Secret or ConfigMap.
+// permit returns a problem if a Gateway or ListenerSet is not allowed to refer to a Secret or ConfigMap in another
+// namespace.
 func (r reader) permit(from, to objectindex.Ref) report.Problem {
 	if r.cluster.Granted(from, corev1.GroupName, to) {
 		return report.Problem{}

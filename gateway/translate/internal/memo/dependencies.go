@@ -1,6 +1,6 @@
 package memo
 
-// source and reader are the two ends of a link: entries of Tables of any type.
+// source and reader are the two ends of a dependency. Both are entries, which can belong to Tables of any type.
 type (
 	source interface {
 		firstReader() **dependency
@@ -9,8 +9,8 @@ type (
 	reader interface{ outdate() }
 )
 
-// dependency says that one entry has read another. The readers of an entry are a linked list, because a Gateway has thousands, and
-// each must be able to leave without a search.
+// dependency records that one entry has read another. An entry's readers form a doubly linked list, because a Gateway
+// has thousands of readers, and each must be removable without a search.
 type dependency struct {
 	source         source
 	reader         reader

@@ -5,13 +5,14 @@ import (
 	"slices"
 )
 
-// Group returns a Table of sorted lists. emit puts items into them for each entry of another Table. It must not read Tables.
-// Items for which compare returns 0 must be interchangeable.
+// Group returns a Table of sorted lists. For each entry of the Table from, emit adds items to the lists under keys of
+// its choice. emit must not read Tables. Items for which compare returns 0 must be interchangeable.
 func Group[G, K comparable, S, T any](from *Table[K, S], compare func(a, b T) int, emit func(K, S, func(G, T))) *Table[G, []T] {
 	return Merge(from.graph, compare, From(from, emit))
 }
 
-// Count returns a Table with one empty item for each time that emit names a key.
+// Count returns a Table that counts how often emit names each key. The count is the length of the key's list of empty
+// items.
 func Count[G, K comparable, S any](from *Table[K, S], emit func(S, func(G))) *Table[G, []struct{}] {
 	return Merge(from.graph, func(_, _ struct{}) int { return 0 }, func(remove, add func(G, struct{})) {
 		removeOne, addOne := func(key G) { remove(key, struct{}{}) }, func(key G) { add(key, struct{}{}) }
@@ -19,10 +20,10 @@ func Count[G, K comparable, S any](from *Table[K, S], emit func(S, func(G))) *Ta
 	})
 }
 
-// Items are what one Table gives to Merge.
+// Items is a source of list items for Merge. It reports the items that were removed and added since the last Refresh.
 type Items[G comparable, T any] func(remove, add func(G, T))
 
-// From returns the Items that emit makes of the entries of a Table.
+// From returns the Items that emit produces from the entries of a Table.
 func From[G, K comparable, S, T any](from *Table[K, S], emit func(K, S, func(G, T))) Items[G, T] {
 	return func(remove, add func(G, T)) {
 		from.visitChanges(func(key K, before S) { emit(key, before, remove) }, func(key K, now S) { emit(key, now, add) })
@@ -40,7 +41,7 @@ func (t *Table[K, V]) visitChanges(before, now func(K, V)) {
 	}
 }
 
-// Merge is Group for the items of several Tables.
+// Merge returns a Table of sorted lists, like Group, but combines the items from several Tables.
 func Merge[G comparable, T any](g *Graph, compare func(a, b T) int, sources ...Items[G, T]) *Table[G, []T] {
 	type batch struct {
 		list           *entry[G, []T]
@@ -84,7 +85,8 @@ func Merge[G comparable, T any](g *Graph, compare func(a, b T) int, sources ...I
 	return t
 }
 
-// patch returns a copy of a list without some items and with others, or nil if none is left. All lists are sorted.
+// patch returns a copy of list with the removed items taken out and the added items inserted, or nil if the result is
+// empty. All three lists must be sorted.
 func patch[T any](list, removed, added []T, compare func(a, b T) int) []T {
 	if len(list) == len(removed) {
 		return slices.Clip(added)

@@ -2,12 +2,12 @@ package memo
 
 import "reflect"
 
-// Input returns a Table that FromList or FromMap fills.
+// Input returns a Table for external data, which the caller fills with FromList or FromMap.
 func Input[K comparable, V any](g *Graph) *Table[K, V] { return newTable[K, V](g) }
 
-// FromList returns a function that gives an Input the items of a list, in place of those of the last list. Items are compared
-// with ==, and their order does not matter, except that the last of several with one key counts. Several lists can fill one
-// Input if their keys differ.
+// FromList returns a function that updates an Input Table with a list of items, replacing the items from the previous
+// call. Items are compared with ==. Their order does not matter, except that the last item wins if several have the
+// same key. Several lists can fill one Input if their keys differ.
 func FromList[T, K comparable, V any](t *Table[K, V], entryOf func(T) (K, V)) func([]T) {
 	var last []T
 	keys := 0
@@ -39,8 +39,8 @@ func FromList[T, K comparable, V any](t *Table[K, V], entryOf func(T) (K, V)) fu
 	}
 }
 
-// sharingKeys returns the items that a difference cannot place: those whose key another item has, or has had. Two watches can
-// deliver the same object.
+// sharingKeys returns the items that comparing two lists does not handle correctly, because another item has or had the
+// same key. This happens when two watches deliver the same object.
 func sharingKeys[T, K comparable, V any](t *Table[K, V], items []T, entryOf func(T) (K, V)) (shared []T) {
 	seen := make(map[K]bool, len(items))
 	for _, item := range items {
@@ -53,7 +53,7 @@ func sharingKeys[T, K comparable, V any](t *Table[K, V], items []T, entryOf func
 	return shared
 }
 
-// difference returns what only one of two lists has.
+// difference returns the items that are only in last (removed) and the items that are only in next (added).
 func difference[T comparable](last, next []T) (removed map[T]struct{}, added []T) {
 	for len(last) > 0 && len(next) > 0 && last[0] == next[0] {
 		last, next = last[1:], next[1:]
@@ -78,7 +78,7 @@ func difference[T comparable](last, next []T) (removed map[T]struct{}, added []T
 	return removed, added
 }
 
-// FromMap gives an Input the entries of a map, in place of all that it had.
+// FromMap replaces all entries of an Input Table with the entries of a map.
 func FromMap[K comparable, V any](t *Table[K, V], next map[K]V) {
 	for key, e := range t.entries {
 		if _, stays := next[key]; e.exists && !stays {

@@ -1,26 +1,27 @@
-// Package memo is the one way in which the translator reuses a result, and knows that one is out of date.
+// Package memo implements incremental computation. It is the translator's only mechanism for reusing results and for
+// detecting that a result is out of date.
 //
-// Objects and results are entries of Tables. A result comes from a plain function that reads other entries, and Get records
-// what it has read. Refresh then follows one rule:
+// Objects and results are entries in Tables. Each result comes from a plain function that reads other entries, and Get
+// records what the function reads. Refresh then follows one rule: a result is recomputed when an entry that it read has
+// changed. If the new result is deeply equal to the previous one, the previous one is kept, and its readers are not
+// recomputed.
 //
-//	A result is computed again when an entry that it has read has changed. If the new result is deeply equal to the last
-//	one, the last one stays, and nothing has changed for those who have read it.
-//
-// So no step of the translator has code that invalidates, adds to or removes from anything. In return, a function must read
-// nothing that can change except through Tables, and must return plain values that nobody changes afterwards. Values with the
-// same content need not be the same pointer, so compare them by name.
+// As a result, no translation step needs code to invalidate, add or remove cached data. In return, a function must read
+// mutable state only through Tables, and must return plain values that are never modified afterwards. Values with the
+// same content are not necessarily the same pointer, so compare them by name.
 package memo
 
 import "reflect"
 
-// Graph has Tables that read each other. Each may read only those that were made before it. A Graph and its Tables must not be
-// used from two goroutines at the same time.
+// Graph is a set of Tables that depend on each other. A Table may read only Tables that were created before it. A Graph
+// and its Tables are not safe for concurrent use.
 type Graph struct {
 	tables []table
-	// reads are what the functions that are running have read, those of the innermost last.
+	// reads is a stack of the entries that the currently running functions have read. The innermost function's reads
+	// are last.
 	reads   []source
 	running int
-	// unread are the entries that may have no reader.
+	// unread contains the entries that may have no readers left. Refresh checks whether they can be dropped.
 	unread   []source
 	computed int
 }
@@ -38,42 +39,45 @@ func (g *Graph) Refresh() {
 	for _, t := range g.tables {
 		t.forgetChanges()
 	}
-	// An entry that is dropped stops reading, which makes the list longer.
+	// The list can grow during the loop, because dropping an entry can leave its own sources without readers.
 	for i := 0; i < len(g.unread); i++ {
 		g.unread[i].dropIfUnused()
 	}
 	g.unread = nil
 }
 
-// Computed returns how many results have been computed so far. It is the measure of work that does not depend on the machine.
+// Computed returns how many results have been computed so far. It measures work independently of the machine's speed.
 func (g *Graph) Computed() int { return g.computed }
 
-// Table is a map whose readers are recorded.
+// Table is a map that records which results have read each entry.
 type Table[K comparable, V any] struct {
 	graph   *Graph
 	entries map[K]*entry[K, V]
-	// update does what the kind of Table does in a Refresh. It is nil for an input.
+	// update brings the Table up to date during a Refresh. It is nil for an input Table.
 	update func()
-	// onDemand computes the entries of a Func.
+	// onDemand computes an entry when it is first read. It is set only for the Table behind a Func.
 	onDemand func(K) (V, bool)
-	// outdated are the entries to compute again, and changes those that differ since the last Refresh.
+	// outdated lists the entries that must be recomputed, and changes lists the entries that have changed since the
+	// last Refresh.
 	outdated []*entry[K, V]
 	changes  []change[K, V]
 }
 
-// entry also stands for a key without a value while someone has read it, because that reader depends on the absence.
+// entry is one key of a Table, with its value and dependencies. A key without a value also has an entry as long as it
+// has a reader, because that reader depends on the value's absence.
 type entry[K comparable, V any] struct {
 	table   *Table[K, V]
 	key     K
 	value   V
 	readers *dependency
 	reads   []dependency
-	// batch is the position of its changes in a Group, counted from 1.
+	// batch is the 1-based index of this entry's pending changes while Merge updates its Table. It is 0 if there are
+	// none.
 	batch                         int32
 	exists, isOutdated, isChanged bool
 }
 
-// change is an entry with what it was at the last Refresh.
+// change is a changed entry, together with its state at the last Refresh.
 type change[K comparable, V any] struct {
 	*entry[K, V]
 	before  V
@@ -86,7 +90,8 @@ func newTable[K comparable, V any](g *Graph) *Table[K, V] {
 	return t
 }
 
-// Get returns the value of a key, or the zero value. The result that is being computed then depends on it.
+// Get returns the value for a key, or the zero value. If a result is being computed, Get records that the result
+// depends on this key.
 func (t *Table[K, V]) Get(key K) V {
 	if t.graph.running == 0 && t.onDemand == nil {
 		return t.Peek(key)
@@ -106,7 +111,8 @@ func (t *Table[K, V]) Get(key K) V {
 	return e.value
 }
 
-// Peek is Get without the dependency. It is only for choosing among ways that lead to the same result.
+// Peek returns the value for a key without recording a dependency. Use it only to choose among strategies that lead to
+// the same result.
 func (t *Table[K, V]) Peek(key K) (value V) {
 	if e := t.entries[key]; e != nil {
 		return e.value
@@ -127,7 +133,7 @@ func (t *Table[K, V]) entry(key K) *entry[K, V] {
 	return t.add(key)
 }
 
-// reserve spares the first Refresh the growth of the Table.
+// reserve preallocates an empty Table, so that it does not have to grow during the first Refresh.
 func (t *Table[K, V]) reserve(size int) {
 	if len(t.entries) == 0 && size > 0 {
 		t.entries, t.changes = make(map[K]*entry[K, V], size), make([]change[K, V], 0, size)
@@ -147,7 +153,8 @@ func (t *Table[K, V]) forgetChanges() {
 	t.changes = nil
 }
 
-// recompute applies the rule of the package to the outdated entries.
+// recompute recomputes the outdated entries with f. If a new value is deeply equal to the previous value, the entry
+// stays unchanged and its readers are not affected.
 func (t *Table[K, V]) recompute(f func(K) (V, bool)) {
 	for _, e := range t.outdated {
 		e.isOutdated = false
@@ -161,7 +168,7 @@ func (t *Table[K, V]) recompute(f func(K) (V, bool)) {
 	t.outdated = nil
 }
 
-// set changes an entry, and so outdates its readers.
+// set changes an entry's value, and marks its readers as outdated.
 func (e *entry[K, V]) set(value V, exists bool) {
 	t := e.table
 	if !e.isChanged {
@@ -184,7 +191,7 @@ func (e *entry[K, V]) outdate() {
 	}
 }
 
-// compute calls f, and replaces what the entry has read.
+// compute calls f, and replaces the entry's recorded dependencies with the entries that f read.
 func (e *entry[K, V]) compute(f func(K) (V, bool)) (V, bool) {
 	g := e.table.graph
 	first := len(g.reads)
@@ -201,7 +208,8 @@ func (e *entry[K, V]) compute(f func(K) (V, bool)) (V, bool) {
 	return value, exists
 }
 
-// dropIfUnused frees an entry that nobody reads, if it is that of a Func, or has no value and waits for nothing.
+// dropIfUnused removes an entry that has no readers, if it either belongs to a Func, or has no value and no
+// dependencies that could give it one.
 func (e *entry[K, V]) dropIfUnused() {
 	t := e.table
 	isNeeded := e.readers != nil || t.onDemand == nil && (e.exists || len(e.reads) > 0)

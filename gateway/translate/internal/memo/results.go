@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// Func returns f with a memory. A result is computed when it is first asked for, and kept while another result reads it.
+// Func returns a memoized version of f. A result is computed when it is first requested, and is kept as long as another
+// result depends on it.
 func Func[K comparable, V any](g *Graph, f func(K) V) func(K) V {
 	t := newTable[K, V](g)
 	t.onDemand = func(key K) (V, bool) { return f(key), true }
@@ -13,7 +14,8 @@ func Func[K comparable, V any](g *Graph, f func(K) V) func(K) V {
 	return t.Get
 }
 
-// Each returns a Table with the result of f for each entry of another one, except where f returns nil.
+// Each returns a Table with the result of f for each entry of the Table from. It omits the keys for which f returns
+// nil.
 func Each[K comparable, S, V any](from *Table[K, S], f func(K, S) *V) *Table[K, *V] {
 	t := newTable[K, *V](from.graph)
 	compute := func(key K) (*V, bool) {
@@ -35,8 +37,9 @@ func Each[K comparable, S, V any](from *Table[K, S], f func(K, S) *V) *Table[K, 
 	return t
 }
 
-// Collect returns a function for use outside of the Graph. It gives the entries that entryOf accepts as a map, which a later
-// Refresh does not change. The key that entryOf returns, and whether it accepts, must follow from the key that it gets.
+// Collect returns a function that gives code outside the Graph a snapshot of a Table, as a map that later Refreshes do
+// not modify. entryOf converts each entry and decides whether to include it. That decision and the converted key must
+// depend only on the entry's key.
 func Collect[K, L comparable, V, W any](from *Table[K, V], entryOf func(K, V) (L, W, bool)) func() map[L]W {
 	all := map[L]W{}
 	newTable[K, V](from.graph).update = func() {

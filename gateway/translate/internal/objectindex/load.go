@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// object is a pointer to an object. One that has changed is another pointer.
+// object is a pointer to a Kubernetes object. A changed object is always a different pointer, so == detects changes.
 type object interface {
 	comparable
 	metav1.Object
@@ -39,7 +39,7 @@ func addKind[T object](c *Cluster, to *memo.Table[Ref, metav1.Object], kind stri
 	addList(c, to, func(o T) (Ref, metav1.Object) { return Ref{kind, NameOf(o)}, o }, list)
 }
 
-// grouped returns the objects under each key that keysOf names for them.
+// grouped returns a Table that lists each object under every key that keysOf emits for it.
 func grouped[K comparable, T object](c *Cluster, keysOf func(T, func(K)), list func(*Objects) []T) *memo.Table[K, []T] {
 	all := memo.Input[T, T](c.Graph)
 	addList(c, all, func(o T) (T, T) { return o, o }, list)
@@ -48,7 +48,8 @@ func grouped[K comparable, T object](c *Cluster, keysOf func(T, func(K)), list f
 	})
 }
 
-// compareVersions sorts by name. Two watches can deliver the same Pod, and their copies must not be taken for each other.
+// compareVersions orders objects by name, and then by resource version and pointer. Two watches can deliver the same
+// Pod, and the two copies must not be treated as equal.
 func compareVersions[T object](a, b T) int {
 	if order := strings.Compare(a.GetName(), b.GetName()); order != 0 {
 		return order
@@ -92,7 +93,8 @@ func frontendValidationsOf(o *Objects) map[types.NamespacedName][]gatewayv1.Sect
 	return all
 }
 
-// parametersOf gives each parameter its own entry, because the ranges of the cluster change with its nodes and concern few.
+// parametersOf returns a separate entry for each parameter of each Gateway. The cluster's address ranges change with
+// its nodes, and that must invalidate only the few results that read this parameter.
 func parametersOf(o *Objects) map[parameter]string {
 	all := map[parameter]string{}
 	for gateway, values := range o.Parameters {

@@ -1,5 +1,5 @@
-// Package objectindex is the first step of the translator: it puts the objects of a cluster into tables, in which the other steps
-// look them up.
+// Package objectindex is the first translation step. It indexes the cluster's objects in memo tables, in which the
+// other steps look them up.
 package objectindex
 
 import (
@@ -21,9 +21,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Cluster has the objects. A Table gives nil for one that does not exist.
+// Cluster contains the indexed objects of a Kubernetes cluster. Its Tables return nil for an object that does not
+// exist.
 type Cluster struct {
-	// Graph also gets the Tables of the later steps.
+	// Graph contains these Tables, and the later translation steps add their own Tables to it.
 	Graph *memo.Graph
 
 	GatewayClasses *memo.Table[types.NamespacedName, *gatewayv1.GatewayClass]
@@ -36,22 +37,24 @@ type Cluster struct {
 	VLLMServices   *memo.Table[types.NamespacedName, *aiinfrav1alpha1.VLLMService]
 	Secrets        *memo.Table[types.NamespacedName, *corev1.Secret]
 	ConfigMaps     *memo.Table[types.NamespacedName, *corev1.ConfigMap]
-	// Routes and Policies have all kinds.
+	// Routes and Policies contain the routes and policies of all kinds.
 	Routes, Policies *memo.Table[Ref, metav1.Object]
-	// EndpointSlices are those of each Service or ServiceImport, and Revisions those of each ModelServing, sorted by name.
+	// EndpointSlices lists the EndpointSlices of each Service or ServiceImport, and Revisions lists the
+	// ControllerRevisions of each ModelServing. Both lists are sorted by name.
 	EndpointSlices *memo.Table[Ref, []*discoveryv1.EndpointSlice]
 	Revisions      *memo.Table[types.NamespacedName, []*appsv1.ControllerRevision]
-	// Plugins have the module of each WasmPlugin.
+	// Plugins contains the loaded module of each WasmPlugin.
 	Plugins *memo.Table[types.NamespacedName, *policies.Plugin]
-	// KeySets have the keys of each issuer, by their ID.
+	// KeySets contains each OIDC issuer's signing keys, by key set ID.
 	KeySets *memo.Table[string, policies.KeySet]
-	// FrontendValidations have the listeners of each Gateway that have tls.frontendValidation.
+	// FrontendValidations lists, for each Gateway, the listeners that set tls.frontendValidation.
 	FrontendValidations *memo.Table[types.NamespacedName, []gatewayv1.SectionName]
-	// NodeHealth is indexed by node name.
+	// NodeHealth contains the state of each unhealthy node, by node name.
 	NodeHealth *memo.Table[string, modelbackends.NodeHealth]
 
 	namespaces *memo.Table[types.NamespacedName, *corev1.Namespace]
-	// grants have the namespace of the objects that may be referred to.
+	// grants contains the ReferenceGrants by their namespace, which is the namespace of the objects that they grant
+	// access to.
 	grants     *memo.Table[string, []*gatewayv1.ReferenceGrant]
 	pods       *memo.Table[podLabel, []*corev1.Pod]
 	parameters *memo.Table[parameter, string]
@@ -59,7 +62,7 @@ type Cluster struct {
 	httpProxy  *memo.Table[struct{}, egress.Proxy]
 	cacheKey   *memo.Table[struct{}, string]
 
-	// loaders each take one field of Objects to its Table.
+	// loaders contains the functions that each copy one field of Objects into its Table.
 	loaders []func(*Objects)
 }
 
@@ -68,7 +71,7 @@ type parameter struct {
 	key     string
 }
 
-// New returns a Cluster without objects.
+// New returns an empty Cluster, which Update fills.
 func New() *Cluster {
 	c := &Cluster{Graph: &memo.Graph{}}
 	c.GatewayClasses = byName(c, func(o *Objects) []*gatewayv1.GatewayClass { return o.GatewayClasses })
@@ -116,7 +119,7 @@ func (c *Cluster) Update(o *Objects) {
 	c.Graph.Refresh()
 }
 
-// NamespaceLabels returns nil if there is no such namespace.
+// NamespaceLabels returns the labels of a namespace, or nil if the namespace does not exist.
 func (c *Cluster) NamespaceLabels(name string) map[string]string {
 	if namespace := c.namespaces.Get(types.NamespacedName{Name: name}); namespace != nil {
 		return namespace.Labels
@@ -124,12 +127,13 @@ func (c *Cluster) NamespaceLabels(name string) map[string]string {
 	return nil
 }
 
-// Parameter returns a parameter of a Gateway, which may be empty or not valid.
+// Parameter returns the value of a Gateway's parameter. The value is not validated, and is empty if the parameter is
+// not set.
 func (c *Cluster) Parameter(gateway types.NamespacedName, key string) string {
 	return c.parameters.Get(parameter{gateway, key})
 }
 
-// HTTPProxy returns what the data planes of a Gateway get of it.
+// HTTPProxy returns the settings for the outbound HTTP proxy, as a Gateway's proxy Pods receive them.
 func (c *Cluster) HTTPProxy(gateway types.NamespacedName) egress.Proxy {
 	return c.httpProxy.Get(struct{}{}).For(gateway.Namespace)
 }
@@ -137,7 +141,7 @@ func (c *Cluster) HTTPProxy(gateway types.NamespacedName) egress.Proxy {
 // CacheKey returns the secret from which cache salts are derived, or "".
 func (c *Cluster) CacheKey() string { return c.cacheKey.Get(struct{}{}) }
 
-// RunsEnvoy reports whether the data planes of a Gateway run Envoy instead of gangway-proxy.
+// RunsEnvoy reports whether a Gateway's proxy Pods run Envoy instead of gangway-proxy.
 func (c *Cluster) RunsEnvoy(gateway types.NamespacedName) bool {
 	return c.Parameter(gateway, "proxy") == "envoy"
 }

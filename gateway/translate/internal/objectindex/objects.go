@@ -17,8 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// Objects are translate.Resources, which says what the fields mean. That type is released and stays in its package, so the
-// compiler checks by a conversion that the two are the same.
+// Objects mirrors translate.Resources, which documents the fields. That type is released and must stay in its package,
+// so a type conversion makes the compiler check that the two are identical.
 type Objects struct {
 	GatewayClasses      []*gatewayv1.GatewayClass
 	Gateways            []*gatewayv1.Gateway

@@ -6,7 +6,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Selector selects the Pods of a namespace that have some labels. Without labels, it selects none.
+// Selector selects the Pods in a namespace that have all of the given labels. A Selector without labels selects no
+// Pods.
 type Selector struct {
 	Namespace string
 	Labels    map[string]string
@@ -21,7 +22,7 @@ func (s Selector) matches(pod *corev1.Pod) bool {
 	return true
 }
 
-// podLabel is a label of the Pods in a namespace.
+// podLabel is the key of the Pod index: a label with its value, within a namespace.
 type podLabel struct {
 	namespace, key, value string
 }
@@ -34,7 +35,8 @@ func labelsOf(pod *corev1.Pod, put func(podLabel)) {
 
 // Pods returns a new list of the selected Pods, sorted by name.
 func (c *Cluster) Pods(s Selector) []*corev1.Pod {
-	// The Pods with any one of the labels include all selected ones. Those with the rarest are the fewest, and change least often.
+	// The Pods with any one of the labels are a superset of the selected Pods. Use the rarest label, whose list is the
+	// shortest and changes least often.
 	var rarest podLabel
 	fewest := -1
 	for key, value := range s.Labels {
@@ -52,7 +54,7 @@ func (c *Cluster) Pods(s Selector) []*corev1.Pod {
 	return selected
 }
 
-// PodsOfModel returns all Pods of a ModelServing or VLLMService, sorted by name. The list must not be changed.
+// PodsOfModel returns all Pods of a ModelServing or VLLMService, sorted by name. The caller must not modify the list.
 func (c *Cluster) PodsOfModel(model Ref) []*corev1.Pod {
 	key := names.LabelVLLMService
 	if model.Kind == ModelServing {

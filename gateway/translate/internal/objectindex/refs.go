@@ -14,7 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// These are the kinds that objects refer to.
+// These are the kinds of objects that a Ref can refer to.
 const (
 	Gateway     = "Gateway"
 	ListenerSet = "ListenerSet"
@@ -36,13 +36,13 @@ const (
 	ConfigMap = "ConfigMap"
 )
 
-// Ref is the name of an object of any kind.
+// Ref identifies an object by its kind, namespace and name.
 type Ref struct {
 	Kind string
 	types.NamespacedName
 }
 
-// NewRef returns a Ref.
+// NewRef returns a reference to the object with the given kind, namespace and name.
 func NewRef(kind, namespace, name string) Ref {
 	return Ref{kind, types.NamespacedName{Namespace: namespace, Name: name}}
 }
@@ -50,18 +50,18 @@ func NewRef(kind, namespace, name string) Ref {
 // IsModel reports whether the object is a ModelServing or VLLMService.
 func (r Ref) IsModel() bool { return r.Kind == ModelServing || r.Kind == VLLMService }
 
-// NameOf returns the name of an object.
+// NameOf returns an object's namespace and name.
 func NameOf(o metav1.Object) types.NamespacedName {
 	return types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetName()}
 }
 
-// CompareNames sorts by namespace and name.
+// CompareNames orders objects by namespace, and then by name.
 func CompareNames(a, b types.NamespacedName) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
-// Granted reports whether an object of the Gateway API or a TokenPolicy may refer to an object of a group: within a namespace
-// always, otherwise with a ReferenceGrant.
+// Granted reports whether from, a Gateway API object or a TokenPolicy, may refer to the object to in the given API
+// group. References within a namespace are always allowed, and other references need a ReferenceGrant.
 func (c *Cluster) Granted(from Ref, group string, to Ref) bool {
 	if from.Namespace == to.Namespace {
 		return true

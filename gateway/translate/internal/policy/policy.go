@@ -1,5 +1,6 @@
-// Package policy says what a kind of policy gives to the translator. Each kind is a package in kinds that translates one policy,
-// without a look at its targets or at other policies. Package targets decides where the result applies.
+// Package policy defines the interface between the translator and each kind of policy. Each kind has a package under
+// kinds, which translates one policy without considering its targets or other policies. Package targets decides where
+// the result applies.
 package policy
 
 import (
@@ -14,86 +15,95 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// RouteTargets are the targets of policies that handle requests.
+// RouteTargets lists the kinds that can be targeted by policies that process requests.
 var RouteTargets = []string{objectindex.Gateway, objectindex.ListenerSet, objectindex.HTTPRoute, objectindex.GRPCRoute}
 
-// ReasonUnsupportedProxy is the reason of the condition Accepted of a policy that the data planes cannot enforce.
+// ReasonUnsupportedProxy is the reason in a policy's Accepted condition if the Gateway's proxy, such as Envoy, cannot
+// enforce the policy.
 const ReasonUnsupportedProxy = "UnsupportedProxy"
 
-// Kind is a kind of policies.
+// Kind describes a kind of policy, and how to translate it.
 type Kind struct {
 	Name string
-	// Targets are the kinds that they apply to.
+	// Targets lists the kinds of objects that such a policy can target.
 	Targets []string
-	// WorksOnEnvoy: Envoy can enforce them.
+	// WorksOnEnvoy is true if Envoy can enforce this kind of policy.
 	WorksOnEnvoy bool
-	// IsStandard: other controllers implement the kind too, so targets that we do not serve are not reported.
+	// IsStandard is true if other controllers also implement this kind. The status then omits targets that this
+	// controller does not serve.
 	IsStandard bool
-	// Translate returns what a policy becomes on a Gateway. That name is empty if no Gateway serves a target.
+	// Translate returns the result of a policy on one Gateway. The Gateway's name is empty when the status is computed
+	// for a target that no Gateway serves.
 	Translate func(c *objectindex.Cluster, p metav1.Object, gateway types.NamespacedName) Result
 }
 
-// Typed returns the Translate of a Kind, given a function for its Go type.
+// Typed adapts a translation function for a specific policy type to the signature of Kind.Translate.
 func Typed[P metav1.Object](f func(*objectindex.Cluster, P, types.NamespacedName) Result) func(*objectindex.Cluster, metav1.Object, types.NamespacedName) Result {
 	return func(c *objectindex.Cluster, p metav1.Object, gateway types.NamespacedName) Result {
 		return f(c, p.(P), gateway)
 	}
 }
 
-// Result is what a policy becomes on a Gateway.
+// Result is the translation of a policy for one Gateway: its status details and its effects.
 type Result struct {
 	StatusDetails
 	Effects
 }
 
-// StatusDetails is what the status says of a policy, whatever its targets are.
+// StatusDetails contains the parts of a policy's status that do not depend on its targets.
 type StatusDetails struct {
-	// Invalid and Unresolved are the problems of the conditions Accepted and ResolvedRefs. Only the first stops the policy.
+	// Invalid is the problem for the Accepted condition, and Unresolved is the problem for the ResolvedRefs condition.
+	// Only Invalid stops the policy from being enforced.
 	Invalid, Unresolved report.Problem
-	// Note is added to the message of an accepted policy.
+	// Note is appended to the message of the Accepted condition if the policy is accepted.
 	Note    string
 	Ignored report.Ignored
-	// UsageAtRisk is the problem of that condition.
+	// UsageAtRisk is the problem to report in the UsageAtRisk condition, if any.
 	UsageAtRisk report.Problem
 }
 
-// Effects are what a policy does to a target that it applies to.
+// Effects describes what a policy does to each target that it applies to.
 type Effects struct {
-	// Filters handle the requests of the target. A backend has at most one. Those of an invalid policy are dropped.
+	// Filters process the target's requests. A backend can have at most one. The Filters of an invalid policy are
+	// dropped.
 	Filters []ir.Filter
-	// IsAccessPolicy: if the policy is invalid, or its rule or listener is gone, routes respond with status 503 rather than be served
-	// without it. A guard that loses a conflict is only skipped.
+	// IsAccessPolicy is true if the policy restricts requests. If such a policy is invalid, or the rule or listener
+	// that it targets is gone, routes respond with status 503 instead of being served without it. An access policy that
+	// loses a conflict is merely skipped, except as described for Authenticates and IsPrivate.
 	IsAccessPolicy bool
-	// Authenticates: the policy asks for a key or a token. If it loses a conflict to one that does not, routes respond with status 503.
+	// Authenticates is true if the policy requires an API key or a token. If it loses a conflict to a policy that does
+	// not, routes respond with status 503.
 	Authenticates bool
-	// IsPrivate: the policy admits only some clients. Routes respond with status 503 if it loses any conflict, or if neither it
-	// nor a policy above it Authenticates.
+	// IsPrivate is true if the policy admits only specific clients. Routes respond with status 503 if it loses any
+	// conflict, or if neither it nor a higher-level policy authenticates clients.
 	IsPrivate bool
-	// Issuers are those whose keys the control plane must fetch.
+	// Issuers are the OIDC issuers whose keys the control plane must fetch.
 	Issuers []policies.Issuer
 
-	// OnBackend changes a target that is a backend, also if the policy is invalid. Optional.
+	// OnBackend optionally modifies a target that is a backend. It applies even if the policy is invalid.
 	OnBackend BackendChange
-	// RemovesServers: OnBackend leaves the target without servers, because the policy is invalid.
+	// RemovesServers is true if OnBackend removes all of the target's servers because the policy is invalid.
 	RemovesServers bool
 }
 
-// BackendChange is a plain value, so that it can be compared with the last one.
+// BackendChange is a modification that a policy makes to a backend. Implementations are plain values instead of
+// functions, so that a change can be compared with the previous one.
 type BackendChange interface {
 	Apply(Backend) Backend
 }
 
-// Backend is a backend as the data planes of one Gateway get it.
+// Backend is a backend as the proxy Pods of one Gateway receive it.
 type Backend struct {
 	ir.Backend
 	Addresses []ir.Endpoint
-	// Secrets are those that it refers to.
+	// Secrets are the Secrets that the backend's configuration refers to.
 	Secrets []ir.Secret
-	// FollowsTLSListener: it gets the connections of a listener that has terminated TLS.
+	// FollowsTLSListener is true if the backend receives connections from a TLS listener that has terminated TLS.
 	FollowsTLSListener bool
 }
 
-// NewFilter returns a Filter whose configuration is a struct of plain values.
+// NewFilter returns a Filter with config encoded as JSON. config must consist of plain values, because NewFilter panics
+// if it cannot be encoded.
 func NewFilter(name string, config any, secret []byte) ir.Filter {
 	encoded, err := json.Marshal(config)
 	if err != nil {

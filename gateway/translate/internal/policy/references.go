@@ -11,14 +11,16 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
-// ReasonInvalidCredential is a reason of the condition ResolvedRefs.
+// ReasonInvalidCredential is the reason in a policy's ResolvedRefs condition if the Secret with its credential is
+// missing or unusable.
 const ReasonInvalidCredential = "InvalidSecretRef"
 
 const maxCredential = 16 << 10
 
-// ReadCredential returns a value of a Secret as a header can have it, or what is wrong with it.
+// ReadCredential converts a value from a Secret to a credential that is valid in an HTTP header, or describes what is
+// wrong with the value.
 func ReadCredential(value []byte) (credential, problem string) {
-	// Editors add a line ending, and some a byte order mark.
+	// Editors add a line ending, and some also add a byte order mark.
 	credential = strings.TrimSpace(strings.TrimPrefix(string(value), "\uFEFF"))
 	switch {
 	case credential == "":
@@ -29,7 +31,7 @@ func ReadCredential(value []byte) (credential, problem string) {
 	return credential, ""
 }
 
-// Authorities returns the certificates in a ConfigMap, in PEM.
+// Authorities returns the CA certificates in a ConfigMap, in PEM format.
 func Authorities(c *objectindex.Cluster, name types.NamespacedName, envoy bool) ([]byte, report.Problem) {
 	configMap := c.ConfigMaps.Get(name)
 	if configMap == nil {

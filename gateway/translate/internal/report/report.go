@@ -1,4 +1,5 @@
-// Package report has the words in which all steps of the translator tell users what is wrong with an object.
+// Package report provides the types and helpers with which all translation steps report problems in an object's status
+// conditions.
 package report
 
 import (
@@ -13,15 +14,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Problem is the reason of a condition, with its message. It is empty if there is none.
+// Problem is the reason and message for a condition. The zero value means that there is no problem.
 type Problem struct {
 	Reason, Message string
 }
 
-// New returns a Problem. The Gateway API has a type of reason for each kind of object.
+// New returns a Problem with the given reason and message. It is generic because the Gateway API has a separate reason
+// type for each kind of object.
 func New[R ~string](reason R, message string) Problem { return Problem{string(reason), message} }
 
-// Newf is New with a format.
+// Newf returns a Problem with a formatted message.
 func Newf[R ~string](reason R, format string, args ...any) Problem {
 	return New(reason, fmt.Sprintf(format, args...))
 }
@@ -29,7 +31,7 @@ func Newf[R ~string](reason R, format string, args ...any) Problem {
 // Found reports whether there is a problem.
 func (p Problem) Found() bool { return p.Reason != "" }
 
-// At returns the problem with the field that has it. No problem stays none.
+// At returns the problem with the field's path prepended to its message. An empty Problem stays empty.
 func (p Problem) At(field string) Problem {
 	if p.Found() {
 		p.Message = field + ": " + p.Message
@@ -49,7 +51,8 @@ func False[T ~string](conditionType T, why Problem, generation int64) metav1.Con
 	return c
 }
 
-// ResolvedRefs returns that condition, which is the same for all kinds of objects.
+// ResolvedRefs returns the ResolvedRefs condition, which is False if there is a problem. The condition has the same
+// form for all kinds of objects.
 func ResolvedRefs(unresolved Problem, generation int64) metav1.Condition {
 	if unresolved.Found() {
 		return False(gatewayv1.RouteConditionResolvedRefs, unresolved, generation)
@@ -57,7 +60,8 @@ func ResolvedRefs(unresolved Problem, generation int64) metav1.Condition {
 	return True(gatewayv1.RouteConditionResolvedRefs, New(gatewayv1.RouteReasonResolvedRefs, "All references are resolved"), generation)
 }
 
-// Join returns one Problem with the reason of the first, and the messages of the first few: the length of a condition is limited.
+// Join combines problems into one Problem with the first problem's reason. It includes only the first few messages,
+// because the length of a condition's message is limited.
 func Join(problems []Problem) Problem {
 	const most = 8
 	if len(problems) == 0 {
@@ -70,15 +74,15 @@ func Join(problems []Problem) Problem {
 	return Problem{problems[0].Reason, strings.Join(words.Limit(list, most, "%d more"), "; ")}
 }
 
-// Ignored are the fields of an object that have no effect.
+// Ignored collects messages about the fields of an object that have no effect.
 type Ignored []Problem
 
-// Add adds a message that names a field.
+// Add records a formatted message, which should name the ignored field.
 func (f *Ignored) Add(format string, args ...any) {
 	*f = append(*f, Newf(conditions.ReasonUnsupportedField, format, args...))
 }
 
-// Conditions returns the condition IgnoredFields, or none.
+// Conditions returns a list with the IgnoredFields condition, or nil if no field is ignored.
 func (f Ignored) Conditions(generation int64) []metav1.Condition {
 	if len(f) == 0 {
 		return nil
@@ -86,7 +90,7 @@ func (f Ignored) Conditions(generation int64) []metav1.Condition {
 	return []metav1.Condition{True(conditions.IgnoredFields, Join(f), generation)}
 }
 
-// Gateway names a Gateway in the status of another object.
+// Gateway returns a reference to a Gateway, for use in another object's status.
 func Gateway(name types.NamespacedName) gatewayv1.ParentReference {
 	return gatewayv1.ParentReference{
 		Group: new(gatewayv1.Group(gatewayv1.GroupName)), Kind: new(gatewayv1.Kind("Gateway")),
@@ -94,8 +98,8 @@ func Gateway(name types.NamespacedName) gatewayv1.ParentReference {
 	}
 }
 
-// Limit is a number beyond which objects are not accepted. 0 is no limit.
+// Limit is a maximum count, above which objects are not accepted. Zero means no limit.
 type Limit int
 
-// IsExceededBy reports whether a number is beyond the limit.
+// IsExceededBy reports whether the limit is set and number is greater than it.
 func (l Limit) IsExceededBy(number int) bool { return l > 0 && number > int(l) }

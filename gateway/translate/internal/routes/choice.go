@@ -8,20 +8,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// The limits of gatewayRef.weight and gatewayRef.fallback.
+// These are the maximum value of gatewayRef.weight and the maximum length of gatewayRef.fallback.
 const (
 	maxWeight         = 1_000_000
 	maxFallbackLength = 256
 )
 
-// Choice is how the route of a model lets other routes answer: its gatewayRef.weight and gatewayRef.fallback.
+// Choice describes how a model's route lets other routes serve its requests: through a traffic weight
+// (gatewayRef.weight) and a fallback model (gatewayRef.fallback).
 type Choice struct {
 	HasWeight bool
 	Weight    int32
 	Fallback  string
 }
 
-// readChoice returns what the annotations of an HTTPRoute say. The status names those that have no effect.
+// readChoice returns the traffic weight and fallback from an HTTPRoute's annotations. It reports annotations that have
+// no effect in the route's status.
 func (r *reader) readChoice() (c Choice) {
 	if text := r.annotationOfModel(routerules.AnnotationWeight, "gatewayRef.weight"); text != "" {
 		weight, err := strconv.ParseInt(text, 10, 32)
@@ -42,8 +44,10 @@ func (r *reader) readChoice() (c Choice) {
 	return c
 }
 
-// annotationOfModel returns "" for the route of a user. The owner reference decides, and not IsOfModel: a model that is being
-// deleted must keep its weight, or its route would take the whole alias. A forged reference affects only its own namespace.
+// annotationOfModel returns the value of an annotation that only a model's route may use, or "" for a user-written
+// route. It checks the owner reference instead of IsOfModel, because a model that is being deleted must keep its
+// traffic weight, or its route would take all of the alias's traffic. A forged owner reference affects only its own
+// namespace.
 func (r *reader) annotationOfModel(key, field string) string {
 	value := r.object.GetAnnotations()[key]
 	if !modelinfo.ControllerOf(r.object).IsModel() && value != "" {

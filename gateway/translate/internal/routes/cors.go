@@ -21,7 +21,7 @@ func cors(f *gatewayv1.HTTPCORSFilter) *ir.CORS {
 		MaxAge:           time.Duration(f.MaxAge) * time.Second,
 	}
 	if result.AllowCredentials {
-		// With credentials, it would be the name of a header.
+		// With credentials, browsers treat "*" as a literal header name.
 		result.ExposeHeaders = slices.DeleteFunc(result.ExposeHeaders, func(name string) bool { return name == "*" })
 	}
 	return result
@@ -35,8 +35,8 @@ func stringsOf[T ~string](list []T) []string {
 	return result
 }
 
-// addPreflights adds a Rule for preflight requests to each of the last Rules that requires a method: browsers send them
-// with the method OPTIONS, and name the other one in a header.
+// addPreflights adds a Rule for CORS preflight requests for each Rule in r.rules[first:] that matches a specific
+// method. Browsers send a preflight request with the method OPTIONS, and name the actual method in a header.
 func (r *reader) addPreflights(first int) {
 	for _, x := range r.rules[first:] {
 		method := x.Match.Method

@@ -6,20 +6,23 @@ import (
 	"unicode"
 )
 
-// OnEnvoy is what differs for a route if its Gateway runs Envoy.
+// OnEnvoy describes how a route behaves differently if its Gateway runs Envoy.
 type OnEnvoy struct {
-	// Refusal is why Envoy would refuse the route, together with all others.
+	// Refusal explains why Envoy would reject the route, and with it all other routes. It is empty if Envoy accepts the
+	// route.
 	Refusal string
-	// HasSessions: some rule has sessions, of which Envoy knows less.
+	// HasSessions is true if any rule uses session persistence, which Envoy supports only partially.
 	HasSessions bool
-	// HasChoice: the route has a weight or a fallback, which Envoy ignores.
+	// HasChoice is true if the route has a traffic weight or a fallback, both of which Envoy ignores.
 	HasChoice bool
 }
 
-// maxProgramSize is well below the about 700,000 instructions that fit into the memory that RE2 has for an expression.
+// maxProgramSize is the maximum estimated number of RE2 instructions in a regular expression for Envoy. It is well
+// below the roughly 700,000 instructions that fit in RE2's memory budget for one expression.
 const maxProgramSize = 400_000
 
-// programSize estimates the instructions of RE2, generously. Unlike Go, it needs some for each range of bytes in a class.
+// programSize returns a generous estimate of the number of instructions that RE2 compiles an expression to. Unlike Go,
+// RE2 needs instructions for each byte range in a character class.
 func programSize(re *syntax.Regexp) int {
 	const ascii, multibyte = 2, 10
 	size := 1
@@ -45,10 +48,12 @@ func programSize(re *syntax.Regexp) int {
 	return size
 }
 
-// escapes matches each escape of a valid expression. The groups are the name of a Unicode class, with and without braces.
+// escapes matches each escape sequence in a valid regular expression. Its two groups capture the name of a Unicode
+// class, written with and without braces.
 var escapes = regexp.MustCompile(`(?s)\\(?:Q.*?(?:\\E|$)|[pP](?:\{\^?(.*?)\}|(.))|.)`)
 
-// classOnlyInGo returns the first Unicode class that RE2 does not know, or "". Go also has long names and ignores case.
+// classOnlyInGo returns the first Unicode class in an expression that Go accepts but RE2 does not, or "". Unlike RE2,
+// Go accepts long class names and ignores their case.
 func classOnlyInGo(expression string) string {
 	for _, m := range escapes.FindAllStringSubmatch(expression, -1) {
 		name := m[1] + m[2]

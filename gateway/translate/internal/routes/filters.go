@@ -16,13 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 )
 
-// The CRD does not check all values of filters. Data planes would reject their complete configuration because of one
-// that is malformed.
+// The CRD does not validate all values in filters. A single malformed value would make the proxy Pods reject their
+// entire configuration, so this file validates them.
 
-// urlPath is the format of HTTPRouteMatch.path.
+// urlPath matches a valid URL path, in the same format as HTTPRouteMatch.path.
 var urlPath = regexp.MustCompile(`^(?:[-A-Za-z0-9/._~!$&'()*+,;=:@]|%[0-9a-fA-F]{2})*$`)
 
-// filters returns a Route with the effect of only the filters of a rule or backendRef. It has a Status if requests must fail.
+// filters translates the filters of a rule or backendRef into an ir.Route that contains only their effects. The
+// result's Status is set if requests must fail.
 func (r *reader) filters(parent *field.Path, filters []gatewayv1.HTTPRouteFilter) ir.Route {
 	var result ir.Route
 	if len(filters) == 0 {
@@ -77,10 +78,10 @@ func share(m *gatewayv1.HTTPRequestMirrorFilter) ir.Mirror {
 	return ir.Mirror{Numerator: ptr.Deref(m.Percent, 100), Denominator: 100}
 }
 
-// headers allows one change of each header, as the specification does.
+// headers translates a header modifier filter. As the specification requires, it allows only one change to each header.
 func (r *reader) headers(path *field.Path, f *gatewayv1.HTTPHeaderFilter) *ir.HeaderChanges {
 	fields := map[string]string{}
-	// add reports whether the header is to be changed: of several entries in one list, only the first one applies.
+	// add reports whether to apply a change. If one list has several entries for a header, only the first applies.
 	add := func(list string, i int, name, value string) bool {
 		path := path.Child(list).Index(i)
 		switch other := fields[name]; {
@@ -134,7 +135,8 @@ func (r *reader) redirect(path *field.Path, f *gatewayv1.HTTPRequestRedirectFilt
 	return result
 }
 
-// pathChange returns paths that start with a slash. Slashes at the end of a prefix have no meaning.
+// pathChange translates a path modifier. The resulting path always starts with a slash, and trailing slashes are
+// removed from a prefix because they have no meaning.
 func (r *reader) pathChange(path *field.Path, m *gatewayv1.HTTPPathModifier) *ir.PathChange {
 	if m == nil {
 		return nil

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// httpRule returns a rule without its matches.
+// httpRule converts a GRPCRoute rule to an HTTPRoute rule, without its matches.
 func httpRule(rule *gatewayv1.GRPCRouteRule) *gatewayv1.HTTPRouteRule {
 	filters := func(list []gatewayv1.GRPCRouteFilter) []gatewayv1.HTTPRouteFilter {
 		var result []gatewayv1.HTTPRouteFilter
@@ -33,7 +33,8 @@ func httpRule(rule *gatewayv1.GRPCRouteRule) *gatewayv1.HTTPRouteRule {
 	return result
 }
 
-// grpcMatch also returns the length of the service, which has precedence.
+// grpcMatch translates a GRPCRoute match. It also returns the length of the service name, which determines the match's
+// precedence.
 func (r *reader) grpcMatch(path *field.Path, m *gatewayv1.GRPCRouteMatch) (ir.Match, int) {
 	method := ptr.Deref(m.Method, gatewayv1.GRPCMethodMatch{})
 	result := ir.Match{Path: r.grpcPath(path.Child("method"), &method)}
@@ -43,7 +44,7 @@ func (r *reader) grpcMatch(path *field.Path, m *gatewayv1.GRPCRouteMatch) (ir.Ma
 	return result, len(ptr.Deref(method.Service, ""))
 }
 
-// grpcPath returns the condition for the path of a request, which is /SERVICE/METHOD.
+// grpcPath returns the path match for a gRPC method match. The path of a gRPC request is /SERVICE/METHOD.
 func (r *reader) grpcPath(path *field.Path, m *gatewayv1.GRPCMethodMatch) ir.Value {
 	const any = "[^/]+"
 	service, method := ptr.Deref(m.Service, ""), ptr.Deref(m.Method, "")
@@ -68,7 +69,7 @@ func (r *reader) grpcPath(path *field.Path, m *gatewayv1.GRPCMethodMatch) ir.Val
 		faults := len(r.invalid)
 		joined := "/" + part("service", service) + "/" + part("method", method)
 		if len(r.invalid) == faults && r.envoy.Refusal == "" {
-			r.checkRegex(path, joined) // Two valid parts can be too large together, and an open \Q quotes what follows it.
+			r.checkRegex(path, joined) // Two valid parts can be too large when combined, and an unterminated \Q quotes everything after it.
 		}
 		return ir.Value{Kind: ir.Regex, Value: joined}
 	default:
@@ -77,7 +78,8 @@ func (r *reader) grpcPath(path *field.Path, m *gatewayv1.GRPCMethodMatch) ir.Val
 	}
 }
 
-// withoutAnchors removes ^ and $ from the ends of an expression, because they never match in the middle of a path.
+// withoutAnchors removes ^ and $ from the ends of a regular expression. The expression becomes part of a longer path,
+// in the middle of which anchors never match.
 func withoutAnchors(expression string) string {
 	re, err := syntax.Parse(expression, syntax.Perl)
 	if err != nil {
@@ -96,7 +98,7 @@ func withoutAnchors(expression string) string {
 				visit(sub, first && i == 0, last && i == len(re.Sub)-1)
 			case syntax.OpAlternate, syntax.OpCapture, syntax.OpQuest:
 				visit(sub, first, last)
-			default: // In a repetition, an anchor is not at an end.
+			default: // Inside a repetition, an anchor is not at an end of the expression.
 			}
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// The rules of all kinds of routes are read as those of HTTPRoutes, from which they differ in their matches. TLSRoutes,
-// TCPRoutes and UDPRoutes have one rule for all connections.
+// The rules of all route kinds are converted to HTTPRoute rules, from which they differ only in their matches.
+// TLSRoutes, TCPRoutes and UDPRoutes have a single rule for all connections.
 
 var rulesPath = field.NewPath("spec", "rules")
 
@@ -35,7 +35,7 @@ func (r *reader) rule(index int) {
 }
 
 func (r *reader) connectionRule(path *field.Path, index int, refs []gatewayv1.BackendRef) {
-	// Only the alpha versions of these kinds allow it.
+	// Only the alpha versions of these kinds allow more than one rule.
 	if index > 0 {
 		r.ignored.Add("%s has no effect, because the first rule receives all connections; move its backendRefs there", path)
 	}
@@ -48,11 +48,11 @@ func (r *reader) connectionRule(path *field.Path, index int, refs []gatewayv1.Ba
 	})
 }
 
-// outline is what routes of all kinds have in common.
+// outline contains the fields that routes of all kinds have in common.
 type outline struct {
 	*gatewayv1.CommonRouteSpec
 	hostnames []gatewayv1.Hostname
-	// names and sizes have the name of each rule, or "", and the number of its backendRefs.
+	// names contains each rule's name, or "" for an unnamed rule. sizes contains each rule's number of backendRefs.
 	names []string
 	sizes []int
 }

@@ -34,7 +34,8 @@ func (r *reader) header(list []ir.NamedValue, path *field.Path, name, kind, valu
 	return r.named(list, path, strings.ToLower(name), kind, value)
 }
 
-// named appends a condition. Of several with the same name, only the first one applies.
+// named appends a match condition for a header or query parameter to list. If several conditions have the same name,
+// only the first applies.
 func (r *reader) named(list []ir.NamedValue, path *field.Path, name, kind, value string) []ir.NamedValue {
 	for _, other := range list {
 		if other.Name == name {

@@ -15,13 +15,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// ModelHeader has the model of a request, in the lower case of an ir.Match.
+// ModelHeader is the header that contains a request's model name. It is in lower case, like all header names in an
+// ir.Match.
 const ModelHeader = "x-gateway-model-name"
 
-// AllPaths matches every path.
+// AllPaths is the path match that matches every path.
 var AllPaths = ir.Value{Kind: ir.Prefix, Value: "/"}
 
-// addReach gives the Rules of an HTTPRoute what their clients may reach on model servers.
+// addRouteRules attaches routerules.Rules to each rule of an HTTPRoute. They tell the proxy which operator paths
+// clients may reach on model servers, and how to handle transfer parameters, aliases, traffic weights and the fallback.
 func (r *reader) addReach() {
 	if r.route.Kind != objectindex.HTTPRoute {
 		return
@@ -39,7 +41,8 @@ func (r *reader) addReach() {
 		if len(x.Backends) > 0 {
 			rules.RemoveTransferParams, rules.Fallback = removes, r.route.Choice.Fallback
 		}
-		// A deleted model can lose its Service before its route. The rule then still shares the alias, so that the others answer.
+		// A deleted model can lose its Service before its route. Its rule then stays a member of the alias, so that the
+		// other members serve the requests.
 		if name := ModelOf(x.Route); name != "" && aliases[name] != "" && (len(x.Backends) > 0 || r.route.Choice.HasWeight) {
 			rules.Alias, rules.Model = name, aliases[name]
 			rules.SharesAlias, rules.Weight = r.route.Choice.HasWeight, r.route.Choice.Weight
@@ -57,7 +60,8 @@ func (r *reader) addReach() {
 	}
 }
 
-// annotated reports whether an annotation of the route has the value on. The status names a value that is neither on nor off.
+// annotated reports whether an annotation of the route has the value on, ignoring case. A value that is neither on nor
+// off is reported in the route's status.
 func (r *reader) annotated(key, on, off string) bool {
 	value := cmp.Or(r.object.GetAnnotations()[key], off)
 	if !strings.EqualFold(value, on) && !strings.EqualFold(value, off) {
@@ -75,7 +79,8 @@ func (r *reader) reachesModel(route *ir.Route) bool {
 		slices.ContainsFunc(route.Mirrors, func(m ir.Mirror) bool { return isModel(m.Backend) })
 }
 
-// namedPath returns the path of the server that a Route spells out, in its match or in its rewrite.
+// namedPath returns the server path that a Route names explicitly, in its rewrite or else in its match. It returns ""
+// for a regular expression match without a path rewrite.
 func namedPath(route *ir.Route) string {
 	switch {
 	case route.Rewrite != nil && route.Rewrite.Path != nil:
@@ -87,7 +92,8 @@ func namedPath(route *ir.Route) string {
 	}
 }
 
-// referTo puts the rules in the place of the name of a policy, which is where released data planes read them.
+// referTo returns a filter reference that carries the encoded rules in its Policy field, which is where released proxy
+// versions read them.
 func referTo(rules routerules.Rules) []ir.FilterRef {
 	if rules == (routerules.Rules{}) {
 		return nil
@@ -95,8 +101,9 @@ func referTo(rules routerules.Rules) []ir.FilterRef {
 	return []ir.FilterRef{{Name: routerules.Filter, Policy: rules.Encode(), Optional: true}}
 }
 
-// closeUnlistedPaths adds to the route of a gatewayRef with paths a 404 for all other paths, for each of its models. So these
-// requests do not go to the default of the host, the models stay in its list, and the client learns the reason.
+// closeUnlistedPaths adds a rule that returns 404 for all other paths, for each model name in the route of a gatewayRef
+// that lists paths. This keeps such requests from going to the host's default, keeps the models in the host's model
+// list, and tells the client the reason.
 func (r *reader) closeUnlistedPaths() {
 	closed := sets.New[string]()
 	for i, x := range r.rules {
@@ -117,7 +124,7 @@ func (r *reader) closeUnlistedPaths() {
 	}
 }
 
-// ModelOf returns the model that a Route matches, or "".
+// ModelOf returns the model name that a Route matches in ModelHeader, or "".
 func ModelOf(route *ir.Route) string {
 	for _, h := range route.Match.Headers {
 		if h.Name == ModelHeader {

@@ -1,5 +1,5 @@
-// Package routes is the step of the translator that reads the rules of routes: what they match, and what happens to the
-// requests. The result is the same on every listener, and has no policy yet.
+// Package routes is the translation step that reads the rules of routes: which requests they match, and how those
+// requests are handled. The result is the same for every listener, and does not include policies yet.
 package routes
 
 import (
@@ -21,56 +21,58 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// NoDefaultGateways is what the status of a route with spec.useDefaultGateways says.
+// NoDefaultGateways is the status message for a route that sets spec.useDefaultGateways.
 const NoDefaultGateways = "spec.useDefaultGateways is not supported; list each Gateway in spec.parentRefs"
 
-// Route is an HTTPRoute, GRPCRoute, TLSRoute, TCPRoute or UDPRoute.
+// Route is a translated HTTPRoute, GRPCRoute, TLSRoute, TCPRoute or UDPRoute.
 type Route struct {
 	objectindex.Ref
-	// Path is NAMESPACE/NAME.
+	// Path is the route's NAMESPACE/NAME.
 	Path       string
 	Created    time.Time
 	Generation int64
 
 	ParentRefs          []gatewayv1.ParentReference
 	UsesDefaultGateways bool
-	// Hostnames are empty for all host names.
+	// Hostnames are the hostnames that the route matches. An empty list matches all hostnames.
 	Hostnames []gatewayv1.Hostname
-	// RuleNames have the name of each rule of the spec, or "".
+	// RuleNames contains the name of each rule in the spec, or "" for an unnamed rule.
 	RuleNames []string
-	// IsOfModel: the manager keeps the route as a gatewayRef says.
+	// IsOfModel is true if the manager maintains this route for a model's gatewayRef.
 	IsOfModel bool
 	Choice    Choice
 
-	// TooLarge says which limit the route exceeds. Then it has no Content.
+	// TooLarge describes the limit that the route exceeds, if any. If it is set, Content is empty.
 	TooLarge string
 	Content
 }
 
-// Content is what the rules of a route become.
+// Content is the translation of a route's rules.
 type Content struct {
 	Rules []Rule
-	// Backends are those that the Rules use, sorted by name.
+	// Backends are the backends that the Rules use, sorted by name.
 	Backends []*backends.Backend
-	// Invalid is set if no rule is valid, and PartiallyInvalid if only some are. Their requests are still not for other routes.
+	// Invalid is set if none of the rules is valid, and PartiallyInvalid if only some are. The requests that an invalid
+	// rule matches still do not fall through to other routes.
 	Invalid, PartiallyInvalid report.Problem
 	Unresolved                report.Problem
 	Ignored                   report.Ignored
 	Envoy                     OnEnvoy
 }
 
-// Rule is one match of a rule of the spec, with what happens to its requests.
+// Rule corresponds to one match in a rule of the route's spec, and specifies how the matching requests are handled.
 type Rule struct {
 	*ir.Route
 	// Section is the name by which a policy can target the rule, or empty.
 	Section string
-	// Index is the position in its Route.
+	// Index is the Rule's position within its Route.
 	Index int
-	// ServiceLength is the length of the gRPC service in the Match.
+	// ServiceLength is the length of the gRPC service name in the Match, which determines the rule's precedence.
 	ServiceLength int
-	// IsHostDefault marks the paths of a gatewayRef without models, and IsUnlisted the 404 for the paths that one does not list.
+	// IsHostDefault marks the rules for the paths of a gatewayRef without model names, which serves as the host's
+	// default. IsUnlisted marks the rule that returns 404 for the paths that a gatewayRef does not list.
 	IsHostDefault, IsUnlisted bool
-	// SharesAlias: the rule matches an alias, and its route has a weight.
+	// SharesAlias is true if the rule matches an alias and its route has a traffic weight.
 	SharesAlias bool
 }
 
@@ -79,7 +81,8 @@ type Limits struct {
 	RulesPerRoute, BackendsPerRule report.Limit
 }
 
-// New adds the step, and returns the routes that refer to our Gateways.
+// New adds the routes step to the translator. The returned table contains the routes that refer to this controller's
+// Gateways.
 func New(c *objectindex.Cluster, gateways *listeners.Gateways, all *backends.Backends, limits Limits) *memo.Table[objectindex.Ref, *Route] {
 	return memo.Each(c.Routes, func(name objectindex.Ref, o metav1.Object) *Route {
 		spec := outlineOf(o)
@@ -94,7 +97,7 @@ func New(c *objectindex.Cluster, gateways *listeners.Gateways, all *backends.Bac
 	})
 }
 
-// Read translates a route without limits, whichever Gateways it refers to.
+// Read translates a route without applying limits, regardless of which Gateways it refers to.
 func Read(c *objectindex.Cluster, all *backends.Backends, name objectindex.Ref) *Route {
 	o := c.Routes.Get(name)
 	return read(c, all, Limits{}, name, o, outlineOf(o))
@@ -122,8 +125,9 @@ func (l Limits) exceededBy(kind string, backendsOfRules []int) string {
 	return ""
 }
 
-// isOfModel reports whether the manager keeps an HTTPRoute as a gatewayRef says. Anyone can write an owner reference, and the
-// manager leaves a model or a route alone once it is being deleted.
+// isOfModel reports whether the manager maintains an HTTPRoute for a model's gatewayRef. The owner reference alone is
+// not enough, because anyone can write one, and because the manager stops updating a model or route that is being
+// deleted.
 func isOfModel(c *objectindex.Cluster, r metav1.Object) bool {
 	model := modelinfo.ControllerOf(r)
 	if !model.IsModel() || r.GetName() != names.HTTPRoute(model.Name) || r.GetDeletionTimestamp() != nil {
@@ -137,7 +141,7 @@ func isOfModel(c *objectindex.Cluster, r metav1.Object) bool {
 	return v != nil && v.DeletionTimestamp == nil && metav1.IsControlledBy(r, v)
 }
 
-// CompareAge sorts by precedence: the oldest first, then by name.
+// CompareAge orders routes by precedence: oldest first, and then by namespace, name and kind.
 func CompareAge(a, b *Route) int {
 	if order := a.Created.Compare(b.Created); order != 0 {
 		return order
@@ -145,7 +149,7 @@ func CompareAge(a, b *Route) int {
 	return cmp.Or(objectindex.CompareNames(a.NamespacedName, b.NamespacedName), cmp.Compare(a.Kind, b.Kind))
 }
 
-// Backend returns the one of the Backends that has a name, or nil.
+// Backend returns the backend with the given name from Backends, or nil.
 func (c *Content) Backend(name string) *backends.Backend { return named(c.Backends, name) }
 
 func named(list []*backends.Backend, name string) *backends.Backend {

@@ -22,18 +22,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// reader reads the rules of one route, and collects what it finds.
+// reader translates the rules of one route, and collects the backends and problems that it finds.
 type reader struct {
 	backends *backends.Backends
 	object   metav1.Object
 	route    *Route
 
 	rules []Rule
-	// resolved are the backends of all valid references.
+	// resolved contains the backends of all valid references.
 	resolved []*backends.Backend
 	// prefixes is true if all matches of the current rule have the path type PathPrefix.
 	prefixes bool
-	// unresolved are references, invalid are values of the rules.
+	// unresolved contains the problems with references, and invalid contains the problems with other values in the
+	// rules.
 	unresolved, invalid []report.Problem
 	ignored             report.Ignored
 	envoy               OnEnvoy
@@ -41,10 +42,11 @@ type reader struct {
 
 // read translates the rules of a route.
 //
-// Requests for a rule that is not valid get status 500. They never fall through to another rule, which could lack a
-// filter that this one has, for example for authentication. Only a match that is itself not valid has no effect.
+// Requests that match an invalid rule get status 500, or 503 for gRPC. They never fall through to another rule, which
+// could lack one of this rule's filters, such as authentication. Only a match that is itself invalid has no effect.
 //
-// Not supported are the filters ExternalAuth and ExtensionRef, and in backendRefs also RequestRedirect and CORS.
+// The ExternalAuth and ExtensionRef filters are not supported. In backendRefs, RequestRedirect and CORS are not
+// supported either.
 func (r *reader) read() Content {
 	if r.route.UsesDefaultGateways {
 		r.ignored.Add(NoDefaultGateways)
@@ -63,13 +65,14 @@ func (r *reader) read() Content {
 	if invalid := report.Join(r.invalid); len(dropped) == len(r.route.RuleNames) {
 		content.Invalid = invalid
 	} else if len(dropped) > 0 {
-		// The specification demands this prefix.
+		// The specification requires the message to start with "Dropped Rule".
 		content.PartiallyInvalid = invalid.At(fmt.Sprintf("Dropped Rule %s (matching requests fail with status %d)", strings.Join(dropped, ", "), r.statusInvalid()))
 	}
 	return content
 }
 
-// usedBackends leaves out those of rules that are not valid, and those that get no requests.
+// usedBackends returns the backends that the translated rules use, sorted by name. It omits the backends of invalid
+// rules, and backends that get no requests.
 func (r *reader) usedBackends() (used []*backends.Backend) {
 	use := func(name string) {
 		if name != "" && named(used, name) == nil {
@@ -99,7 +102,7 @@ func (r *reader) incompatible(path *field.Path, message string) {
 	r.invalid = append(r.invalid, report.New(gatewayv1.RouteReasonIncompatibleFilters, message).At(path.String()))
 }
 
-// translateRule adds a Rule for each match.
+// translateRule adds a Rule for each match in one rule of the spec. translate converts a match of the route's kind.
 func translateRule[M any](
 	r *reader, path *field.Path, index int, rule *gatewayv1.HTTPRouteRule, matches []M, translate func(*field.Path, *M) (m ir.Match, service int),
 ) {
@@ -133,7 +136,8 @@ func translateRule[M any](
 	}
 }
 
-// statusInvalid is what the specification demands for references that are not valid. For gRPC it is UNAVAILABLE.
+// statusInvalid returns the response status that the specification requires for invalid references: 500, or 503 for a
+// GRPCRoute, which gRPC clients see as UNAVAILABLE.
 func (r *reader) statusInvalid() int {
 	if r.route.Kind == objectindex.GRPCRoute {
 		return http.StatusServiceUnavailable
@@ -141,7 +145,7 @@ func (r *reader) statusInvalid() int {
 	return http.StatusInternalServerError
 }
 
-// action returns what happens to the requests of a rule.
+// action returns an ir.Route, without a name or match, that specifies how a rule's requests are handled.
 func (r *reader) action(path *field.Path, index int, rule *gatewayv1.HTTPRouteRule) ir.Route {
 	result := r.filters(path, rule.Filters)
 	if t := rule.Timeouts; t != nil {
@@ -160,7 +164,7 @@ func (r *reader) action(path *field.Path, index int, rule *gatewayv1.HTTPRouteRu
 	return result
 }
 
-// addBackends adds the backendRefs of a rule to its action, the reserves last.
+// addBackends adds a rule's backendRefs to its action. AIServices that serve only as fallbacks come last.
 func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gatewayv1.HTTPBackendRef) {
 	var reserves []ir.WeightedBackend
 	for i := range refs {
@@ -190,12 +194,12 @@ func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gate
 		if r.isReserve(target) {
 			reserves = append(reserves, target)
 		} else if target.Weight > 0 || action.Session != nil {
-			// A backend without weight keeps its sessions.
+			// A backend with weight 0 still serves its existing sessions.
 			action.Backends = append(action.Backends, target)
 		}
 	}
 	for _, reserve := range reserves {
-		// If no other backend has a weight, the first reserve gets the requests.
+		// If no other backend has a weight, the first fallback gets the requests.
 		reserve.Weight = 1
 		if slices.ContainsFunc(action.Backends, func(b ir.WeightedBackend) bool { return b.Weight > 0 }) {
 			reserve.Weight = 0
@@ -209,7 +213,8 @@ func (r *reader) isReserve(target ir.WeightedBackend) bool {
 	return b != nil && b.IsFallback
 }
 
-// retry repeats a request once by default: each attempt costs a model server the same work.
+// retry translates a rule's retry settings. The default is a single retry, because every attempt costs a model server
+// the full amount of work.
 func (r *reader) retry(path *field.Path, retry *gatewayv1.HTTPRouteRetry) *ir.Retry {
 	result := &ir.Retry{Attempts: ptr.Deref(retry.Attempts, 1), Backoff: r.duration(path.Child("backoff"), retry.Backoff)}
 	for _, code := range retry.Codes {
@@ -218,7 +223,7 @@ func (r *reader) retry(path *field.Path, retry *gatewayv1.HTTPRouteRetry) *ir.Re
 	return result
 }
 
-// backend returns nil if the reference is not valid.
+// backend resolves a backend reference. If the reference is invalid, it records the problem and returns nil.
 func (r *reader) backend(path *field.Path, ref *gatewayv1.BackendObjectReference) *backends.Backend {
 	resolve := r.backends.Resolve
 	if r.route.IsOfModel {
@@ -233,7 +238,8 @@ func (r *reader) backend(path *field.Path, ref *gatewayv1.BackendObjectReference
 	return b
 }
 
-// session returns nil if a rule has no valid sessionPersistence. It is then served without sessions.
+// session returns a rule's session settings. It returns nil if sessionPersistence is unset or invalid, and the rule is
+// then served without sessions.
 func (r *reader) session(path *field.Path, index int, spec *gatewayv1.SessionPersistence) *balancing.Session {
 	if spec == nil {
 		return nil
@@ -247,12 +253,13 @@ func (r *reader) session(path *field.Path, index int, spec *gatewayv1.SessionPer
 	return &s
 }
 
-// duration returns 0 for no limit, which is also the default: a model may need any time for its answer.
+// duration parses an optional duration. It returns 0, which means no limit, if the duration is unset, because a model's
+// response can take arbitrarily long.
 func (r *reader) duration(path *field.Path, d *gatewayv1.Duration) time.Duration {
 	if d == nil {
 		return 0
 	}
-	// The format of the specification is a subset of Go's.
+	// The specification's duration format is a subset of Go's.
 	value, err := time.ParseDuration(string(*d))
 	if err != nil || value < 0 {
 		r.unsupported(path, "%q is not a duration; use a value such as 10s or 1h30m", *d)

@@ -1,4 +1,4 @@
-// Package sessions reads sessionPersistence, which rules of routes and BackendLBPolicies both have.
+// Package sessions translates the sessionPersistence field, which appears in both route rules and BackendLBPolicies.
 package sessions
 
 import (
@@ -17,20 +17,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// OnEnvoy is what the status says if the Gateway runs Envoy, which does less than was asked for.
+// OnEnvoy is the status note for sessionPersistence on a Gateway that runs Envoy, which supports sessions only
+// partially.
 const OnEnvoy = "The Gateway runs Envoy, whose session tokens reveal the server's address, are valid only within one backend, " +
 	"and expire only as Permanent cookies"
 
-// notForSessions are the headers in which a token would break a request or its response.
+// notForSessions lists the headers that cannot carry a session token, because the token would break the request or its
+// response.
 var notForSessions = []string{
 	"authorization", "connection", "content-encoding", "content-length", "content-type", "cookie", "host", "keep-alive", "set-cookie", "te",
 	"trailer", "transfer-encoding", "upgrade",
 }
 
-// Read translates the sessionPersistence of the route or policy with a UID. Each scope has a cookie of its own by default. An
-// error begins with the name of its field.
+// Read translates a sessionPersistence field. owner is the UID of the route or policy that contains the field. By
+// default, each scope gets its own cookie name. An error message starts with the name of the invalid field.
 func Read(spec *gatewayv1.SessionPersistence, owner types.UID, scope string) (balancing.Session, error) {
-	// All replicas know the UID, and it is random.
+	// The UID is a suitable seed, because it is random and all replicas know it.
 	s := balancing.Session{Name: ptr.Deref(spec.SessionName, ""), Seed: string(owner)}
 	switch kind := ptr.Deref(spec.Type, gatewayv1.CookieBasedSessionPersistence); kind {
 	case gatewayv1.CookieBasedSessionPersistence:

@@ -6,7 +6,8 @@ import (
 	"sigs.k8s.io/randfill"
 )
 
-// RandomRoute returns an HTTPRoute that its CRD usually accepts, with some values that are unusual or that data planes reject.
+// RandomRoute returns a random HTTPRoute that its CRD usually accepts, but that can contain unusual values, or values
+// that proxies reject.
 func RandomRoute(seed int64) *gatewayv1.HTTPRoute {
 	one := func(c randfill.Continue, values ...string) string { return values[c.Intn(len(values))] }
 	text := func(c randfill.Continue) string {
@@ -116,7 +117,7 @@ func RandomRoute(seed int64) *gatewayv1.HTTPRoute {
 		rule.Name, rule.Retry, rule.SessionPersistence = nil, nil, nil
 		for _, f := range rule.Filters {
 			if f.RequestRedirect != nil {
-				rule.BackendRefs = nil // The CRD does not accept both.
+				rule.BackendRefs = nil // The CRD does not accept a redirect together with backendRefs.
 			}
 		}
 	}

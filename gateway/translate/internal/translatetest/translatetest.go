@@ -1,4 +1,4 @@
-// Package translatetest has the objects for tests of the translator and of its steps.
+// Package translatetest builds input objects for tests of the translator and its steps.
 package translatetest
 
 import (
@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// Read returns the objects of files.
+// Read parses the objects in the given YAML files, and fails the test on an error.
 func Read(t testing.TB, files ...string) *objectindex.Objects {
 	t.Helper()
 	var texts []string
@@ -36,7 +36,7 @@ func Read(t testing.TB, files ...string) *objectindex.Objects {
 	return Parse(t, texts...)
 }
 
-// Parse returns the objects of texts in YAML.
+// Parse parses the objects in the given YAML texts, and fails the test on an error.
 func Parse(t testing.TB, texts ...string) *objectindex.Objects {
 	t.Helper()
 	scheme := runtime.NewScheme()
@@ -105,7 +105,7 @@ func Parse(t testing.TB, texts ...string) *objectindex.Objects {
 	return r
 }
 
-// RouteNames returns the names of the routes of all kinds.
+// RouteNames returns a reference to every route in o, of all kinds.
 func RouteNames(o *objectindex.Objects) []objectindex.Ref {
 	return slices.Concat(refs(objectindex.HTTPRoute, o.HTTPRoutes), refs(objectindex.GRPCRoute, o.GRPCRoutes),
 		refs(objectindex.TLSRoute, o.TLSRoutes), refs(objectindex.TCPRoute, o.TCPRoutes), refs(objectindex.UDPRoute, o.UDPRoutes))

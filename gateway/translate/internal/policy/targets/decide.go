@@ -16,31 +16,33 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/tokenpolicycheck"
 )
 
-// decision is what becomes of one targetRef of a policy on one Gateway.
+// decision is the result for one of a policy's targetRefs on one Gateway.
 type decision struct {
 	action action
-	// on is the target that the policy applies to, or whose routes it closes.
+	// on is the target that the policy applies to, or whose routes fail closed.
 	on target
-	// problem is why the policy does not apply, or not on all listeners.
+	// problem explains why the policy does not apply, or does not apply on all listeners.
 	problem report.Problem
-	// isDetached: the policy is a guard, and its listener does not exist.
+	// isDetached is true if the policy is an access policy and the listener that it targets does not exist.
 	isDetached bool
 }
 
 type action int
 
 const (
-	// ignore: the target is none that the kind can have.
+	// ignore means that this kind of policy does not support the target's kind.
 	ignore action = iota
-	// skip: the target is served without the policy.
+	// skip means that the target is served without the policy.
 	skip
-	// apply: the target gets the effects of the policy.
+	// apply means that the target gets the policy's effects.
 	apply
-	// closeRoutes: all requests for the target get status 503, because it must not be served without the policy.
+	// closeRoutes means that all requests for the target get status 503, because the target must not be served without
+	// the policy.
 	closeRoutes
 )
 
-// decide has the rules for one targetRef, in their order.
+// decide returns the decision for the targetRef at index on one Gateway. It checks the rules in order, and the first
+// rule that matches wins.
 func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, result *policy.Result) decision {
 	ref := p.refs[index]
 	problem := func(reason gatewayv1.PolicyConditionReason, format string, args ...any) report.Problem {
@@ -48,7 +50,7 @@ func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, r
 	}
 
 	if !ref.isSupported && p.kind.IsStandard {
-		return decision{action: ignore} // Another controller may support it.
+		return decision{action: ignore} // Another controller may support this kind of target.
 	}
 	if !ref.isSupported {
 		return decision{action: ignore, problem: problem(gatewayv1.PolicyReasonInvalid,
@@ -64,8 +66,8 @@ func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, r
 		return decision{action: skip, problem: missing}
 	}
 
-	// The loser of a conflict is skipped, even a guard. The target is closed only if the loser is private, or has keys and the
-	// winner has none.
+	// The loser of a conflict is skipped, even if it is an access policy. The target fails closed only if the loser is
+	// private, or if the loser authenticates clients and the winner does not.
 	if winner, loses := j.displacedBy(p, ref.target); loses {
 		fix := tokenpolicycheck.ConflictFix(j.oldestOn(p, ref.target), p.Object)
 		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s takes precedence for the same target; %s", winner.Kind, winner.Name, fix)
@@ -84,12 +86,12 @@ func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, r
 				"%s. Until then, its routes respond with status 503 there", describeNoAuthentication(l))}
 		}
 	}
-	// An invalid policy that is no guard keeps its place, but has no filters.
+	// An invalid policy that is not an access policy still occupies its target, but has no filters.
 	return decision{action: apply, on: ref.target}
 }
 
-// displacedBy returns the policy that applies to a target in the place of p: the oldest one of its kind, even if that is invalid.
-// WasmPlugins displace nothing, so all of them apply.
+// displacedBy reports whether p loses a conflict on a target, and returns the winner: the oldest policy of the same
+// kind, even if that policy is invalid. WasmPlugins never displace each other, so all of them apply.
 func (j *analyzer) displacedBy(p *subject, t target) (winner objectindex.Ref, loses bool) {
 	oldest := j.oldestOn(p, t)
 	return objectindex.Ref{Kind: p.name.Kind, NamespacedName: objectindex.NameOf(oldest)}, policies.Displaces(oldest, p.Object)
@@ -99,15 +101,17 @@ func (j *analyzer) oldestOn(p *subject, t target) metav1.Object {
 	return j.contenders.Get(kindOnTarget{p.name.Kind, t})[0]
 }
 
-// guardWithoutSection decides about a guard whose rule or listener does not exist. It may have been renamed, and must then not
-// be served without the guard.
+// decideMissingSection returns the decision for an access policy whose target rule or listener does not exist. The
+// section may have been renamed, and must then not be served without the policy.
 func (j *analyzer) guardWithoutSection(p *subject, t target, missing report.Problem) decision {
 	if !hasListeners(t.Ref) {
-		// Any rule of the route can be meant, so all are closed: an older CRD drops the names of rules.
+		// The policy could be meant for any rule of the route, because an older CRD drops rule names. All rules
+		// therefore fail closed.
 		return decision{action: closeRoutes, on: t.wholeObject(), problem: missing}
 	}
 	parent := j.parentNamed(t.Ref)
-	// The objects do not show which of several listeners was renamed, so one is closed only if no other can be meant.
+	// The objects do not show which of several listeners was renamed, so a listener fails closed only if it is the sole
+	// candidate.
 	hasOtherProtocol := slices.ContainsFunc(parent.Listeners, func(l *listeners.Listener) bool { return l.Name == t.section })
 	candidates := slices.DeleteFunc(slices.Clone(parent.Listeners), func(l *listeners.Listener) bool { return !l.IsHTTP() })
 	if len(candidates) == 1 && !hasOtherProtocol {
@@ -120,7 +124,7 @@ func (j *analyzer) guardWithoutSection(p *subject, t target, missing report.Prob
 	return decision{action: skip, problem: missing, isDetached: true}
 }
 
-// reported returns the problem with its consequence.
+// reported returns the decision's problem for the status. If routes fail closed, the message says so.
 func (d decision) reported() report.Problem {
 	if d.action == closeRoutes {
 		d.problem.Message += ". Until then, its routes respond with status 503"

@@ -15,26 +15,27 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// OnRule is what the policies do to the requests of one rule on one listener.
+// OnRule is the combined effect of all policies on the requests of one rule on one listener.
 type OnRule struct {
-	// Filters are in the order in which a request passes them.
+	// Filters are in the order in which a request passes through them.
 	Filters []ir.FilterRef
-	// Failure is the first policy that closes the rule, or nil.
+	// Failure is the first policy that makes the rule fail closed, or nil.
 	Failure *Failure
 }
 
-// Failure is a policy that cannot be enforced, so that all requests get status 503.
+// Failure identifies a policy that cannot be enforced, so that all affected requests get status 503.
 type Failure struct {
 	Policy  objectindex.Ref
 	Problem string
 }
 
-// ForRule returns the policies of a rule of a route, which has a name or "". Policies conflict only on the same target, which
-// decide has settled. Those that are left apply on all levels, the widest first, so that a route cannot loosen those of its
-// Gateway. One that names several of the levels applies once.
+// ForRule returns the combined effect of the policies on a route's rule, where rule is the rule's name or "". Policies
+// conflict only on the same target, and decide has already resolved those conflicts. The remaining policies of all
+// levels apply, starting with the widest, so that a route cannot loosen its Gateway's policies. A policy that targets
+// several of the levels applies once.
 func (p *Policies) ForRule(l *listeners.AttachPoint, route objectindex.Ref, rule string) (result OnRule) {
 	if !l.IsHTTP() {
-		return OnRule{} // These policies handle requests. Connections get only those of their backends.
+		return OnRule{} // These policies process HTTP requests. Forwarded connections get only the policies of their backends.
 	}
 	knowsClient := false
 	for e := range p.effectsOn(l.Gateway, levelsOf(l, route, rule)) {
@@ -54,7 +55,8 @@ func (p *Policies) ForRule(l *listeners.AttachPoint, route objectindex.Ref, rule
 	return result
 }
 
-// levelsOf returns the targets that the requests of a rule pass, the widest first.
+// levelsOf returns the policy targets that a rule's requests pass through, from the widest (the Gateway) to the
+// narrowest.
 func levelsOf(l *listeners.AttachPoint, route objectindex.Ref, rule string) []target {
 	levels := policies.Levels(l.Gateway, target{l.Parent, l.Name}.level(), target{route, rule}.level())
 	all := make([]target, len(levels))
@@ -68,13 +70,13 @@ func (t target) level() policies.Level {
 	return policies.NewLevel(t.Kind, t.Namespace, t.Name, t.section)
 }
 
-// forBackend returns the policies of a backend. Unlike those of a rule, they do not add up: the levels have the narrowest first,
-// and of each kind only the first policy applies, even if it is invalid.
+// forBackend returns the effects of the policies on a backend. Unlike the policies on a rule, they do not accumulate:
+// only the most specific policy of each kind applies, even if it is invalid.
 func (p *Policies) forBackend(gateway types.NamespacedName, b *backends.Backend) (applying []effect) {
 	levels := []target{
 		{b.Object(), b.PortName},
 		{Ref: b.Object()},
-		{Ref: cmp.Or(b.Owner, b.Object())}, // The model, if the backend is one of its Services.
+		{Ref: cmp.Or(b.Owner, b.Object())}, // The model that owns the backend, if the backend is one of a model's Services.
 	}
 	for e := range p.effectsOn(gateway, levels) {
 		if !slices.ContainsFunc(applying, func(other effect) bool { return other.policy.Kind == e.policy.Kind }) {
@@ -84,7 +86,7 @@ func (p *Policies) forBackend(gateway types.NamespacedName, b *backends.Backend)
 	return applying
 }
 
-// effectsOn returns the effects on each level in turn, those of the oldest policy first.
+// effectsOn yields the effects on each of the levels in order. Within a level, the oldest policy comes first.
 func (p *Policies) effectsOn(gateway types.NamespacedName, levels []target) iter.Seq[effect] {
 	return func(yield func(effect) bool) {
 		var onObject []effect
@@ -101,7 +103,7 @@ func (p *Policies) effectsOn(gateway types.NamespacedName, levels []target) iter
 	}
 }
 
-// ApplyToBackend returns what the policies of a backend make of it.
+// ApplyToBackend applies a backend's policies to plain, its configuration without policies, and returns the result.
 func (p *Policies) ApplyToBackend(gateway types.NamespacedName, b *backends.Backend, plain policy.Backend) policy.Backend {
 	result := plain
 	for _, e := range p.forBackend(gateway, b) {

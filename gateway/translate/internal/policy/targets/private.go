@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 )
 
-// reasonNoAuthentication is the reason of the condition Accepted of a private policy whose clients no policy finds.
+// reasonNoAuthentication is the reason in the Accepted condition of a policy with allowedClients if no policy
+// authenticates the clients.
 const reasonNoAuthentication = "NoAuthentication"
 
 func describeNoAuthentication(l *listeners.AttachPoint) string {
@@ -18,8 +19,9 @@ func describeNoAuthentication(l *listeners.AttachPoint) string {
 		"add one of them to this policy or to the Gateway's TokenPolicy", l.Name, l.Parent.Kind, l.Parent.NamespacedName)
 }
 
-// listenerWithoutAuthentication returns a listener on which requests reach a target before any policy has found their client, or
-// nil. It is for the status, which cannot read the effects of other policies. ForRule closes the rules on such listeners.
+// listenerWithoutAuthentication returns a listener on which requests reach a target before any policy has authenticated
+// their client, or nil. It is used only for the status, which cannot read the effects of other policies. ForRule makes
+// the rules on such listeners fail closed.
 func (j *analyzer) listenerWithoutAuthentication(kind string, t target, gateway types.NamespacedName) *listeners.AttachPoint {
 	authenticates := func(level target) bool {
 		contenders := j.contenders.Get(kindOnTarget{kind, level})

@@ -19,13 +19,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// subject is a policy of any kind.
+// subject is the policy that is being analyzed, in a form that is the same for all kinds.
 type subject struct {
 	metav1.Object
 	name objectindex.Ref
 	kind *policy.Kind
 	refs []targetRef
-	// isOwnTarget: it is a backend, and has no targetRefs.
+	// isOwnTarget is true if the policy is itself a backend, such as an AIService, and has no targetRefs.
 	isOwnTarget bool
 }
 
@@ -36,7 +36,7 @@ type targetRef struct {
 	isSupported bool
 }
 
-// Groups have the API group of each kind of target.
+// Groups maps each kind that a policy can target to its API group.
 var Groups = map[string]gatewayv1.Group{
 	objectindex.Gateway: gatewayv1.GroupName, objectindex.ListenerSet: gatewayv1.GroupName,
 	objectindex.HTTPRoute: gatewayv1.GroupName, objectindex.GRPCRoute: gatewayv1.GroupName,
@@ -65,12 +65,13 @@ func (j *analyzer) read(name objectindex.Ref, o metav1.Object) *subject {
 	return p
 }
 
-// names reports whether a policy has a target.
+// names reports whether one of the policy's supported targetRefs refers to t.
 func (p *subject) names(t target) bool {
 	return slices.ContainsFunc(p.refs, func(r targetRef) bool { return r.isSupported && r.target == t })
 }
 
-// gatewaysOf returns the Gateways that serve an object.
+// gatewaysOf returns the Gateways that serve a policy's target, which can be a route, a Gateway, a ListenerSet or a
+// backend.
 func (j *analyzer) gatewaysOf(object objectindex.Ref) []types.NamespacedName {
 	if a := j.Attachments.Routes.Get(object); a != nil {
 		return a.Gateways
@@ -85,7 +86,8 @@ func hasListeners(object objectindex.Ref) bool {
 	return object.Kind == objectindex.Gateway || object.Kind == objectindex.ListenerSet
 }
 
-// parentNamed returns nil if an object is not one of our Gateways or ListenerSets.
+// parentNamed returns the referenced Gateway or ListenerSet, or nil if the object is of another kind or belongs to
+// another controller.
 func (j *analyzer) parentNamed(object objectindex.Ref) *listeners.Parent {
 	if !hasListeners(object) {
 		return nil
@@ -93,7 +95,8 @@ func (j *analyzer) parentNamed(object objectindex.Ref) *listeners.Parent {
 	return j.Gateways.Parent(object)
 }
 
-// findSection returns what the section of a target should name, and whether that exists. A target without one does.
+// findSection reports whether a target's section exists, and returns what sort of section it should be, such as "rule"
+// or "port". A target without a section always counts as existing.
 func (j *analyzer) findSection(t target) (what string, exists bool) {
 	if t.section == "" {
 		return "", true

@@ -13,10 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
-// reasonPolicyNotEnforced is the reason of the condition Closed.
+// reasonPolicyNotEnforced is the reason in the Closed condition of a model's route.
 const reasonPolicyNotEnforced = "PolicyNotEnforced"
 
-// ancestor returns an entry of the status of a policy. problem is that of one of its targets.
+// ancestor returns one entry of a policy's status. problem is the first problem with the targets that the entry covers,
+// if any.
 func (j *analyzer) ancestor(p *subject, ref gatewayv1.ParentReference, gateway types.NamespacedName, problem report.Problem) gatewayv1.PolicyAncestorStatus {
 	verdict, generation := j.resultOf(objectOnGateway{gateway, p.name}).StatusDetails, p.GetGeneration()
 	var accepted metav1.Condition
@@ -35,7 +36,7 @@ func (j *analyzer) ancestor(p *subject, ref gatewayv1.ParentReference, gateway t
 	return gatewayv1.PolicyAncestorStatus{AncestorRef: ref, ControllerName: j.Controller, Conditions: all}
 }
 
-// notServed returns the problem of a target without a Gateway.
+// notServed returns the problem to report for a target that no Gateway serves.
 func (j *analyzer) notServed(p *subject, index int) report.Problem {
 	if p.isOwnTarget {
 		return report.Newf(gatewayv1.PolicyReasonTargetNotFound, "No route of a Gateway refers to the %s; add it to a route's backendRefs", p.name.Kind)
@@ -46,7 +47,7 @@ func (j *analyzer) notServed(p *subject, index int) report.Problem {
 		index, t.Kind, t.NamespacedName, j.Controller)
 }
 
-// reference names a target in the place of its Gateway.
+// reference returns the target as an ancestor reference, for a status entry that has no Gateway to refer to.
 func (r targetRef) reference() gatewayv1.ParentReference {
 	ref := report.Gateway(r.NamespacedName)
 	ref.Group, ref.Kind = new(r.group), new(gatewayv1.Kind(r.Kind))
@@ -56,7 +57,8 @@ func (r targetRef) reference() gatewayv1.ParentReference {
 	return ref
 }
 
-// GatewayConditions returns the condition DetachedGuard of a Gateway, or none.
+// GatewayConditions returns the DetachedGuard condition if an access policy targets a listener of the Gateway that does
+// not exist.
 func (p *Policies) GatewayConditions(g *listeners.Gateway) []metav1.Condition {
 	all := p.detached.Get(g.NamespacedName)
 	if len(all) == 0 {
@@ -67,14 +69,14 @@ func (p *Policies) GatewayConditions(g *listeners.Gateway) []metav1.Condition {
 		"%s %s: %s (1 of %d)", first.policy.Kind, first.policy.NamespacedName, first.message, len(all)), g.Generation)}
 }
 
-// ModelConditions returns the condition Closed for the route of a model whose requests a policy fails, or none. The manager
-// reads no policies, and takes RouteReady from this condition.
+// ModelConditions returns the Closed condition for a model's route if a policy that cannot be enforced makes its
+// requests fail. The manager does not read policies, and derives RouteReady from this condition.
 func (p *Policies) ModelConditions(a *attachment.Attachment) []metav1.Condition {
 	failure := p.failureOfModel(a)
 	if failure == nil {
 		return nil
 	}
-	// The problem can name Secrets and URLs, so it is told only in the policy's own namespace.
+	// The problem can mention Secrets and URLs, so it is disclosed only within the policy's own namespace.
 	detail := "ask its owner to check its status"
 	if a.Route.Namespace == failure.Policy.Namespace {
 		detail = failure.Problem
@@ -83,7 +85,8 @@ func (p *Policies) ModelConditions(a *attachment.Attachment) []metav1.Condition 
 		"all requests fail with status 503, because %s %s cannot be enforced: %s", failure.Policy.Kind, failure.Policy.NamespacedName, detail), a.Route.Generation)}
 }
 
-// failureOfModel relies on that the route of a model has one listener, and its rules the same policies and the same backend.
+// failureOfModel returns the policy that makes a model's requests fail, or nil. It relies on a model's route having one
+// listener, and on all of its rules having the same policies and backend.
 func (p *Policies) failureOfModel(a *attachment.Attachment) *Failure {
 	r := a.Route
 	if len(a.Bindings) == 0 || len(r.Rules) == 0 {

@@ -1,11 +1,14 @@
-// Package targets is the step of the translator that decides which policies apply where, for all kinds:
+// Package targets is the translation step that decides which policies apply where, for all kinds of policy:
 //
-//   - decide.go: whether a policy applies to one of its targets, loses to another policy, or closes the target.
-//   - levels.go: which policies a rule gets on its policies.Levels, and which a backend gets.
-//   - private.go: whether any policy finds the clients that a private policy names.
-//   - status.go: what the policy's status says of that.
+//   - decide.go decides whether a policy applies to a target, loses a conflict to another policy, or makes the target
+//     fail closed.
+//   - levels.go finds the policies that apply to a rule on each of its policies.Levels, and the policies that apply to
+//     a backend.
+//   - private.go checks whether any policy authenticates the clients that a private policy (one with allowedClients)
+//     lists.
+//   - status.go reports these decisions in the policy's status.
 //
-// What a policy does where it applies is up to the package of its kind.
+// The package for each kind defines what a policy does where it applies.
 package targets
 
 import (
@@ -28,34 +31,35 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// Policies are the results of the step.
+// Policies contains the results of deciding where each policy applies.
 type Policies struct {
-	// Outcomes have the policies that have a status.
+	// Outcomes contains the Outcome of each policy that gets a status from this controller.
 	Outcomes *memo.Table[objectindex.Ref, *Outcome]
-	// Filters are those that the data planes of each Gateway know, sorted as in a Snapshot. A request passes only those that
-	// its rule or its backend refers to.
+	// Filters lists the filters that each Gateway's proxy Pods receive, sorted as in an ir.Snapshot. A request passes
+	// through only the filters that its rule or backend refers to.
 	Filters *memo.Table[types.NamespacedName, []ir.Filter]
 
-	// effects have those on an object and its sections, the oldest policy first.
+	// effects lists the policy effects on each object and its sections, oldest policy first.
 	effects *memo.Table[objectOnGateway, []effect]
-	// detached are the guards of each Gateway whose listener does not exist, the oldest first.
+	// detached lists, for each Gateway, the access policies that target a listener that does not exist, oldest first.
 	detached *memo.Table[types.NamespacedName, []detachedAccessPolicy]
 }
 
-// Outcome is all that follows from one policy.
+// Outcome contains everything that results from one policy: its status, its effects on targets, and what each Gateway
+// needs for it.
 type Outcome struct {
-	// Status has an entry for each target that no Gateway serves, then one for each Gateway.
+	// Status contains one entry for each target that no Gateway serves, followed by one entry for each Gateway.
 	Status []gatewayv1.PolicyAncestorStatus
-	// Issuers are those whose keys each Gateway needs.
+	// Issuers lists the OIDC issuers whose keys each Gateway needs for this policy.
 	Issuers map[types.NamespacedName][]policies.Issuer
 
 	effects []effect
-	// known are the Filters that each Gateway gets. They apply only where an effect refers to them.
+	// known lists the Filters that each Gateway receives. A Filter applies only where an effect refers to it.
 	known    map[types.NamespacedName][]ir.Filter
 	detached []detachedAccessPolicy
 }
 
-// target is an object, or one of its listeners, rules or ports.
+// target is what a policy targets: an object, or one of its sections (a listener, rule or port).
 type target struct {
 	objectindex.Ref
 	section string
@@ -68,7 +72,7 @@ type objectOnGateway struct {
 	object  objectindex.Ref
 }
 
-// origin is a policy, and one of its targetRefs.
+// origin identifies a policy and one of its targetRefs.
 type origin struct {
 	policy    objectindex.Ref
 	created   time.Time
@@ -80,28 +84,29 @@ func (a origin) compare(b origin) int {
 		cmp.Compare(a.policy.Kind, b.policy.Kind), cmp.Compare(a.targetRef, b.targetRef))
 }
 
-// effect is what a policy does to one target on one Gateway.
+// effect describes how a policy affects one target on one Gateway.
 type effect struct {
 	origin
 	gateway types.NamespacedName
 	on      target
-	// filters handle the requests of the target.
+	// filters process the target's requests.
 	filters   []ir.FilterRef
 	onBackend policy.BackendChange
-	// failure is why all its requests get status 503, or empty.
+	// failure explains why all of the target's requests get status 503. It is empty if the policy can be enforced.
 	failure string
-	// authenticates and isPrivate are the policy.Effects of these names.
+	// authenticates and isPrivate are copied from the fields of the same names in policy.Effects.
 	authenticates, isPrivate bool
 }
 
-// detachedAccessPolicy is a guard that names a listener which does not exist.
+// detachedAccessPolicy is an access policy that targets a listener that does not exist.
 type detachedAccessPolicy struct {
 	origin
 	gateway types.NamespacedName
 	message string
 }
 
-// Input is what the step reads.
+// Input contains the policy kinds, and the results of the earlier translation steps, that are needed to decide where
+// policies apply.
 type Input struct {
 	Cluster     *objectindex.Cluster
 	Kinds       []policy.Kind
@@ -110,10 +115,10 @@ type Input struct {
 	Controller  gatewayv1.GatewayController
 }
 
-// analyzer decides about policies. It only reads.
+// analyzer decides where policies apply. Its methods only read Tables, and do not modify any state.
 type analyzer struct {
 	Input
-	// contenders have the policies of one kind that name a target, the oldest first.
+	// contenders lists the policies of one kind that name the same target, oldest first.
 	contenders *memo.Table[kindOnTarget, []metav1.Object]
 	resultOf   func(objectOnGateway) *policy.Result
 }
@@ -123,7 +128,7 @@ type kindOnTarget struct {
 	on   target
 }
 
-// New adds the step.
+// New adds the step that decides where policies apply to the translator.
 func New(in Input) *Policies {
 	j := &analyzer{Input: in}
 	j.contenders = memo.Group(in.Cluster.Policies, policies.CompareAge, func(name objectindex.Ref, o metav1.Object, put func(kindOnTarget, metav1.Object)) {
@@ -158,12 +163,12 @@ func New(in Input) *Policies {
 	return p
 }
 
-// CompareFilters sorts as in a Snapshot.
+// CompareFilters orders filters by name and then by policy, which is their order in an ir.Snapshot.
 func CompareFilters(a, b ir.Filter) int {
 	return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Policy, b.Policy))
 }
 
-// translate returns what a policy becomes on a Gateway, or nil if it is gone.
+// translate returns the result of a policy on a Gateway, or nil if the policy no longer exists.
 func (j *analyzer) translate(of objectOnGateway) *policy.Result {
 	o, kind := j.Cluster.Policies.Get(of.object), j.kindNamed(of.object.Kind)
 	if o == nil {
@@ -183,10 +188,12 @@ func (j *analyzer) translate(of objectOnGateway) *policy.Result {
 	return &result
 }
 
-// outcomeOf decides about each target of a policy, on each Gateway that serves it. It returns nil if the policy is not for us.
+// outcomeOf makes a decision for each of a policy's targets, on each Gateway that serves the target. It returns nil if
+// the policy does not concern this controller.
 func (j *analyzer) outcomeOf(p *subject) *Outcome {
 	outcome := &Outcome{Issuers: map[types.NamespacedName][]policies.Issuer{}, known: map[types.NamespacedName][]ir.Filter{}}
-	// These have the first problem on each Gateway that serves a target, and on each that has served one.
+	// serving records the first problem on each Gateway that serves a target. former does the same for Gateways that
+	// previously served a target.
 	serving, former := map[types.NamespacedName]report.Problem{}, map[types.NamespacedName]report.Problem{}
 	for i, ref := range p.refs {
 		gateways := j.gatewaysOf(ref.Ref)
@@ -201,8 +208,8 @@ func (j *analyzer) outcomeOf(p *subject) *Outcome {
 		}
 		notServed := j.notServed(p, i)
 		outcome.Status = append(outcome.Status, j.ancestor(p, ref.reference(), types.NamespacedName{}, notServed))
-		// The keys of a policy whose target is gone stay with the Gateways that had them. Clients still send them, and could
-		// reach another team. Other Gateways must not learn their hashes.
+		// If a policy's target is gone, its API keys stay known to the Gateways that had them. Clients still send those
+		// keys, which could otherwise be forwarded to another team. Other Gateways must not learn the keys' hashes.
 		for _, gateway := range policies.GatewaysWithKeys(p.Object) {
 			if j.Gateways.IsOurs(objectindex.Ref{Kind: objectindex.Gateway, NamespacedName: gateway}) {
 				outcome.known[gateway], former[gateway] = j.resultOf(objectOnGateway{gateway, p.name}).Filters, notServed
@@ -220,7 +227,7 @@ func (j *analyzer) outcomeOf(p *subject) *Outcome {
 	return outcome
 }
 
-// add carries out a decision.
+// add records the effects of a decision in the Outcome.
 func (o *Outcome) add(d decision, from origin, gateway types.NamespacedName, result *policy.Result) {
 	e := effect{origin: from, gateway: gateway, on: d.on}
 	switch d.action {
@@ -241,7 +248,8 @@ func (o *Outcome) add(d decision, from origin, gateway types.NamespacedName, res
 		o.effects = append(o.effects, e)
 	}
 	if result.Authenticates && d.action != ignore {
-		// This makes the policy apply nowhere. Data planes only learn its keys, to keep them from reaching other teams.
+		// This does not apply the policy anywhere. The proxy Pods only learn its keys, so that they do not forward
+		// those keys to other teams.
 		o.known[gateway] = result.Filters
 	}
 	if d.isDetached {

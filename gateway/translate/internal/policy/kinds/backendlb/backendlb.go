@@ -1,4 +1,5 @@
-// Package backendlb translates a BackendLBPolicy. If one is not accepted, its targets keep the defaults.
+// Package backendlb translates a BackendLBPolicy into load balancing settings for its target backends. If a policy is
+// not accepted, its targets keep the default settings.
 package backendlb
 
 import (
@@ -17,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// Kind is BackendLBPolicy.
+// Kind describes BackendLBPolicy to the translator.
 var Kind = policy.Kind{
 	Name:         gangwayv1alpha1.BackendLBPolicyKind,
 	Targets:      []string{objectindex.Service, objectindex.ServiceImport, objectindex.ModelServing, objectindex.VLLMService},
@@ -25,7 +26,8 @@ var Kind = policy.Kind{
 	Translate:    policy.Typed(translate),
 }
 
-// change gives a backend the settings. Each backend has sessions of its own, which are read from session, if that is set.
+// change applies a policy's load balancing settings to a backend. If session is set, each backend gets its own session
+// settings, which are derived from it.
 type change struct {
 	settings balancing.Settings
 	session  *gatewayv1.SessionPersistence
@@ -38,7 +40,7 @@ func (c change) Apply(b policy.Backend) policy.Backend {
 		own.HealthCheck, own.Session, own.Queue = balancing.HealthCheck{}, balancing.Session{}, balancing.Queue{}
 		own.KeepAlive, own.ShortPromptsFirst, own.NoQuarantine = 0, false, false
 	} else if c.session != nil {
-		own.Session, _ = sessions.Read(c.session, c.owner, b.Name) // It is valid.
+		own.Session, _ = sessions.Read(c.session, c.owner, b.Name) // translate has already validated the session settings.
 	}
 	b.Balancing = &own
 	return b
@@ -72,7 +74,8 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gatew
 	return result
 }
 
-// describeOnEnvoy says which fields Envoy serves only in part or not at all, or returns "". The rest of such a policy applies.
+// describeOnEnvoy returns a note about the fields that Envoy supports only partially or ignores, or "". The policy's
+// other fields still apply.
 func describeOnEnvoy(spec *gangwayv1alpha1.BackendLBPolicySpec) string {
 	var notes []string
 	if spec.SessionPersistence != nil {
@@ -84,7 +87,7 @@ func describeOnEnvoy(spec *gangwayv1alpha1.BackendLBPolicySpec) string {
 	return strings.Join(notes, ". ")
 }
 
-// beyondEnvoy returns a field that Envoy has no configuration for, or "".
+// unsupportedByEnvoy returns the name of a field in use that Envoy cannot be configured for, or "".
 func beyondEnvoy(s *balancing.Settings) string {
 	switch {
 	case s.ShortPromptsFirst:

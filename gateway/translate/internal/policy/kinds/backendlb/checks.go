@@ -15,8 +15,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// checkKey returns the Filter with the API key of the engines. Without it the policy still applies: the engines refuse the
-// checks, and that counts against no server. The problem says nothing about a Secret that does not allow its use.
+// healthCheckKey returns the Filter with the API key that health checks send to the engines. If the key is unavailable,
+// the policy still applies: the engines reject the checks, and that does not count as a server failure. The problem
+// reveals nothing about a Secret that is not labeled for this use.
 func checkKey(c *objectindex.Cluster, namespace, name string) ([]ir.Filter, report.Problem) {
 	const field, label = "spec.healthCheck.apiKeySecret", gangwayv1alpha1.LabelHealthCheck
 	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: name})
@@ -30,8 +31,8 @@ func checkKey(c *objectindex.Cluster, namespace, name string) ([]ir.Filter, repo
 	return []ir.Filter{{Name: balancing.CheckKeyFilter, Secret: []byte(strings.TrimPrefix(key, "Bearer "))}}, report.Problem{}
 }
 
-// describeUnreplaced names a target for which replaceAfter has no effect, or returns "". The manager learns of a server
-// that hangs through the route of a gatewayRef.
+// describeUnreplaced returns a note about a target for which replaceAfter has no effect, or "". The manager learns
+// about a hung server only through the route that a model's gatewayRef creates.
 func describeUnreplaced(c *objectindex.Cluster, p *gangwayv1alpha1.BackendLBPolicy) string {
 	for _, t := range p.Spec.TargetRefs {
 		target := objectindex.NewRef(string(t.Kind), p.Namespace, string(t.Name))

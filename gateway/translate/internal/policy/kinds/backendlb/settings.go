@@ -17,12 +17,12 @@ func settingsOf(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Settings {
 	if lb := spec.LoadBalancing; lb != nil {
 		s.Type, s.ShortPromptsFirst = lb.Type, lb.ShortPromptsFirst
 		if s.ShortPromptsFirst {
-			s.Type = balancing.PrefixAware // The CRD allows no other type, and a plain Service has a different default.
+			s.Type = balancing.PrefixAware // The CRD allows no other type with shortPromptsFirst, and a plain Service would default to a different type.
 		}
 		if h := lb.ConsistentHash; h != nil {
 			s.HashKey, s.HashHeader = h.KeyType, strings.ToLower(h.HeaderName)
 			if s.HashHeader == "host" {
-				// Data planes do not have it among the headers.
+				// Proxies do not treat Host as an ordinary header.
 				s.HashKey, s.HashHeader = balancing.KeyHostname, ""
 			}
 		}
@@ -70,7 +70,8 @@ func settingsOf(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Settings {
 	return s
 }
 
-// durationOr returns the default for an empty value. The CRD admits no other that is not a positive duration.
+// durationOr parses a duration, and returns byDefault if the value is empty. The CRD ensures that any other value is a
+// positive duration.
 func durationOr(value gangwayv1alpha1.PositiveDuration, byDefault time.Duration) time.Duration {
 	if d, err := time.ParseDuration(string(value)); err == nil && d > 0 {
 		return d

@@ -1,4 +1,4 @@
-// Package backendtls translates a BackendTLSPolicy.
+// Package backendtls translates a BackendTLSPolicy into the TLS settings for connections to a Service.
 package backendtls
 
 import (
@@ -17,12 +17,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// Kind is BackendTLSPolicy.
+// Kind describes BackendTLSPolicy to the translator.
 var Kind = policy.Kind{
 	Name: policies.BackendTLSPolicy, Targets: []string{objectindex.Service}, WorksOnEnvoy: true, IsStandard: true, Translate: policy.Typed(translate),
 }
 
-// encryption is the change of a backend. Its settings are nil if the validation is not valid.
+// encryption is the change that a BackendTLSPolicy makes to a backend. settings is nil if the policy's spec.validation
+// is invalid.
 type encryption struct {
 	settings *ir.BackendTLS
 	secrets  []ir.Secret
@@ -34,7 +35,7 @@ func (e encryption) Apply(b policy.Backend) policy.Backend {
 	}
 	b.TLS, b.Secrets = e.settings, slices.Concat(b.Secrets, e.secrets)
 	if e.settings == nil {
-		b.Addresses = nil // Connections must fail: without TLS, requests could be read.
+		b.Addresses = nil // Make connections fail, because requests sent without TLS could be intercepted.
 	}
 	return b
 }

@@ -15,7 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
-// credentialOf returns that of a Secret, or a problem, which says nothing about a Secret that does not allow its use.
+// credentialOf returns a provider's credential from its Secret, or a problem. The problem reveals nothing about a
+// Secret that is not labeled for this use.
 func credentialOf(c *objectindex.Cluster, namespace string, auth *gangwayv1alpha1.AIServiceAuth, endpoint *url.URL) (credential, problem string) {
 	const label = gangwayv1alpha1.LabelAIService
 	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: auth.Secret})

@@ -1,4 +1,5 @@
-// Package provider translates an AIService. It is a backend and its own policy, whose filter sends the requests to a provider.
+// Package provider translates an AIService. An AIService is both a backend and a policy that targets itself, whose
+// filter sends the requests to a hosted model provider.
 package provider
 
 import (
@@ -25,7 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
-// Kind is AIService.
+// Kind describes AIService to the translator, as a policy that targets itself.
 var Kind = policy.Kind{Name: objectindex.AIService, Targets: []string{objectindex.AIService}, Translate: policy.Typed(translate)}
 
 const defaultMaxTokens = 4096
@@ -38,7 +39,7 @@ func translate(c *objectindex.Cluster, s *gangwayv1alpha1.AIService, gateway typ
 	}
 	config, value := configOf(&s.Spec, *endpoint), ""
 	if name := s.Spec.CAConfigMap; name != "" {
-		const envoy = false // It gets no AIServices.
+		const envoy = false // Envoy does not support AIServices.
 		pem, problem := policy.Authorities(c, types.NamespacedName{Namespace: s.Namespace, Name: name}, envoy)
 		if problem.Found() {
 			return unresolved(problem.Reason, "spec.caConfigMap: "+problem.Message+"; provide it with the key ca.crt, or remove the field")
@@ -67,7 +68,8 @@ func unresolved(reason, message string) policy.Result {
 	return policy.Result{StatusDetails: policy.StatusDetails{Unresolved: report.New(reason, message), Invalid: report.New(gatewayv1.PolicyReasonInvalid, message)}}
 }
 
-// endpointOf returns a URL, or the rule that it breaks. Only data planes can check the addresses of a name.
+// endpointOf parses and validates a provider's URL. If the URL is invalid, it returns the rule that the URL violates.
+// It checks only literal IP addresses, because only the proxy Pods can check what a hostname resolves to.
 func endpointOf(c *objectindex.Cluster, text string, gateway types.NamespacedName) (endpoint *url.URL, rule string) {
 	u, err := url.Parse(text)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || strings.Contains(text, " ") {
@@ -92,7 +94,8 @@ func endpointOf(c *objectindex.Cluster, text string, gateway types.NamespacedNam
 	return u, ""
 }
 
-// guardOf returns that of the data planes. An invalid range allows nothing, and the Gateway reports it.
+// egressGuardOf returns the outbound address restrictions that a Gateway's proxy Pods enforce. An invalid range does
+// not allow any address, and the Gateway's status reports it.
 func guardOf(c *objectindex.Cluster, gateway types.NamespacedName) egress.Guard {
 	return egress.Guard{
 		Private: egress.ParseRanges(c.Parameter(gateway, "allowedPrivateRanges")),
@@ -100,8 +103,8 @@ func guardOf(c *objectindex.Cluster, gateway types.NamespacedName) egress.Guard 
 	}
 }
 
-// proxyNote says why the data planes cannot use the HTTP proxy. The AIService stays accepted, because its name may have an address
-// that bypasses the proxy.
+// proxyNote returns a note that explains why the proxy Pods cannot use the outbound HTTP proxy, or "". The AIService
+// stays accepted, because its hostname may resolve to an address that bypasses the HTTP proxy.
 func proxyNote(c *objectindex.Cluster, endpoint *url.URL, gateway types.NamespacedName) string {
 	proxy := c.HTTPProxy(gateway)
 	if proxy.Problem == "" || gateway.Name == "" || proxy.IsBypassedBy(endpoint.Hostname(), guardOf(c, gateway)) {
@@ -110,17 +113,18 @@ func proxyNote(c *objectindex.Cluster, endpoint *url.URL, gateway types.Namespac
 	return "Unless its address bypasses the HTTP proxy, its requests fail: " + proxy.Problem
 }
 
-// configOf relies on the CRD for valid durations.
+// configOf returns the provider filter's configuration for an AIService. It relies on the CRD to validate the
+// durations.
 func configOf(s *gangwayv1alpha1.AIServiceSpec, base url.URL) aiservice.Config {
 	c := aiservice.Config{Model: s.Model, Format: s.Format, Fallback: s.Fallback, PromptCache: s.PromptCache}
 	if c.Format == "" && slices.Contains([]string{aiservice.Anthropic, aiservice.Ollama}, s.Provider) {
 		c.Format = s.Provider
 	}
-	// The provider openai does not tell: many declare an engine so.
+	// Go by the hostname, because many users also declare a self-hosted engine with "provider: openai".
 	if c.Format == "" && base.Hostname() == "api.openai.com" {
 		c.Format = aiservice.OpenAI
 	}
-	// Anthropic's clients add the version to a base URL, and OpenAI's do not.
+	// Anthropic's clients append the version to the base URL, whereas OpenAI's clients do not.
 	if path := strings.TrimRight(base.Path, "/"); path == "" || c.Format == aiservice.Anthropic && !strings.HasSuffix(path, "/v1") {
 		base.Path = path + "/v1"
 	}

@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// guardFilters returns a filter for each guard of a policy that data planes of earlier releases would overlook.
+// accessFiltersOf returns a marker filter for each access restriction in a policy that proxy Pods from earlier releases
+// would silently ignore. A Pod that does not know the filter fails closed instead.
 func guardFilters(s *gangwayv1alpha1.TokenPolicySpec) (filters []ir.Filter) {
 	add := func(name string, isUsed bool) {
 		if isUsed {

@@ -17,10 +17,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// minCacheKey is the length in bytes below which a client could guess the key from its own salt.
+// minCacheKey is the minimum length of the cache key in bytes. A client could guess a shorter key from its own salt.
 const minCacheKey = 32
 
-// isolationFilters returns nothing for a policy without cacheIsolation, and a problem if the policy cannot be enforced.
+// isolationFilters returns the filter that enforces a policy's cacheIsolation, or a problem if that cannot be enforced.
+// It returns neither for a policy without cacheIsolation.
 func isolationFilters(c *objectindex.Cluster, s *gangwayv1alpha1.TokenPolicySpec, gateway types.NamespacedName) ([]ir.Filter, report.Problem) {
 	if !policies.IsolatesCaches(s) {
 		return nil, report.Problem{}
@@ -32,13 +33,15 @@ func isolationFilters(c *objectindex.Cluster, s *gangwayv1alpha1.TokenPolicySpec
 				"delete the Secret so that Gangway creates it again, or see the control plane's log if it does not exist",
 			policies.CacheKeySecret, policies.CacheKeyEntry, minCacheKey)
 	}
-	// The owner of a Gateway can read what its proxy Pods get, and must not be able to compute the salts of other Gateways.
+	// Derive a separate key for each Gateway. A Gateway's owner can read what its proxy Pods receive, and must not be
+	// able to compute the salts of other Gateways.
 	mac := hmac.New(sha256.New, []byte(key))
 	mac.Write([]byte("gangway.dev/cache-salt/" + gateway.String()))
 	return []ir.Filter{policy.NewFilter(tokenpolicy.CacheIsolationFilter, tokenpolicy.CacheIsolation{By: s.CacheIsolation}, mac.Sum(nil))}, report.Problem{}
 }
 
-// describeIsolation says only what the Gateway does. The crosscheck step reports the backends for which that is not enough.
+// describeIsolation returns the status note for a policy with cacheIsolation, or "". It describes only what the Gateway
+// does. Package crosscheck reports the backends for which that is not enough.
 func describeIsolation(s *gangwayv1alpha1.TokenPolicySpec) string {
 	if !policies.IsolatesCaches(s) {
 		return ""

@@ -19,19 +19,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Reasons of the condition ResolvedRefs of a TokenPolicy with jwt.
+// These are the reasons in a TokenPolicy's ResolvedRefs condition for problems with spec.jwt.
 const (
 	reasonServiceNotFound   = "ServiceNotFound"
 	reasonIssuerUnavailable = "IssuerUnavailable"
 	reasonUnknownIssuer     = "UnknownIssuer"
 )
 
-// oidcConfig is what becomes of spec.jwt.
+// oidcConfig is the translation of a TokenPolicy's spec.jwt.
 type oidcConfig struct {
-	// issuers are for the data planes, and toFetch for the control plane.
+	// issuers configures the proxy Pods, and toFetch tells the control plane which issuers' keys to fetch.
 	issuers []tokenpolicy.Issuer
 	toFetch []policies.Issuer
-	// problem is the first. None stops the policy, so API keys and other issuers keep working.
+	// problem is the first problem found. It does not invalidate the policy, so API keys and other issuers keep
+	// working.
 	problem report.Problem
 }
 
@@ -43,7 +44,8 @@ func oidcConfigOf(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy) (s oid
 		if !problem.Found() {
 			s.toFetch = append(s.toFetch, way)
 		}
-		// The last keys outlast a missing Service or ConfigMap, but not a withdrawn permission.
+		// The last fetched keys stay in use if a Service or ConfigMap is missing, but not if the permission to use the
+		// Service was revoked.
 		if problem.Reason == string(gatewayv1.RouteReasonRefNotPermitted) {
 			way.KeySetID = ""
 		}
@@ -59,7 +61,7 @@ func oidcConfigOf(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy) (s oid
 	return s
 }
 
-// listedClients returns the clients of each issuer, by its name.
+// listedClients returns the clients with claimValues for each issuer, keyed by the issuer's name.
 func listedClients(spec *gangwayv1alpha1.TokenPolicySpec) (byIssuer map[string][]tokenpolicy.ListedClient, problem report.Problem) {
 	byIssuer = map[string][]tokenpolicy.ListedClient{}
 	for i, client := range spec.Clients {
@@ -79,7 +81,8 @@ func listedClients(spec *gangwayv1alpha1.TokenPolicySpec) (byIssuer map[string][
 	return byIssuer, problem
 }
 
-// wayTo resolves the references of an issuer. The KeySetID is set even if there is a problem.
+// resolveIssuer resolves an issuer's Service and CA ConfigMap, and returns what is needed to fetch its keys. The
+// result's KeySetID is set even if there is a problem.
 func wayTo(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangwayv1alpha1.TokenPolicyIssuer, path string) (way policies.Issuer, problem report.Problem) {
 	way = policies.Issuer{KeySetID: policies.KeySetID(p.Namespace, spec), URL: spec.Issuer, KeysURL: spec.JWKSURL}
 	if spec.Service != nil {
@@ -88,12 +91,12 @@ func wayTo(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangway
 			return way, problem.At(path + ".service")
 		}
 	}
-	// The user expects a verified server, so keys that anybody on the network could replace are not fetched.
+	// The user expects the server to be verified, so do not fetch keys that anyone on the network could replace.
 	if fault := policies.AuthorityWithoutTLS(spec); fault != "" {
 		return way, report.Newf(reasonIssuerUnavailable, "%s.caConfigMap: needs https, but %s", path, fault)
 	}
 	if spec.CAConfigMap != "" {
-		const envoy = false // The control plane reads them.
+		const envoy = false // The control plane uses these certificates, so Envoy's rules do not apply.
 		pem, problem := policy.Authorities(c, types.NamespacedName{Namespace: p.Namespace, Name: spec.CAConfigMap}, envoy)
 		if problem.Found() {
 			return way, report.Newf(problem.Reason, "%s.caConfigMap: %s; provide it with the key ca.crt, or remove the field", path, problem.Message)
@@ -146,8 +149,8 @@ func withConsequence(problem report.Problem, fetched policies.KeySet) report.Pro
 	return problem
 }
 
-// problemBeside returns the one problem that the status has room for, given the problem of the API keys. Either problem can
-// last, so the message has both.
+// combinedProblem merges the issuers' problem with the API keys' problem, because the condition has only one reason.
+// Either problem can persist, so the message includes both.
 func (s oidcConfig) problemBeside(ofKeys report.Problem) report.Problem {
 	first, second := s.problem, ofKeys
 	if !first.Found() || !second.Found() {

@@ -1,4 +1,4 @@
-// Package token translates a TokenPolicy: API keys, and limits of tokens and requests.
+// Package token translates a TokenPolicy into filters for authentication, rate limits, budgets and cache isolation.
 package token
 
 import (
@@ -22,10 +22,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Kind is TokenPolicy.
+// Kind describes TokenPolicy to the translator.
 var Kind = policy.Kind{Name: gangwayv1alpha1.TokenPolicyKind, Targets: policy.RouteTargets, Translate: policy.Typed(translate)}
 
-// Reasons of the condition ResolvedRefs of a TokenPolicy.
+// These are the reasons in a TokenPolicy's ResolvedRefs condition for problems with its API keys.
 const (
 	reasonKeysNotFound = "SecretNotFound"
 	reasonInvalidKeys  = "InvalidKeys"
@@ -58,7 +58,7 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway t
 			return result
 		}
 		result.Unresolved = cmp.Or(problem, unknownClient(p, keys))
-		hashes, _ = json.Marshal(keys) // They are strings.
+		hashes, _ = json.Marshal(keys) // A map of strings cannot fail to encode.
 		users = usersOf(keys)
 	case len(p.Spec.JWT) > 0:
 		result.Unresolved = unknownClient(p, nil)
@@ -109,8 +109,8 @@ func configOf(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
 	return c
 }
 
-// apiKeys returns nil if the Secret does not exist, and the policy has no other way to find a client. An empty Secret is valid:
-// the last key can be withdrawn.
+// apiKeys returns the API keys in a policy's Secret. It returns nil if the Secret does not exist and the policy has no
+// other way to identify clients. An empty Secret is valid, so that the last key can be revoked.
 func apiKeys(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Keys, report.Problem) {
 	name := types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.APIKeys.Secret}
 	subject := fmt.Sprintf("spec.apiKeys.secret: the Secret %s", name)
@@ -132,7 +132,8 @@ func apiKeys(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolic
 	return keys, report.Problem{}
 }
 
-// unknownClient checks the names of a policy that has its own clients. The step crosscheck does that for the others.
+// unknownClient returns a problem if a policy that authenticates its own clients names a client that does not exist.
+// Package crosscheck does this check for the other policies.
 func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) report.Problem {
 	if mistakes := tokenpolicycheck.UnknownClients(p, tokenpolicycheck.NewAuthenticator(p, keys)); len(mistakes) > 0 {
 		return report.New(conditions.ReasonUnknownClient, tokenpolicycheck.Message(mistakes))

@@ -26,7 +26,8 @@ func describeUsage(c *tokenpolicy.Config, users usersOfKeys, hasStore bool) stri
 	return note
 }
 
-// usageAtRisk knows only whether there is a store. The status adds what data planes find out about it.
+// usageAtRisk returns a problem if a policy has a budget but the Gateway has no Valkey to store usage. Package status
+// adds the problems that proxy Pods detect in a configured Valkey.
 func usageAtRisk(c *tokenpolicy.Config, hasStore bool) report.Problem {
 	if hasStore || !c.Spending.HasAnyBudget() {
 		return report.Problem{}

@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// usersOfKeys says which clients get users from their keys. It has no names of users, because more people can read the status
-// of a policy than its Secret.
+// usersOfKeys records which clients have API keys that identify users. It omits the users' names, because more people
+// can read a policy's status than its Secret.
 type usersOfKeys struct {
 	// withUsers are the clients that have a key with a User or with ForUsers. forUsers are the clients that have a key with ForUsers.
 	withUsers, forUsers sets.Set[string]
@@ -20,7 +20,7 @@ type usersOfKeys struct {
 func usersOf(keys tokenpolicy.Keys) usersOfKeys {
 	u := usersOfKeys{sets.New[string](), sets.New[string]()}
 	clients := maps.Clone(keys)
-	details, _ := clients.TakeDetails() // ReadKeys has left out the keys that are not valid.
+	details, _ := clients.TakeDetails() // ReadKeys has already dropped the invalid keys.
 	for hash, key := range details {
 		if key.ForUsers || key.User != "" {
 			u.withUsers.Insert(clients[hash])
@@ -32,7 +32,7 @@ func usersOf(keys tokenpolicy.Keys) usersOfKeys {
 	return u
 }
 
-// ignoredFields returns the settings for users that have no effect with these keys.
+// ignoredFields returns the per-user settings that have no effect with these API keys.
 func (u usersOfKeys) ignoredFields(s *gangwayv1alpha1.TokenPolicySpec) report.Ignored {
 	return append(u.ignoredHeaders(s), u.ignoredBudgets(s)...)
 }
@@ -59,7 +59,7 @@ func (u usersOfKeys) ignoredHeaders(s *gangwayv1alpha1.TokenPolicySpec) (ignored
 
 func (u usersOfKeys) ignoredBudgets(s *gangwayv1alpha1.TokenPolicySpec) (ignored report.Ignored) {
 	if s.APIKeys == nil {
-		return nil // The users come from tokens, or from a policy above.
+		return nil // The users come from OIDC tokens, or from a higher-level policy.
 	}
 	const fix = "create keys with --user or --for-users, or use budget"
 	if s.UserBudget != nil && len(s.JWT) == 0 && len(u.withUsers) == 0 {

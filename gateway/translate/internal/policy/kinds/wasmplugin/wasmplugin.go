@@ -1,4 +1,4 @@
-// Package wasmplugin translates a WasmPlugin.
+// Package wasmplugin translates a WasmPlugin into the filter that runs its module in the proxy Pods.
 package wasmplugin
 
 import (
@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 )
 
-// Kind is WasmPlugin.
+// Kind describes WasmPlugin to the translator.
 var Kind = policy.Kind{Name: "WasmPlugin", Targets: policy.RouteTargets, WorksOnEnvoy: true, Translate: policy.Typed(translate)}
 
 func translate(c *objectindex.Cluster, p *gangwayv1alpha1.WasmPlugin, gateway types.NamespacedName) policy.Result {
