@@ -8,16 +8,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
-// host has the objects that may use some hosts that overlap.
+// host contains the objects that are admitted to a set of overlapping hosts.
 type host struct {
-	// members are in the order of their arrival, those that were admitted in this decision last.
+	// admitted lists the objects that may use the hosts, in the order of their arrival. Objects that the current
+	// decision admitted come last.
 	members []*claimant
 	// owners caches the results of ownersOf.
 	owners map[string][]*claimant
 }
 
-// admit returns the host with its members: the earlier members whose admission still stands, and then the new objects that
-// the owners allow.
+// admit decides which objects may use the hosts. It keeps the previously admitted objects whose admission has not been
+// revoked, and then adds the new objects that the owners allow.
 func admit(all []*claimant) *host {
 	h := &host{owners: map[string][]*claimant{}}
 	for _, c := range all {
@@ -35,7 +36,8 @@ func admit(all []*claimant) *host {
 			clear(h.owners)
 		}
 	}
-	// Objects with a route go first: an earlier plan has admitted them, and the manager stopped before it wrote their status.
+	// Objects that have a route go first, because an earlier plan admitted them and the manager stopped before it wrote
+	// their status.
 	for _, c := range all {
 		if c.hasRoute() {
 			h.addIfAllowed(c)
@@ -51,7 +53,8 @@ func admit(all []*claimant) *host {
 
 func (c *claimant) hasRoute() bool { return len(c.Routed) > 0 }
 
-// inferRecord lets an object keep what it served under an earlier release, which compared only equal hosts.
+// inferRecord builds a Record from the HTTPRoute of an object that has no status.host. The object thereby keeps the
+// names that it served under an earlier release, which compared only identical hosts.
 func (h *host) inferRecord(c *claimant) Record {
 	record := Record{Admitted: true, Models: c.Routed}
 	if i := slices.IndexFunc(h.members, func(m *claimant) bool { return m.Host == c.Host }); i >= 0 {
@@ -62,7 +65,7 @@ func (h *host) inferRecord(c *claimant) Record {
 	return record
 }
 
-// addIfAllowed makes a new object a member if the owners allow its namespace, and records which of them have admitted it.
+// addIfAllowed admits a new object if the host's owners allow its namespace, and records which owners admitted it.
 func (h *host) addIfAllowed(c *claimant) {
 	if c.Record.Admitted || h.refusal(c) != nil {
 		return
@@ -79,19 +82,21 @@ func (h *host) addIfAllowed(c *claimant) {
 	h.members = append(h.members, c)
 }
 
-// isGuest is false in the namespace that came to the host first.
+// isGuest reports whether the object was admitted by another object. It returns false for objects in the namespace that
+// arrived on the host first.
 func (c *claimant) isGuest() bool { return len(c.Record.AdmittedBy) > 0 }
 
-// isRevoked reports whether an owner that has let a member in does not allow it any more. No other owner can remove it, so
-// nothing stops when an object is deleted and the host passes to the next.
+// isRevoked reports whether an owner that admitted a guest no longer allows the guest's namespace. No other owner can
+// remove the guest, so no model stops serving when an owner is deleted and the host passes to the next object.
 func (h *host) isRevoked(c *claimant) bool {
 	return c.isGuest() && slices.ContainsFunc(h.ownersOf(c.Host), func(owner *claimant) bool {
 		return slices.Contains(c.Record.AdmittedBy, owner.UID) && !owner.Allows(c.Namespace)
 	})
 }
 
-// admittedBy returns the next AdmittedBy of a member. The namespace that came first can still revoke the admission of
-// guests after it has replaced its own objects. A guest that inherits the host cannot remove the members that are there.
+// admittedBy returns the new AdmittedBy of an admitted object, which lists the owners that can revoke its admission.
+// The namespace that arrived first keeps that right even after it has replaced its own objects. A guest that inherits
+// the host cannot remove the objects that are already admitted.
 func (h *host) admittedBy(c *claimant) []types.UID {
 	if !c.isGuest() {
 		return nil
@@ -109,7 +114,8 @@ func (h *host) admittedBy(c *claimant) []types.UID {
 	return admittedBy
 }
 
-// refusal returns why an object can get nothing that it does not have yet, or nil.
+// permissionConflict returns a NotAllowed conflict if an owner of the host does not allow the object's namespace, and
+// nil otherwise. With such a conflict, the object cannot get anything that it does not already have.
 func (h *host) refusal(c *claimant) *Conflict {
 	for _, owner := range h.ownersOf(c.Host) {
 		if !owner.Allows(c.Namespace) {
@@ -119,7 +125,8 @@ func (h *host) refusal(c *claimant) *Conflict {
 	return nil
 }
 
-// ownersOf returns the members whose permission a host needs. A wildcard has several if it covers their hosts.
+// ownersOf returns the admitted objects whose permission is needed to use a host. A wildcard host has several owners if
+// it covers the hosts of several objects.
 func (h *host) ownersOf(name string) []*claimant {
 	owners, known := h.owners[name]
 	if known {
@@ -138,9 +145,9 @@ func (h *host) ownersOf(name string) []*claimant {
 	return owners
 }
 
-// ownerOf returns the first member of the namespace that came to a host first, or the first guest if that has left. Some
-// member must cover the host. After an upgrade, two namespaces can have come first: then the narrower host counts, which
-// is the one that gets the requests.
+// ownerOf returns the owner of a host: the first admitted object of the namespace that arrived first, or the first
+// guest if that namespace has left. At least one admitted object must cover the host. After an upgrade, two namespaces
+// can both count as first. The namespace with the narrower host then wins, because that host gets the requests.
 func (h *host) ownerOf(name string) *claimant {
 	covering := slices.DeleteFunc(slices.Clone(h.members), func(m *claimant) bool { return !hostpattern.Covers(m.Host, name) })
 	var first *claimant

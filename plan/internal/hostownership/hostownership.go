@@ -1,14 +1,17 @@
-// Package hostownership decides who may use a host, and who serves each name on it.
+// Package hostownership decides which objects (ModelServings and VLLMServices) may use a hostname on a Gateway, and
+// which of them serves each model name on that host.
 //
-// A spec says only what an object wants, and its author can change that at any time. So each object has a record of what
-// it holds in its status, which tenants cannot write, and what is recorded stays with it. The order in which objects came
-// to the host decides only about what nobody holds. Hosts that overlap count as one, where they do.
+// A spec says only what an object wants, and its author can change it at any time. Each object therefore records its
+// permission and its names in its status, which tenants cannot write, and it keeps what is recorded there. The order in
+// which objects arrived on the host matters only for what no object has recorded. Overlapping hosts, such as a wildcard
+// and a host that it covers, count as one host where they overlap.
 //
-// An object that may use a host is a member. The owner is the first member of the namespace that came to the host first.
-// Its allowedNamespaces admit the members of other namespaces, which are guests.
+// An object that may use a host is admitted. The host's owner is the first admitted object of the namespace that
+// arrived first. The owner's allowedNamespaces admit objects from other namespaces, which are called guests.
 //
-// Each object is planned on its own, from the claims of all: first who is admitted (admission.go), then who gets each of
-// its names (names.go). A name has one holder, except for an alias that objects of one namespace share by weight.
+// Each object is planned separately, from the HostClaims of all objects. The first step decides which objects are
+// admitted (admission.go), and the second step decides which object gets each name (names.go). A name belongs to one
+// object, except for an alias that objects in one namespace share by traffic weight.
 package hostownership
 
 import (
@@ -20,85 +23,92 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 )
 
-// Default is the name that an object without models wants.
+// Default is the name that an object wants if it lists no model names, and is therefore the default backend for its
+// host.
 const Default = "*"
 
-// Record is status.host.
+// Record is an object's status.host, which records its permission to use the host and its model names there.
 type Record = workloadv1alpha1.HostStatus
 
-// HostClaim is what one object wants and has.
+// HostClaim describes the host and the model names that one object wants, and what earlier plans have given to that
+// object.
 type HostClaim struct {
 	UID       types.UID
 	Namespace string
-	// Host is in lower case, and no wider than the hostname of the listener.
+	// Host is the object's hostname in lower case. It is no wider than the listener's hostname.
 	Host  string
 	Wants []string
-	// Offer says which of the Wants it shares, and with whom.
+	// Offer says which names in Wants the object is willing to share as weighted aliases, and with which objects.
 	Offer  sharedalias.Offer
 	Allows func(namespace string) bool
 	PreviousState
 }
 
-// PreviousState is what earlier plans have left of a HostClaim.
+// PreviousState is what earlier plans have stored about a host in an object's status and HTTPRoute.
 type PreviousState struct {
-	// Record is zero before the first plan for this host.
+	// Record is the object's status.host. It is the zero value before the first plan for this host.
 	Record Record
-	// Routed are the names in its HTTPRoute, which is written before the Record.
+	// Routed lists the model names in the object's HTTPRoute. The HTTPRoute is written before the Record.
 	Routed []string
-	// RoutedWeights has the aliases that its HTTPRoute has with a weight.
+	// RoutedWeights maps each weighted alias in the object's HTTPRoute to its traffic weight.
 	RoutedWeights map[string]int32
-	// Unrecorded: the status is from a release without records, so the HTTPRoute says what the object holds.
+	// Unrecorded is true if the status was written by a release without status.host. The HTTPRoute then shows which
+	// names the object has.
 	Unrecorded bool
-	// Refused: the status reports a conflict. ChangedSinceRefusal: that conflict is about an earlier spec.
+	// Refused is true if the object's status reports a host conflict. ChangedSinceRefusal is true if the spec has
+	// changed since that conflict was reported.
 	Refused, ChangedSinceRefusal bool
 }
 
-// Allocation is what one object gets.
+// Allocation is the result for one object: whether it may use its host, and which model names it gets there.
 type Allocation struct {
 	Record Record
-	// Leaving are the names that it has given up, and serves until their successor in its namespace does.
+	// Leaving lists the names that the object has removed from its spec, but keeps serving until a successor in its
+	// namespace serves them.
 	Leaving []string
-	// AwaitsRoute: the Allocation changes when the HTTPRoute of another object does.
+	// AwaitsRoute is true if this Allocation will change when another object's HTTPRoute changes.
 	AwaitsRoute bool
-	// Conflict is the first reason why it does not get all that it wants, or nil.
+	// Conflict is the first reason why the object does not get everything that it wants, or nil.
 	Conflict *Conflict
 }
 
-// Conflict is what keeps an object from a host or a name.
+// Conflict describes why an object cannot use a host or a model name.
 type Conflict struct {
 	Kind ConflictKind
-	// Competitor is an index of the claims.
+	// Competitor identifies the object that causes the conflict, as an index into the HostClaims passed to Allocate.
 	Competitor int
-	// Name is empty for NotAllowed.
+	// Name is the contested model name. It is empty if Kind is NotAllowed.
 	Name string
 }
 
-// ConflictKind says what the rival has.
+// ConflictKind says how a competing object keeps an object from using a host or a model name.
 type ConflictKind int
 
 const (
-	// NotAllowed: the rival owns the host, and does not allow the namespace.
+	// NotAllowed means that the competing object owns the host and does not allow this object's namespace.
 	NotAllowed ConflictKind = iota
-	// Taken: the rival has the name.
+	// Taken means that the competing object has the model name.
 	Taken
-	// StandsBy: the rival has the name, and the object is its successor.
+	// StandsBy means that the competing object has the model name, and that this object is next in line for it.
 	StandsBy
-	// HidesModels: the rival has models on a wider host, whose requests a default on this one would get.
+	// HidesModels means that the competing object serves model names on a wider host. A default backend on this
+	// narrower host would receive the requests for those names.
 	HidesModels
-	// AboutToShare: the rival's spec shares the name, but its HTTPRoute does not yet. Until it does, the older of the two routes
-	// would get all requests, even with the weight 0.
+	// AboutToShare means that the competing object shares the name in its spec, but not yet in its HTTPRoute. Until
+	// that HTTPRoute is updated, the older of the two routes would get all requests, even with a traffic weight of 0.
 	AboutToShare
 )
 
-// claimant is a HostClaim during one decision. Its Record changes when it is admitted, or its admission is revoked.
+// claimant is a working copy of a HostClaim for one call of Allocate. Its Record changes when the object is admitted or
+// its admission is revoked.
 type claimant struct {
 	HostClaim
-	// rank is the index of the HostClaim, and so the order of arrival.
+	// rank is the index of the HostClaim, which is also the object's order of arrival on the host.
 	rank int
 }
 
-// Allocate returns the Allocation of claims[own]. The claims are those whose hosts overlap with its host, in the order of their
-// arrival.
+// Allocate decides whether the object at claims[own] may use its host, and which model names it gets. claims must
+// describe the objects whose hosts overlap with that host, in the order of their arrival.
 func Allocate(claims []HostClaim, own int) Allocation {
 	all := make([]*claimant, len(claims))
 	for i := range claims {

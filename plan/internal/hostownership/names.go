@@ -8,22 +8,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
-// priority is how strong the claim of an object to a name is. The higher priority wins. Among equal priorities, the object
-// whose HTTPRoute gets most of the name's requests wins, so that a canary does not inherit an alias that is no longer shared.
-// After that, the object that came to the host first wins.
+// priority ranks the objects that compete for a model name. The higher priority wins. Among equal priorities, the
+// object whose HTTPRoute gets most of the name's requests wins, so that a canary does not inherit an alias that is no
+// longer shared. After that, the object that arrived on the host first wins.
 type priority int
 
 const (
 	none priority = iota
-	// wanted: only the spec has the name.
+	// wanted means that the name is only in the object's spec.
 	wanted
-	// routed: the HTTPRoute has the name, but the manager stopped before it wrote the status.
+	// routed means that the name is in the object's HTTPRoute, but the manager stopped before it wrote the status.
 	routed
-	// standby: the object is next in line for a name that another object of its namespace has.
+	// standby means that the object is next in line for a name that belongs to another object in its namespace.
 	standby
-	// recorded: the status has the name. This counts even if the spec has dropped the name, since the HTTPRoute can still have it.
+	// recorded means that the name is in the object's status. This counts even if the name was removed from the spec,
+	// because the HTTPRoute can still match it.
 	recorded
-	// served: both the status and the HTTPRoute have the name.
+	// served means that the name is in both the object's status and its HTTPRoute.
 	served
 )
 
@@ -45,20 +46,21 @@ func (c *claimant) priorityFor(name string) priority {
 	return wanted
 }
 
-// candidate is a member that competes for a name.
+// candidate is an admitted object that competes for a model name.
 type candidate struct {
 	*claimant
 	priority priority
 }
 
-// excludes reports whether a candidate that has won keeps a weaker one from the name. Two that have it on different hosts both
-// stay: an earlier release has allowed that, and requests go to the narrower host.
+// excludes reports whether c, which has won a model name, keeps a weaker candidate from getting that name. Two objects
+// that have already recorded the name on different hosts both keep it, because an earlier release allowed that.
+// Requests then go to the narrower host.
 func (c candidate) excludes(weaker candidate) bool {
 	coexist := weaker.priority >= recorded && c.Host != weaker.Host
 	return !coexist && hostpattern.Overlap(c.Host, weaker.Host)
 }
 
-// conflictOver returns why a member does not get a name that it wants, or nil if it gets the name.
+// conflictOver returns why an admitted object does not get a model name that it wants, or nil if it gets the name.
 func (h *host) conflictOver(self *claimant, name string) *Conflict {
 	var winners []candidate
 	for _, c := range h.candidates(self, name) {
@@ -73,10 +75,11 @@ func (h *host) conflictOver(self *claimant, name string) *Conflict {
 	return h.refusal(self)
 }
 
-// candidates returns the members that compete for a name, the strongest first.
+// candidates returns the admitted objects that compete for a model name, with the strongest first.
 func (h *host) candidates(self *claimant, name string) (candidates []candidate) {
 	for _, m := range h.members {
-		// A wider host can have lost against an object that is not among the claims, and would then block the name for ever.
+		// An object on a wider host may have lost to an object that is not among these claims. It would then block the
+		// name forever.
 		lostElsewhere := m.Refused && m.isWiderThan(self)
 		switch p := m.priorityFor(name); {
 		case p > wanted:
@@ -84,7 +87,8 @@ func (h *host) candidates(self *claimant, name string) (candidates []candidate) 
 		case p == none, lostElsewhere, h.refusal(m) != nil:
 			continue
 		case h.isLeaving(m.Namespace, name):
-			// One change has moved the name between two objects of a namespace, so no plan could record the standby.
+			// A single change moved the name between two objects in a namespace, so no plan could record this object as
+			// next in line.
 			candidates = append(candidates, candidate{m, standby})
 		default:
 			candidates = append(candidates, candidate{m, wanted})
@@ -96,18 +100,20 @@ func (h *host) candidates(self *claimant, name string) (candidates []candidate) 
 	return candidates
 }
 
-// isLeaving reports whether a member in the namespace has given up a name that its route still has.
+// isLeaving reports whether an admitted object in the namespace has removed a model name from its spec, but still has
+// that name in its HTTPRoute.
 func (h *host) isLeaving(namespace, name string) bool {
 	return slices.ContainsFunc(h.members, func(m *claimant) bool {
 		return m.Namespace == namespace && m.routes(name) && !m.wants(name)
 	})
 }
 
-// conflictWithWinners returns why a candidate loses after the stronger ones have won, or nil.
+// conflictWithWinners returns why a candidate cannot get a model name, given the stronger candidates that have won it.
+// It returns nil if the candidate gets the name too.
 func (h *host) conflictWithWinners(c candidate, name string, winners []candidate) *Conflict {
 	var conflict *Conflict
 	for _, w := range winners {
-		// Two objects have shared the name, and the winner has dropped it from its spec.
+		// The two objects have been sharing the name, and the winner has removed it from its spec.
 		leavesIt := w.Namespace == c.Namespace && !w.wants(name) && c.routes(name)
 		switch {
 		case !w.excludes(c), leavesIt:
@@ -131,8 +137,8 @@ func (h *host) conflictWithWinners(c candidate, name string, winners []candidate
 	return conflict
 }
 
-// wouldHide reports whether c, as a default, would get requests for the models of another member. Gateways prefer the
-// narrower host, whatever its route matches.
+// wouldHide reports whether c, as the default backend of its host, would receive the requests for another object's
+// model names. Gateways prefer the narrower host, regardless of what its route matches.
 func (c *claimant) wouldHide(other *claimant) bool {
 	names := slices.Concat(other.Record.Models, other.Routed)
 	if other.rank < c.rank && !other.Refused {
@@ -141,7 +147,8 @@ func (c *claimant) wouldHide(other *claimant) bool {
 	return other.isWiderThan(c) && slices.ContainsFunc(names, func(name string) bool { return name != Default })
 }
 
-// leaving returns the names that a member has given up, and that have a successor, but nobody else to serve them yet.
+// leaving returns the model names that an object has removed from its spec but must keep serving. Each of these names
+// has a successor in the same namespace, and no other object serves it yet.
 func (h *host) leaving(self *claimant) (names []string) {
 	if self.isDefault() {
 		return nil
@@ -159,7 +166,7 @@ func (h *host) leaving(self *claimant) (names []string) {
 	return names
 }
 
-// isAboutToServe reports whether a member can expect a name that its HTTPRoute does not have yet.
+// isAboutToServe reports whether an admitted object can expect to get a model name that is not in its HTTPRoute yet.
 func (h *host) isAboutToServe(m *claimant, name string) bool {
 	if !m.wants(name) || m.routes(name) {
 		return false
@@ -167,14 +174,16 @@ func (h *host) isAboutToServe(m *claimant, name string) bool {
 	if m.priorityFor(name) >= standby {
 		return true
 	}
-	// A member that was not planned since it asked for the name has no record of it, and reports no conflict over it either.
+	// An object that has not been planned since it asked for the name has no record of the name, and does not report a
+	// conflict over it either.
 	return (!m.Refused || m.ChangedSinceRefusal) && h.refusal(m) == nil
 }
 
-// allRequests is the routedWeight of an HTTPRoute that has a name without a weight.
+// allRequests is the routedWeight for a model name that an HTTPRoute matches without a traffic weight.
 const allRequests = math.MaxInt32
 
-// routedWeight says how much of a name's requests the HTTPRoute of an object asks for. It is negative if the route lacks the name.
+// routedWeight returns the traffic weight that the object's HTTPRoute gives to a model name. It returns allRequests for
+// an unweighted name, and -1 if the route does not match the name.
 func (c *claimant) routedWeight(name string) int32 {
 	if !c.routes(name) {
 		return -1

@@ -1,4 +1,5 @@
-// Package hungengines reads which engines hang, for the planners of both kinds of models. The data planes decide that.
+// Package hungengines tells the ModelServing and VLLMService planners which engines are hung, meaning that they accept
+// requests but generate no tokens. The proxy Pods detect the hangs, and this package reads the resulting report.
 package hungengines
 
 import (
@@ -16,8 +17,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Expiry returns when a report of hung engines becomes too old to act on, because the engines may have recovered while no
-// control plane ran. It is zero for a report that has expired, or that names no engine.
+// Expiry returns when a report of hung engines becomes too old to act on. Reports expire because the engines may have
+// recovered while no control plane was running. It returns the zero time if the report has already expired or lists no
+// hung engine.
 func Expiry(report *podreport.Report, now time.Time) time.Time {
 	if report == nil || len(report.Hung) == 0 {
 		return time.Time{}
@@ -28,13 +30,15 @@ func Expiry(report *podreport.Report, now time.Time) time.Time {
 	return time.Time{}
 }
 
-// Pods returns the Pods whose engines hang and that are not being deleted, sorted by name.
+// Pods returns the Pods whose engines are hung according to an unexpired report, sorted by name. It omits Pods that are
+// being deleted.
 func Pods(report *podreport.Report, pods []*corev1.Pod, now time.Time) (hung []*corev1.Pod) {
 	if Expiry(report, now).IsZero() {
 		return nil
 	}
 	for _, pod := range pods {
-		// A container that has restarted is a new engine, whether it still loads or has become Ready since the report.
+		// A restarted container runs a new engine to which the report does not apply, whether it is still loading or
+		// has become Ready since the report.
 		isSameEngine := HasLoaded(pod) && !(&state.Pod{Pod: pod}).ReadySince().After(report.Time)
 		if report.IsHung(pod) && isSameEngine && pod.DeletionTimestamp == nil {
 			hung = append(hung, pod)
@@ -44,15 +48,17 @@ func Pods(report *podreport.Report, pods []*corev1.Pod, now time.Time) (hung []*
 	return hung
 }
 
-// HasLoaded reports whether a Pod is Ready, or was and has only failed its probe since then.
+// HasLoaded reports whether a Pod has loaded its model: it is Ready, or it was Ready and has only failed its probe
+// since then.
 func HasLoaded(pod *corev1.Pod) bool { return state.IsReady(pod) || podstate.HasLostReadiness(pod) }
 
-// Cause describes the failure of a Pod for people.
+// Cause returns the user-facing message for a Pod whose engine is hung.
 func Cause(pod string) string {
 	return fmt.Sprintf("the engine of Pod %q accepts requests, but produces no tokens", pod)
 }
 
-// Condition returns EnginesHung for at least one Pod, without its generation and time.
+// Condition returns the EnginesHung condition for a list of Pods, which must not be empty. The caller sets the
+// generation and the transition time.
 func Condition(hung []*corev1.Pod) metav1.Condition {
 	message := Cause(hung[0].Name)
 	if len(hung) > 1 {

@@ -1,8 +1,9 @@
-// Package loadquery asks Gangway's own Gateway which servers do not answer, and how much work the others have. The planners of
-// both kinds of models do that before they scale down.
+// Package loadquery asks Gangway's own Gateway which of a model's servers are unresponsive, and how much work the other
+// servers have. The ModelServing and VLLMService planners use this to choose which replicas to remove in a scale-down.
 //
-// The question is the condition ScaleDownPending in the status of the model, and the answer is part of the report in its
-// HTTPRoute. The plan that has chosen the replicas removes the condition, and the Gateway then removes its answer.
+// The planner starts a query by setting the ScaleDownPending condition in the model's status. The Gateway adds the
+// result to its report on the model's HTTPRoute. The plan that chooses the replicas removes the condition, and the
+// Gateway then removes the result.
 package loadquery
 
 import (
@@ -15,19 +16,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// Timeout is how long a scale-down waits for the answer, which usually takes about three seconds. Gangway 0.3.0 never answers.
+// Timeout is how long a scale-down waits for the Gateway to report the servers' load, which usually takes about three
+// seconds. The Gateway of Gangway 0.3.0 never responds.
 const Timeout = 10 * time.Second
 
-// Query is the state of the question for one model.
+// Query is the state of one model's request to the Gateway for the load of its servers.
 type Query struct {
-	// Wait is how much longer a scale-down has to wait for the answer. It is 0 if the answer is there, or will not come.
+	// Wait is how much longer a scale-down has to wait for the Gateway's result. It is 0 if the result has arrived or
+	// is no longer expected.
 	Wait time.Duration
 
 	asked   time.Time
 	servers map[string]demand.ServerState
 }
 
-// Read returns the Query of a model with these conditions. report is nil behind another Gateway.
+// Read returns a model's Query, based on its status conditions and the Gateway's report. report is nil if the model is
+// not behind Gangway's own Gateway.
 func Read(conditions []metav1.Condition, report *podreport.Report, now time.Time) Query {
 	s := Query{asked: podreport.LoadQueryTime(conditions)}
 	if s.asked.IsZero() {
@@ -43,7 +47,8 @@ func Read(conditions []metav1.Condition, report *podreport.Report, now time.Time
 	return s
 }
 
-// Of returns the state of a Pod's server. Without an answer, all servers count as healthy and idle.
+// Of returns the state that the Gateway reported for a Pod's server. Without a result, every server counts as healthy
+// and idle.
 func (s *Query) Of(pod *corev1.Pod) demand.ServerState {
 	if s.IsEmpty() {
 		return demand.ServerState{}
@@ -54,7 +59,8 @@ func (s *Query) Of(pod *corev1.Pod) demand.ServerState {
 // IsEmpty reports whether no server is known to be unresponsive or busy.
 func (s *Query) IsEmpty() bool { return len(s.servers) == 0 }
 
-// RequestCondition returns the condition that asks for the answer.
+// RequestCondition returns the ScaleDownPending condition, which asks the Gateway to report the load of the model's
+// servers.
 func (s *Query) RequestCondition(generation int64) metav1.Condition {
 	return metav1.Condition{
 		Type: podreport.ConditionScaleDownPending, Status: metav1.ConditionTrue, Reason: "WaitingForGateway",

@@ -1,9 +1,10 @@
-// Package loranames lets the LoRA adapters of a model with weights name it as the hub does, or by its folder.
+// Package loranames lets a LoRA adapter name its base model either by the Hugging Face Hub name or by the local folder,
+// if Gangway downloads that model's weights.
 //
-// vLLM's resolver loads an adapter only if its base_model_name_or_path equals the model on the command line. It has no
-// setting for a second name, so the Pod gets a small plugin that tries both.
+// vLLM's resolver loads an adapter only if the adapter's base_model_name_or_path equals the model on the command line.
+// It has no setting for a second name, so the Pod gets a small vLLM plugin that tries both names.
 //
-// Pods outlive an upgrade of Gangway, so nothing that this package gives them may change. A golden file pins it.
+// Pods outlive an upgrade of Gangway, so what this package adds to them must never change. A golden file checks that.
 package loranames
 
 import (
@@ -24,7 +25,8 @@ var resolver string
 
 const (
 	pluginFolder = weightsmount.ScratchPath + "/plugins"
-	// install writes a module to a folder, with the files by which Python finds a plugin.
+	// install is a Python script that writes the plugin's module to a folder, along with the metadata files that Python
+	// needs to discover the plugin.
 	install = `import pathlib, sys
 folder = pathlib.Path(sys.argv[2])
 info = folder / "gangway_adapters-1.dist-info"
@@ -37,11 +39,12 @@ mkdir -p "$info"
 printf %s "$0" >"$1/gangway_adapters.py"
 printf 'Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n' >"$info/METADATA"
 printf '[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:register\n' >"$info/entry_points.txt"`
-	// workspace is the working directory of the image vllm-openai.
+	// workspace is the working directory of the vllm-openai image.
 	workspace = "/vllm-workspace"
 )
 
-// AcceptBoth adds the plugin to a Pod that has the weights of a model, if its server uses the resolver.
+// AcceptBoth adds a vLLM plugin that accepts LoRA adapters for both the model's Hub name and its weights folder. It
+// changes the Pod only if the weights are mounted and the server may use vLLM's LoRA resolver.
 func AcceptBoth(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts) {
 	server, c, folder := withResolver(pod)
 	scratch := mountAt(server.Container(), weightsmount.ScratchPath)
@@ -61,9 +64,10 @@ func AcceptBoth(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{installer})
 }
 
-// KeepHubName leaves that name on the command line of a server with the resolver, as it is without weights, so that its
-// adapters do not depend on the plugin. vLLM takes the name for a relative path, at which the folder is mounted once
-// more. That needs the image's working directory to be known, and a server without workers in other Pods.
+// KeepHubName puts the model's Hugging Face Hub name back on the command line of a server that uses vLLM's LoRA
+// resolver, as in a model without downloaded weights. Its adapters then do not depend on the plugin. vLLM treats the
+// name as a relative path, so the weights folder is mounted at that path too. This works only if the image's working
+// directory is known, and if the server has no workers in other Pods.
 func KeepHubName(pod *corev1.PodSpec, model string) {
 	server, c, folder := withResolver(pod)
 	if c == nil || len(c.Command) > 0 || !server.Has("--served-model-name") {
@@ -80,7 +84,8 @@ func KeepHubName(pod *corev1.PodSpec, model string) {
 	})
 }
 
-// withResolver returns the server of a Pod. If that may use the resolver, it also returns its container and its folder of weights.
+// withResolver returns a Pod's server. If the server has downloaded weights and may use vLLM's LoRA resolver, it also
+// returns the server's container and weights folder. Otherwise the container is nil.
 func withResolver(pod *corev1.PodSpec) (server *engine.Server, c *corev1.Container, folder string) {
 	server = engine.Read(pod)
 	c = &pod.Containers[slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == server.Container().Name })]
@@ -92,14 +97,16 @@ func withResolver(pod *corev1.PodSpec) (server *engine.Server, c *corev1.Contain
 	return server, c, weights.Value
 }
 
-// withPluginFolder keeps a PYTHONPATH of the container. One of its image cannot be seen here.
+// withPluginFolder returns the container's variables with the plugin folder added to PYTHONPATH. It preserves a
+// PYTHONPATH from the container's spec, but cannot see a value that the image sets.
 func withPluginFolder(c *corev1.Container) []corev1.EnvVar {
 	env := slices.Clone(c.Env)
 	switch own := variable(env, "PYTHONPATH"); {
 	case own != nil && own.ValueFrom == nil:
 		own.Value += ":" + pluginFolder
 	case own != nil || len(c.EnvFrom) > 0:
-		// The kubelet leaves a reference to an unknown variable as it is, and Python skips that folder.
+		// If PYTHONPATH is not defined, the kubelet leaves the reference unexpanded, and Python skips that nonexistent
+		// folder.
 		env = append(env, corev1.EnvVar{Name: "PYTHONPATH", Value: "$(PYTHONPATH):" + pluginFolder})
 	default:
 		env = append(env, corev1.EnvVar{Name: "PYTHONPATH", Value: pluginFolder})

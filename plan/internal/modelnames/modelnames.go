@@ -1,4 +1,5 @@
-// Package modelnames says what the Pods of a revision serve, and what the route needs while that differs from the spec.
+// Package modelnames determines which model names the Pods of each revision serve. While those names differ from the
+// spec, as during a rename, it also decides which names the model's route must keep.
 package modelnames
 
 import (
@@ -13,23 +14,25 @@ func modelOf(ms *workloadv1alpha1.ModelServing, t revision.Template) engine.Mode
 	return modelinfo.Template(t).EngineModel(engine.RouteOf(ms))
 }
 
-// Entry returns the server of the entry Pods of a role in a revision.
+// Entry returns the server that runs in the entry Pods of the named role, as defined by a revision's template.
 func Entry(ms *workloadv1alpha1.ModelServing, t revision.Template, name string) *engine.Server {
 	role, _ := t.Role(name)
 	return modelOf(ms, t).Entry(&role)
 }
 
-// ForPairing describes a revision to package pairing.
+// ForPairing converts a revision's template to the input of package pairing, which decides whether prefill and decode
+// replicas can work together.
 func ForPairing(ms *workloadv1alpha1.ModelServing, t revision.Template) *pairing.Revision {
 	return &pairing.Revision{Model: modelOf(ms, t), RoleHashes: t.RoleHashes}
 }
 
-// Carrier takes ServedRevisions to package route inside of a released type, which embeds it and so gains no exported name.
+// Carrier passes ServedRevisions to package route inside a released API type. That type embeds Carrier, and so does not
+// gain any exported name.
 type Carrier struct{ lineup ServedRevisions }
 
 func (c *Carrier) carried() *ServedRevisions { return &c.lineup }
 
-// ServedRevisionsIn returns the place of the ServedRevisions in a value that embeds a Carrier.
+// ServedRevisionsIn returns a pointer to the ServedRevisions in a value that embeds a Carrier.
 func ServedRevisionsIn(value interface{ carried() *ServedRevisions }) *ServedRevisions {
 	return value.carried()
 }

@@ -8,27 +8,30 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// Why does the old name still answer? Because the route keeps it for the Pods of an earlier revision, whose flags list that
-// name and not the new name. ServedRevisions.Names has the rules. The name goes with the last replica of that revision, or sooner if another
-// model asks for it or the HTTPRoute has no room for it. Package internal/wire/modelrenames sends each request to a Pod that knows its name.
+// After a model is renamed, requests for the old name still succeed. The route keeps that name for the Pods of an
+// earlier revision, whose flags list the old name but not the new name. ServedRevisions.Names implements the rules. The
+// old name is removed with the last replica of that revision, or sooner if another model asks for the name or the
+// HTTPRoute has no space for it. Package internal/wire/modelrenames sends each request to a Pod that knows the
+// requested name.
 
-// Replica is a server that gets requests, or is still to come. T identifies its revision.
+// Replica describes a server that receives requests or has yet to be created. T identifies the server's revision.
 type Replica[T comparable] struct {
 	Revision T
-	// IsWanted says that the model should have the replica now or, while it sleeps, when it wakes.
+	// IsWanted is true if the model should have the replica now or, if the model is scaled to zero, after its next cold
+	// start.
 	IsWanted, IsAvailable bool
-	// HasServed says that the replica has been Ready, even if it fails a probe now.
+	// HasServed is true if the replica has been Ready, even if it is failing a probe now.
 	HasServed bool
 }
 
-// ServedRevisions says which names the revisions of a model know, and how many replicas each has.
+// ServedRevisions records which model names each revision of a model serves, and how many replicas each revision has.
 type ServedRevisions struct {
-	// newest is the revision of the spec, and earlier are the other revisions with replicas.
+	// newest is the revision that matches the spec. earlier contains the other revisions that have replicas.
 	newest  servedRevision
 	earlier []servedRevision
-	// all has the names of all revisions.
+	// all contains the model names of every revision, including revisions without replicas.
 	all []engine.Names
-	// NewestServes is true if a Pod with the template of the spec is known to get requests.
+	// NewestServes is true if a Pod with the spec's template is known to receive requests.
 	NewestServes bool
 }
 
@@ -38,7 +41,8 @@ type servedRevision struct {
 	hasServed         bool
 }
 
-// NewServedRevisions is for both kinds of model. It calls namesOf once for each revision.
+// NewServedRevisions groups the replicas of a ModelServing or VLLMService by revision. newest is the revision that
+// matches the spec. It calls namesOf once for each revision.
 func NewServedRevisions[T comparable](newest T, replicas []Replica[T], namesOf func(T) engine.Names) (l ServedRevisions) {
 	var revisions []T
 	var members []servedRevision
@@ -60,23 +64,27 @@ func NewServedRevisions[T comparable](newest T, replicas []Replica[T], namesOf f
 	return l
 }
 
-// AddWithoutReplicas adds a revision whose flags only show which names the other revisions lack.
+// AddWithoutReplicas adds the model names of a revision that has no replicas. They are used only to determine which
+// names the other revisions lack.
 func (l *ServedRevisions) AddWithoutReplicas(names engine.Names) { l.all = append(l.all, names) }
 
-// Route has the names that a model asks for, and the names that it has so far.
+// Route contains the model names that a model's spec asks for, and the names that its HTTPRoute currently matches.
 type Route struct {
-	// Models and Aliases are from the gatewayRef. There is at least one model.
+	// Models and Aliases are the names from the gatewayRef. Models is never empty.
 	Models, Aliases []string
-	// Routed has the names of the HTTPRoute, and RoutedAliases says what the aliases among them stand for.
+	// Routed lists the names that the HTTPRoute matches. RoutedAliases maps the aliases among them to their model
+	// names.
 	Routed        []string
 	RoutedAliases routerules.Aliases
-	// Dropped are the names of the HTTPRoute or of status.host that neither this gatewayRef nor another asks for.
+	// Dropped lists the names in the HTTPRoute or status.host that neither this model's gatewayRef nor another model's
+	// asks for.
 	Dropped []string
-	// AwaitsWeights is true while the spec can have no Pods, because its weights are not there.
+	// AwaitsWeights is true while no Pods can be created for the spec, because its weights are not downloaded yet.
 	AwaitsWeights bool
 }
 
-// Names returns the dropped names that stay in a route, and what each alias stands for. The first case that applies decides.
+// Names returns the names that the route must keep although the spec has dropped them, and the model name to which each
+// alias resolves. For each name, the first matching case below applies.
 func (l ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliases) {
 	aliases = routerules.Aliases{}
 	for _, name := range slices.Concat(r.Models, r.Aliases, r.Dropped, r.Routed) {
@@ -84,18 +92,18 @@ func (l ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliase
 		stays, standsFor := false, ""
 		switch {
 		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !l.allLack(cmp.Or(stoodFor, name), l.earlierThatHaveServed()...):
-			// The edit has reached no Pod yet, so a name that is answered stays as it is.
+			// The edit has not reached any Pod yet, so a name that the old Pods serve stays as it is.
 			stays, standsFor = true, stoodFor
 		case slices.Contains(r.Dropped, name):
 			stays = l.isRenamed(name, r.Models)
 		case slices.Contains(r.Models, name):
 			if stoodFor != "" && l.awaitsFirstPod(name) {
-				standsFor = name // An alias has become a model. As an alias of itself, it reaches the old Pods under their own name.
+				standsFor = name // An alias has become a model name. As an alias of itself, it reaches the old Pods under the name that they know.
 			}
 		case slices.Contains(r.Aliases, name), stoodFor == name:
 			standsFor = r.Models[0]
 		default:
-			// The name moves to another model. It keeps its meaning until the route of that model has it.
+			// The name is moving to another model. It keeps its meaning until that model's route matches it.
 			standsFor = stoodFor
 		}
 		if stays && slices.Contains(r.Dropped, name) && !slices.Contains(old, name) {
@@ -108,7 +116,8 @@ func (l ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliase
 	return old, aliases
 }
 
-// earlierThatHaveServed returns the earlier revisions with a replica that has served. If there are none, as in a sleep, it returns all.
+// earlierThatHaveServed returns the earlier revisions that have a replica which has served. If there are none, as when
+// the model is scaled to zero, it returns all earlier revisions.
 func (l ServedRevisions) earlierThatHaveServed() []servedRevision {
 	proven := slices.DeleteFunc(slices.Clone(l.earlier), func(m servedRevision) bool { return !m.hasServed })
 	if len(proven) == 0 {
@@ -117,8 +126,9 @@ func (l ServedRevisions) earlierThatHaveServed() []servedRevision {
 	return proven
 }
 
-// isRenamed reports whether an earlier revision has a dropped name in place of one of the models. Without the old name, its
-// Pods would answer nobody. A name that is only withdrawn goes at once.
+// isRenamed reports whether an earlier revision serves a dropped name instead of one of the new names in models.
+// Without the old name, that revision's Pods could not serve any request. In contrast, a name that was simply removed
+// leaves the route at once.
 func (l ServedRevisions) isRenamed(dropped string, models []string) bool {
 	return slices.ContainsFunc(l.earlier, func(m servedRevision) bool {
 		isNew := func(model string) bool { return m.MayLack(model, l.newest.Names) && !l.newest.Refuses(model) }
@@ -126,7 +136,8 @@ func (l ServedRevisions) isRenamed(dropped string, models []string) bool {
 	})
 }
 
-// awaitsFirstPod reports whether a name is new in the spec's revision, of which no Pod serves yet.
+// awaitsFirstPod reports whether a model name is new in the spec's revision, and no Pod of that revision is serving
+// yet.
 func (l ServedRevisions) awaitsFirstPod(name string) bool {
 	return !l.NewestServes && l.newest.Lists(name) && l.anyMayLack(name, l.earlier...)
 }
@@ -135,7 +146,7 @@ func (l ServedRevisions) anyMayLack(name string, members ...servedRevision) bool
 	return slices.ContainsFunc(members, func(m servedRevision) bool { return m.MayLack(name, l.all...) })
 }
 
-// allLack reports whether there are members, and none of them knows a name.
+// allLack reports whether none of the given revisions serves a model name. It returns false if no revisions are given.
 func (l ServedRevisions) allLack(name string, members ...servedRevision) bool {
 	return len(members) > 0 && !slices.ContainsFunc(members, func(m servedRevision) bool { return !m.Lacks(name, l.all...) })
 }

@@ -7,7 +7,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Split returns the names of status.nameSplit, or nil if it does not matter for any name which revision a replica has.
+// Split returns the name lists for status.nameSplit: the routed names that only some of the model's revisions serve. It
+// returns nil if no name depends on which revision a replica has.
 func (l ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatus {
 	var split workloadv1alpha1.NameSplitStatus
 	for _, name := range routed {
@@ -16,7 +17,7 @@ func (l ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatu
 		case !knowsIt(l.newest) && slices.ContainsFunc(l.earlier, knowsIt):
 			split.Earlier = append(split.Earlier, name)
 		case knowsIt(l.newest) && l.anyMayLack(name, l.earlier...):
-			// An earlier canary may know the name too, but its replicas are those that the update revision will get.
+			// An earlier canary may serve the name too, but the update revision will take over that canary's replicas.
 			split.Update = append(split.Update, name)
 		}
 	}
@@ -26,7 +27,8 @@ func (l ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatu
 	return &split
 }
 
-// FindUnserved describes the first name that none of the wanted or none of the available replicas knows, or returns "".
+// FindUnserved returns a message about the first routed name that no wanted replica serves or, failing that, that no
+// available replica serves. It returns "" if there is no such name.
 func (l ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
 	firstUnknown := func(replicas func(servedRevision) int) int {
 		members := slices.DeleteFunc(append([]servedRevision{l.newest}, l.earlier...), func(m servedRevision) bool { return replicas(m) == 0 })
@@ -35,7 +37,7 @@ func (l ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
 	if i := firstUnknown(func(m servedRevision) int { return m.wanted }); i >= 0 {
 		return l.whyUnwanted(routed[i], isPaused)
 	}
-	// A model can be Ready without some of its replicas, such as the surge of a paused rollout.
+	// A model can be Ready while some of its replicas are unavailable, such as the surge of a paused rollout.
 	if i := firstUnknown(func(m servedRevision) int { return m.available }); i >= 0 {
 		return fmt.Sprintf("no available Pod serves the model name %q, so requests for it fail: check the Pods that are not ready", routed[i])
 	}
@@ -57,7 +59,8 @@ func (l ServedRevisions) whyUnwanted(name string, isPaused bool) string {
 	}
 }
 
-// FindRefused describes the first of some models that the engine of the spec refuses, with the way out, or returns "".
+// FindRefused returns a message, including the fix, about the first of the model names that the spec's engine would
+// reject. It returns "" if there is no such name.
 func (l ServedRevisions) FindRefused(models ...string) string {
 	i := slices.IndexFunc(models, l.newest.Refuses)
 	if i < 0 {

@@ -23,12 +23,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// checks start with the most specific problem of a Pod.
+// checks lists the functions that each detect one kind of Pod problem, starting with the most specific kind.
 var checks = []func(*state.Pod) *Problem{
 	gated, TopologyGated, Unschedulable, ImagePull, ConfigError, DownloadFailed, InitFailed, CrashLooping, PodFailed, Downloading, NotReady,
 }
 
-// First returns the most specific problem of Pods that should all be Ready, or nil. It ignores Pods that are being deleted.
+// First returns the most specific problem among Pods that should all be Ready, or nil if there is none. It ignores Pods
+// that are being deleted.
 func First(pods ...*corev1.Pod) *Problem {
 	pods = slices.Clone(pods)
 	slices.SortFunc(pods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
@@ -45,7 +46,8 @@ func First(pods ...*corev1.Pod) *Problem {
 	return nil
 }
 
-// gated reports a Pod that is waiting for quota, for callers that do not have its gang.
+// gated reports a Pod that is waiting for its queue to grant quota. It serves callers that cannot inspect the Pod's
+// gang.
 func gated(p *state.Pod) *Problem {
 	if !facts.AwaitsQuota(p) {
 		return nil
@@ -53,7 +55,8 @@ func gated(p *state.Pod) *Problem {
 	return &Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: fmt.Sprintf("Pod %q: its queue has not admitted it yet", p.Name)}
 }
 
-// TopologyGated reports an admitted Pod for which Kueue has not chosen a node. Gates that users have added come first.
+// TopologyGated reports a Pod that Kueue has admitted but not yet assigned to a node. It returns nil if the Pod also
+// has a user's scheduling gates, because those are reported first.
 func TopologyGated(p *state.Pod) *Problem {
 	why := kueuepod.WhyTopologyGated(p.Pod)
 	if why == "" || len(podstoschedule.Gates(p.Pod)) > 0 {
@@ -76,8 +79,9 @@ func Unschedulable(p *state.Pod) *Problem {
 	return &Problem{Reason: workloadv1alpha1.ReasonUnschedulable, Message: fmt.Sprintf("Pod %q: %s", p.Name, message)}
 }
 
-// PrependNeed puts requests, which describes the Pods' resource requests, before a reason. It mentions claimed devices without a
-// number, because the status is computed without reading the claims.
+// PrependNeed prefixes a scheduling failure reason with what the Pods need. requests is the formatted list of their
+// resource requests. DRA devices are mentioned without a count, because the status is computed without reading
+// ResourceClaims.
 func PrependNeed(reason, requests string, pods ...*corev1.Pod) string {
 	var needs []string
 	if slices.ContainsFunc(pods, capacity.HasRequests) {
@@ -140,7 +144,7 @@ const crashLoopBackOff = "CrashLoopBackOff"
 // InitFailed reports an init container that has crashed.
 func InitFailed(p *state.Pod) *Problem {
 	if initcontainer.IsRunning(p.Pod) {
-		return nil // It tries again, and no other init container has run yet.
+		return nil // The download is being retried, and no other init container has run yet.
 	}
 	return crashed(p, p.Status.InitContainerStatuses, "init container", workloadv1alpha1.ReasonInitContainerFailed)
 }
@@ -152,7 +156,7 @@ func CrashLooping(p *state.Pod) *Problem {
 
 func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *Problem {
 	if p.IsFinished() {
-		return nil // PodFailed reports why: an eviction also kills the containers
+		return nil // PodFailed reports the cause instead, because an eviction also kills the containers.
 	}
 	for i := range list {
 		c := &list[i]
@@ -176,11 +180,12 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 	return nil
 }
 
-// isCrash reports whether a container is not Ready because of a crash. last is its last exit, or nil.
+// isCrash reports whether a container is not Ready because it crashed. last is the container's most recent termination,
+// or nil.
 func isCrash(p *state.Pod, c *corev1.ContainerStatus, last *corev1.ContainerStateTerminated) bool {
-	// vLLM exits with 0 when its engine has died, so a message counts too.
+	// vLLM exits with code 0 when its engine has crashed, so an error in the termination message counts too.
 	hasCrashed := last != nil && (last.ExitCode != 0 || exitlog.Cause(last.Message) != "")
-	// A crash from before the Pod was last Ready is not why it is not Ready now.
+	// A crash that happened before the Pod was last Ready does not explain why it is not Ready now.
 	again := c.RestartCount > 0 && !c.Ready && hasCrashed && !last.FinishedAt.Time.Before(p.ReadySince().Add(-state.ReadinessLag))
 	failing := c.State.Terminated != nil && c.State.Terminated.ExitCode != 0
 	return (again || failing) && !p.IsPlannedRestart(c)
@@ -210,7 +215,7 @@ func PodFailed(p *state.Pod) *Problem {
 	return &Problem{Reason: workloadv1alpha1.ReasonPodFailed, Message: message}
 }
 
-// NotReady describes any Pod that is not Ready, so it must be the last check.
+// NotReady returns a generic problem for any Pod that is not Ready. It never returns nil, so it must be the last check.
 func NotReady(p *state.Pod) *Problem {
 	message, cause := "its containers have not started yet", Unspecified
 	if c := p.Condition(corev1.PodScheduled); p.Spec.NodeName == "" && c != nil && c.Reason == corev1.PodReasonSchedulerError {
@@ -235,7 +240,7 @@ func NotReady(p *state.Pod) *Problem {
 	}
 }
 
-// joinReason joins a reason and a message of the kubelet; either may be empty.
+// joinReason joins the kubelet's reason and message. Either can be empty.
 func joinReason(reason, message string) string {
 	switch {
 	case message == "":

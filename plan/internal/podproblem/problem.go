@@ -1,29 +1,30 @@
-// Package podproblem finds out why Pods are not Ready. The status reports the message of a problem, and the code that decides
-// something reads its typed fields.
+// Package podproblem determines why Pods are not Ready. A problem has a message for the status, and typed fields for
+// the code that makes decisions.
 package podproblem
 
 import "github.com/gangway-serving/gangway/internal/gang"
 
-// Problem is why a Pod is not Ready, or why its ServingGroup is not available.
+// Problem describes why a Pod is not Ready, or why its ServingGroup is not available.
 type Problem struct {
 	Reason, Message string
 	// Transient is true for a normal step of a startup, a rollout or a recovery, which ends without any action.
 	Transient bool
-	// HasPendingRecovery is true if the message ends with a recovery that is not due yet.
+	// HasPendingRecovery is true if Message ends by describing a recovery that is not due yet.
 	HasPendingRecovery bool
 	Details
 }
 
-// Details supplement a problem's reason.
+// Details contains typed information about a Problem that its reason does not convey.
 type Details struct {
 	Cause Cause
-	// Obstacle is the most specific obstacle that the message names.
+	// Obstacle is the most specific gang scheduling obstacle that the problem's message mentions.
 	Obstacle gang.ObstacleKind
 	// Pod and Container are set for a container that has crashed.
 	Pod, Container string
 }
 
-// Cause distinguishes problems that share a released reason.
+// Cause distinguishes problems that have the same reason in the status. The reasons are part of the released API, so
+// they cannot be split.
 type Cause int
 
 const (
@@ -33,7 +34,7 @@ const (
 	IgnoredByScheduler
 	// SchedulingGate means that a Pod has a scheduling gate that is not Kueue's.
 	SchedulingGate
-	// QueueRefusal means that the model's queue accepts no Pods at all.
+	// QueueRefusal means that the model's scheduler queue does not accept any Pods.
 	QueueRefusal
 	// KueueGateWithoutQueue means that Kueue has gated a Pod that has no queue.
 	KueueGateWithoutQueue

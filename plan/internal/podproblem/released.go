@@ -1,14 +1,16 @@
 package podproblem
 
-// The released type status.Problem has no field for Details, and programs compare it by value, so it cannot get one. The two types in
-// this file carry the Details around it. Released types embed them under unexported names.
+// The released type status.Problem has no field for Details. It cannot get such a field, because programs compare its
+// values. The two types in this file therefore pass the Details separately. Released types embed them under unexported
+// names.
 
-// Collector receives the complete problems that status.Problems finds. Its zero value ignores them.
+// Collector receives the problems that status.Problems finds, including their Details. The zero value discards them.
 type Collector struct{ byGroup map[string]Problem }
 
 func (c *Collector) collector() *Collector { return c }
 
-// Collect returns the map to which Note adds the problems from now on, by the name of their ServingGroup.
+// Collect enables the Collector that embedder embeds. It returns the map to which Note then adds problems, keyed by
+// ServingGroup name.
 func Collect(embedder interface{ collector() *Collector }) map[string]Problem {
 	c := embedder.collector()
 	c.byGroup = map[string]Problem{}
@@ -22,10 +24,10 @@ func Note(c Collector, group string, p Problem) {
 	}
 }
 
-// Carrier takes the Details of a ServingGroup's problem to package explain.
+// Carrier passes the Details of a ServingGroup's problem to package explain, inside a released type that embeds it.
 type Carrier struct{ carried Details }
 
-// Carry wraps details for DetailsOf.
+// Carry wraps details in a Carrier, from which DetailsOf can read them.
 func Carry(details Details) Carrier { return Carrier{details} }
 
 func (c Carrier) details() Details { return c.carried }

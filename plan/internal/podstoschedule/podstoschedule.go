@@ -1,4 +1,4 @@
-// Package podstoschedule says which Pods of a ServingGroup the scheduler has to place next.
+// Package podstoschedule determines which Pods of a ServingGroup the scheduler has to place next.
 package podstoschedule
 
 import (
@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// OfGang returns the Pods without which a gang does not reach its minimum or, if it has, those of the first role
-// replica that waits for nodes.
+// OfGang returns the unscheduled Pods that a group's gang needs to reach its minimum size. If the gang needs no more,
+// it returns the unscheduled Pods of the first role replica that is waiting for nodes.
 func OfGang(api gang.API, main gang.Object, g *state.Group) []*corev1.Pod {
 	var required, first []*corev1.Pod
 	counted := map[string]int{}
@@ -37,7 +37,7 @@ func OfGang(api gang.API, main gang.Object, g *state.Group) []*corev1.Pod {
 	return required
 }
 
-// OfReplica returns the Pods of a role replica that wait for nodes.
+// OfReplica returns a role replica's Pods that have no node yet and are not terminating.
 func OfReplica(r *state.Replica) (pods []*corev1.Pod) {
 	for _, p := range r.Pods {
 		if p.Spec.NodeName == "" && !p.IsTerminating() {

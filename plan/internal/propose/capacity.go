@@ -10,14 +10,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// reservation is the claim of groups to nodes that they had.
+// reservation describes the groups that are waiting to get back the nodes that they ran on before a rollout step or a
+// failure.
 type reservation struct {
-	// groups are their names, and since is the start of the oldest claim.
+	// groups lists the names of the waiting groups. since is when the oldest of their reservations began.
 	groups []string
 	since  time.Time
-	// freeing is true while their old Pods still have the nodes.
+	// freeing is true while old Pods of these groups still occupy the nodes.
 	freeing bool
-	// forProven is true if one of the groups recovers on a proven revision while the update revision is unproven.
+	// forProven is true if one of the groups is recovering with a revision that is known to work, while the update
+	// revision is unproven.
 	forProven bool
 }
 
@@ -38,25 +40,27 @@ func findReservation(o *outcome) reservation {
 	return res
 }
 
-// appliesTo reports whether a role replica yields: it is optional, or unproven while a proven one waits. A replica that has
-// failed since the claim frees the nodes that it needs.
+// appliesTo reports whether a role replica must leave the reserved nodes to other replicas. That applies to an optional
+// replica, and to a group that depends on an unproven revision while a group with a proven revision waits. An optional
+// replica that has failed since the reservation began is exempt, because it frees the nodes that it needs.
 func (res *reservation) appliesTo(o *outcome, g *arbiter.Group, r *target.Replica) bool {
 	if g.ReplacementFor.IsLost || r.ReplacementFor.IsLost {
-		return false // The stand-in for a lost unit is a recovery too, and so need not yield.
+		return false // A replacement for a lost group or role replica is a recovery too, so it does not have to yield.
 	}
 	yieldsAsOptional := r.Priority == target.Optional && !lastRecovery(g, r).After(res.since)
 	yieldsAsUnproven := res.forProven && o.Unproven.IsAtRisk(g.Group)
 	return yieldsAsOptional || yieldsAsUnproven
 }
 
-// wouldTake reports whether a Pod competes for the nodes. Once they are free, one that the scheduler has not refused may be
-// about to get others.
+// wouldTake reports whether a pending Pod competes for the reserved nodes. Once those nodes are free, only
+// unschedulable Pods count, because a Pod that the scheduler has not rejected may be about to get other nodes.
 func (res *reservation) wouldTake(p *state.Pod) bool {
 	return facts.IsUnschedulable(p) || res.freeing && !facts.HasNode(p) && !p.IsTerminating()
 }
 
-// claimsNodes reports whether, and since when, a group waits for nodes that it had. The claim ends at the progress deadline.
-// After a failure it ends as soon as the same Pods do not fit again, because the nodes are then lost.
+// awaitsOwnNodes reports whether, and since when, a group is waiting to get back the nodes that it ran on. The
+// reservation ends at the progress deadline. After a failure, it ends as soon as the recreated Pods turn out not to
+// fit, because the nodes are then lost.
 func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
 	if !g.Wanted || o.StaysAvailable(g) || freesOnlyLostNodes(o, g) {
 		return since, false
@@ -75,8 +79,9 @@ func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
 	return since, o.Clock.IsBefore(since.Add(o.Deadline))
 }
 
-// freesOnlyLostNodes reports whether a group has terminating Pods, all on nodes that are going away. These Pods can take minutes,
-// in which a claim would only hold back the surge that could serve in their place.
+// freesOnlyLostNodes reports whether a group has terminating Pods, and all of them are on disrupted nodes that cannot
+// be reused. These Pods can take minutes to disappear. A reservation during that time would only hold back the surge
+// replicas that could serve instead.
 func freesOnlyLostNodes(o *outcome, g *arbiter.Group) bool {
 	freesUsableNode := func(p *state.Pod) bool {
 		return p.IsTerminating() && !facts.Repels(o.View.Nodes[p.Spec.NodeName], p.Pod)
@@ -84,7 +89,9 @@ func freesOnlyLostNodes(o *outcome, g *arbiter.Group) bool {
 	return g.TerminatingPods > 0 && !g.HasPod(freesUsableNode)
 }
 
-// lacksNodes reports whether a replica that is not optional has no nodes or loses them, and whether one finds no room.
+// lacksNodes examines a group's non-optional role replicas. lacks is true if one of them is unscheduled or is being
+// deleted. noCapacity is true if the scheduler also finds no capacity for it, although the group has no terminating
+// Pods.
 func lacksNodes(o *outcome, g *arbiter.Group) (lacks, noRoom bool) {
 	for r := range g.WantedReplicas() {
 		if r.Priority != target.Optional && (!facts.IsScheduled(r.Replica) || g.Gone(r.Replica)) {
@@ -100,7 +107,7 @@ func lastFailure(g *arbiter.Group) time.Time {
 		times = append(times, r.LastRecoveryTime.Time)
 	}
 	for _, p := range g.AllPods() {
-		// With the recovery policy None, a deleted Pod has no record.
+		// With the recovery policy None, a deleted Pod leaves no recovery record, so its deletion time is used.
 		if p.IsDeletedExternally() {
 			times = append(times, p.DeletionTimestamp.Time)
 		}

@@ -9,10 +9,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A version that fails some requests may answer most, so the rollout replaces it within the budgets as long as it can. But
-// the budgets may wait for a replica that needs the GPUs of a failing unit, or for a surge that a stand-in has.
+// A version that fails some requests may still serve most of them, so the rollout replaces it within the budgets for as
+// long as it can. But the budgets can end up waiting for a replica that needs the GPUs of a failing replica, or for
+// surge capacity that a replacement replica is using. This file detects that deadlock.
 
-// firstFailingStep returns the first step of the rollout whose unit fails requests, and that unit. The unit is nil without such a step.
+// firstFailingStep returns the first rollout step that replaces a ServingGroup or role replica which fails requests,
+// along with that group or replica. The second result is nil if there is no such step.
 func firstFailingStep(o *outcome) (proposal, *target.Unit) {
 	for _, p := range rollout(o) {
 		switch {
@@ -25,7 +27,8 @@ func firstFailingStep(o *outcome) (proposal, *target.Unit) {
 	return proposal{}, nil
 }
 
-// isAtStandstill reports whether nothing is under way that could free room or add to a budget.
+// isAtStandstill reports whether nothing is in progress that could free capacity or make more of the rollout budget
+// available.
 func isAtStandstill(o *outcome) bool {
 	for _, g := range o.Groups {
 		if g.LosesReplicas() || g.Removing || g.TerminatingPods > 0 {
@@ -40,7 +43,8 @@ func isAtStandstill(o *outcome) bool {
 	return true
 }
 
-// mayCountSoon reports whether a role replica needs only time in order to count toward a budget.
+// mayCountSoon reports whether a role replica does not count as available for the rollout budget yet, but needs only
+// time to get there.
 func mayCountSoon(o *outcome, g *arbiter.Group, r *target.Replica) bool {
 	switch health := o.ReplicaHealth(r.Replica); {
 	case r.Update != nil:

@@ -15,9 +15,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// The rules for failures are in package recovery. This file only describes a group to it.
+// The rules for recovering from failures are in package recovery. This file only converts a group to that package's
+// input.
 
-// decideRecovery applies the recovery policy to a group, without an escalation; nil if there is nothing to record.
+// decideRecovery applies the recovery policy to a group, but leaves the handling of missed deadlines to the escalation
+// proposer. It returns nil if there is nothing to record.
 func decideRecovery(o *outcome, g *arbiter.Group, lost map[*arbiter.Group][]*target.Replica) *recovery.Output {
 	switch {
 	case !g.Wanted, len(g.Recoveries) == 0 && len(lost[g]) == 0 && g.IsUntroubled():
@@ -48,7 +50,8 @@ func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recover
 		if r.Target() != nil {
 			replica.Size = 1 + r.Target().Workers(r.Role)
 		}
-		// A group that serves is not given up for a late in-place update, because the rollout has moved on to others.
+		// A serving group is not recreated because of a late in-place update, since the rollout has already moved on to
+		// other groups.
 		isSpared := g.Serving && o.RecreatesGroups()
 		isLate := r.Update != nil && !o.Clock.Now.Before(o.UpdateDeadline(r.Update))
 		if isLate && !isSpared {
@@ -59,7 +62,8 @@ func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recover
 	return in
 }
 
-// findDeletedPods returns the role replicas with Pods that another client deleted and that were never observed terminating.
+// findDeletedPods returns, by group, the role replicas that lost a Pod because another client deleted it, and whose Pod
+// was never observed terminating.
 func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 	lost := map[*arbiter.Group][]*target.Replica{}
 	for _, had := range o.Status.Roles {
@@ -79,15 +83,16 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 	return lost
 }
 
-// likeliestDeleted returns the incomplete replicas of a role that have most likely lost a Pod. had is the last status of
-// the role, and has is how many of its replicas are complete now, or were evicted.
+// likeliestDeleted returns the incomplete replicas of a role that most likely lost a Pod to another client's deletion.
+// had is the role's previous status. has is the number of its replicas that are complete now or were evicted.
 func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []quotaClaim) {
 	var claims []quotaClaim
 	var units []recovery.Incomplete
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
 		if c := (quotaClaim{g, r}); r.Role == had.Name && mayHaveLostPod(o, g, r.Replica) {
-			// A rollout that begins in this plan has no previous number yet, and its surge must not be taken for the loss.
+			// A rollout that begins in this plan has no previous replica count yet, and its surge must not be mistaken
+			// for the replica that lost a Pod.
 			isAdded := r.Surge || r.Position >= previous
 			claims, units = append(claims, c), append(units, describeIncomplete(r.Replica, !g.HasPods(), isAdded || c.mayBeWithheld(o)))
 		}
@@ -121,14 +126,16 @@ func describeIncomplete(r *state.Replica, isGroupEmpty, isNew bool) recovery.Inc
 	}
 }
 
-// mayBeWithheld reports whether a role replica may have no Pods only because others needed the capacity or the quota.
+// mayBeWithheld reports whether a role replica might have no Pods only because other replicas needed the capacity or
+// the quota.
 func (c quotaClaim) mayBeWithheld(o *outcome) bool {
 	wasScarce := len(o.Status.Groups)+len(o.Status.Recoveries) > 0 || o.QuotaExceeded
 	yields := o.QuotaExceeded || c.r.Priority == target.Optional || o.Unproven.IsAtRisk(c.g.Group)
 	return wasScarce && yields && !c.r.HasPods()
 }
 
-// lastRecovery returns when a role replica was last recreated; zero for no record.
+// lastRecovery returns when a role replica was last recreated after a failure, or the zero time if it has no recovery
+// record.
 func lastRecovery(g *arbiter.Group, r *target.Replica) time.Time {
 	for _, record := range g.Recovery.Records {
 		if record.RoleID == r.ID {

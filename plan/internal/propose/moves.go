@@ -12,16 +12,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
 
-// The rules for moves are in package badnodemoves. A move is a recovery, so its replica keeps its revision under a pause or a
-// partition, and its claim to the free nodes.
+// Package badnodemoves decides when to move a replica off a node on which it keeps failing to start. A move is treated
+// as a recovery, so the replica keeps its revision under a pause or a partition, and free nodes are reserved for it.
 
-// recreateForMove returns the recovery that moves a replica.
+// recreateForMove returns the recovery proposal that moves a replica off a node on which it keeps failing to start.
 func recreateForMove(o *outcome, g *arbiter.Group, e *badnodemoves.Entry) proposal {
 	r, out := e.Replica, *g.Recovery
 	p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r, Recovery: &out, Move: e}
 	event, hash := recovery.Event{Reason: workloadv1alpha1.EventRoleRecreating, RoleID: r.ID}, r.Revision
 	records := backoff.New(out.Records)
-	// A group that serves is not given up for a replica that has been added to it.
+	// A serving group is not recreated because of a replica that was added to it.
 	if g.IsDeleted() || o.RecreatesGroups() && !o.IsGroupLoaded(g.Observed, nil) {
 		p.Replica, event, hash = nil, recovery.Event{Reason: workloadv1alpha1.EventGroupRecreating}, o.HashToRecover(g.Group)
 		records.ForgetReplicas()

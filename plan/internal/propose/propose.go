@@ -1,29 +1,31 @@
-// Package propose has every reason for which Gangway deletes a Pod of a ModelServing, all in this file. A deletion carries
-// its reason into the log and, if it is that of a unit, into status.removals:
+// Package propose is the planner stage that proposes which Pods of a ModelServing to delete. This file contains every
+// reason for a deletion. The reason appears in the log. If a whole unit (a ServingGroup or role replica) is deleted, it
+// also appears in status.removals.
 //
-//	reason            proposer    when
-//	ScaleDown         scaleDown   the spec, or a surge that has ended, no longer wants its group or role replica
-//	StandIn           scaleDown   a stand-in has replaced its unit, or its unit is a stand-in that is no longer of use
-//	Recovery          failures    a Pod of its unit has failed
-//	                  hangs       an engine of its unit hangs
-//	                  move        an engine of its unit keeps failing to start on one node
-//	                  escalation  a recovered replica of its group has missed the progress deadline
-//	ReplacePod        failures    it has ended, and recoveryPolicy is None
-//	                  hangs       its engine hangs, recoveryPolicy is None, and its workers take no requests
-//	Rollout           rollout     its unit is outdated
-//	                  unblock     its unit is outdated and fails requests, and the rollout is at a standstill
-//	                  scaleDown   its role was removed
-//	                  oldGangs    its group starts anew with another revision
-//	MakeRoom          room        it waits for nodes that another group needs more
-//	Withheld          additional  it waits for nodes that the first replica of another model needs
-//	Regroup           regroup     it waits for nodes or quota in a gang to which its role replica no longer belongs
-//	Reschedule        reschedule  it waits for nodes, and excludes a node that its model may use again
-//	Quota             quota       it holds quota, and its gang or replica cannot be completed
-//	Unwanted          strays      no unit has a Pod of its name
-//	StuckTerminating  stuck       it terminates on a node that is gone
+//	reason            proposer         when a Pod is deleted
+//	ScaleDown         scaleDown        its unit is no longer wanted, because the spec changed or a surge ended
+//	StandIn           scaleDown        a replacement replica took over from its unit, or its unit is an unneeded replacement
+//	Recovery          failures         a Pod in its unit has failed
+//	                  hangs            an engine in its unit is hung
+//	                  move             an engine in its unit keeps failing to start on one node
+//	                  escalation       a recovered replica in its group has missed the progress deadline
+//	ReplacePod        failures         it has terminated, and recoveryPolicy is None
+//	                  hangs            its engine is hung, recoveryPolicy is None, and its workers receive no requests
+//	Rollout           rollout          its unit is outdated
+//	                  unblock          its unit is outdated and fails requests, and the rollout cannot progress
+//	                  scaleDown        its role was removed
+//	                  oldGangs         its group is starting again with another revision
+//	MakeRoom          reserveCapacity  it is waiting for nodes that another group needs more
+//	Withheld          additional       it is waiting for nodes that another model's first replica needs
+//	Regroup           regroup          it is waiting for nodes or quota in a gang that its role replica has left
+//	Reschedule        reschedule       it is waiting for nodes, and excludes a node that its model may use again
+//	Quota             quota            it uses quota, but its gang or role replica cannot be completed
+//	Unwanted          strays           no unit should have a Pod with its name
+//	StuckTerminating  stuck            it is terminating on a lost node
 //
-// A proposer only asks. The arbiter accepts a proposal at once, or, if that can wait, when its gates are open. A deletion that
-// was interrupted is finished with its recorded reason, or with FinishRemoval if it has none.
+// A proposer does not delete anything itself. The arbiter accepts a proposal at once or, if the proposal can wait, when
+// the arbiter's gates allow it. An interrupted deletion is finished with its recorded reason, or with FinishRemoval if
+// no reason was recorded.
 package propose
 
 import (
@@ -41,11 +43,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The proposers, in the order in which the arbiter rules on them. Each sees what the ones before it have left.
+// These lists contain the proposers in the order in which the arbiter evaluates them. Each proposer sees the outcome of
+// the earlier proposals.
 var (
-	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
+	// Forced lists the proposers whose deletions follow from the spec or from failures, regardless of the rollout
+	// budgets.
 	Forced = []arbiter.Proposer{scaleDown, failures, hangs, move}
-	// Chosen are the choices of Gangway.
+	// Chosen lists the proposers whose deletions Gangway makes at its own discretion, such as the steps of a rollout.
 	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, room, additional, regroup, reschedule, quota, strays, stuck}
 )
 
@@ -54,7 +58,8 @@ type (
 	outcome  = arbiter.Outcome
 )
 
-// scaleDown deletes the units that are not wanted. A working replica of a removed role is left to the rollout, if it is due.
+// scaleDown proposes to delete the ServingGroups and role replicas that are no longer wanted. It skips a working
+// replica of a removed role if the rollout is going to delete that replica.
 func scaleDown(o *outcome) (all []proposal) {
 	for _, g := range o.Groups {
 		if !g.Wanted {
@@ -80,7 +85,7 @@ func whyUnwanted(p *target.Pool, ordinal int) string {
 	return arbiter.ReasonScaleDown
 }
 
-// failures deletes what the recovery policy recreates.
+// failures proposes to delete the Pods, role replicas or groups that the recovery policy recreates after a failure.
 func failures(o *outcome) (all []proposal) {
 	lost := findDeletedPods(o)
 	for _, g := range o.Groups {
@@ -103,7 +108,8 @@ func failures(o *outcome) (all []proposal) {
 	return all
 }
 
-// recoverGroup records the recoveries of a group, and deletes it if the policy says so.
+// recoverGroup returns a proposal that records a group's recoveries. The proposal also deletes the group if the
+// recovery policy recreates it as a whole.
 func recoverGroup(g *arbiter.Group, out *recovery.Output) proposal {
 	p := proposal{Verb: arbiter.Keep, Reason: arbiter.ReasonRecovery, Group: g, Recovery: out}
 	if out.Group && (g.HasPods() || len(g.Gangs) > 0) {
@@ -112,7 +118,8 @@ func recoverGroup(g *arbiter.Group, out *recovery.Output) proposal {
 	return p
 }
 
-// hangs deletes what the recovery policy recreates for an engine that hangs.
+// hangs proposes a recovery for each hung engine. Depending on the recovery policy, it deletes the engine's group, its
+// role replica or only its entry Pod.
 func hangs(o *outcome) (all []proposal) {
 	if len(o.Hung) == 0 {
 		return nil
@@ -135,13 +142,15 @@ func hangs(o *outcome) (all []proposal) {
 	return all
 }
 
-// hasServersOnWorkers reports whether a hang of the entry Pod can stand for that of a worker, which a new entry would not end.
+// hasServersOnWorkers reports whether a role replica's worker Pods also receive requests. A hang that is reported for
+// the entry Pod can then be a worker's hang, which recreating only the entry Pod would not fix.
 func hasServersOnWorkers(r *state.Replica) bool {
 	return len(r.Pods) > 1 && engine.Read(&r.Entry().Spec).Ranks().AreOnWorkers()
 }
 
-// move recreates the first replica that is due to leave its node. Such a replica is not serving, so no budget applies. The
-// move waits while another model is swapped in, because the free GPUs are meant for that model.
+// move proposes to recreate the first replica that has to leave a node on which it keeps failing to start. Such a
+// replica is not serving, so no budget applies. The move waits while another model is being swapped in, because the
+// free GPUs are meant for that model.
 func move(o *outcome) []proposal {
 	for _, e := range o.Moves.Entries {
 		if !e.IsDue || o.Refusal != nil || facts.MustWithhold(&o.View.Route) {
@@ -155,7 +164,8 @@ func move(o *outcome) []proposal {
 	return nil
 }
 
-// rollout replaces the units that are due, first those whose loss costs least.
+// rollout proposes to replace the ServingGroups and role replicas that are due for an update, starting with those whose
+// loss hurts least.
 func rollout(o *outcome) (all []proposal) {
 	for _, g := range o.Order {
 		step := func(verb arbiter.Verb, r *target.Replica) {
@@ -178,7 +188,9 @@ func rollout(o *outcome) (all []proposal) {
 	return all
 }
 
-// dueReplicas returns the broken replicas of a role first, then the replicas that fail requests, and then those that lack most names.
+// dueReplicas returns a role's replicas that are due for an update, in the order in which to replace them. Unavailable
+// replicas come first, then replicas that fail requests, and then the others, starting with those that lack the most
+// model names.
 func dueReplicas(o *outcome, g *arbiter.Group, role *target.Role) []*target.Replica {
 	var broken, failing, whole []*target.Replica
 	for _, r := range slices.Backward(role.Replicas) {
@@ -196,7 +208,8 @@ func dueReplicas(o *outcome, g *arbiter.Group, role *target.Role) []*target.Repl
 	return slices.Concat(broken, failing, whole)
 }
 
-// unblock replaces one unit that fails requests whatever the budgets are, if the rollout would otherwise wait for ever.
+// unblock proposes to replace one outdated ServingGroup or role replica that fails requests, regardless of the rollout
+// budgets. It does so only if the rollout would otherwise wait forever.
 func unblock(o *outcome) []proposal {
 	if len(o.AnalyzedRevisions) == 0 || o.Held || o.AwaitsWeights() || o.Refusal != nil {
 		return nil
@@ -207,12 +220,13 @@ func unblock(o *outcome) []proposal {
 	}
 	p.CanWait = false
 	if !o.Unproven.Allows(unit) {
-		p.Verb = arbiter.Delete // It comes back with the fallback.
+		p.Verb = arbiter.Delete // It is recreated with the fallback revision.
 	}
 	return []proposal{p}
 }
 
-// oldGangs deletes what is left of an empty group whose PodGroup is of another revision than its new Pods.
+// oldGangs proposes to delete the remaining objects of a group without active Pods, if the group's PodGroup belongs to
+// a different revision than its new Pods will have.
 func oldGangs(o *outcome) (all []proposal) {
 	for _, g := range o.Groups {
 		if g.IsKept() && g.OldGang && g.GangHash() != "" {
@@ -222,7 +236,7 @@ func oldGangs(o *outcome) (all []proposal) {
 	return all
 }
 
-// escalation deletes the groups whose recovery has missed its deadline.
+// escalation proposes to recreate a whole group if a recovery in that group has missed its deadline.
 func escalation(o *outcome) (all []proposal) {
 	for _, g := range o.Order {
 		if g.Recovery.EscalationDue && !g.IsDeleted() {
@@ -235,8 +249,9 @@ func escalation(o *outcome) (all []proposal) {
 	return all
 }
 
-// room keeps the nodes that a rollout or a failure frees for the groups that had them. The scheduler would give them to
-// any Pod that waits, so the replicas that yield lose such Pods, and get none.
+// reserveCapacity keeps the nodes that a rollout or a failure frees for the groups that ran on them. The scheduler
+// would give those nodes to any pending Pod. Replicas that must yield are therefore deleted if they have a competing
+// pending Pod, and get no new Pods.
 func room(o *outcome) (all []proposal) {
 	res := findReservation(o)
 	if len(res.groups) == 0 {
@@ -254,8 +269,8 @@ func room(o *outcome) (all []proposal) {
 	return all
 }
 
-// additional keeps the additional replicas off the GPUs that are being freed for another model. They stay wanted, so every budget
-// counts them as missing.
+// additional withholds the model's additional (non-urgent, unscheduled) replicas, so that they do not take GPUs that
+// are being freed for another model. The replicas remain wanted, so every budget counts them as missing.
 func additional(o *outcome) (all []proposal) {
 	if !facts.MustWithhold(&o.View.Route) {
 		return nil
@@ -273,7 +288,8 @@ func additional(o *outcome) (all []proposal) {
 	return all
 }
 
-// regroup deletes the role replicas that wait in the wrong gang, which a Pod cannot change.
+// regroup proposes to recreate the role replicas whose Pods are pending in the wrong gang, because an existing Pod
+// cannot move to another gang.
 func regroup(o *outcome) (all []proposal) {
 	for _, g := range o.Groups {
 		mayBeMisplaced := !g.Available && len(o.Schedulers.Others) > 0 || !g.Remembered && g.HasPod(facts.AwaitsQuota)
@@ -290,7 +306,8 @@ func regroup(o *outcome) (all []proposal) {
 	return all
 }
 
-// reschedule recreates the pending role replicas whose exclusion of a node has ended, because a Pod's affinity cannot be changed.
+// reschedule proposes to recreate the role replicas whose unschedulable Pods exclude a node that the model may use
+// again, because a Pod's affinity cannot be changed.
 func reschedule(o *outcome) (all []proposal) {
 	isOutdated := func(p *state.Pod) bool {
 		return facts.IsUnschedulable(p) && avoidnodes.ExcludesOthers(p.Pod, facts.SwapState(&o.View.Route).Excluded())
@@ -306,8 +323,8 @@ func reschedule(o *outcome) (all []proposal) {
 	return all
 }
 
-// quota lets missing Pods wait for those with a better claim. After a quota has rejected a Pod, it also deletes one
-// incomplete gang or optional replica that has never been Ready.
+// quota makes missing Pods wait while replicas with a higher priority for ResourceQuota still lack Pods. After a quota
+// has rejected a Pod, it also proposes to delete one incomplete gang or optional replica that has never been Ready.
 func quota(o *outcome) (all []proposal) {
 	releases := o.QuotaExceeded
 	for _, c := range slices.Backward(outrankedClaims(o)) {
@@ -323,7 +340,8 @@ func quota(o *outcome) (all []proposal) {
 	return all
 }
 
-// strays deletes the workers that a role replica has too many of, and Pods whose names no unit uses.
+// strays proposes to delete a role replica's excess worker Pods, and Pods whose names do not belong to any ServingGroup
+// or role replica.
 func strays(o *outcome) (all []proposal) {
 	for g, r := range o.KeptReplicas() {
 		isDue, isDeleted := r.Due || g.Due, r.Removing || g.Gone(r.Replica)
@@ -347,7 +365,7 @@ func strays(o *outcome) (all []proposal) {
 	return all
 }
 
-// stuck frees the names of Pods that hang in Terminating.
+// stuck proposes to force-delete Pods that are stuck terminating on a lost node, so that their names can be reused.
 func stuck(o *outcome) (all []proposal) {
 	for _, g := range o.Groups {
 		if g.TerminatingPods > 0 {

@@ -11,15 +11,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A ResourceQuota that is too small must not be divided among gangs and role replicas that are then all incomplete. So
-// all gangs get their required Pods before any gets optional ones. After a quota has rejected a Pod, Pods are created only
-// for the gang or optional replica with the best claim. Other incomplete ones that were never Ready release their quota,
-// one per reconciliation.
+// A ResourceQuota that is too small must not be divided among gangs and role replicas so that all of them stay
+// incomplete. All gangs therefore get their required Pods before any gang gets optional Pods. After a quota has
+// rejected a Pod, Pods are created only for the gang or optional replica with the highest priority. Other incomplete
+// gangs and replicas that were never Ready release their quota, one per reconciliation.
 //
-// This terminates: what released its quota gets Pods again only when the best claim is met or the quota no longer rejects
-// Pods, and each release leaves one fewer that can do so.
+// This process terminates. A gang or replica that released its quota gets Pods again only when the highest-priority one
+// is complete or the quota no longer rejects Pods, and each release leaves one fewer that can release quota.
 
-// quotaClaim is a role replica that lacks Pods.
+// incompleteReplica is a role replica that lacks Pods, together with its group.
 type quotaClaim struct {
 	g *arbiter.Group
 	r *target.Replica
@@ -28,7 +28,8 @@ type quotaClaim struct {
 func (c quotaClaim) isEssential() bool { return c.r.Priority != target.Optional }
 func (c quotaClaim) hasServed() bool   { return slices.ContainsFunc(c.r.Pods, (*state.Pod).HasBeenReady) }
 
-// rank puts first what the model has lost, then gangs, and last optional replicas.
+// rank returns the replica's priority for quota, where lower is better. Replicas that the model has lost come first,
+// then the replicas that gangs need to start, and optional replicas last.
 func (c quotaClaim) rank() int {
 	switch {
 	case c.isEssential() && (len(c.g.Recovery.Records) > 0 || c.g.HasServed()):
@@ -46,7 +47,8 @@ func (c quotaClaim) rank() int {
 	}
 }
 
-// outrankedClaims returns the role replicas whose missing Pods have to wait.
+// outrankedReplicas returns the role replicas whose missing Pods must not be created yet, because other replicas have a
+// higher priority for quota.
 func outrankedClaims(o *outcome) []quotaClaim {
 	var claims []quotaClaim
 	lacking := map[*arbiter.Group]bool{}
@@ -65,21 +67,23 @@ func outrankedClaims(o *outcome) []quotaClaim {
 	if hasRejectedPods(o) {
 		return nil
 	}
-	// Groups are written in parallel, so optional replicas wait if another group lacks essential Pods.
+	// The groups' Pods are created in parallel, so optional replicas wait if another group lacks essential Pods.
 	return slices.DeleteFunc(claims, func(c quotaClaim) bool {
 		noOtherGroupLacks := len(lacking) == 0 || len(lacking) == 1 && lacking[c.g]
 		return c.isEssential() || noOtherGroupLacks
 	})
 }
 
-// hasRejectedPods reports whether the API server rejects Pods for which it would be in vain to wait.
+// hasRejectedPods reports whether the Ready condition shows a failed creation or a name conflict. Waiting for those
+// Pods to be created would be pointless.
 func hasRejectedPods(o *outcome) bool {
 	r := meta.FindStatusCondition(o.Status.Conditions, workloadv1alpha1.ConditionReady)
 	return r != nil && (r.Reason == workloadv1alpha1.ReasonCreateFailed || r.Reason == workloadv1alpha1.ReasonNameConflict)
 }
 
-// holdsQuotaInVain reports whether an optional replica, or else its whole gang, has only Pods that were never Ready. It is
-// false if the deletion of these Pods would change their revision against the will of the user.
+// holdsQuotaInVain reports whether an optional replica uses quota only for Pods that were never Ready. For a
+// non-optional replica, it checks the whole gang. It returns false if deleting those Pods would change their revision
+// against the user's intent.
 func (c quotaClaim) holdsQuotaInVain(o *outcome) bool {
 	switch {
 	case !c.g.Due && !o.IsRecreatedUnchanged(c.g.Group):

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// withhold returns the proposals for an additional role replica or, with nil, an additional group.
+// withhold returns the proposals that keep a role replica from getting Pods and delete its pending Pods. If r is nil,
+// they apply to the whole group.
 func withhold(g *arbiter.Group, r *target.Replica) []proposal {
 	replicas, hasGang, isDeleted := g.Replicas, len(g.Gangs) > 0, !g.IsKept()
 	if r != nil {

@@ -13,7 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target"
 )
 
-// obstacle is a reason of the condition. The lowest rank is reported, because it is the cause of the others.
+// obstacle is one reason for the CoordinatedRoleRolloutBlocked condition. The obstacle with the lowest rank is
+// reported, because it causes the others.
 type obstacle struct {
 	rank         int
 	reason, text string
@@ -31,8 +32,8 @@ var (
 	noObstacle = obstacle{rank: 7}
 )
 
-// coordinationCondition returns CoordinatedRoleRolloutBlocked; nil without a roleCoordination, unless new weights
-// split prefill and decode.
+// coordinationCondition returns the CoordinatedRoleRolloutBlocked condition. It returns nil for a model without
+// roleCoordination, unless a change of weights keeps old and new prefill and decode replicas from pairing.
 func coordinationCondition(o *arbiter.Outcome) *metav1.Condition {
 	out := metav1.Condition{
 		Type: workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, Status: metav1.ConditionFalse,
@@ -63,7 +64,8 @@ func coordinationCondition(o *arbiter.Outcome) *metav1.Condition {
 	return &out
 }
 
-// hasOldReplicas reports whether the rollout has steps left in a role. p is nil for a role that only a split coordinates.
+// hasOldReplicas reports whether the rollout has steps left in a role. p is nil if the role is not in roleCoordination,
+// and is coordinated only to keep prefill and decode replicas paired.
 func hasOldReplicas(role *target.Role, p *target.Progress) bool {
 	if p != nil {
 		return p.Old > 0

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// RecoveryEvents report the recoveries that start.
+// RecoveryEvents returns a warning Event for each recovery that this plan starts.
 func RecoveryEvents(o *arbiter.Outcome) (events []action.Event) {
 	for _, g := range o.Groups {
 		for _, e := range g.Recovery.Events {
@@ -25,13 +25,15 @@ func RecoveryEvents(o *arbiter.Outcome) (events []action.Event) {
 	return events
 }
 
-// reportedDeletions are the reasons of the deletions that no other Event reports.
+// reportedDeletions lists the deletion reasons for which AddRoleEvents emits an Event, because no other Event reports
+// them.
 var reportedDeletions = []string{
 	arbiter.ReasonScaleDown, arbiter.ReasonReplacement, arbiter.ReasonRollout, arbiter.ReasonFreeCapacity, arbiter.ReasonRegroup, arbiter.ReasonWithheld,
 	arbiter.ReasonReschedule,
 }
 
-// AddRoleEvents attaches one Event for all creations of a role to the first of them, and likewise for the deletions.
+// AddRoleEvents attaches Events to a plan's writes. For each role, the first creation gets one Event that covers all
+// created replicas, and the first deletion gets one Event that covers all deleted replicas.
 func AddRoleEvents(sequences []action.Sequence) {
 	created, deleted := map[string]*roleEvent{}, map[string]*roleEvent{}
 	for _, sequence := range sequences {
@@ -66,7 +68,7 @@ func AddRoleEvents(sequences []action.Sequence) {
 // roleEvent collects the writes that one Event about a role reports.
 type roleEvent struct {
 	first *action.Action
-	// reasonOf maps the role replicas to the reason of the write.
+	// reasonOf maps each affected role replica, as "group/roleID", to the reason for its write.
 	reasonOf map[string]string
 }
 

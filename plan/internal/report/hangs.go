@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// AddHungEngines reports the engines that hang. Their Pods can be Ready, and then nothing else shows one whose recovery waits.
+// AddHungEngines sets or removes the EnginesHung condition. A hung engine's Pod can be Ready, so nothing else would
+// show the hang while its recovery is waiting.
 func AddHungEngines(o *arbiter.Outcome, out *status.Output) {
 	if len(o.Hung) == 0 {
 		meta.RemoveStatusCondition(&out.Status.Conditions, workloadv1alpha1.ConditionEnginesHung)

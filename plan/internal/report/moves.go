@@ -18,12 +18,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// reportedStates are the reasons of the condition StartsFailing. The states that need a person come first.
+// reportedStates lists the reasons of the StartsFailing condition in order of precedence. The states that need a user's
+// action come first.
 var reportedStates = []string{
 	workloadv1alpha1.ReasonMovingHasNotHelped, workloadv1alpha1.ReasonNoOtherNode, workloadv1alpha1.ReasonNoCapacity, workloadv1alpha1.ReasonMoving,
 }
 
-// AddFailingStarts reports a replica that moves, or that cannot be helped by a move.
+// AddFailingStarts sets or removes the StartsFailing condition. It reports a replica that keeps failing to start, and
+// that is either being moved to other nodes or cannot be helped by a move.
 func AddFailingStarts(o *arbiter.Outcome, out *status.Output) {
 	const t = workloadv1alpha1.ConditionStartsFailing
 	for _, reason := range reportedStates {
@@ -35,7 +37,7 @@ func AddFailingStarts(o *arbiter.Outcome, out *status.Output) {
 			Type: t, Status: metav1.ConditionTrue, Reason: reason, Message: describeMove(o.Moves.Entries[i]),
 			ObservedGeneration: o.Generation, LastTransitionTime: metav1.NewTime(o.Clock.Now.Truncate(time.Second)),
 		}
-		// A move has the Event of its recovery.
+		// A move needs no Event here, because its recovery already emits one.
 		if old := meta.FindStatusCondition(o.Status.Conditions, t); reason != workloadv1alpha1.ReasonMoving && (old == nil || old.Reason != reason) {
 			out.Events = append(out.Events, action.Event{Type: corev1.EventTypeWarning, Reason: t, Message: c.Message})
 		}
@@ -62,7 +64,8 @@ func describeMove(e *badnodemoves.Entry) string {
 	}
 }
 
-// lastError returns the suffix for the error of the last move. A move that Gangway 0.7.0 recorded has none.
+// lastError returns a message suffix with the error that caused the last move, or "" if there is none. Gangway 0.7.0
+// recorded moves without an error.
 func lastError(e *badnodemoves.Entry) string {
 	if n := len(e.Record.Moves); n > 0 && e.Record.Moves[n-1].Error != "" {
 		return ": " + e.Record.Moves[n-1].Error

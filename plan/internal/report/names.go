@@ -13,8 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// AddUnservedName keeps a model from being Ready while no Pod knows one of its names. Any other problem comes first, because
-// it may be the cause.
+// AddUnservedName sets the Ready condition to False with the given message, which describes a model name that no Pod
+// serves. It does nothing if message is empty, or if Ready already reports another problem, because that problem may be
+// the cause.
 func AddUnservedName(o *arbiter.Outcome, message string, out *status.Output) {
 	ready := meta.FindStatusCondition(out.Status.Conditions, workloadv1alpha1.ConditionReady)
 	if message == "" || ready.Status != metav1.ConditionTrue {

@@ -5,7 +5,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// Problems returns the result of status.Problems with the typed causes, which that released function cannot return.
+// Problems returns each ServingGroup's problem like status.Problems does, but with the typed causes, which that
+// released function cannot return.
 func Problems(in status.Input) map[string]podproblem.Problem {
 	problems := podproblem.Collect(&in)
 	status.Problems(in)

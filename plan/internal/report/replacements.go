@@ -19,8 +19,8 @@ const (
 	eventStandbyReleased = "StandbyReleased"
 )
 
-// AddReplacements reports new replacement replicas and released standby replicas. It leaves out the replacement for a drain, because
-// the refused eviction has already told the user.
+// AddReplacements adds Events for new replacement replicas and for standby replicas that are being deleted. It omits a
+// replacement for a node drain, because the rejected eviction has already informed the user.
 func AddReplacements(o *arbiter.Outcome, out *status.Output) {
 	if len(o.GroupsLosingNodes) == 0 {
 		return

@@ -1,7 +1,9 @@
-// Package report describes the rulings and the writes of a plan for its status and its Events. It changes no decision.
+// Package report is the planner's last stage. It turns a plan's decisions and writes into the model's status and
+// Events, and does not change any decision.
 //
-// The rules for counts and conditions are in package status, for which this package prepares the Input. It adds only
-// what needs the internal types of the planner: coordination, names, the fallback, stuck Pods, hung engines, and the Events about writes.
+// The rules for counts and conditions are in package status, for which this package prepares the Input. This package
+// adds only the parts that need the planner's internal types, such as role coordination, model names, the fallback,
+// stuck Pods, hung engines, and the Events about writes.
 package report
 
 import (
@@ -19,7 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// Input returns what package status needs, besides the records.
+// Input converts a plan's outcome and writes to the input of package status. The caller adds the records that the
+// status stores for later plans.
 func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.Input {
 	in := status.Input{
 		ModelServing: o.ModelServing, Now: o.Clock.Now,
@@ -40,7 +43,8 @@ func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.
 	return in
 }
 
-// progressDeadline allows for a wait for open requests, during which no Pod shows any progress.
+// progressDeadline returns how long the model may show no progress. While Pods may be draining, it adds the drain
+// limit, because no Pod makes progress during the wait for in-flight requests.
 func progressDeadline(o *arbiter.Outcome) time.Duration {
 	isReplaced := func(r workloadv1alpha1.RemovalStatus) bool { return r.Reason == arbiter.ReasonRollout }
 	if len(o.Status.OpenRequests) > 0 || slices.ContainsFunc(o.Status.Removals, isReplaced) {
@@ -58,7 +62,8 @@ func describeGroup(o *arbiter.Outcome, g *arbiter.Group) status.Group {
 		ToDelete: g.Gone, PendingRecovery: g.Recovery.Pending, LacksWeights: facts.LacksWeights(g.Target()),
 	}
 	if g.Wanted && o.HasNoReplicas(o.Update) {
-		// No Pods show its revision, so it counts as updated only while there is no other one.
+		// The group has no Pods that show its revision, so it counts as updated only while no other revision applies to
+		// it.
 		out.Outdated = out.Outdated || g.Target() != o.Update || o.Unproven.Fallback != nil
 	}
 	if g.Target() == nil {
@@ -73,7 +78,8 @@ func describeGroup(o *arbiter.Outcome, g *arbiter.Group) status.Group {
 	return out
 }
 
-// awaitsRollout reports whether the rollout has steps left in a group, or would have if nothing stopped it.
+// awaitsRollout reports whether the rollout has steps left in a group, including steps that a pause, a queue or a
+// pending download is blocking.
 func awaitsRollout(o *arbiter.Outcome, g *arbiter.Group) bool {
 	unprotected := g.Outdated && !g.Protected
 	if o.Paused {
@@ -94,7 +100,8 @@ func awaitsRollout(o *arbiter.Outcome, g *arbiter.Group) bool {
 	return g.Due || wait == action.WaitRollout || isGated && unprotected
 }
 
-// describeRecovery describes the recoveries of a ServingGroup or role replica.
+// describeRecovery returns the status message for a ServingGroup or role replica that is being recreated after
+// failures.
 func describeRecovery(r *workloadv1alpha1.RecoveryStatus) string {
 	what := "it"
 	if r.RoleID != "" {

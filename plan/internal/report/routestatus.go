@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// AddRouteStatus sets or removes the conditions FallbackResolved and GuardsDiffer, each with an Event when its problem begins.
+// AddRouteStatus sets or removes the FallbackResolved and GuardsDiffer conditions, which it copies from the HTTPRoute.
+// It adds a warning Event when either condition begins to report a problem.
 func AddRouteStatus(o *arbiter.Outcome, out *status.Output) {
 	repeat := func(conditionType string, c *metav1.Condition, problem metav1.ConditionStatus) {
 		if c == nil {

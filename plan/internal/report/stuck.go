@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// AddStuckPods reports the Pods that cannot stop. No group shows them, and the model can be Ready while they hold GPUs.
+// AddStuckPods sets or removes the PodsStuck condition, which lists Pods that are stuck terminating. No group's status
+// shows these Pods, and the model can be Ready while they still occupy GPUs.
 func AddStuckPods(o *arbiter.Outcome, out *status.Output) {
 	const t, most = workloadv1alpha1.ConditionPodsStuck, 5
 	pods := o.Stuck.Pods
@@ -34,7 +35,7 @@ func AddStuckPods(o *arbiter.Outcome, out *status.Output) {
 		Message:            status.TruncateMessage(strings.Join(causes, "; ") + "; their replacements use different names"),
 		ObservedGeneration: o.Generation, LastTransitionTime: metav1.NewTime(o.Clock.Now.Truncate(time.Second)),
 	}
-	// The comparison only keeps the same text from being shown twice.
+	// The messages are compared only to avoid emitting the same Event twice.
 	if old := meta.FindStatusCondition(o.Status.Conditions, t); old == nil || old.Message != c.Message {
 		out.Events = append(out.Events, action.Event{Type: corev1.EventTypeWarning, Reason: t, Message: c.Message})
 	}

@@ -18,22 +18,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// refusalsOfRoom are the problems of a group whose Pods the scheduler does not place.
+// noCapacityReasons lists the problem reasons of a group whose Pods the scheduler or its queue does not place.
 var refusalsOfRoom = []string{
 	workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable,
 	workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, workloadv1alpha1.ReasonWaitingForQuota,
 }
 
-// isRefusal is false for Pods that the scheduler has not looked at, because room would not help them.
+// lacksCapacity reports whether a problem means that the scheduler or a queue cannot place a group's Pods. It returns
+// false for Pods that the scheduler has not looked at, because free capacity would not help them.
 func isRefusal(p podproblem.Problem) bool {
 	return slices.Contains(refusalsOfRoom, p.Reason) && p.Cause != podproblem.IgnoredByScheduler
 }
 
-// schedulerCheck is when to look again at a group that the scheduler has not judged yet. The status asks for another plan only
-// on behalf of the first group with a problem.
+// schedulerCheck is the delay before rechecking a group that the scheduler has neither placed nor rejected. Package
+// status requests another plan only for the first group with a problem.
 const schedulerCheck = 3 * time.Second
 
-// AddSwapStatus adds status.turn for an awake model with yieldSeconds, and lets its condition Asleep say why it does not start.
+// AddSwapStatus adds status.turn for a model that uses model swapping (yieldSeconds) and is not scaled to zero. If the
+// model cannot start, it also puts the cause in the Asleep condition.
 func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
 	if !modelinfo.UsesSwapping(o.View.Route.ScaleToZero) || o.Pool.Wanted == 0 {
 		return
@@ -46,7 +48,7 @@ func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
 	in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: verdict.Record, Withheld: o.Withheld, Wanted: wantedReplicas(o)}
 	in.Asleep = new(verdict.Describe(*in.Asleep))
 	if swapstartup.CannotStart(*in.Asleep) != swapstartup.CannotStart(o.Status.Conditions...) {
-		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may sleep depends on the stored reason.
+		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may scale to zero depends on the reason in the stored status.
 	}
 }
 
@@ -78,7 +80,8 @@ func observeStart(o *arbiter.Outcome, in *status.Input) swapstartup.Observed {
 	return seen
 }
 
-// hasAllPods is also false while startingPods leaves out an outdated Pod, which may serve again before it is replaced.
+// hasAllPods reports whether every wanted group has its required Pods, not counting Pods that a quota rejects. It also
+// returns false while startingPods omits an outdated Pod, because that Pod may serve again before it is replaced.
 func hasAllPods(o *arbiter.Outcome, groups []*arbiter.Group) bool {
 	return !slices.ContainsFunc(groups, func(g *arbiter.Group) bool {
 		isComplete, _ := requiredPods(g)
@@ -86,8 +89,9 @@ func hasAllPods(o *arbiter.Outcome, groups []*arbiter.Group) bool {
 	})
 }
 
-// startingGroups leaves out the stranded groups while a stand-in is refused. They neither load nor free room that the model could
-// use, so the stand-in counts as the first replica.
+// startingGroups returns the groups whose startup is analyzed. While a replacement replica lacks capacity, it omits the
+// groups that cannot serve because they lost a node. Those groups neither load the model nor free capacity that it
+// could use, so the replacement counts as the model's first replica.
 func startingGroups(o *arbiter.Outcome, problems map[string]podproblem.Problem) (groups []*arbiter.Group, hasRefusedStandIn bool) {
 	if !isStandInRefused(o, problems) {
 		return o.Groups, false
@@ -95,7 +99,8 @@ func startingGroups(o *arbiter.Outcome, problems map[string]podproblem.Problem) 
 	return slices.DeleteFunc(slices.Clone(o.Groups), func(g *arbiter.Group) bool { return isStranded(o, g) }), true
 }
 
-// isStandInRefused reports whether the scheduler finds no room for the stand-in of a group or of a role replica.
+// replacementLacksCapacity reports whether the scheduler finds no capacity for the replacement of a group or a role
+// replica.
 func isStandInRefused(o *arbiter.Outcome, problems map[string]podproblem.Problem) bool {
 	for _, g := range o.Groups {
 		if g.IsPendingReplacement() && isRefusal(problems[g.Name]) {
@@ -120,7 +125,8 @@ func isStranded(o *arbiter.Outcome, g *arbiter.Group) bool {
 	return slices.ContainsFunc(g.Replicas, o.NeedsOtherNode) && (!g.IsKept() || slices.ContainsFunc(g.Roles, lacksReplicas))
 }
 
-// startingPods includes the Pods that this plan deletes for a recovery, because no later plan sees their failure.
+// startingPods returns a group's wanted Pods, except those that are terminating or due for an update. It includes the
+// Pods that this plan deletes for a recovery, because no later plan would see their failure.
 func startingPods(g *arbiter.Group) (pods []*state.Pod) {
 	for r := range g.WantedReplicas() {
 		if !g.Due && !r.Due {
@@ -139,7 +145,7 @@ func freesRoom(g *arbiter.Group) bool {
 	return false
 }
 
-// requiredPods reports whether the Pods without which a group cannot serve all exist, and whether they all have nodes.
+// requiredPods reports whether all Pods that a group needs in order to serve exist, and whether they all have nodes.
 func requiredPods(g *arbiter.Group) (exist, haveNodes bool) {
 	exist = g.IsKept() && g.ActivePods > 0
 	haveNodes = exist && g.HoldsNodes()
@@ -151,7 +157,8 @@ func requiredPods(g *arbiter.Group) (exist, haveNodes bool) {
 	return exist, haveNodes
 }
 
-// lastRejection returns why the last plan could not create an object, unless a quota was the cause or the spec has changed since.
+// lastRejection returns why the previous plan could not create an object. It returns "" if no creation failed, if a
+// quota was the cause, or if the spec has changed since.
 func lastRejection(o *arbiter.Outcome) string {
 	c := meta.FindStatusCondition(o.Status.Conditions, workloadv1alpha1.ConditionProgressing)
 	isRejection := c != nil && (c.Reason == workloadv1alpha1.ReasonCreateFailed || c.Reason == workloadv1alpha1.ReasonNameConflict)

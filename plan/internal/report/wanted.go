@@ -10,11 +10,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target"
 )
 
-// maxWanted bounds status.turn.wanted. A typical model has one or two entries for each role.
+// maxWanted limits the number of entries in status.turn.wanted. A typical model has one or two entries for each role.
 const maxWanted = 100
 
-// wantedReplicas returns status.turn.wanted. The list includes the replicas that have nodes, so it is still correct right after a
-// Pod has failed, and does not change when an urgent Pod is created or scheduled.
+// wantedReplicas returns status.turn.wanted, which tells the control plane which replicas a swapped model needs. The
+// list includes the replicas that already have nodes, so it is still correct right after a Pod has failed, and does not
+// change when an urgent Pod is created or scheduled.
 func wantedReplicas(o *arbiter.Outcome) (wanted []workloadv1alpha1.WantedReplicas) {
 	// The first pass merges the role replicas within each group, and the second pass merges the groups.
 	type inGroup struct {
@@ -45,7 +46,8 @@ func wantedReplicas(o *arbiter.Outcome) (wanted []workloadv1alpha1.WantedReplica
 	return wanted
 }
 
-// ChangesWanted reports whether a new status replaces a published list with a different one. A cold start has no earlier list.
+// ChangesWanted reports whether a new status replaces the published status.turn.wanted with a different list. It
+// returns false on a cold start, which has no earlier list.
 func ChangesWanted(before, after *workloadv1alpha1.TurnStatus) bool {
 	return before != nil && after != nil && !slices.Equal(before.Wanted, after.Wanted)
 }

@@ -1,9 +1,10 @@
-// Package rolloutanalysis has the rules for status.judgedRevisions that both kinds of model share.
+// Package rolloutanalysis maintains status.judgedRevisions, which records whether a new revision fails requests. The
+// ModelServing and VLLMService planners both use it.
 //
-// An entry asks Gangway's own Gateway to compare the answers of a new version with the answers of the old Pods. If the new
-// version fails, the Gateway reports the evidence, and the manager copies it to the entry once. So the verdict outlasts
-// Pods and leaders, and further requests cause no writes. If the evidence points to one Pod, the entry lists that Pod instead, and
-// the comparison continues (suspects.go).
+// An entry asks Gangway's own Gateway to compare a new revision's responses with the old Pods' responses. If the new
+// revision fails, the Gateway reports the evidence, and the manager copies it to the entry once. The result therefore
+// outlasts Pods and leader changes, and further requests cause no writes. If the evidence points to a single Pod, the
+// entry lists that Pod instead, and the comparison continues (suspects.go).
 package rolloutanalysis
 
 import (
@@ -20,14 +21,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Entry is an entry of status.judgedRevisions.
+// Entry is an element of status.judgedRevisions. It records whether one revision fails requests that old Pods serve.
 type Entry = workloadv1alpha1.JudgedRevision
 
-// Analyzer represents the Gateway of a model, with the model's setting.
+// Analyzer updates a model's status.judgedRevisions from the Gateway's report, according to the model's holdRolloutOn
+// setting.
 type Analyzer struct {
-	// HoldRolloutOn is as the gatewayRef has it.
+	// HoldRolloutOn is the model's gatewayRef.holdRolloutOn. It is empty if the field is not set.
 	HoldRolloutOn string
-	// Report is nil behind another Gateway than Gangway's own.
+	// Report is the Gateway's report on the model's Pods. It is nil if the model is not behind Gangway's own Gateway.
 	Report *podreport.Report
 	// Replica returns the Pods of the replica whose entry Pod has the given name, starting with that Pod. It returns nil if the entry Pod
 	// does not exist.
@@ -39,13 +41,13 @@ func (j Analyzer) countedErrors() string {
 	return cmp.Or(j.HoldRolloutOn, workloadv1alpha1.HoldOnServerErrors)
 }
 
-// Compares reports whether new versions are judged at all.
+// Compares reports whether the Gateway compares the model's new revisions with its old Pods at all.
 func (j Analyzer) Compares() bool {
 	return j.Report != nil && j.HoldRolloutOn != workloadv1alpha1.HoldNever
 }
 
-// Review returns the recorded entries that have a failure by now, and the entry that is still open, or nil. A change of
-// holdRolloutOn drops all entries.
+// Review updates copies of the recorded entries with the Gateway's report. It returns the entries whose revisions have
+// failed, and the entry whose comparison is still running, or nil. A change of holdRolloutOn drops all entries.
 func (j Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	for _, e := range recorded {
 		e = *e.DeepCopy()
@@ -64,12 +66,12 @@ func (j Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	return failed, open
 }
 
-// Open returns an entry that begins a comparison.
+// Open returns a new entry, which asks the Gateway to start comparing a revision with the old Pods.
 func (j Analyzer) Open(revision string) *Entry {
 	return &Entry{Revision: revision, HoldRolloutOn: j.countedErrors(), Since: metav1.NewTime(j.Now.Truncate(time.Second))}
 }
 
-// FailureOf returns the evidence against a revision, or nil.
+// FailureOf returns the recorded evidence that a revision fails requests, or nil.
 func FailureOf(entries []Entry, revision string) *workloadv1alpha1.RevisionFailure {
 	return entryOf(entries, revision).Failure
 }
@@ -83,7 +85,8 @@ func entryOf(entries []Entry, revision string) Entry {
 	return Entry{}
 }
 
-// Blame returns the reason and the message of a condition if a revision or one of its Pods fails requests, or two empty strings.
+// Blame returns the reason and the message for a condition if a revision or one of its Pods fails requests. Otherwise
+// it returns two empty strings.
 func Blame(entries []Entry, revision string) (reason, message string) {
 	if f := FailureOf(entries, revision); f != nil {
 		return workloadv1alpha1.ReasonNewRevisionFails, Describe(f)
@@ -94,7 +97,7 @@ func Blame(entries []Entry, revision string) (reason, message string) {
 	return "", ""
 }
 
-// Describe returns the evidence against a revision as a part of a message.
+// Describe formats the evidence that a revision fails requests, for use in a message.
 func Describe(f *workloadv1alpha1.RevisionFailure) string { return describe("the new Pods", f) }
 
 func describe(subject string, f *workloadv1alpha1.RevisionFailure) string {

@@ -14,16 +14,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// A rollback does not repair a GPU. If one new Pod fails requests that other new Pods serve, that Pod is the suspect, and it holds
-// the rollout only until it is deleted. If its replacement fails on other nodes too, the revision is to blame after all.
+// If one new Pod fails requests that other new Pods serve, the cause may be a broken GPU, which a rollback would not
+// repair. That Pod is recorded as a suspect, and it holds the rollout only until it is deleted. If its successor fails
+// on other nodes too, the revision is blamed after all.
 
-// Suspect is a Pod that is blamed instead of its revision.
+// Suspect is a new Pod that fails requests which other new Pods serve. The Pod is blamed instead of its revision.
 type Suspect = workloadv1alpha1.SuspectPod
 
-// maxDeletedSuspects limits the size of the status. The most recent ones are kept.
+// maxDeletedSuspects limits how many deleted suspect Pods an entry remembers, to bound the size of the status. The most
+// recent Pods are kept.
 const maxDeletedSuspects = 8
 
-// Suspects returns a revision's suspect Pods that still exist. There are none once the revision itself is blamed.
+// Suspects returns the existing Pods of a revision that fail requests which its other Pods serve. It returns nil once
+// the revision itself is blamed.
 func Suspects(entries []Entry, revision string) []Suspect {
 	e := entryOf(entries, revision)
 	if e.Failure != nil || e.Suspects == nil {
@@ -32,7 +35,8 @@ func Suspects(entries []Entry, revision string) []Suspect {
 	return e.Suspects.Pods
 }
 
-// DeletedSuspects returns the Pods that were suspects earlier in a revision's rollout.
+// DeletedSuspects returns the Pods that were blamed for failed requests earlier in a revision's rollout, and no longer
+// run.
 func DeletedSuspects(entries []Entry, revision string) []Suspect {
 	if all := entryOf(entries, revision).Suspects; all != nil {
 		return all.DeletedPods
@@ -40,12 +44,12 @@ func DeletedSuspects(entries []Entry, revision string) []Suspect {
 	return nil
 }
 
-// DescribeSuspect returns the evidence against a Pod as a part of a message.
+// DescribeSuspect formats the evidence that a single Pod fails requests, for use in a message.
 func DescribeSuspect(s *Suspect) string {
 	return describe("the new Pod "+s.Name+" on "+DescribeNodes(s), &s.Failure) + "; other new Pods serve the same kind of request"
 }
 
-// DescribeNodes returns "node a", or "nodes a and b".
+// DescribeNodes formats the nodes of a suspect Pod's replica as "node a" or "nodes a and b".
 func DescribeNodes(s *Suspect) string {
 	if len(s.Nodes) == 1 {
 		return "node " + s.Nodes[0]
@@ -53,7 +57,7 @@ func DescribeNodes(s *Suspect) string {
 	return "nodes " + words.Join(s.Nodes)
 }
 
-// noteDeletions moves the suspects that no longer run to DeletedPods. all can be nil.
+// noteDeletions moves the suspect Pods that no longer run from all.Pods to all.DeletedPods. all can be nil.
 func (j Analyzer) noteDeletions(all *workloadv1alpha1.Suspects) {
 	if all == nil {
 		return
@@ -80,8 +84,9 @@ func (j Analyzer) runningReplica(key string) []*corev1.Pod {
 	return pods
 }
 
-// record adds the Gateway's verdict to an entry that has no failure yet. The revision is to blame if the verdict names no Pod, or if
-// each named Pod replaces a suspect that ran on other nodes.
+// record adds the failure that the Gateway reported to an entry that has no failure yet. It blames the revision if the
+// report names no Pod, or if each named Pod replaces an earlier suspect that ran on other nodes. Otherwise it records
+// the named Pods that still run as suspects.
 func (j Analyzer) record(e *Entry, verdict *podreport.Failure) {
 	var suspects []Suspect
 	blamesRevision := true
@@ -115,7 +120,8 @@ func newSuspect(pods []*corev1.Pod, reported podreport.Suspect, evidence *worklo
 	return s
 }
 
-// failsElsewhereToo reports whether a new suspect has replaced a deleted one that ran on entirely different nodes.
+// failsElsewhereToo reports whether a newly blamed Pod has replaced a deleted suspect Pod that ran on entirely
+// different nodes.
 func (j Analyzer) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bool {
 	return e.Suspects != nil && slices.ContainsFunc(e.Suspects.DeletedPods, func(earlier Suspect) bool {
 		sharesNode := slices.ContainsFunc(suspect.Nodes, func(node string) bool { return slices.Contains(earlier.Nodes, node) })
@@ -123,7 +129,8 @@ func (j Analyzer) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod)
 	})
 }
 
-// replaces normally compares names. Where names are not reused, as in a Deployment, any Pod that was created later counts.
+// replaces reports whether pod is the successor of an earlier suspect Pod. A successor normally has the same name.
+// Where names are not reused, as in a Deployment, any Pod that was created since the suspect's failure counts.
 func (j Analyzer) replaces(pod *corev1.Pod, earlier *Suspect) bool {
 	namesakes := j.Replica(earlier.Name)
 	isNameReused := len(namesakes) > 0 && string(namesakes[0].UID) != earlier.UID

@@ -1,5 +1,6 @@
-// Package routestatus repeats in the status of a model what Gangway's own Gateway has found out about the other models behind its
-// names. The model is served either way, so no other condition depends on these. They lack their time and their generation.
+// Package routestatus copies conditions from a model's HTTPRoute to the model's status. They contain what Gangway's own
+// Gateway has found out about the other models that serve the same names, such as a fallback. The model is served
+// either way, so no other condition depends on them. The caller sets their transition time and generation.
 package routestatus
 
 import (
@@ -11,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// FallbackResolved is nil without a fallback, and until the Gateway has reported on an HTTPRoute with the fallback of the spec.
+// FallbackResolved returns the model's FallbackResolved condition. It returns nil if the model has no fallback, or if
+// the Gateway has not yet reported on an HTTPRoute with the spec's fallback.
 func FallbackResolved(in route.Input) *metav1.Condition {
 	c := repeat(in, conditions.FallbackResolved, conditions.ModelFallbackResolved)
 	if c == nil {
@@ -24,7 +26,8 @@ func FallbackResolved(in route.Input) *metav1.Condition {
 	return c
 }
 
-// AccessPoliciesDiffer is nil unless the model shares an alias with a model that has other guards.
+// AccessPoliciesDiffer returns the model's GuardsDiffer condition. It returns nil unless the model shares an alias with
+// a model that has different access policies.
 func AccessPoliciesDiffer(in route.Input) *metav1.Condition {
 	return repeat(in, conditions.GuardsDiffer, conditions.ModelGuardsDiffer)
 }

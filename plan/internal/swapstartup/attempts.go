@@ -16,20 +16,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// attempt is a run of a container, or the life of a Pod, that has ended.
+// attempt is a failed attempt to start: one run of a container, or the lifetime of a Pod that has terminated.
 type attempt struct {
 	began, ended time.Time
 	cause        string
-	// isRepeated is true if the kubelet has counted an earlier failure, which no plan may have seen.
+	// isRepeated is true if the kubelet has also counted an earlier failure, which the planner may never have observed.
 	isRepeated bool
 }
 
-// lagTime is how much older than the record a Pod must be to belong to an earlier start. The record can be written late.
+// lagTime is how much older than the startup record a Pod must be to belong to an earlier startup. The margin is needed
+// because the record can be written late.
 const lagTime = time.Minute
 
-// countedPods leaves out the Pods that predate an edit, or were already failing before this startup. A broken canary must not
-// fail a model whose good replica loads again after one crash. These Pods do count if no other Pod can start, as after an edit that
-// a partition holds back, or whose surge does not fit. The model would otherwise seem to load until its deadline.
+// countedPods returns the Pods whose failures count toward this startup. It omits Pods that predate an edit or were
+// already failing before this startup, because a broken canary must not fail a model whose good replica is reloading
+// after one crash. Those Pods do count if no other Pod can start, as after an edit that a partition holds back or whose
+// surge does not fit. Otherwise the model would seem to be loading until its deadline.
 func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) []*state.Pod {
 	others := slices.DeleteFunc(slices.Clone(o.Pods), func(p *state.Pod) bool {
 		if o.MixesTemplates {
@@ -37,7 +39,7 @@ func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.
 		}
 		return !p.HasBeenReady() && !p.Updating && p.CreationTimestamp.Add(lagTime).Before(record.Time.Time)
 	})
-	// A worker or a router can be Ready beside an entry that crashes.
+	// Ready Pods do not count, because a worker or a router can be Ready while the entry Pod keeps crashing.
 	canStart := func(p *state.Pod) bool { return !state.IsReady(p.Pod) && !p.IsFinished() && !facts.IsUnschedulable(p) }
 	if !o.HasAllPods || o.FreesCapacity || slices.ContainsFunc(others, canStart) || hasJustFreedRoom(record, clock) {
 		return others
@@ -45,11 +47,13 @@ func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.
 	return o.Pods
 }
 
-// failedAttempts returns the attempts that the Pods still show and that began since some time, in the order of their ends.
+// failedAttempts returns the failed attempts that are still visible in the Pods' statuses and did not begin before
+// since, sorted by their end times.
 func failedAttempts(pods []*state.Pod, since time.Time) (all []attempt) {
 	for _, p := range pods {
 		runs := failedRuns(p, since)
-		// The reason of a Pod, such as Evicted, says more than the exit codes of the containers that were killed for it.
+		// A Pod's reason, such as Evicted, is more informative than the exit codes of the containers that were killed
+		// as a result.
 		if p.IsFinished() && (len(runs) == 0 || p.Status.Reason != "") {
 			created := p.CreationTimestamp.Time
 			cause := withDetails("a Pod terminated", cmp.Or(p.Status.Message, p.Status.Reason))
@@ -73,7 +77,7 @@ func failedRuns(p *state.Pod, since time.Time) (runs []attempt) {
 		if exit == nil || !exitedcontainers.CountsRestarts(p, c.Name) || p.IsPlannedRestart(c) {
 			continue
 		}
-		// vLLM exits with 0 when its engine has died, so only an init container can succeed.
+		// vLLM exits with code 0 when its engine has crashed, so only an init container's exit can be a success.
 		if isInit := i < len(p.Status.InitContainerStatuses); isInit && exit.ExitCode == 0 {
 			continue
 		}
@@ -82,7 +86,7 @@ func failedRuns(p *state.Pod, since time.Time) (runs []attempt) {
 			exits++ // The kubelet counts a restart only when the container runs again.
 		}
 		runs = append(runs, attempt{
-			// A container whose command does not exist has no time of its start.
+			// A container whose command does not exist has no start time.
 			began: later(created, exit.StartedAt.Time), ended: later(created, exit.FinishedAt.Time),
 			cause:      fmt.Sprintf("container %q terminated with %s", c.Name, exitlog.Describe(exit)),
 			isRepeated: exits > 1 && !created.Before(since),
@@ -91,7 +95,8 @@ func failedRuns(p *state.Pod, since time.Time) (runs []attempt) {
 	return runs
 }
 
-// findObstacle returns what keeps a Pod from being created or a container from running, or "".
+// findObstacle returns the error that keeps a Pod from being created or a container from running, or "" if there is
+// none.
 func findObstacle(rejection string, pods []*state.Pod) string {
 	if rejection != "" {
 		return withDetails("its Pods cannot be created", rejection)
@@ -119,7 +124,8 @@ func containersOf(p *state.Pod) []corev1.ContainerStatus {
 	return slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses)
 }
 
-// withDetails adds the start of another component's message, on one line. The condition Ready has the whole message.
+// withDetails appends up to 300 characters of another component's message to cause, on a single line. The Ready
+// condition contains the whole message.
 func withDetails(cause, details string) string {
 	if details == "" {
 		return cause

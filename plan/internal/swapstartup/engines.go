@@ -15,23 +15,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// deviceRefusal is the reason of a Pod to which the kubelet could not give its devices.
+// reasonAdmissionError is the status reason of a Pod to which the kubelet could not allocate its devices.
 const deviceRefusal = "UnexpectedAdmissionError"
 
-// EngineFailure is the last attempt to start a Pod's engine, if the Pod's replica never served during that attempt.
+// EngineFailure describes the last failed attempt to start a Pod's engine. The Pod's replica never served during that
+// attempt.
 type EngineFailure struct {
 	Pod          *state.Pod
 	Began, Ended time.Time
-	// Exit is the exit code with the last error line.
+	// Exit describes the failure, usually with the exit code and the last error line.
 	Exit string
-	// RunsAgain is true if the kubelet has begun the next start.
+	// RunsAgain is true if the kubelet has already restarted the container.
 	RunsAgain bool
 	// Attempts is how often the kubelet has failed to prepare the Pod's DRA devices. It is 0 for other failures.
 	Attempts int32
 }
 
-// EngineFailures returns the failed starts that the Pods of one replica show, the earliest first. A crash of an engine that has
-// served may be the fault of a request, and a failed download is no fault of the node, so neither is among them.
+// EngineFailures returns the startup failures that one replica's Pods show, with the earliest first. It omits the crash
+// of an engine that has served, which a request may have caused, and a failed download, which is not the node's fault.
 func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
 	if unprepared := deviceFailures(pods); len(unprepared) > 0 {
 		return unprepared
@@ -45,7 +46,8 @@ func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
 			failures = append(failures, run)
 		}
 	}
-	// An engine also gives up while it waits for a Pod that has no node, pulls its image or downloads.
+	// An engine also exits if it waits too long for another Pod that is unscheduled, pulling its image or downloading
+	// weights.
 	if len(failures) == 0 || slices.ContainsFunc(pods, hasNeverRun) {
 		return nil
 	}
@@ -75,7 +77,7 @@ func deviceFailures(pods []*state.Pod) (failures []EngineFailure) {
 }
 
 func lastRun(p *state.Pod) (run EngineFailure, hasEnded bool) {
-	// The reason of a Pod, such as Evicted, says that its containers were stopped from outside.
+	// A Pod's reason, such as Evicted, means that its containers were stopped from outside.
 	wasStopped := p.IsTerminating() || p.Status.Reason != ""
 	hasExit := func(c corev1.ContainerStatus) bool { return exitlog.Last(&c) != nil }
 	if wasStopped || !slices.ContainsFunc(p.Status.ContainerStatuses, hasExit) {
@@ -88,12 +90,13 @@ func lastRun(p *state.Pod) (run EngineFailure, hasEnded bool) {
 	}
 	run = EngineFailure{Pod: p, Began: exit.StartedAt.Time, Ended: exit.FinishedAt.Time, Exit: exitlog.Describe(exit), RunsAgain: c.State.Running != nil}
 	if run.Began.Unix() <= 0 {
-		run.Began = run.Ended // The runtime could not start the container, for example because the GPU's driver does not answer.
+		run.Began = run.Ended // The runtime could not start the container, for example because the GPU driver does not respond.
 	}
 	return run, true
 }
 
-// engineStatus returns an empty status until the kubelet reports one.
+// engineStatus returns the status of a Pod's engine container, or an empty status if the kubelet has not reported it
+// yet.
 func engineStatus(p *state.Pod) *corev1.ContainerStatus {
 	name := engine.Read(&p.Spec).Container().Name
 	for i := range p.Status.ContainerStatuses {
@@ -109,8 +112,8 @@ func hasNeverRun(p *state.Pod) bool {
 	return c.State.Running == nil && exitlog.Last(c) == nil
 }
 
-// downSince returns a time since which a replica has not served, or zero if it serves. One Pod does not tell, because a worker
-// without probes is Ready whenever it runs.
+// downSince returns a time since which a replica has not served, or the zero time if all of its Pods are Ready. It must
+// check every Pod, because a worker without probes is Ready whenever it runs.
 func downSince(pods []*state.Pod) (earliest time.Time) {
 	for _, p := range pods {
 		since := p.CreationTimestamp.Time
@@ -124,7 +127,7 @@ func downSince(pods []*state.Pod) (earliest time.Time) {
 	return earliest
 }
 
-// initializedSince returns when the last of some Pods completed its init containers.
+// initializedSince returns when the last of the Pods completed its init containers.
 func initializedSince(pods []*state.Pod) (latest time.Time) {
 	for _, p := range pods {
 		c := cmp.Or(p.Condition(corev1.PodInitialized), &corev1.PodCondition{})

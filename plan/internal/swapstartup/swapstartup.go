@@ -1,10 +1,12 @@
-// Package swapstartup judges an awake model with yieldSeconds of which no replica serves: it loads, has no room, or has failed to
-// start. The control plane lets a model keep its GPUs only while it loads.
+// Package swapstartup analyzes the startup of a model that uses model swapping (yieldSeconds), is not scaled to zero,
+// and has no serving replica. Such a model is loading, lacks capacity, or has failed to start. The control plane lets
+// the model keep its GPUs only while it is loading.
 //
-// A model has failed twice if an attempt fails that began after the first failure. So three replicas that crash together have
-// failed once, and the crash of an engine that has served is no failed start at all.
+// A startup has failed after two failures, where the second attempt must have begun after the first failure. Three
+// replicas that crash together therefore count as one failure, and the crash of an engine that has served is not a
+// startup failure at all.
 //
-// engines.go finds the failed starts for which a node may be to blame, in any model.
+// engines.go applies to any model, and finds the startup failures that a node may have caused.
 package swapstartup
 
 import (
@@ -22,44 +24,48 @@ import (
 )
 
 const (
-	// retryTime is how long an obstacle must last to count as a second failure. Nobody reports how often an image was pulled
-	// or a Pod refused, and the kubelet tries again after 10 s.
+	// retryTime is how long an error such as a failed image pull must last to count as a second failure. Kubernetes
+	// does not report how often a pull failed or a Pod was rejected, and the kubelet retries after 10 s.
 	retryTime = 20 * time.Second
-	// noticeTime is how long a refusal can be out of date after room was freed. It is the longest back-off of kube-scheduler.
+	// schedulerLag is how long a Pod can still be marked unschedulable after capacity was freed. It is kube-scheduler's
+	// longest back-off.
 	noticeTime = 10 * time.Second
 )
 
-// Observed describes a model of either kind.
+// Observed describes the Pods and the scheduling state of a starting ModelServing or VLLMService.
 type Observed struct {
 	TemplateHash string
-	// Pods leaves out the Pods that terminate, or that a rollout is about to replace.
+	// Pods lists the model's Pods, except those that are terminating or that a rollout is about to replace.
 	Pods []*state.Pod
-	// MixesTemplates is true if Pods can include Pods that predate an edit. Only their age distinguishes them from the new Pods.
+	// MixesTemplates is true if Pods can include Pods that predate an edit of the template. Only their age
+	// distinguishes them from the new Pods.
 	MixesTemplates bool
-	// HasAllPods says that Pods has each wanted Pod, or that a quota refuses the missing ones.
+	// HasAllPods is true if Pods contains every wanted Pod, or if a quota rejects the missing Pods.
 	HasAllPods bool
-	// WasDown says that no replica served in the last status either.
+	// WasDown is true if no replica was serving in the previous status either.
 	WasDown bool
-	// IsPlaced says that a replica has its required Pods on nodes.
+	// IsPlaced is true if at least one replica has all of its required Pods on nodes.
 	IsPlaced bool
-	// LacksCapacity says that the scheduler, a queue or a quota refuses each replica.
+	// LacksCapacity is true if the scheduler, a queue or a quota rejects every replica.
 	LacksCapacity bool
-	// FreesCapacity says that Pods of the model terminate on their nodes.
+	// FreesCapacity is true if some of the model's Pods are terminating and still occupy their nodes.
 	FreesCapacity bool
-	// Rejection is the API server's message if no replica gets its Pods, for another cause than a quota.
+	// Rejection is the API server's error message if no replica's Pods can be created, for a cause other than a quota.
 	Rejection string
 	Deadline  time.Duration
 }
 
-// Analysis is the result of Analyze. The zero value is for a model that serves or sleeps.
+// Analysis is the result of Analyze. The zero value describes a model that is serving or scaled to zero.
 type Analysis struct {
 	Record *workloadv1alpha1.StartStatus
-	// obstacle is a failure only while it lasts. A model whose missing Secret has been created loads, and keeps its GPUs.
+	// obstacle describes an error that keeps Pods or containers from starting. It counts as a failure only while it
+	// lasts: once a missing Secret is created, the model loads and keeps its GPUs.
 	obstacle  string
 	hasNoRoom bool
 }
 
-// Analyze continues the record of the last plan, which may be nil.
+// Analyze decides whether a starting model is loading, lacks capacity or has failed to start. last is the startup
+// record from the previous plan, and can be nil.
 func Analyze(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) Analysis {
 	now := metav1.NewTime(clock.Now.Truncate(time.Second))
 	if o.MixesTemplates && (last == nil || last.TemplateHash != o.TemplateHash) {
@@ -69,7 +75,8 @@ func Analyze(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock)
 	isRefused := o.LacksCapacity && !o.IsPlaced
 	mayBeOutdated := isRefused && hasJustFreedRoom(record, clock)
 	hasNoRoom := isRefused && !o.FreesCapacity && !mayBeOutdated
-	// A failure ends when the model has lost its room, or the model would never ask for another turn.
+	// A recorded failure ends when the model has lost its capacity. Otherwise the model would never ask to be swapped
+	// in again.
 	if record.Failure != "" && !hasNoRoom {
 		return Analysis{Record: record}
 	}
@@ -88,14 +95,15 @@ func Analyze(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock)
 	return Analysis{Record: record, obstacle: obstacle, hasNoRoom: hasNoRoom}
 }
 
-// continueRecord returns a copy of the last record, or a new record if there is none for these Pods.
+// continueRecord returns an updated copy of the previous startup record. It starts a new record if there is none, or if
+// the Pod template has changed.
 func continueRecord(last *workloadv1alpha1.StartStatus, o Observed, now metav1.Time) *workloadv1alpha1.StartStatus {
 	record := last.DeepCopy()
 	if record == nil || record.TemplateHash != o.TemplateHash {
 		record = &workloadv1alpha1.StartStatus{Time: now, TemplateHash: o.TemplateHash}
 	}
 	if last == nil && o.WasDown {
-		// The start began before the model had yieldSeconds, or before an upgrade of Gangway.
+		// The startup began before the model had yieldSeconds, or before an upgrade of Gangway.
 		for _, p := range o.Pods {
 			if !p.HasBeenReady() && p.CreationTimestamp.Before(&record.Time) {
 				record.Time = p.CreationTimestamp
@@ -113,7 +121,8 @@ func hasJustFreedRoom(record *workloadv1alpha1.StartStatus, clock *facts.Clock) 
 	return record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
 }
 
-// countAttempts records the first failed attempt, and returns the cause of a second.
+// countAttempts records the time of the first failed startup attempt. It returns the cause of a second failed attempt,
+// or "" if there is none.
 func countAttempts(record *workloadv1alpha1.StartStatus, pods []*state.Pod) string {
 	for _, a := range failedAttempts(pods, record.Time.Time) {
 		record.FirstFailureTime = cmp.Or(record.FirstFailureTime, &metav1.Time{Time: a.ended})
@@ -125,7 +134,8 @@ func countAttempts(record *workloadv1alpha1.StartStatus, pods []*state.Pod) stri
 	return ""
 }
 
-// countObstacle is countAttempts for what keeps a container from running at all.
+// countObstacle handles an error that keeps a container from running at all, such as a failed image pull. It records
+// the time of the first failure, and returns cause once retryTime has passed since then. Until then it returns "".
 func countObstacle(record *workloadv1alpha1.StartStatus, cause string, clock *facts.Clock) string {
 	if cause == "" {
 		return ""
@@ -151,22 +161,23 @@ func missedDeadline(record *workloadv1alpha1.StartStatus, o Observed, clock *fac
 	return fmt.Sprintf("it did not become Ready within %.0f s", o.Deadline.Seconds())
 }
 
-// Describe returns the condition Asleep with the verdict as its reason, unless the model only loads.
+// Describe returns the Asleep condition with a reason that says whether the model has failed to start or lacks
+// capacity. If the model is simply loading, the condition is unchanged.
 func (v Analysis) Describe(asleep metav1.Condition) metav1.Condition {
 	switch {
 	case v.Record == nil, asleep.Reason == workloadv1alpha1.ReasonNoDemandReports:
 	case v.Record.Failure != "", v.obstacle != "":
 		asleep.Reason, asleep.Message = swapstate.ReasonFailedToStart, cmp.Or(v.Record.Failure, v.obstacle)
 	case v.hasNoRoom && asleep.Reason == workloadv1alpha1.ReasonAwake:
-		asleep.Reason = swapstate.ReasonLacksCapacity // The message is from the Gateway, and says who answers meanwhile.
+		asleep.Reason = swapstate.ReasonLacksCapacity // Keep the Gateway's message, which says what serves the requests in the meantime.
 	case v.hasNoRoom:
 		asleep.Reason, asleep.Message = swapstate.ReasonLacksCapacity, "the model is scaling up from zero, but there is no capacity for its first replica"
 	}
 	return asleep
 }
 
-// CannotStart reports whether the conditions of a model say that it has no room or has failed to start. Such a model has no Pods
-// that work, and so loses nothing by its sleep.
+// CannotStart reports whether a model's conditions say that it lacks capacity or has failed to start. Such a model has
+// no working Pods, so it loses nothing by scaling to zero.
 func CannotStart(conditions ...metav1.Condition) bool {
 	return swapstate.StartupProblem(conditions).Reason != ""
 }

@@ -9,26 +9,27 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Progress describes how far the rollout of a coordinated role has come in one group. It ignores optional replicas that do not fit,
-// and replacement replicas that have not taken over.
+// Progress describes how far the rollout of a role in roleCoordination has come in one group. It ignores optional
+// replicas that do not fit, and replacement replicas that have not taken over.
 type Progress struct {
 	// total is the number of replicas that the rollout updates. Old counts those that have not started their update.
 	total, Old int
 	// An updated replica counts as Starting until it has been Ready for minReadySeconds, and then as ready.
 	Starting, ready int
-	// loadedOld is the number of replicas that work with an old template.
+	// loadedOld is the number of replicas that have an old template and are not down.
 	loadedOld int
 	// Changed is true if the rollout changes the role. runsOld is true if the role still has Pods with an old template.
 	Changed, runsOld bool
-	// IsDown is true if no replica of the role is loaded.
+	// IsDown is true if all of the role's replicas in the group are down.
 	IsDown bool
-	// Missing lists the roles that need an updated replica before this role can start.
+	// Missing lists the roles that need an updated replica before this role can start its update.
 	Missing []string
 	// Callers lists the roles whose old replicas depend on this role.
 	Callers []string
 	// waitsForPartners is true if this prefill or decode role cannot continue until its counterpart does.
 	waitsForPartners bool
-	// limit is how many replicas maxSkew allows to start their update, relative to the Slowest role.
+	// limit is how many replicas maxSkew allows to start their update. It depends on the progress of the role named by
+	// Slowest.
 	limit   int
 	Slowest string
 }
@@ -38,16 +39,18 @@ func (p *Progress) done() int    { return min(p.ready, p.started()) }
 
 func (p *Pool) awaitsDependency() bool { return p.Progress != nil && len(p.Progress.Missing) > 0 }
 
-// KeepsLastOld reports whether the last old replica must stay for its callers' old replicas. A role's only replica cannot stay,
-// because the callers wait for its successor.
+// KeepsLastOld reports whether the role's last old replica must stay, because old replicas of other roles depend on it.
+// A role's only replica cannot stay, because those roles wait for its updated successor.
 func (p *Progress) KeepsLastOld() bool {
 	return p.loadedOld == 1 && len(p.Callers) > 0 && p.ready+p.Starting > 0
 }
 
-// IsAtMaxSkew reports whether the role must not start any more updates.
+// IsAtMaxSkew reports whether the role is as far ahead of the slowest role as maxSkew allows, and so must not start any
+// more updates.
 func (p *Progress) IsAtMaxSkew() bool { return p.total-p.Old >= p.limit }
 
-// After returns the progress after one more replica has started its update.
+// After returns the progress after one more replica has started its update. wasLoaded is true if that replica was not
+// down.
 func (p Progress) After(wasLoaded bool) *Progress {
 	p.Old--
 	p.Starting++
@@ -57,14 +60,16 @@ func (p Progress) After(wasLoaded bool) *Progress {
 	return &p
 }
 
-// limitsOthers reports whether the role counts toward maxSkew. It does not count while it only waits for its callers or partners.
+// limitsOthers reports whether the role's progress limits the other roles through maxSkew. It does not while the role
+// only waits for the roles that depend on it, or for its prefill or decode counterpart.
 func (p *Progress) limitsOthers() bool {
 	isKept := p.Old == 1 && p.KeepsLastOld() || p.waitsForPartners
 	onlyWaits := isKept && p.done() == p.started()
 	return p.Changed && p.done() < p.total && !onlyWaits
 }
 
-// coordinate sets the Progress of a group's coordinated roles.
+// coordinate sets the Progress of each of a group's roles that roleCoordination lists. It does nothing if the group is
+// not in a rollout.
 func coordinate(m *Model, g *Group) {
 	if isRolling := g.Outdated || g.Record.Replacement != nil || m.Unproven.Fallback != nil; !isRolling {
 		return
@@ -111,7 +116,8 @@ func (p *Progress) count(r *Replica, health facts.Health, isOld bool) {
 	p.runsOld = p.runsOld || isOld || r.HasPodsOfOtherTemplate() || slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.AwaitsImages })
 }
 
-// previousRevision returns the revision that a role in a group is leaving. During a rollback, that is not the current revision.
+// previousRevision returns the revision from which a role in a group is being updated. During a rollback, that is not
+// the status's current revision.
 func previousRevision(m *Model, g *Group, role string) (previous *state.Revision) {
 	if current := m.policies.of(role).current; current != m.Update {
 		previous = current
@@ -124,8 +130,9 @@ func previousRevision(m *Model, g *Group, role string) (previous *state.Revision
 	return cmp.Or(previous, m.Update)
 }
 
-// findDependencies sets a role's Callers and Missing. In a chain of dependencies, only the first changed role waits for the others'
-// updated replicas, because those receive no requests from the new version until that role is updated.
+// findDependencies sets Callers and Missing in a role's Progress. In a chain of dependencies, only the first changed
+// role waits for the other roles' updated replicas, because those replicas receive no requests from the new version
+// until that role is updated.
 func findDependencies(m *Model, role *Role, all []*Role) {
 	p, hasChangedCaller := role.Progress, false
 	for _, caller := range all {
@@ -155,7 +162,8 @@ func lacksNewReplica(m *Model, role *Role) bool {
 	return p.Changed && p.ready == 0 && expectsReplicas
 }
 
-// limitSkew lets each role start ceil((the slowest role's ready fraction + maxSkew) × total) updates.
+// limitSkew applies maxSkew, which is a percentage. It lets each role start ceil((the slowest role's ready fraction +
+// maxSkew) × total) updates.
 func limitSkew(all []*Role, maxSkew int) {
 	slowest, name := &Progress{total: 1, ready: 1}, ""
 	for _, role := range all {

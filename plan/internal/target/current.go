@@ -8,11 +8,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A pause or a partition gives the current revision to added units. Scaling can remove all of that revision's Pods, so the status
-// records it, both for the groups and for each role that the rollout replaces.
+// The current revision is the revision that a rollout is leaving. Under a pause or a partition, added groups and role
+// replicas get that revision. Scaling can remove all of its Pods, so the status records it, both for the groups and for
+// each role that the rollout replaces.
 
-// findCurrent returns the current revision for a role or, for "", the groups. name is the revision that the status recorded. The
-// Pods' oldest revision is used instead if the recorded one is unknown, or if it has no Pods while another outdated revision works.
+// findCurrent returns the revision that the rollout is leaving, for a role or, if role is "", for the groups. name is
+// the revision that the status recorded. The Pods' oldest revision is used instead if the recorded revision is unknown,
+// or if it has no Pods while another outdated revision works.
 func findCurrent(m *Model, role, name string) *state.Revision {
 	named := m.RevisionNamed(name)
 	if m.WouldFailRequests(role, named) {
@@ -22,7 +24,7 @@ func findCurrent(m *Model, role, name string) *state.Revision {
 		return cmp.Or(m.RestoredInUse(role), m.Update)
 	}
 	if facts.LacksWeights(named) {
-		named = nil // It was withdrawn during its download, so it never had Pods for a pause or a partition to keep.
+		named = nil // The revision was replaced while its weights were downloading, so it never had Pods for a pause or a partition to keep.
 	}
 	var oldest, working *state.Revision
 	for _, g := range m.Groups {
@@ -46,7 +48,8 @@ func findCurrent(m *Model, role, name string) *state.Revision {
 	return cmp.Or(firstCreated(m, oldest, working), m.Update)
 }
 
-// firstCreated returns the older of two revisions, either of which can be nil. After a rollback, their numbers do not show their age.
+// firstCreated returns the older of two revisions, either of which can be nil. It compares creation times first,
+// because after a rollback the revision numbers do not show their age.
 func firstCreated(m *Model, a, b *state.Revision) *state.Revision {
 	if a == nil || b == nil || a == b {
 		return cmp.Or(a, b)
@@ -57,7 +60,8 @@ func firstCreated(m *Model, a, b *state.Revision) *state.Revision {
 	return b
 }
 
-// NextCurrent returns the current revision to record in the new status for a role or, for "", the groups. It can be nil.
+// NextCurrent returns the current revision to record in the new status, for a role or, if role is "", for the groups.
+// That becomes the update revision once the rollout has finished. The result can be nil.
 func (m *Model) NextCurrent(role string) *state.Revision {
 	if current := m.policies.of(role).current; current == nil || current == m.Update || !m.isRolledOut(role) {
 		return current
@@ -65,8 +69,9 @@ func (m *Model) NextCurrent(role string) *state.Revision {
 	return m.Update
 }
 
-// isRolledOut reports whether a rollout has finished. Units must exist, all of them must be updated, and an added unit must get the
-// update revision too. It is not enough that the old Pods are gone, because a scale-down might have removed them.
+// isRolledOut reports whether the rollout of a role, or of the groups if role is "", has finished. Replicas must exist,
+// all of them must be updated, and an added replica must get the update revision too. It is not enough that the old
+// Pods are gone, because a scale-down might have removed them.
 func (m *Model) isRolledOut(role string) bool {
 	if m.Paused || m.Held || m.Unproven.byRole[role] != nil {
 		return false

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
 )
 
-// Divisions returns status.nameSplit.divisions, which tells autoscalers how scaling would affect the served names.
+// Divisions returns status.nameSplit.divisions, which tells autoscalers how the replicas are divided between revisions,
+// and how scaling would affect the served model names.
 func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1alpha1.DivisionStatus {
 	groups := m.division("", ptr.Deref(m.Spec.Replicas, 1), split)
 	rollsRoles := m.Strategy.RollsRoles()
@@ -20,7 +21,7 @@ func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1a
 	for _, role := range m.Spec.Template.Roles {
 		d := m.division(role.Name, ptr.Deref(role.Replicas, 1), split)
 		switch {
-		case !rollsRoles && hasBoth(groups): // The role grows in the groups of both revisions.
+		case !rollsRoles && hasBoth(groups): // Scaling the role adds replicas to the groups of both revisions.
 			d.Earlier, d.Update, d.Growth, d.MinReplicas = groups.Earlier, groups.Update, workloadv1alpha1.GrowthProportional, 0
 			roles = append(roles, d)
 		case rollsRoles && (d.Earlier > 0 || !version.SameTemplate(role.Name, m.NextCurrent(role.Name), m.Update)):
@@ -35,7 +36,9 @@ func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1a
 
 func hasBoth(d workloadv1alpha1.DivisionStatus) bool { return d.Earlier > 0 && d.Update > 0 }
 
-// division describes a role's replicas or, for "", the groups. wanted is their count in the spec, which for a role is per group.
+// division counts how many of a role's replicas have the update revision and how many have an earlier revision, and
+// describes how scaling would change that. If role is "", it counts the groups. wanted is their number in the spec,
+// which for a role is per group.
 func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.NameSplitStatus) workloadv1alpha1.DivisionStatus {
 	d := workloadv1alpha1.DivisionStatus{Role: role, Growth: workloadv1alpha1.GrowthUpdate}
 	if m.Paused {
@@ -66,11 +69,12 @@ func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.Name
 	return d
 }
 
-// minReplicas returns the count that keeps one replica for each set of served names. It exceeds wanted only if a name has no replica.
-// Renaming a single replica with a surge therefore needs no extra GPU, and neither does raising a partition to stop a rollout.
+// minReplicas returns the lowest replica count that keeps one replica for each set of served model names. kinds is the
+// number of distinct templates in use. The result exceeds wanted only if a name has no replica. Renaming a single
+// replica with a surge therefore needs no extra GPU, and neither does raising a partition to stop a rollout.
 func minReplicas(d workloadv1alpha1.DivisionStatus, wanted, kinds int32, split *workloadv1alpha1.NameSplitStatus) int32 {
 	lacksReplica := len(split.Update) > 0 && d.Update == 0 || len(split.Earlier) > 0 && d.Earlier == 0 && d.Update > 0
-	// During a pause, a scale-down keeps one replica of each kind regardless of the partition.
+	// During a pause, a scale-down keeps one replica of each template regardless of the partition.
 	followsPartition := d.Partition != nil && d.Growth != workloadv1alpha1.GrowthPaused
 	beyondPartition := firstBeyond(d.Partition)
 	switch {
@@ -87,9 +91,10 @@ func minReplicas(d workloadv1alpha1.DivisionStatus, wanted, kinds int32, split *
 	}
 }
 
-// firstBeyond returns the lowest replica count at which a partition leaves a replica unprotected, or 0 if there is none.
+// firstBeyond returns the lowest replica count at which a partition leaves at least one replica to be updated, or 0 if
+// there is no such count.
 func firstBeyond(partition *intstr.IntOrString) int32 {
-	const largestPool = 100 // A partition of 99% needs this many replicas.
+	const largestPool = 100 // A partition of 99% needs this many replicas to leave one of them to be updated.
 	for i := range largestPool {
 		if size := partitionOf(partition, 1) + 1 + i; partitionOf(partition, size) < size {
 			return int32(size)
@@ -99,6 +104,6 @@ func firstBeyond(partition *intstr.IntOrString) int32 {
 }
 
 func partitionOf(partition *intstr.IntOrString, replicas int) int {
-	protected, _ := intstr.GetScaledValueFromIntOrPercent(partition, replicas, true) // Without a partition, it is 0.
+	protected, _ := intstr.GetScaledValueFromIntOrPercent(partition, replicas, true) // The result is 0 for a nil partition.
 	return protected
 }

@@ -13,23 +13,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// fallbacks are the older revisions that are known to work. The update revision is unproven until a unit has served with it for
-// minReadySeconds, and until then the rest of the model recovers and scales up with a fallback. There is no fallback if the update
-// revision is proven, or if no revision has served.
+// fallbacks contains the older revisions that are known to work. The update revision is unproven until a group or role
+// replica has served with it for minReadySeconds, and until then the rest of the model recovers and scales up with a
+// fallback revision. There is no fallback if the update revision is proven, or if no revision has served.
 //
 // Throughout this file, the role "" stands for whole groups.
 type fallbacks struct {
-	// Fallback is the newest fallback, or nil.
+	// Fallback is the newest fallback revision of any role or of the groups, or nil if there is none.
 	Fallback *state.Revision
-	// byRole and lastServed contain each role's fallback, and the revision that served last.
+	// byRole maps each role to its fallback revision. lastServed maps each role to the revision that served last.
 	byRole, lastServed map[string]*state.Revision
-	// frozen contains the fallbacks of the roles that were scaled to zero while their templates were unproven.
+	// frozen contains the fallback revisions of the roles that were scaled to zero while their templates were unproven.
 	frozen map[string]*state.Revision
 	// older maps the hash of each older revision to the best health among its groups.
 	older map[string]facts.Health
 }
 
-// findFallbacks finds a fallback for the groups or for each role, depending on which of them the rollout replaces.
+// findFallbacks finds a working older revision to use while the update revision is unproven. It does so for the groups
+// or for each role, depending on which of them the rollout replaces.
 func findFallbacks(m *Model) fallbacks {
 	all := fallbacks{
 		byRole: map[string]*state.Revision{}, lastServed: map[string]*state.Revision{},
@@ -49,7 +50,7 @@ func findFallbacks(m *Model) fallbacks {
 	return all
 }
 
-// find sets the fallback of a role, and the revision that served last.
+// find records the fallback revision and the revision that served last, for a role or, if role is "", for the groups.
 func (all *fallbacks) find(m *Model, role string) {
 	if !m.policies.of(role).rolls {
 		return
@@ -77,7 +78,8 @@ func (all *fallbacks) find(m *Model, role string) {
 	all.Fallback = facts.Newer(all.Fallback, fallback)
 }
 
-// chooseFallback returns the fallback of a role, or nil if the update revision is proven. It also returns the revision that served last.
+// chooseFallback returns the older revision that a role uses while the update revision is unproven, or nil if the
+// update revision is proven. It also returns the revision that served last.
 func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServed *state.Revision) {
 	recorded := RecordedLastServed(f, role)
 	wasProven := version.SameTemplate(role, recorded, f.Update) && !f.WouldFailRequests(role, f.Update)
@@ -95,11 +97,13 @@ func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServ
 	return fallback, cmp.Or(e.stable, recorded)
 }
 
-// evidence is what the health of units shows about their revisions. It ignores units that fail requests.
+// evidence summarizes what the health of groups or role replicas shows about their revisions. It ignores groups and
+// replicas that fail requests.
 type evidence struct {
-	// update is the best health among the updated units.
+	// update is the best health among the groups or replicas that have the update revision.
 	update facts.Health
-	// stable is the newest older revision among the stable units, and loaded is the newest among the units that are not down.
+	// stable is the newest older revision with a stable group or replica. loaded is the newest older revision with a
+	// group or replica that is not down.
 	stable, loaded *state.Revision
 }
 
@@ -116,7 +120,8 @@ func (e *evidence) add(health facts.Health, isUpdated bool, own *state.Revision)
 	}
 }
 
-// roleEvidence examines a role's replicas in some groups. One stable replica in any group proves the role's template.
+// roleEvidence summarizes the health of a role's replicas in the given groups, by revision. One stable updated replica
+// in any group proves that the role's new template works.
 func roleEvidence(f *facts.Model, role string, groups ...*Group) (e evidence) {
 	for _, g := range groups {
 		for _, r := range g.OfRole(role) {
@@ -132,8 +137,9 @@ func roleEvidence(f *facts.Model, role string, groups ...*Group) (e evidence) {
 	return e
 }
 
-// groupEvidence examines whole groups, and fills in older. Unlike a role replica, a group can serve without proving anything: it
-// can be partly updated, or lack a role that was scaled to zero while unproven.
+// groupEvidence summarizes the health of whole groups by revision, and fills in all.older. Unlike a role replica, a
+// group can serve without proving that the update revision works: it can be partly updated, or lack a role that was
+// scaled to zero while unproven.
 func (all *fallbacks) groupEvidence(m *Model) (e evidence) {
 	for _, g := range m.Groups {
 		if slices.ContainsFunc(g.Replicas, m.FailsRequests) {
@@ -161,7 +167,8 @@ func (all *fallbacks) groupEvidence(m *Model) (e evidence) {
 	return e
 }
 
-// A group prefers its previous revision if other groups are stable with it, because a recovery should not change the revision.
+// fallback returns the working revision that a group gets instead of the update revision, or nil. The group prefers its
+// previous revision if other groups are stable with it, because a recovery should not change the revision.
 func (g *Group) fallback(m *Model) *state.Revision {
 	if own := m.Revisions.Get(g.Hash); isAlternative(m.Model, "", own) && m.Unproven.older[g.Hash] == facts.Stable {
 		return own
@@ -169,19 +176,22 @@ func (g *Group) fallback(m *Model) *state.Revision {
 	return m.Unproven.byRole[""]
 }
 
-// A role replica prefers the revision of the other replicas in its group, because those are known to work with the group's other roles.
+// fallback returns the working revision that a role replica gets instead of the update revision, or nil. The replica
+// prefers the revision of the role's other replicas in its group, because they are known to work with the group's other
+// roles.
 func (r *Replica) fallback(m *Model) *state.Revision {
 	e := roleEvidence(m.Model, r.Role, r.group)
 	return cmp.Or(e.stable, m.Unproven.byRole[r.Role], e.loaded)
 }
 
-// RecordedLastServed returns the lastServedRevision that the status records for a role or, for "", the groups. After a change of the
-// rollout type, a role starts with the groups' value.
+// RecordedLastServed returns the lastServedRevision that the status records for a role or, if role is "", for the
+// groups. After a change of the rollout type, a role starts with the groups' value.
 func RecordedLastServed(f *facts.Model, role string) *state.Revision {
 	return f.RevisionNamed(cmp.Or(roleStatus(f, role).LastServedRevision, f.Status.LastServedRevision))
 }
 
-// recordedFallback returns the fallback in the status. It keeps a trial going while all older Pods are lost or scaled to zero.
+// recordedFallback returns the fallback revision from the status, or nil if there is no usable one. It keeps the update
+// revision unproven while all older Pods are lost or scaled to zero.
 func recordedFallback(f *facts.Model, role string) *state.Revision {
 	recorded := roleStatus(f, role)
 	name := recorded.FallbackRevision
@@ -191,7 +201,7 @@ func recordedFallback(f *facts.Model, role string) *state.Revision {
 	return usableFallback(f, role, f.RevisionNamed(name))
 }
 
-// usableFallback returns rev if it can still be the fallback, and nil otherwise.
+// usableFallback returns rev if a role can still use it instead of an unproven update revision, and nil otherwise.
 func usableFallback(f *facts.Model, role string, rev *state.Revision) *state.Revision {
 	if !isAlternative(f, role, rev) || role == "" && onlyUpdateHasPods(f, rev) {
 		return nil
@@ -209,7 +219,8 @@ func isAlternative(f *facts.Model, role string, rev *state.Revision) bool {
 	return hasRole(rev, role) && !version.SameTemplate(role, rev, f.Update) && !f.WouldFailRequests(role, rev)
 }
 
-// wasAtZero reports whether a role was scaled to zero in the previous spec, whose revision is last.
+// wasAtZero reports whether a role had zero replicas in the previous spec, or the whole model was scaled to zero. last
+// is the previous spec's revision. If role is "", all roles must have had zero replicas.
 func wasAtZero(f *facts.Model, role string, last *state.Revision) bool {
 	available := meta.FindStatusCondition(f.Status.Conditions, workloadv1alpha1.ConditionAvailable)
 	if available != nil && available.Reason == workloadv1alpha1.ReasonScaledToZero {
@@ -220,7 +231,7 @@ func wasAtZero(f *facts.Model, role string, last *state.Revision) bool {
 	})
 }
 
-// FallbackOf returns the fallback that the new status records for a role, or nil.
+// FallbackOf returns the fallback revision that the new status records for a role, or nil.
 func (all *fallbacks) FallbackOf(role string) *state.Revision {
 	if all.CoversGroups() {
 		return all.frozen[role]
@@ -228,10 +239,11 @@ func (all *fallbacks) FallbackOf(role string) *state.Revision {
 	return all.byRole[role]
 }
 
-// LastServed returns the new lastServedRevision for a role or, for "", the groups. It returns nil if no revision has served.
+// LastServed returns the new lastServedRevision for a role or, if role is "", for the groups. It returns nil if no
+// revision has served.
 func (all *fallbacks) LastServed(role string) *state.Revision { return all.lastServed[role] }
 
-// CoversGroups reports whether the trial applies to whole groups instead of single roles.
+// CoversGroups reports whether the update revision is unproven for whole groups, rather than for single roles.
 func (all *fallbacks) CoversGroups() bool { return all.byRole[""] != nil }
 
 // NothingServes reports whether all groups with older revisions are down.
@@ -244,7 +256,8 @@ func (all *fallbacks) NothingServes() bool {
 	return true
 }
 
-// IsLeftOver reports whether a group remains from an earlier trial, and would not be recreated with its revision.
+// IsLeftOver reports whether a group remains from an earlier unproven revision, and would not be recreated with that
+// revision.
 func (all *fallbacks) IsLeftOver(g *Group) bool {
 	return all.CoversGroups() && g.target != all.Fallback && all.older[g.Hash] < facts.Stable
 }

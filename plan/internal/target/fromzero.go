@@ -11,20 +11,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A model that is scaled to zero has no Pods that show its revisions, but it must keep its served names. This file predicts what
-// revisions.go and gates.go decide on a cold start, when all units are new.
+// A model that is scaled to zero has no Pods that show its revisions, but it must keep its served model names. This
+// file predicts what revisions.go and gates.go will decide on a cold start, when all groups and role replicas are new.
 
-// coldStart describes how a pool's units are divided between two revisions if all of them start at once.
+// coldStart describes how a model's groups, or a role's replicas, are divided between two revisions if all of them
+// start at once.
 type coldStart struct {
-	// The units that a pause or the partition excludes from the rollout get current. The others get newest.
+	// current is the revision for the groups or replicas that a pause or the partition excludes from the rollout. The
+	// others get newest.
 	current, newest *state.Revision
 	kept, others    int
-	// trial is how many units can get an unproven revision.
+	// maxUnproven is how many of the groups or replicas can get an unproven revision.
 	trial int
 }
 
-// newColdStart describes a role's replicas if the rollout replaces them one by one, and the groups otherwise. It treats a pool with
-// zero units as a pool with one.
+// newColdStart predicts the revisions on a cold start. It describes a role's replicas if the rollout replaces them one
+// by one, and the groups otherwise. It treats a replica count of zero as one.
 func newColdStart(m *Model, role string, current func(pool string) *state.Revision) coldStart {
 	pool, wanted := "", max(1, int(ptr.Deref(m.Spec.Replicas, 1)))
 	limits, _ := rollout.GroupLimits(&m.Spec, wanted) // facts.Read has already reported malformed limits.
@@ -49,7 +51,7 @@ func newColdStart(m *Model, role string, current func(pool string) *state.Revisi
 	}
 }
 
-// revisions returns the revision of each unit.
+// revisions returns one revision for each group or replica that starts.
 func (c coldStart) revisions() []*state.Revision {
 	return slices.Concat(slices.Repeat([]*state.Revision{c.current}, c.kept), slices.Repeat([]*state.Revision{c.newest}, c.others))
 }
@@ -61,8 +63,9 @@ func (m *Model) RevisionsFromZero(role string) []*state.Revision {
 	return slices.Compact(c.revisions())
 }
 
-// FallbackFromZero returns the revision that some of a role's replicas get instead of an unproven one on a cold start, or nil. Only a
-// model with yieldSeconds scales to zero during a trial. In a held rollout, all replicas get the fallback.
+// FallbackFromZero returns the older revision that some of a role's replicas get instead of an unproven revision on a
+// cold start, or nil. Only a model with yieldSeconds scales to zero while its update revision is unproven. In a held
+// rollout, all replicas get the fallback.
 func (m *Model) FallbackFromZero(role string) *state.Revision {
 	c := newColdStart(m, role, m.NextCurrent)
 	startsWithFallback := modelinfo.UsesSwapping(m.View.Route.ScaleToZero) && c.others > c.trial
@@ -72,11 +75,12 @@ func (m *Model) FallbackFromZero(role string) *state.Revision {
 	return cmp.Or(m.Unproven.byRole[""], m.Unproven.byRole[role])
 }
 
-// restartsWithSameRevisions is false if the groups got their revisions from settings that the spec no longer has. For example, a
-// canary would come back with the current revision if the rollout was paused or its partition raised after the canary started.
+// restartsWithSameRevisions reports whether the groups would get their present revisions back after scaling to zero. It
+// returns false if they got those revisions from settings that the spec no longer has. For example, a canary would come
+// back with the current revision if the rollout was paused or its partition raised after the canary started.
 func restartsWithSameRevisions(m *Model) bool {
 	if m.Strategy.RollsRoles() {
-		return true // Such a model scales to zero only if no Pod is outdated, or while it waits for weights.
+		return true // With RoleRollingUpdate, a model scales to zero only if no Pod is outdated, or while it waits for weights.
 	}
 	current := func(pool string) *state.Revision { return findCurrent(m, pool, m.Status.CurrentRevision) }
 	var have []*state.Revision

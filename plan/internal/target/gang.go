@@ -16,14 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gangKey identifies the groups whose gangs differ only in their names.
+// gangKey is the cache key for a desired gang. Groups with the same key have gangs that differ only in their names.
 type gangKey struct {
 	revision *state.Revision
 	due      bool
 }
 
-// Layout returns the writes for a group's gangs, and the gang that each Pod joins. The group must have a target. It has gangs from
-// two schedulers while a RoleRollingUpdate changes the schedulerName.
+// Layout returns the writes for a group's gangs, and the gang that each Pod joins. The group must have a target
+// revision. A group has gangs from two schedulers while a RoleRollingUpdate changes the schedulerName.
 func (m *Model) Layout(g *Group) *gang.Layout {
 	if g.layout != nil {
 		return g.layout
@@ -43,8 +43,8 @@ func (m *Model) Layout(g *Group) *gang.Layout {
 	return g.layout
 }
 
-// Release returns the writes that release the quota of a group without Pods. Stuck Pods keep theirs, because they may still hold
-// GPUs, and because the scheduler would create their gang again.
+// Release returns the writes that release the quota of a group without Pods. Pods that are stuck terminating keep their
+// quota, because they may still occupy GPUs, and because the scheduler would create their gang again.
 func (m *Model) Release(g *Group) (layout gang.Layout) {
 	for s := range m.Schedulers.Quota {
 		l := s.Dissolve(m.ModelServing, m.seenBy(g, s, false))
@@ -53,8 +53,8 @@ func (m *Model) Release(g *Group) (layout gang.Layout) {
 	return layout
 }
 
-// hasLeftovers reports whether a group has gangs of a scheduler. A scheduler that grants quota creates its gangs from the Pods, so
-// its members count too.
+// hasLeftovers reports whether a group still has gangs that belong to a scheduler. A scheduler that grants quota
+// creates its gangs from the Pods, so Pods that are waiting for quota count too.
 func (g *Group) hasLeftovers(s gang.Scheduler) bool {
 	isGang := func(o gang.Object) bool { return s.IsGang(o) }
 	if _, grantsQuota := s.(gang.QuotaScheduler); grantsQuota {
@@ -63,7 +63,8 @@ func (g *Group) hasLeftovers(s gang.Scheduler) bool {
 	return slices.ContainsFunc(g.Gangs, isGang)
 }
 
-// addLayout merges the layouts of two schedulers, one of which the group is leaving.
+// addLayout merges one scheduler's layout into the group's layout. A group has two layouts while it moves from one
+// scheduler to another.
 func (g *Group) addLayout(l gang.Layout) {
 	all := g.layout
 	all.Create, all.Update, all.Delete = append(all.Create, l.Create...), append(all.Update, l.Update...), append(all.Delete, l.Delete...)
@@ -93,7 +94,8 @@ func (m *Model) Join(g *Group, r *Replica, pod *corev1.Pod) {
 	switch {
 	case place.Membership != nil:
 		place.Membership.Apply(pod, pod.Labels[names.LabelEntry] != "")
-		// A preemption deletes all Pods of the group at once, so the workers must outlast their entry Pod's open requests.
+		// A preemption deletes all of the group's Pods at once, so the workers must keep running until their entry
+		// Pod's in-flight requests finish.
 		if !children.Drains(m.ModelServing, pod) {
 			drainhook.Add(pod, children.DrainSeconds(m.ModelServing))
 		}
@@ -117,7 +119,8 @@ func (m *Model) samplePods(g *Group, r *Replica) (pods []*corev1.Pod) {
 	return pods
 }
 
-// seenBy describes a group to a scheduler. If getsPods is true, new Pods that use the scheduler join its gangs.
+// seenBy converts a group to the form that a gang scheduler takes as input. If getsPods is true, the group's new Pods
+// that use this scheduler join its gangs.
 func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	describe := func(r *Replica, wanted bool) gang.Replica {
 		out := gang.Replica{ID: r.ID, Required: r.Priority == Required, Needed: r.Priority == Needed}
@@ -145,7 +148,8 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 		Ordinal: g.Ordinal, Name: g.Name, Emptying: g.ActivePods == 0 && g.TerminatingPods > 0, CreationFails: m.CreationFails,
 		Objects: slices.DeleteFunc(slices.Concat(g.Gangs, g.QuotaGangs), func(o gang.Object) bool { return !s.IsGang(o) }),
 		Replicas: func() (all []gang.Replica) {
-			// Stuck Pods remain members, because the scheduler counts them and nothing must wait for their gangs to be deleted.
+			// Stuck Pods remain members of their gangs, because the scheduler counts them and nothing must wait for
+			// their gangs to be deleted.
 			for _, pod := range m.Stuck.Pods {
 				if unit, _ := facts.UnitOf(m.Name, pod); unit.Group == g.Name {
 					all = append(all, gang.Replica{ID: unit.RoleID, Active: []*corev1.Pod{pod}})
@@ -162,7 +166,8 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	}
 }
 
-// gang returns the gang that a group should have with a scheduler, or nil. Groups with the same revision use the same value.
+// gang returns the gang that a group should have with a scheduler, or nil if the group does not use that scheduler's
+// gangs. Groups with the same revision usually share a cached value.
 func (m *Model) gang(g *Group, s gang.Scheduler) gang.Gang {
 	mixed, used := false, m.usesGangsOf(s, g.target)
 	for r := range g.WantedReplicas() {
@@ -183,7 +188,8 @@ func (m *Model) gang(g *Group, s gang.Scheduler) gang.Gang {
 	return m.gangs[key]
 }
 
-// buildGang uses the group's own role replicas, which differ from the spec if the group is outdated.
+// buildGang builds the desired gang for a group. It uses the group's own role replicas, which differ from the spec if
+// the group is outdated.
 func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 	t, members := g.smallestTemplate(), g.gangMembers(s.SchedulerName())
 	roles := make([]gang.Role, len(t.Roles))

@@ -9,37 +9,40 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gates are the reasons why a unit without Pods does not get the update revision. Each gate sees the revisions that the earlier
-// gates have chosen for all units.
+// gates lists the rules that can keep a unit (a ServingGroup or role replica) without Pods from getting the update
+// revision. Each gate sees the revisions that the earlier gates have chosen for all units.
 //
-// Each gate has a counterpart with the same name in package arbiter, which keeps the rollout from deleting a running unit for the
-// same reason. Without the counterpart, the rollout would delete a unit again and again, because the unit would keep coming back with
-// an old revision. TestGateListsAgree and TestPairedGatesAgree check this. The arbiter's list also explains why a rollout waits.
+// Each gate has a counterpart with the same name in package arbiter, which keeps the rollout from deleting a running
+// unit for the same reason. Without the counterpart, the rollout would delete a unit again and again, because the unit
+// would keep coming back with an old revision. TestGateListsAgree and TestPairedGatesAgree check this. The arbiter's
+// list also explains why a rollout waits.
 var gates = []func(*Model, iter.Seq[poolUnit]){
 	// The revision fails requests. This gate is first because it also rejects older revisions, and because it chooses the update
 	// revision if there is no fallback. The other gates must check that choice.
 	holdGate,
-	// The revision's weights are still downloading. Like a hold, this rules the revision out for all units, so it precedes the gates
-	// that count units.
+	// The revision's weights are still downloading. Like a held rollout, this rules the revision out for all units, so
+	// it precedes the gates that count units.
 	weightsGate,
-	// A role that this role depends on has no updated replica yet. This precedes the trial, so that a replica which has to wait
-	// does not count toward the trial's limit.
+	// A role that this role depends on has no updated replica yet. This precedes unprovenGate, so that a replica which
+	// has to wait does not count toward that gate's limit.
 	coordinationGate,
-	// The revision is unproven, and the number of units that have it has reached the trial's limit.
+	// The revision is unproven, and the maximum number of units already have it.
 	unprovenGate,
 	// A prefill or decode replica would have no partner with the same weights. This is last because it needs the final revisions
 	// of the possible partners.
 	pairGate,
 }
 
-// applyGates applies the gates either to the groups or to the role replicas.
+// applyGates runs the gates in order, either on the groups or on the role replicas. Each gate can change the revision
+// for their new Pods.
 func applyGates(m *Model, members iter.Seq[poolUnit]) {
 	for _, gate := range gates {
 		gate(m, members)
 	}
 }
 
-// holdGate avoids every revision that fails requests, even after the spec has changed again. hold.go lists the other effects of a hold.
+// holdGate keeps groups and role replicas without Pods from getting any revision that fails requests, even after the
+// spec has changed again. hold.go lists the other effects of a held rollout.
 func holdGate(m *Model, members iter.Seq[poolUnit]) {
 	for x := range members {
 		if u := x.unit(); u.Pool.rolls && !u.origin.Pinned && m.WouldFailRequests(u.Pool.Role, u.target) {
@@ -48,8 +51,8 @@ func holdGate(m *Model, members iter.Seq[poolUnit]) {
 	}
 }
 
-// protectedRevision returns the current revision if a partition or a pause keeps a unit from the update revision, and if that revision
-// works. Otherwise it returns nil.
+// protectedRevision returns the revision that the rollout is leaving, if a partition or a pause keeps u from the update
+// revision and that older revision works. Otherwise it returns nil.
 func protectedRevision(m *Model, u *Unit) *state.Revision {
 	if current := u.Pool.current; (u.Protected || m.Paused) && isAlternative(m.Model, u.Pool.Role, current) && !facts.LacksWeights(current) {
 		return current
@@ -57,8 +60,9 @@ func protectedRevision(m *Model, u *Unit) *state.Revision {
 	return nil
 }
 
-// weightsGate chooses a revision whose weights are downloaded, and prefers one that is known to work. If there is no such revision,
-// the units keep their targets, and get neither a gang nor Pods.
+// weightsGate applies while the update revision's weights are downloading. It gives groups and role replicas without
+// Pods a revision whose weights are downloaded, preferably one that is known to work. If there is no such revision,
+// they keep their target revisions, and get neither a gang nor Pods.
 func weightsGate(m *Model, members iter.Seq[poolUnit]) {
 	if m.Interim == nil {
 		return
@@ -100,7 +104,8 @@ func coordinationGate(m *Model, members iter.Seq[poolUnit]) {
 	}
 }
 
-// unprovenGate lets an unproven revision reach only maxUnavailable + maxSurge units. unproven.go defines the limits and which units go first.
+// unprovenGate limits an unproven revision to maxUnavailable + maxSurge groups or role replicas, and gives the others a
+// fallback revision. unproven.go defines the limits, and which of them get the revision first.
 func unprovenGate(m *Model, members iter.Seq[poolUnit]) {
 	if m.Unproven.Fallback == nil {
 		return
@@ -135,7 +140,8 @@ func pairGate(m *Model, _ iter.Seq[poolUnit]) {
 	}
 }
 
-// pairedRevision returns the revision that keeps a replica and its partners in service, or the replica's target if there is none.
+// pairedRevision returns a revision that keeps a prefill or decode replica and its partners in service. It returns the
+// replica's target revision if there is none.
 func pairedRevision(m *Model, r *Replica) *state.Revision {
 	outlook := PairingForecast{Model: m.Model, Split: r.group.Split, Unproven: &m.Unproven, IsReplaced: func(*Replica) bool { return false }}
 	hindrance, partner := outlook.Obstacle(r, r.target)
@@ -143,7 +149,7 @@ func pairedRevision(m *Model, r *Replica) *state.Revision {
 	case hindrance == NoObstacle:
 		return cmp.Or(originalRevision(r), r.target)
 	case hindrance == NoPartner && m.Held && partner.target == m.Update:
-		return m.Update // The old partners were gone before the hold began, and a pair that fails some requests is better than none.
+		return m.Update // The old partners were gone before the rollout was held, and a pair that fails some requests is better than no pair.
 	}
 	for _, rev := range [...]*state.Revision{r.fallback(m), r.origin.Own, r.Pool.current, partner.target} {
 		isUsable := isAlternative(m.Model, r.Role, rev) && !facts.LacksWeights(rev)
@@ -154,8 +160,9 @@ func pairedRevision(m *Model, r *Replica) *state.Revision {
 	return r.target
 }
 
-// retarget gives a unit another revision. A group that gets an older revision is due at once, even before it has Pods, so that it is
-// sized for that revision and the arbiter reports what it waits for.
+// retarget changes the revision for a group's or role replica's new Pods. A group that gets an older revision is due
+// for an update at once, even before it has Pods, so that it is sized for that revision and the arbiter reports what it
+// waits for.
 func retarget(m *Model, u *Unit, rev *state.Revision) {
 	u.target = rev
 	if u.isGroup() {

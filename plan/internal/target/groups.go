@@ -24,7 +24,8 @@ func decideGroups(m *Model, wanted int) {
 	m.Pool = &Pool{Policy: m.policies.of(""), Wanted: wanted}
 	findPositions(m, m.Pool, m.Groups)
 
-	// The surge depends on how many existing groups are due, so their revisions are chosen before and after the pool is resized.
+	// The surge depends on how many existing groups are due for an update, so their revisions are chosen both before
+	// and after the pool is resized.
 	chooseGroupRevisions(m, isPinned)
 	ordinals := assignOrdinals(m, m.Pool, resizeGroups(m))
 	for _, ordinal := range ordinals.Add {
@@ -45,7 +46,8 @@ func decideGroups(m *Model, wanted int) {
 	chooseGroupRevisions(m, isInWantedGroup)
 }
 
-// inheritFromStuckGroup copies the history of a stuck group to its replacement, so that a pause or a partition keeps the revision.
+// inheritFromStuckGroup copies the revision and recovery history of a group whose Pods are stuck terminating to its
+// replacement g, so that a pause or a partition keeps the revision.
 func inheritFromStuckGroup(m *Model, g *Group) {
 	ordinal, found := m.Pool.positions.Predecessor(g.Ordinal)
 	if !found {

@@ -10,16 +10,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A rollout is held once the Gateway has shown that the update revision fails requests that old Pods serve. The revision then counts
-// as unproven even if its Pods are Ready, so the model has a fallback again. In addition:
+// A rollout is held once the Gateway has shown that the update revision fails requests that old Pods serve. The
+// revision then counts as unproven even if its Pods are Ready, so the model has a fallback revision again. In addition:
 //
-//   - The arbiter stops replacing units, and a drain that has not stopped a Pod yet is canceled (../facts/revoke.go).
-//   - A unit without Pods does not get a revision that fails requests (holdGate in gates.go).
-//   - The failing units keep running, but a scale-down removes them first (size/held.go).
-//   - A failing surge yields to a replacement replica, and to an old replica that must move or cannot be scheduled (this file).
+//   - The arbiter stops replacing groups and role replicas, and a drain that has not stopped a Pod yet is canceled
+//     (../facts/revoke.go).
+//   - A group or replica without Pods does not get a revision that fails requests (holdGate in gates.go).
+//   - The failing groups and replicas keep running, but a scale-down removes them first (size/held.go).
+//   - A failing surge yields its capacity to a replacement replica, and to an old replica that must move or cannot be
+//     scheduled (this file).
 
-// revisionBeforeHold returns the revision that a held rollout was leaving, or nil. The failures can be reported after the update
-// revision was recorded as proven, when the last old Pod is terminating or gone.
+// revisionBeforeHold returns the revision that a held rollout was leaving, or nil. It is needed because the failures
+// can be reported after the update revision was recorded as proven, when the last old Pod is already terminating or
+// gone.
 func revisionBeforeHold(f *facts.Model, role string) *state.Revision {
 	if !f.WouldFailRequests(role, f.Update) {
 		return nil
@@ -43,7 +46,8 @@ func surgeLeft(m *Model, p *Pool) int {
 	return p.positions.SurgeLeft(p.Limits.MaxSurge)
 }
 
-// oldReplicaNeedsCapacity reports whether a replica with a working version is about to move or cannot be scheduled.
+// oldReplicaNeedsCapacity reports whether an unavailable replica whose revision does not fail requests is about to move
+// to other nodes or cannot be scheduled.
 func oldReplicaNeedsCapacity(f *facts.Model) bool {
 	for _, g := range f.View.Groups {
 		for _, r := range g.Replicas {

@@ -28,18 +28,21 @@ type Model struct {
 	Unproven UnprovenLimiter
 	// ScaleToZeroCondition is the Asleep condition, or nil if the model does not scale to zero.
 	ScaleToZeroCondition *metav1.Condition
-	// Coordination is nil unless a valid roleCoordination applies.
+	// Coordination is the parsed roleCoordination. It is nil unless a valid roleCoordination applies.
 	Coordination       *rolecoordination.Policy
 	CoordinationErrors field.ErrorList
 	// Replacements is the new status.standIns, which records the positions of replacement replicas.
 	Replacements []workloadv1alpha1.StandInStatus
-	// OrdinalPartitions is the new status.ordinalPartitions.
+	// OrdinalPartitions is the new status.ordinalPartitions, which lists the percentage partitions that keep their
+	// meaning from Gangway 0.2; see upgrade.go.
 	OrdinalPartitions []workloadv1alpha1.OrdinalPartitionStatus
-	// Releases are the standby units that this plan begins to delete.
+	// Releases lists the standby groups and role replicas that this plan begins to delete, so that their replacements
+	// take over.
 	Releases []Release
 
 	policies policies
-	// recordedPositions is the observed status.standIns, by pool and ordinal.
+	// recordedPositions contains the positions of replacement replicas from the observed status.standIns, by pool and
+	// ordinal.
 	recordedPositions map[poolName]map[int]position.Record
 	// gangs caches the gangs that groups of one revision have in common.
 	gangs map[gangKey]gang.Gang
@@ -51,7 +54,8 @@ type Model struct {
 type Group struct {
 	facts.Group
 	Unit
-	// Roles contains the role replicas that the group should have. Surplus contains the others.
+	// Roles contains the role replicas that the group should have. Surplus contains the existing role replicas that it
+	// should not have.
 	Roles   []*Role
 	Surplus []*Replica
 	// Record is the group's entry in status.groups.
@@ -60,22 +64,24 @@ type Group struct {
 	Wanted bool
 	// Outdated is true if the group has or will get Pods that do not match the update revision.
 	Outdated bool
-	// Available is true if all of its wanted Pods are Ready.
+	// Available is true if all of the group's wanted Pods are Ready.
 	Available bool
-	// OldGang is true if its PodGroup cannot take new Pods. OldPods is true if Pods of another revision must terminate first.
+	// OldGang is true if the group's PodGroup cannot take new Pods. OldPods is true if Pods of another revision must
+	// terminate before the group gets new Pods.
 	OldGang, OldPods bool
-	// HalfReplaced is true if the rollout has begun to replace its role replicas, and must be able to finish.
+	// HalfReplaced is true if the rollout has begun to replace the group's role replicas, and must be able to finish.
 	HalfReplaced bool
-	// Split is nil unless the rollout changes the weights of its prefill or decode role.
+	// Split contains the group's prefill and decode roles if the rollout changes the weights of either role, so that
+	// old and new replicas cannot pair. Otherwise it is nil.
 	Split *Split
 
 	layout *gang.Layout
 }
 
-// Role is one role in one group.
+// Role is the desired state of one role in one ServingGroup.
 type Role struct {
 	Pool
-	// Replicas are the wanted replicas, sorted by position. The gang requires Minimum of them.
+	// Replicas lists the role's wanted replicas, sorted by position. Minimum is how many of them the gang requires.
 	Replicas []*Replica
 	Minimum  int
 }
@@ -88,7 +94,8 @@ type Replica struct {
 	Priority Priority
 }
 
-// AwaitsLoadQuery reports whether the result is provisional, because a scale-down is waiting for the Gateway's report on the servers.
+// AwaitsLoadQuery reports whether the target state is provisional, because a scale-down is waiting for the Gateway to
+// report the servers' load.
 func (m *Model) AwaitsLoadQuery() bool {
 	if m.LoadQuery.Wait == 0 {
 		return false
@@ -100,7 +107,7 @@ func (m *Model) AwaitsLoadQuery() bool {
 	return m.Pool.needsSurvey || slices.ContainsFunc(m.Groups, func(g *Group) bool { return slices.ContainsFunc(g.Roles, needsSurvey) })
 }
 
-// Index returns the index in Groups of the group with an ordinal.
+// Index returns the index in Groups of the group with the given ordinal.
 func (m *Model) Index(ordinal int) (i int, found bool) {
 	return slices.BinarySearchFunc(m.Groups, ordinal, func(g *Group, ordinal int) int { return g.Ordinal - ordinal })
 }
@@ -124,7 +131,7 @@ func (g *Group) isSurplus(r *state.Replica) bool {
 
 // IsReplaced reports whether the rollout to the update revision has deleted Pods of a group that is not available again yet.
 func (m *Model) IsReplaced(g *Group) bool {
-	// A group that is still due has a record only if its deletion was withdrawn.
+	// A group that is still due for an update has a replacement record only if its deletion was canceled.
 	return !g.Due && g.Record.Replacement != nil && m.Revisions.HashOf(g.Record.Replacement.Revision) == m.Update.Hash
 }
 
@@ -147,8 +154,9 @@ func (m *Model) IsAvailable(g *Group, gone state.Gone) bool {
 	return !slices.ContainsFunc(m.Spec.Template.Roles, isShort) && !slices.ContainsFunc(g.Replicas, isBroken)
 }
 
-// HashToRecover returns the revision that a recovery records for a group. A partly updated group records none. Otherwise all of
-// its replicas would come back updated, including those that a pause or a partition excludes from the rollout.
+// HashToRecover returns the hash of the revision that a recovery records for a group. It returns "" for a partly
+// updated group. Otherwise all of the group's replicas would come back updated, including those that a pause or a
+// partition excludes from the rollout.
 func (m *Model) HashToRecover(g *Group) string {
 	for r := range g.WantedReplicas() {
 		if g.Hash == m.Update.Hash && !version.SameTemplate(r.Role, r.target, m.Update) {
@@ -166,7 +174,8 @@ func (m *Model) IsRecreatedUnchanged(g *Group) bool {
 // MayLoseRevision reports whether deleting a group's Pods could change their revision, although a pause or a partition should keep it.
 func (m *Model) MayLoseRevision(g *Group) bool { return m.getsCurrent(g) && !m.IsRecreatedUnchanged(g) }
 
-// getsCurrent reports whether a pause or a partition can give a group's new Pods the current revision.
+// getsCurrent reports whether a pause or a partition can give a group's new Pods the revision that the rollout is
+// leaving.
 func (m *Model) getsCurrent(g *Group) bool {
 	return m.Paused || g.Protected || m.Pool.BelowPercentage || m.policies.hasRolePartition()
 }
@@ -179,18 +188,20 @@ func (g *Group) Reserved(role string) int {
 	return int(g.Record.Replacement.ScheduledReplicas[role])
 }
 
-// ReservesNodes reports whether a replacement has freed nodes that are still reserved for its group. The reservation ends at the
-// progress deadline, so that a revision that never fits does not leave the nodes idle.
+// ReservesNodes reports whether a rollout step has freed nodes that are still reserved for the replaced group. The
+// reservation ends at the progress deadline, so that a revision that never fits does not leave the nodes idle.
 func (m *Model) ReservesNodes(r *workloadv1alpha1.ReplacementStatus) bool {
 	return r != nil && len(r.ScheduledReplicas) > 0 && m.Clock.IsBefore(r.Time.Add(m.DrainLimit+m.Deadline))
 }
 
-// HasPodsOfOtherTemplate reports whether the role replica still has Pods whose template differs from its target.
+// HasPodsOfOtherTemplate reports whether the role replica still has Pods whose template differs from the template in
+// its target revision.
 func (r *Replica) HasPodsOfOtherTemplate() bool {
 	return r.target != nil && slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return !r.target.Matches(r.Role, p.Revision(), p.RoleHash()) })
 }
 
-// MissingPods returns the indexes of the Pods whose names are free. A terminating Pod still occupies its name.
+// MissingPods returns the indexes of the role replica's Pods that do not exist and can be created. A terminating Pod is
+// not missing, because it still occupies its name.
 func (r *Replica) MissingPods() iter.Seq[int] {
 	return func(yield func(int) bool) {
 		pods := r.Pods

@@ -17,10 +17,11 @@ import (
 //
 // PairingForecast.Obstacle checks both conditions for pairGate, here and in the arbiter.
 
-// Split contains the prefill role and the decode role of a group that is split, or that the rollout will split.
+// Split contains a group's prefill role and decode role, in that order, if a change of weights keeps or will keep their
+// old and new replicas from pairing.
 type Split [2]*Role
 
-// Other returns the counterpart of a prefill or decode role. It returns nil for any other role, and if the group is not split.
+// Other returns the counterpart of a prefill or decode role. It returns nil for any other role, and if s is nil.
 func (s *Split) Other(p *Pool) *Role {
 	switch {
 	case s == nil:
@@ -34,7 +35,8 @@ func (s *Split) Other(p *Pool) *Role {
 	}
 }
 
-// findSplit returns nil if all prefill and decode replicas in a group can pair, both before and after their update.
+// findSplit returns a group's prefill and decode roles if some of their replicas cannot work as a pair, either before
+// or after their update. Otherwise it returns nil.
 func findSplit(m *Model, g *Group) *Split {
 	if len(g.Roles) == 0 || !m.Strategy.RollsRoles() || !m.NeedsPairs(g.Observed) {
 		return nil
@@ -55,9 +57,11 @@ func findSplit(m *Model, g *Group) *Split {
 	return new(s)
 }
 
-// arePairs reports whether all replicas of two roles can pair, both before and after their update.
+// arePairs reports whether every prefill replica can work with every decode replica, both before and after their
+// update.
 func arePairs(f *facts.Model, prefill, decode *Role) bool {
-	// A large model has thousands of replicas, and nearly all of them have the same target as the previous one.
+	// A large model has thousands of replicas, and nearly all of them have the same target revision as the preceding
+	// replica.
 	isRepeat := func(role *Role, i int) bool { return i > 0 && role.Replicas[i].target == role.Replicas[i-1].target }
 	for i, p := range prefill.Replicas {
 		for j, d := range decode.Replicas {
@@ -73,19 +77,22 @@ func arePairs(f *facts.Model, prefill, decode *Role) bool {
 	return true
 }
 
-// PairingObstacle is the reason why a replica in a split group must not get a revision.
+// PairingObstacle is the reason why a prefill or decode replica must not get a revision while old and new replicas
+// cannot pair.
 type PairingObstacle uint8
 
 const (
 	// NoObstacle means that the replica can get the revision.
 	NoObstacle PairingObstacle = iota
-	// LastPartner means that a replica of the other role has to stay, and would have no partner left.
+	// LastPartner means that a replica of the other role (prefill or decode) has to keep its revision, and would have
+	// no partner left.
 	LastPartner
-	// NoPartner means that the replica itself would have no partner.
+	// NoPartner means that the replica itself would have no prefill or decode partner with the same weights.
 	NoPartner
 )
 
-// PairingForecast predicts which partners the replicas in a split group will have.
+// PairingForecast predicts which partners a group's prefill and decode replicas will have, while a change of weights
+// keeps old and new replicas from pairing.
 type PairingForecast struct {
 	Model    *facts.Model
 	Split    *Split
@@ -94,7 +101,7 @@ type PairingForecast struct {
 	IsReplaced func(*Replica) bool
 }
 
-// Obstacle returns why a replica must not get a revision, and the replica of the other role that is affected.
+// Obstacle returns why a prefill or decode replica must not get a revision, and the affected replica of the other role.
 func (o PairingForecast) Obstacle(r *Replica, rev *state.Revision) (PairingObstacle, *Replica) {
 	otherRole := o.Split.Other(r.Pool)
 	others := otherRole.Replicas
@@ -111,8 +118,9 @@ func (o PairingForecast) Obstacle(r *Replica, rev *state.Revision) (PairingObsta
 	return NoObstacle, nil
 }
 
-// canPartner is false for a replica that might never run: an optional replica without nodes, or a replacement replica that has not
-// taken over. A surge replica that waits for a dependency cannot request nodes yet, so it is assumed to fit.
+// canPartner reports whether a prefill or decode replica can be relied on as a partner. It returns false for a replica
+// that might never run: an optional replica without nodes, or a replacement replica that has not taken over. A surge
+// replica that waits for a dependency cannot request nodes yet, so it is assumed to fit.
 func canPartner(r *Replica) bool { return !r.Extra && (!r.IsSpare() || r.AwaitsDependency) }
 
 // next returns the revision that a replica has after this plan.
@@ -123,7 +131,8 @@ func (o PairingForecast) next(r *Replica) *state.Revision {
 	return r.target
 }
 
-// abandoned returns the replicas of the other role that rely on r as a partner, and have none left if r gets a revision.
+// abandoned returns the replicas of the other role (prefill or decode) that rely on r as a partner, and would have no
+// partner left if r got the revision rev.
 func (o PairingForecast) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
 	for _, other := range o.Split.Other(r.Pool).Replicas {
 		pairs := func(peer *Replica, rev *state.Revision) bool {
@@ -145,9 +154,10 @@ func (o PairingForecast) mustStay(r *Replica) bool {
 	return !r.Due || o.Model.AwaitsWeights() || o.Model.Held
 }
 
-// cannotFollow reports whether some replicas of a role cannot be replaced together with their last partner. While the role's new
-// template is unproven, only one replica can follow, which limits the damage from a bad template. That limit does not apply to a role
-// that waits for a dependency, because it cannot prove its template first.
+// cannotFollow reports whether the given replicas of one role cannot be updated together with their last prefill or
+// decode partner. While the role's new template is unproven, only one replica can be updated that way, which limits the
+// damage from a bad template. That limit does not apply to a role that waits for a dependency, because it cannot prove
+// its template first.
 func (o PairingForecast) cannotFollow(replicas []*Replica) bool {
 	if len(replicas) == 0 {
 		return false
@@ -162,15 +172,17 @@ func (o PairingForecast) cannotFollow(replicas []*Replica) bool {
 	}
 }
 
-// isSoonReplaced reports whether a role's settings allow the rollout to replace one of its replicas.
+// isSoonReplaced reports whether the rollout can replace the replica r soon, given its role's limits and the partners
+// that depend on r.
 func (o PairingForecast) isSoonReplaced(role *Role, r *Replica) bool {
 	canSpareOne := role.Limits.MaxUnavailable > 0 || facts.Count(role.Replicas, canPartner) > role.Wanted
 	isAllowed := canSpareOne && !o.mustStay(r) && o.Unproven.Allows(&r.Unit)
 	return isAllowed && !slices.ContainsFunc(o.abandoned(r, o.Model.Update), o.mustStay)
 }
 
-// waitsForPartners reports whether every due replica of a role is the last partner of several replicas of the other role. A role
-// with a single replica does not wait, because its group stops serving anyway.
+// waitsForPartners reports whether every outdated replica that the rollout must replace in a prefill or decode role is
+// the last partner of several replicas of the other role. A role with a single replica does not wait, because its group
+// stops serving anyway.
 func waitsForPartners(f *facts.Model, g *Group, role *Role) bool {
 	other := g.Split.Other(&role.Pool)
 	if other == nil || len(role.Replicas) < 2 {
@@ -185,7 +197,8 @@ func waitsForPartners(f *facts.Model, g *Group, role *Role) bool {
 	})
 }
 
-// originalRevision returns the revision of the replica that r replaces, or nil. A replacement has to take over that replica's partners.
+// originalRevision returns the revision of the replica that r replaces, or nil if r is not a replacement. A replacement
+// has to take over that replica's prefill or decode partners.
 func originalRevision(r *Replica) (rev *state.Revision) {
 	for other := range r.group.WantedReplicas() {
 		if r.Extra && other.Pool == r.Pool && other.Position == r.Position && other.isActive {
@@ -195,9 +208,10 @@ func originalRevision(r *Replica) (rev *state.Revision) {
 	return rev
 }
 
-// rankByPartners adjusts the scale-down order in a split group. A replica without a partner is removed early, like an unresponsive one.
-// Among the replicas that serve the same partners, one is kept longer, and more so the more partners it has. Roles scale one after the
-// other, so the second role keeps the partners of the replicas that the first role kept.
+// rankByPartners adjusts the scale-down order in a group whose old and new prefill and decode replicas cannot pair. A
+// replica without a partner is removed early, like an unresponsive replica. Among the replicas that serve the same
+// partners, one is kept longer, and more so the more partners it has. Roles scale one after the other, so the second
+// role keeps the partners of the replicas that the first role kept.
 func rankByPartners(m *Model, g *Group, replicas []*Replica, units []size.Unit) {
 	if !m.IsSplit(g.Observed) {
 		return

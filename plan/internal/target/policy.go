@@ -12,22 +12,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Policy describes how a rollout treats the units of a pool.
+// Policy describes how a rollout treats a model's groups, or the replicas of one role.
 type Policy struct {
 	Limits rollout.Limits
-	// rolls is true if the rollout replaces the pool's units one by one.
+	// rolls is true if the rollout replaces these groups or role replicas one by one.
 	rolls bool
-	// partition is the value in the spec. isPercentage is true if it is applied as a percentage.
+	// partition is the partition as written in the spec. isPercentage is true if it is applied as a percentage.
 	partition    *intstr.IntOrString
 	isPercentage bool
 	// current is the revision that the rollout is leaving; see current.go.
 	current *state.Revision
 }
 
-// policies contains the policy for the groups under "", and the policies for the roles that the rollout replaces.
+// policies maps each role that the rollout replaces to its Policy. The policy for the groups has the key "".
 type policies map[string]*Policy
 
-// followsGroup is the policy for all other roles. Their replicas are never due, and get their group's revision.
+// followsGroup is the policy for roles that the rollout does not replace separately. Their replicas are never due for
+// an update themselves, and get their group's revision.
 var followsGroup = &Policy{}
 
 func (all policies) of(role string) *Policy { return cmp.Or(all[role], followsGroup) }
@@ -41,7 +42,8 @@ func (all policies) hasRolePartition() bool {
 	return false
 }
 
-// readPolicies ignores errors from malformed limits, because facts.Read has already reported them.
+// readPolicies reads the rollout settings for the groups and for each role that the rollout replaces. It ignores errors
+// from malformed limits, because facts.Read has already reported them.
 func readPolicies(m *Model, wantedGroups int) policies {
 	groups := &Policy{rolls: !m.Strategy.RollsRoles(), current: findCurrent(m, "", m.Status.CurrentRevision)}
 	groups.Limits, _ = rollout.GroupLimits(&m.Spec, wantedGroups)

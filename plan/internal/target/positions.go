@@ -15,9 +15,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// This file describes pools to package position, and stores the positions of replacement replicas in status.standIns.
+// This file converts groups and role replicas to the input of package position, and stores the positions of replacement
+// replicas in status.standIns.
 
-// poolName identifies the pool of a role in a group. The zero value identifies the pool of groups.
+// poolName identifies the replicas of one role in one group. The zero value identifies the model's groups.
 type poolName struct{ group, role string }
 
 func (p *Pool) name() poolName {
@@ -53,13 +54,14 @@ func readPositions(f *facts.Model) map[poolName]map[int]position.Record {
 	return all
 }
 
-// findPositions puts the observed units into their pool and finds their positions.
+// findPositions assigns the observed groups or role replicas to the pool p, and determines their positions. A position
+// differs from the ordinal for a replacement replica.
 func findPositions[T poolUnit](m *Model, p *Pool, members []T) {
 	name := p.name()
 	isDisrupted := p.group == nil && len(m.GroupsLosingNodes) > 0 || slices.Contains(m.GroupsLosingNodes, name.group)
 	// A group without Pods forgets its roles' replacement replicas, so that it starts again with the usual ordinals.
 	startsAgain := p.group != nil && !p.group.HasPods()
-	// Nearly all pools have no replacement replicas, and therefore need no table.
+	// Nearly all pools have no replacement replicas, and therefore need no position.Table.
 	if !startsAgain && (isDisrupted || len(m.recordedPositions[name])+len(m.Stuck.Pods) > 0) {
 		var units []position.Unit
 		for _, x := range members {
@@ -80,7 +82,8 @@ func findPositions[T poolUnit](m *Model, p *Pool, members []T) {
 
 func (p *Pool) place(x poolUnit) { x.unit().Pool, x.unit().Slot = p, p.positions.Of(x.ordinal()) }
 
-// A group is stuck only if it has no active Pods. Otherwise it is enough to replace its stuck role replica.
+// forPosition describes a group to package position. A group counts as stuck only if it has no active Pods. Otherwise
+// it is enough to replace its stuck role replica.
 func (g *Group) forPosition(m *Model) position.Unit {
 	u := position.Unit{
 		Stuck:         !g.isActive && m.Stuck.Units[facts.UnitName{Group: g.Name}],
@@ -100,7 +103,8 @@ func (r *Replica) forPosition(m *Model) position.Unit {
 	}
 }
 
-// assignOrdinals turns the positions that a pool gains and loses into ordinals, adds replacement replicas, and records the result.
+// assignOrdinals converts the positions that scaling adds to and removes from a pool into ordinals. It also adds
+// replacement replicas, and records their positions in m.Replacements.
 func assignOrdinals(m *Model, p *Pool, positions size.Change) (ordinals size.Change) {
 	if p.positions == nil {
 		return positions
@@ -116,14 +120,15 @@ func assignOrdinals(m *Model, p *Pool, positions size.Change) (ordinals size.Cha
 	return ordinals
 }
 
-// replacementAllowance returns how many replacement replicas a pool can have beside the rollout's surge.
+// replacementAllowance returns how many replacement replicas a pool can have in addition to the rollout's surge, and
+// whether it can add new replacements.
 func replacementAllowance(m *Model, p *Pool) position.Allowance {
 	// Another role replica does not help if an eviction recreates the whole group.
 	isUseless := p.Role != "" && m.RecreatesGroups()
 	return position.Allowance{Surge: p.Limits.MaxSurge - p.Surge, MayAdd: m.Refusal == nil && !isUseless}
 }
 
-// poolCluster implements position.Cluster.
+// poolCluster implements position.Cluster for a model's groups, or for the replicas of one role in one group.
 type poolCluster struct {
 	*facts.Model
 	pool poolName
@@ -189,7 +194,8 @@ func (c poolCluster) LacksQuota(ordinal int) bool {
 	return grantsQuota && !facts.HasPod(c.replicas(ordinal), func(p *state.Pod) bool { return !p.IsTerminating() && !facts.AwaitsQuota(p) })
 }
 
-// holders returns the units that hold a position, sorted by position. Scaling ignores all other units.
+// holders returns the groups or role replicas that occupy a position, sorted by position. It omits waiting replacements
+// and superseded replicas, which scaling ignores.
 func holders[T poolUnit](units []T) []T {
 	units = slices.DeleteFunc(slices.Clone(units), func(u T) bool { return u.unit().Extra })
 	slices.SortStableFunc(units, func(a, b T) int { return a.unit().Position - b.unit().Position })

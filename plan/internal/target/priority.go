@@ -21,7 +21,7 @@ const (
 	Optional
 )
 
-// IsSpare reports whether a role replica is optional and has no nodes.
+// IsSpare reports whether a role replica is optional and has not been scheduled.
 func (r *Replica) IsSpare() bool { return r.Priority == Optional && !facts.IsScheduled(r.Replica) }
 
 // DoesNotFit reports whether a role replica is optional and lacks nodes or quota.
@@ -29,7 +29,7 @@ func (m *Model) DoesNotFit(r *Replica) bool {
 	return r.IsSpare() && (m.QuotaExceeded || m.WaitsForNodes(r.Replica))
 }
 
-// Scheduled returns how many replicas have nodes.
+// Scheduled returns how many of the role's wanted replicas have nodes.
 func (role *Role) Scheduled() int {
 	return facts.Count(role.Replicas, func(r *Replica) bool { return facts.IsScheduled(r.Replica) })
 }
@@ -54,37 +54,40 @@ func prioritize(m *Model, g *Group) {
 			g.limitMinimum(role, schedulers.APIOf(g.Gang).MinReplicas(g.Gang, role.Role, 1+g.target.Workers(role.Role)))
 		}
 	}
-	// Priorities matter only if Pods can be missing. An available group can still lack those of a surge or a replacement replica.
+	// Priorities matter only if Pods can be missing. An available group can still lack the Pods of a surge replica or a
+	// replacement replica.
 	if !g.Available || len(g.Record.SurgeReplicas) > 0 || len(m.Replacements) > 0 {
 		rankReplicas(m, g)
 	}
 }
 
-// hasRunWithoutGang reports whether a group without a gang is past its first startup. Such a group's minimum only determines which
-// Pods are created first, so it has no meaning afterward.
+// hasRunWithoutGang reports whether a group does not use gang scheduling and is past its first startup. Without a gang,
+// the minimum replica count only determines which Pods are created first, so it has no meaning afterward.
 func hasRunWithoutGang(m *Model, g *Group) bool {
 	name := g.target.Template.SchedulerName
 	hasGang := m.Schedulers.For(m.ModelServing, name).FormsGangs(m.ModelServing, name)
 	return !hasGang && (g.Record.Replacement != nil || len(g.Recoveries) > 0 || g.HasServed())
 }
 
-// limitMinimum raises a scheduled gang's minimum only as replicas get nodes. A gang that requires more replicas than fit would never
-// get a lost Pod back. The status keeps this minimum for when the group is recreated.
+// limitMinimum caps a role's minimum in a scheduled gang, so that it rises above its previous value, was, only as
+// replicas get nodes. A gang that requires more replicas than fit would never get a lost Pod back. The status keeps
+// this minimum for when the group is recreated.
 func (g *Group) limitMinimum(role *Role, was int) {
 	if n := max(was, role.Scheduled()); n < role.Minimum {
 		role.Minimum, g.Record.MinRoleReplicas = n, withEntry(g.Record.MinRoleReplicas, role.Role, n)
 	}
 }
 
-// rankReplicas gives the highest priorities to the replicas that are closest to running.
+// rankReplicas sets the Priority of a group's role replicas. The replicas that are closest to running get the highest
+// priorities.
 func rankReplicas(m *Model, g *Group) {
 	held := g.BlockedGangs()
 	progress := func(r *Replica) int {
 		switch {
 		case len(held) > 0 && !facts.IsScheduled(r.Replica) && slices.Contains(held, podmeta.ReplicaWorkload(g.Name, r.ID)):
-			return -1 // The group must not wait for a replica that is held back in its own gang.
+			return -1 // The group must not wait for a replica whose own separate gang is blocked.
 		case r.ReplacementFor.IsLost && !facts.IsScheduled(r.Replica):
-			return 2 // It precedes the evicted replica, which cannot get new Pods yet.
+			return 2 // The replacement ranks above the evicted replica, which cannot get new Pods yet.
 		case r.ActivePods == 0:
 			return 0
 		case !r.Complete:

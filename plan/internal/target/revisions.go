@@ -18,9 +18,10 @@ import (
 // recovery record, its terminating Pods or its PodGroup; see lastHash in ../facts/group.go and replicaOrigin in strategy.go. If none
 // of these remains, the unit counts as new.
 
-// chooseRevisions applies version.Decide to a pool. counts selects the units that a percentage partition can protect.
+// chooseRevisions sets the target revision of each group or role replica in a pool, using version.Decide. counts
+// selects the groups or replicas that a percentage partition can protect.
 func chooseRevisions[T poolUnit](m *Model, p *Pool, members []T, counts func(*Unit) bool) {
-	const usualSize = 8 // Pools up to this size need no allocation.
+	const usualSize = 8 // Pools up to this size need no heap allocation.
 	units := slices.Grow(make([]version.Unit, 0, usualSize), len(members))
 	for _, x := range members {
 		u := x.unit()
@@ -46,8 +47,9 @@ func versionPool(m *Model, p *Pool) version.Pool {
 	}
 }
 
-// chooseGroupRevisions chooses the revisions of the groups and applies the gates. A pause or a partition does not keep a group on
-// an older revision if the rollout has already deleted the group, if the group would have no Pods, or if its Pods would not be outdated.
+// chooseGroupRevisions chooses the groups' target revisions, and then applies the rules in gates.go. A pause or a
+// partition does not keep a group on an older revision if the rollout has already deleted the group, if the group would
+// have no Pods, or if its Pods would not be outdated.
 func chooseGroupRevisions(m *Model, counts func(*Unit) bool) {
 	chooseRevisions(m, m.Pool, m.Groups, counts)
 	for _, g := range m.Groups {
@@ -65,9 +67,9 @@ func chooseGroupRevisions(m *Model, counts func(*Unit) bool) {
 	}
 }
 
-// onlyAddsRoles reports whether a RoleRollingUpdate keeps all Pods of an older revision. A group with such Pods gets the added roles even
-// during a pause. If the group were created without those roles, its Kueue Pod group would not match, and the planner would recreate it
-// in a loop.
+// onlyAddsRoles reports whether a RoleRollingUpdate from an older revision would keep all of that revision's Pods. A
+// group with such Pods gets the added roles even during a pause. If the group were created without those roles, its
+// Kueue Pod group would not match, and the planner would recreate it in a loop.
 func onlyAddsRoles(m *Model, older *state.Revision) bool {
 	return m.Strategy.RollsRoles() && !slices.ContainsFunc(older.Template.Roles, func(r workloadv1alpha1.Role) bool {
 		return revision.RoleReplicas(m.ModelServing, older.Template, r.Name) > 0 && !version.SameTemplate(r.Name, older, m.Update)

@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// decideRoles sets the Roles and the Surplus of a group.
+// decideRoles decides which role replicas a wanted group should have (g.Roles), and which of its existing replicas are
+// unwanted (g.Surplus).
 func decideRoles(m *Model, g *Group) {
 	if !g.Wanted || g.target == nil {
 		return
@@ -55,9 +56,10 @@ func decideReplicas(m *Model, g *Group, role *Role) {
 	existing := facts.Count(role.Replicas, func(r *Replica) bool { return r.HasPods() && !r.Extra })
 	role.Wanted = wantedReplicas(m, g, role.Role)
 	if hasOldCount := g.Due && role.Wanted != revision.RoleReplicas(m.ModelServing, g.target.Template, role.Role); hasOldCount {
-		role.Wanted = max(role.Wanted, existing) // An outdated count is no reason to delete a replica.
+		role.Wanted = max(role.Wanted, existing) // A replica count from an outdated revision is no reason to delete a replica.
 	}
-	// A large model has thousands of these pools, and nearly all of them keep their size.
+	// A large model has thousands of role pools, and nearly all of them keep their size, so resizing is skipped where
+	// possible.
 	var positions size.Change
 	maySurge := g.Record.SurgeReplicas[role.Role] > 0 || g.Outdated && role.Limits.MaxSurge > 0
 	if existing != role.Wanted || maySurge {
@@ -82,7 +84,7 @@ func addAndRemoveReplicas(m *Model, g *Group, role *Role, ordinals size.Change) 
 	wanted := role.Replicas[:0]
 	for _, r := range role.Replicas {
 		if ordinals.Adds(r.Ordinal) {
-			role.place(r) // Only its Services were left.
+			role.place(r) // The replica had no Pods left, only its Services.
 		}
 		if isWanted(ordinals, r) {
 			wanted = append(wanted, r)
@@ -102,7 +104,8 @@ func addAndRemoveReplicas(m *Model, g *Group, role *Role, ordinals size.Change) 
 	role.Replicas = wanted
 }
 
-// inheritFromStuckReplica passes a stuck replica's recovery record, which names its revision, to its replacement.
+// inheritFromStuckReplica passes the recovery record of a replica whose Pod is stuck terminating to its replacement.
+// The record names the revision that the replica had.
 func inheritFromStuckReplica(g *Group, role *Role, ordinal int) {
 	stuck, found := role.positions.Predecessor(ordinal)
 	if !found {
@@ -115,8 +118,9 @@ func inheritFromStuckReplica(g *Group, role *Role, ordinal int) {
 	}
 }
 
-// wantedReplicas returns how many replicas of a role a group should have. If one edit changed both the count and the template, a
-// group that is due keeps the old count. The new count is meant for the new Pods, which might have another size.
+// wantedReplicas returns how many replicas of a role a group should have. If one edit changed both the count and the
+// template, a group that is due for an update keeps the old count. The new count is meant for the new Pods, which might
+// have another size.
 func wantedReplicas(m *Model, g *Group, role string) int {
 	if _, isRescaled := m.History.Rescaled[role]; isRescaled || !g.Due {
 		return revision.RoleReplicas(m.ModelServing, g.target.Template, role)
@@ -125,12 +129,13 @@ func wantedReplicas(m *Model, g *Group, role string) int {
 	return int(ptr.Deref(old.Replicas, 1))
 }
 
-// hasRole reports whether a revision exists and has a role. Every revision has the role "", which stands for the whole group.
+// hasRole reports whether rev is not nil and contains the role. Every revision has the role "", which stands for the
+// whole group.
 func hasRole(rev *state.Revision, role string) bool {
 	return rev != nil && (role == "" || rev.Workers(role) >= 0)
 }
 
-// withEntry adds an entry to a map in the status, which is nil while it is empty.
+// withEntry sets a role's count in a map for the status, and returns the map. It allocates the map if it is nil.
 func withEntry(counts map[string]int32, role string, n int) map[string]int32 {
 	if counts == nil {
 		counts = map[string]int32{}

@@ -30,7 +30,8 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 	// A download can fail for days. The model can scale to zero in the meantime, because it scales up again with its existing revision.
 	c := route.Asleep(m.View.Route, observed, m.Held || rollingOut && !m.AwaitsWeights())
 	scalesToZeroNow := isScaledToZero(c) && !meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionAsleep)
-	// The control plane must learn of an obstacle in advance. Otherwise it would needlessly swap out other models along with this one.
+	// The control plane must learn in advance that the model cannot yield its GPUs. Otherwise it would needlessly swap
+	// out other models along with this model.
 	mayBeSwappedOut := c.Reason == workloadv1alpha1.ReasonAwake && modelinfo.UsesSwapping(m.View.Route.ScaleToZero)
 	if !scalesToZeroNow && !mayBeSwappedOut {
 		return c
@@ -58,7 +59,8 @@ func coldStartObstacle(m *Model) string {
 	if m.AwaitsWeights() && m.Interim == nil {
 		return "its weights are not on their volume"
 	}
-	// A new gang requires the full minimum. A serving group that has reached that minimum shows that it fits.
+	// A new gang requires the full minimum number of replicas. A serving group that has reached that minimum shows that
+	// it fits.
 	lowered := facts.Count(m.Status.Groups, func(g workloadv1alpha1.GroupStatus) bool { return len(g.MinRoleReplicas) > 0 })
 	if lowered > 0 && lowered >= int(m.Status.ServingReplicas) {
 		return "its gangs would require role replicas that could not be scheduled; lower gangPolicy.minRoleReplicas, or the replicas of the role or its RoleScalingAdapter"

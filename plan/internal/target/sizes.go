@@ -9,9 +9,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// This file describes pools to package size. Groups and roles differ in when they can have a surge, and in when the surge ends.
+// This file converts groups and role replicas to the input of package size. Groups and roles differ in when they can
+// have a surge, and in when the surge ends.
 
-// costOfDisrupted makes a scale-down remove a unit whose node is being terminated before a unit with any deletion cost.
+// costOfDisrupted is the deletion cost of a group or role replica that is losing a node. It is the lowest possible
+// value, so a scale-down removes that group or replica before others with any deletion cost.
 const costOfDisrupted = math.MinInt64
 
 // resizeGroups sets the surge of the groups, and returns the positions to add and remove.
@@ -42,7 +44,8 @@ func resizeRole(m *Model, g *Group, role *Role) size.Change {
 	return resize(m, &role.Pool, p, existing, units)
 }
 
-// resize applies size.Decide to a pool. units[i] describes existing[i].
+// resize applies size.Decide to a pool. It sets the pool's surge, and returns the positions to add and remove. units[i]
+// describes existing[i].
 func resize[T poolUnit](m *Model, pool *Pool, p size.Pool, existing []T, units []size.Unit) (positions size.Change) {
 	if m.KnowsServers() {
 		for i, x := range existing {
@@ -54,7 +57,8 @@ func resize[T poolUnit](m *Model, pool *Pool, p size.Pool, existing []T, units [
 	return positions
 }
 
-// markSurge marks the eligible units in the highest positions as the pool's surge.
+// markSurge marks up to p.Surge eligible groups or role replicas as the rollout's surge, starting with the highest
+// position.
 func markSurge[T poolUnit](p *Pool, members []T, isEligible func(T) bool) {
 	if p.Surge == 0 {
 		return
@@ -73,7 +77,8 @@ func existingHolders[T poolUnit](members []T) []T {
 }
 
 func sizePool(m *Model, p *Pool, surge int) size.Pool {
-	// A suspect Pod halts the rollout, but the other updated units work and are worth keeping.
+	// A single Pod that fails requests (a suspect) halts the rollout, but the other updated units work and are worth
+	// keeping.
 	isProven, versionFails := m.Unproven.byRole[p.Role] == nil, m.Held && !m.HasSuspect
 	return size.Pool{
 		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsPercentage: p.isPercentage, Held: versionFails,
@@ -92,8 +97,8 @@ func sizeUnits[T poolUnit](m *Model, p *Pool, existing []T) []size.Unit {
 		u, s := x.unit(), x.forSize(m)
 		s.Position, s.Terminating = u.Position, !u.isActive
 		s.Due, s.Outdated, s.HasCurrent = u.Due, u.origin.Outdated, revisions.HasCurrent(u.origin)
-		// During a paused rename, a scale-down keeps one unit of each revision. Without a pause it keeps only an updated unit, and only
-		// if the partition leaves a position for that unit.
+		// During a paused rename of the model, a scale-down keeps one unit of each revision. Without a pause it keeps
+		// only an updated unit, and only if the partition leaves a position for that unit.
 		if m.Status.NameSplit != nil && (m.Paused || !s.Outdated && p.Limits.Partition < p.Wanted) {
 			s.Kind = u.templates()
 		}
@@ -132,8 +137,9 @@ func (r *Replica) forSize(m *Model) size.Unit {
 	return u
 }
 
-// A group can still serve if some of its role replicas are unresponsive. Those replicas count as lost, and replicas that fail requests
-// cannot take over their work.
+// addServerState adds the group's in-flight work and responsiveness, as reported by the Gateway, to u. A group can
+// still serve if some of its role replicas are unresponsive. Those replicas count as lost, and replicas that fail
+// requests cannot take over their work.
 func (g *Group) addServerState(m *Model, u *size.Unit) {
 	u.Work = m.OpenWork(g.Replicas...)
 	if slices.ContainsFunc(g.Replicas, m.IsUnresponsive) {
@@ -147,8 +153,8 @@ func (r *Replica) addServerState(m *Model, u *size.Unit) {
 	u.Work, u.Unresponsive = m.OpenWork(r.Replica), u.Unresponsive || m.IsUnresponsive(r.Replica)
 }
 
-// pausedCanaries returns the positions of the recovering groups that are ahead of a paused rollout. In any other position, such a
-// group would count as new and get the current revision.
+// pausedCanaries returns the positions of the recovering groups that already had a newer revision when the rollout was
+// paused. In any other position, such a group would count as new and get the revision that the rollout is leaving.
 func pausedCanaries(m *Model) (positions []int) {
 	if !m.Paused {
 		return nil
@@ -172,8 +178,9 @@ func positionsWithQuota(m *Model) (positions []int) {
 	return positions
 }
 
-// groupsAreSettled reports whether the rollout no longer needs its surge groups. All groups must exist, and the lowest ones must be
-// as available as they can be, up to the wanted number. A surge group takes the place of a group that lacks capacity.
+// groupsAreSettled reports whether the rollout no longer needs its surge groups. All groups must exist, and the wanted
+// number of groups, starting from the lowest position, must be as available as they can be. A surge group counts
+// instead of a group that lacks capacity.
 func groupsAreSettled(m *Model, existing []*Group, p size.Pool) bool {
 	canGetPods := !m.HasNoReplicas(m.Update) && !m.QuotaExceeded
 	if len(existing) < p.Wanted+p.Surge && canGetPods {
@@ -195,9 +202,10 @@ func groupsAreSettled(m *Model, existing []*Group, p size.Pool) bool {
 	return true
 }
 
-// replicasAreSettled reports whether the rollout no longer needs a role's surge. The rule differs from the one for groups in three
-// ways. A replica cannot serve with only some of its Pods. A terminating replica counts as missing. And if a quota rejects a wanted
-// replica of an unproven role, the surge stays, because the replica would otherwise be created with the fallback and replaced forever.
+// replicasAreSettled reports whether the rollout no longer needs a role's surge. The rule differs from groupsAreSettled
+// in three ways. A replica cannot serve with only some of its Pods. A terminating replica counts as missing. And if a
+// quota rejects a wanted replica of an unproven role, the surge stays, because the replica would otherwise be created
+// with the fallback revision and replaced forever.
 func replicasAreSettled(m *Model, role *Role, existing []*Replica, p size.Pool) bool {
 	lacksCapacity := func(r *Replica) bool { return m.WaitsForNodes(r.Replica) || !r.Complete && m.QuotaExceeded }
 	active, stable, anyStarting := 0, 0, false
@@ -217,7 +225,7 @@ func replicasAreSettled(m *Model, role *Role, existing []*Replica, p size.Pool) 
 	return allExist && !anyStarting
 }
 
-// isWanted reports whether a unit is in its pool after a change of the ordinals.
+// isWanted reports whether a group or role replica should exist after the given ordinals are added and removed.
 func isWanted(ordinals size.Change, x poolUnit) bool {
 	return ordinals.Adds(x.ordinal()) || x.HasPods() && !ordinals.Removes(x.ordinal())
 }

@@ -7,27 +7,29 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A unit on a terminating node stays on standby beside its replacement (../write/standby.go), because it can hold stored responses
-// and the taint can be withdrawn. But a node can stay tainted forever, and the unit occupies surge, GPUs and quota. This file decides
-// when something else needs them. A released unit loses its position and is drained, like a lost unit. Its surge is free at once, so
-// the next replacement does not wait for that drain.
+// A unit (a ServingGroup or role replica) on a terminating node stays on standby beside its replacement
+// (../write/standby.go), because it can contain stored responses and the node's taint can be removed again. But a node
+// can stay tainted forever, and the unit occupies surge, GPUs and quota. This file decides when something else needs
+// them, and then releases the unit. A released unit loses its position and is drained, like a lost unit. Its surge is
+// free at once, so the next replacement does not wait for that drain.
 
-// Release is a standby unit that is deleted, so that its replacement takes over its position.
+// Release describes the deletion of a group or role replica that was on standby on a terminating node. Its replacement
+// takes over its position.
 type Release struct {
 	Unit facts.UnitName
-	// Cause is a sentence for the user.
+	// Cause tells the user why the standby group or replica is deleted.
 	Cause string
 }
 
-// standby is a unit on a terminating node whose replacement is ready to take over.
+// standby is a group or role replica on a terminating node, whose replacement is ready to take over.
 type standby struct {
 	name facts.UnitName
-	// replicas are the unit's own role replicas, and replacement contains its replacement's role replicas.
+	// replicas lists the role replicas that are on standby, and replacement lists the role replicas that replace them.
 	replicas, replacement []*state.Replica
 }
 
-// findReleases returns the standby units to delete. It releases only as many units as the waiting replacements, rollouts and Pods need,
-// but all of them if another model needs their capacity.
+// findReleases returns the standby groups and role replicas to delete. It releases only as many as the waiting
+// replacements, rollouts and Pods need, but all of them if another model needs their capacity.
 func findReleases(m *Model) (releases []Release) {
 	if len(m.Replacements) == 0 || len(m.GroupsLosingNodes) == 0 {
 		return nil
@@ -51,7 +53,8 @@ func findReleases(m *Model) (releases []Release) {
 			case facts.SwapState(&m.View.Route).ReleasesStandby():
 				release(s, "another model is waiting for its capacity")
 			case m.NodeDisruptionOf(s.replacement, "").IsDrain:
-				// Only a unit that holds a position can get a replacement, so the drain would never end.
+				// A replacement cannot get its own replacement until it has taken over the position, so the drain would
+				// otherwise never end.
 				release(s, "the node of its replacement is being drained")
 			case forReplacements > 0:
 				release(s, "another replacement needs its surge capacity")
@@ -78,7 +81,8 @@ func findReleases(m *Model) (releases []Release) {
 	return releases
 }
 
-// wantedByPool returns the wanted units of each pool that can have replacement replicas.
+// wantedByPool returns the wanted groups as one list, followed by the wanted replicas of each role that can have
+// replacement replicas.
 func wantedByPool(m *Model) [][]poolUnit {
 	pools := [][]poolUnit{asMembers(slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.Wanted }))}
 	for _, g := range m.Groups {
@@ -99,7 +103,8 @@ func asMembers[T poolUnit](units []T) []poolUnit {
 	return members
 }
 
-// findStandby returns the standby units among the wanted members of one pool. Units that the rollout would delete anyway come first.
+// findStandby returns the groups or role replicas in one pool that are on a terminating node, and whose replacements
+// are ready to take over. Those that the rollout would delete anyway come first.
 func findStandby(m *Model, members []poolUnit) []standby {
 	var due, others []standby
 	for _, replacement := range members {
@@ -126,7 +131,8 @@ func findStandby(m *Model, members []poolUnit) []standby {
 	return append(due, others...)
 }
 
-// missingSurge returns how many more surge units the rollout would add to a pool if no replacement replica used maxSurge.
+// missingSurge returns how many more surge groups or replicas the rollout would add to a pool if no replacement replica
+// used maxSurge.
 func missingSurge(m *Model, p *Pool, members []poolUnit) int {
 	if isRolloutHalted(m) {
 		return 0
@@ -135,7 +141,8 @@ func missingSurge(m *Model, p *Pool, members []poolUnit) int {
 	return min(due, p.Wanted, p.Limits.MaxSurge) - p.Surge
 }
 
-// countWaitingPods returns how many wanted Pods lack a node or quota. It ignores the standby units' own Pods.
+// countWaitingPods returns how many wanted Pods lack a node or quota. It ignores the Pods of the groups and replicas in
+// onStandby.
 func countWaitingPods(m *Model, onStandby []standby) (n int) {
 	for _, g := range m.Groups {
 		for r := range g.WantedReplicas() {
@@ -158,7 +165,7 @@ func countPlacedPods(replicas []*state.Replica) (n int) {
 	return n
 }
 
-// isReleased reports whether this plan releases a standby unit.
+// isReleased reports whether this plan begins to delete the named standby group or role replica.
 func (m *Model) isReleased(name facts.UnitName) bool {
 	return slices.ContainsFunc(m.Releases, func(r Release) bool { return r.Unit == name })
 }

@@ -15,17 +15,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Strategy contains what differs between the rollout types.
+// Strategy contains the behavior that differs between ServingGroupRollingUpdate and RoleRollingUpdate.
 type Strategy interface {
 	facts.Strategy
-	// UnitsOf returns the role IDs of the units that a rollout replaces to update some role replicas. "" stands for the group.
+	// UnitsOf returns what a rollout has to replace in order to update the given role replicas: either the same role
+	// IDs, or "" for the whole group.
 	UnitsOf(roleIDs []string) []string
 
 	// coordination returns the roleCoordination that applies, or the reasons why it is invalid.
 	coordination(*facts.Model) (*rolecoordination.Policy, field.ErrorList)
-	// hasCanary reports whether any role has old Pods, which keep the model from scaling to zero.
+	// hasCanary reports whether a RoleRollingUpdate has left old Pods in any role. Those Pods keep the model from
+	// scaling to zero.
 	hasCanary(*facts.Model) bool
-	// groupOrigin and replicaOrigin describe a unit for version.Decide.
+	// groupOrigin and replicaOrigin return what is known about the existing revision of a group or role replica, as
+	// input for version.Decide.
 	groupOrigin(*Model, *Group) version.Origin
 	replicaOrigin(*Model, *Group, *state.Replica) version.Origin
 	// markLeftovers marks the objects in a group that remain from a revision other than its target.
@@ -40,7 +43,8 @@ func StrategyOf(spec *workloadv1alpha1.ModelServingSpec) Strategy {
 	return byGroup{}
 }
 
-// byGroup is ServingGroupRollingUpdate. It replaces whole groups, and all role replicas in a group have the same revision.
+// byGroup implements ServingGroupRollingUpdate. It replaces whole groups, and all role replicas in a group have the
+// same revision.
 type byGroup struct{}
 
 func (byGroup) RollsRoles() bool            { return false }
@@ -51,8 +55,9 @@ func (byGroup) coordination(*facts.Model) (*rolecoordination.Policy, field.Error
 	return nil, nil
 }
 
-// groupOrigin compares revisions, so that a group never gets a second revision. If the group already has several, it compares the
-// role templates instead, so that changing the rollout type does not restart Pods.
+// groupOrigin returns what is known about a group's existing revision. It compares whole revisions to decide whether
+// the group is outdated, so that a group never gets a second revision. If the group already has several, it compares
+// the role templates instead, so that changing the rollout type does not restart Pods.
 func (byGroup) groupOrigin(m *Model, g *Group) version.Origin {
 	origin := version.Origin{Pinned: g.ActivePods > 0, Own: m.Revisions.Get(g.Hash), Default: m.Update}
 	origin.Queued = origin.Pinned && !g.HasPod(func(p *state.Pod) bool { return !facts.AwaitsQuota(p) })
@@ -69,7 +74,8 @@ func (byGroup) replicaOrigin(_ *Model, g *Group, _ *state.Replica) version.Origi
 	return version.Origin{Default: g.target}
 }
 
-// markLeftovers lets active Pods keep their PodGroup regardless of its revision, because an in-place update can finish before the
+// markLeftovers sets OldGang and OldPods if a group's PodGroup or terminating Pods are from another revision than its
+// target. Active Pods keep their PodGroup regardless of its revision, because an in-place update can finish before the
 // PodGroup is relabeled.
 func (byGroup) markLeftovers(_ *Model, g *Group) {
 	if g.target != nil {
@@ -78,7 +84,8 @@ func (byGroup) markLeftovers(_ *Model, g *Group) {
 	}
 }
 
-// byRole is RoleRollingUpdate. It replaces role replicas, and a group's revision only determines which roles the group has.
+// byRole implements RoleRollingUpdate. It replaces role replicas, and a group's revision only determines which roles
+// the group has.
 type byRole struct{}
 
 func (byRole) RollsRoles() bool                  { return true }
@@ -94,8 +101,9 @@ func (byRole) hasCanary(f *facts.Model) bool {
 	})
 }
 
-// groupOrigin does not pin an outdated group. The group therefore gets the update revision's roles at once, and is never due as a
-// whole. Only a pause keeps its old set of roles.
+// groupOrigin returns what is known about a group's existing revision. An outdated group is not pinned to that
+// revision, so it gets the update revision's roles at once, and is never replaced as a whole. Only a pause makes it
+// keep its old set of roles.
 func (byRole) groupOrigin(m *Model, g *Group) version.Origin {
 	origin := version.Origin{Outdated: g.ActivePods > 0 && hasOutdatedRole(m, g), Own: m.Revisions.Get(g.Hash), Default: m.Update}
 	origin.Pinned = g.ActivePods > 0 && (m.Paused || !origin.Outdated)
@@ -128,7 +136,8 @@ func (byRole) replicaOrigin(m *Model, g *Group, r *state.Replica) version.Origin
 	return origin
 }
 
-// markLeftovers makes the removal of a role part of the rollout.
+// markLeftovers marks the replicas of removed roles as due, so that the rollout deletes them. It also sets the group's
+// HalfReplaced.
 func (byRole) markLeftovers(m *Model, g *Group) {
 	g.HalfReplaced = m.IsReplaced(g)
 	for _, r := range g.Surplus {

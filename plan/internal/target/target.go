@@ -1,31 +1,33 @@
-// Package target decides which ServingGroups and role replicas a model should have, and which revision each of them gets. It only
-// describes that state. Later stages decide what may be deleted to reach it.
+// Package target decides which ServingGroups and role replicas a model should have, and which revision each of them
+// gets. It only describes that state. Later stages decide what may be deleted to reach it.
 //
 // # Terms
 //
-// A unit is a ServingGroup or a role replica. A pool is a set of interchangeable units: the groups of a model, or the replicas of
-// one role in one group. The update revision matches the spec, and the current revision is the one that the rollout is leaving. A
-// unit is due if the rollout has to replace it. The rollout type determines whether groups or role replicas become due
-// (strategy.go), so later stages do not need to know the type.
+// A unit is a ServingGroup or a role replica. A pool is a set of interchangeable units: the groups of a model, or the
+// replicas of one role in one group. The update revision matches the spec, and the current revision is the revision
+// that the rollout is leaving. A unit is due if the rollout has to replace it. The rollout type determines whether
+// groups or role replicas become due (strategy.go), so later stages do not need to know the type.
 //
-// The update revision is unproven until a unit has served with it for minReadySeconds. That period is its trial, during which only a
-// limited number of units get it (unproven.go). The others use a fallback, which is an older revision that is known to work (fallback.go).
+// The update revision is unproven until a unit has served with it for minReadySeconds. Until then, only a limited
+// number of units get it (unproven.go). The others use a fallback, which is an older revision that is known to work
+// (fallback.go).
 //
 // # The algorithm
 //
-// Decide takes four steps for the pool of groups (groups.go). A group's revision determines its roles, so the groups come first.
-// Decide then takes the same steps for each role in each group (roles.go).
+// Decide takes four steps for the pool of groups (groups.go). A group's revision determines its roles, so the groups
+// come first. Decide then takes the same steps for each role in each group (roles.go).
 //
-//  1. Position (positions.go). A unit's position is usually its ordinal. A replacement replica, which starts while the original
-//     still exists, gets a new ordinal and the original's position. Scaling and partitions count positions.
-//  2. Size (sizes.go). The pool has as many units as the spec wants, plus the rollout's surge. A scale-down removes the least
-//     useful units.
-//  3. Revision (revisions.go). A unit with Pods keeps their revision. A unit without Pods gets the update revision, unless a pause
-//     or a partition keeps it on an older one.
+//  1. Position (positions.go). A unit's position is usually its ordinal. A replacement replica, which starts while the
+//     original still exists, gets a new ordinal and the original's position. Scaling and partitions count positions.
+//  2. Size (sizes.go). The pool has as many units as the spec wants, plus the rollout's surge. A scale-down removes the
+//     least useful units.
+//  3. Revision (revisions.go). A unit with Pods keeps their revision. A unit without Pods gets the update revision,
+//     unless a pause or a partition keeps it on an older revision.
 //  4. Gates (gates.go). Five ordered rules can give a unit without Pods an older revision instead.
 //
-// The last step is needed because a rollout is not the only source of new Pods. Recoveries and scale-ups create Pods too, and no
-// budget limits them. Without the gates, every Pod that failed during a bad rollout would come back with the bad revision.
+// The last step is needed because a rollout is not the only source of new Pods. Recoveries and scale-ups create Pods
+// too, and no budget limits them. Without the gates, every Pod that failed during a bad rollout would come back with
+// the bad revision.
 //
 // Packages position, size and version contain the rules for the first three steps, as functions of plain values.
 package target
@@ -39,14 +41,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Decide returns the state that a model should have.
+// Decide returns the ServingGroups and role replicas that a model should have, with the revision for each.
 func Decide(f *facts.Model, strategy Strategy) *Model {
 	m := decide(f, strategy, keptOrdinalPartitions(f, strategy), nil)
-	// Only the first plan after an upgrade from Gangway 0.2 or earlier can find new ordinal partitions; see upgrade.go.
+	// Only the first plan after an upgrade from Gangway 0.2 or earlier can find new percentage partitions that must
+	// keep their old, ordinal-based meaning; see upgrade.go.
 	if found := findOrdinalPartitions(m); len(found) > 0 {
 		m = decide(f, strategy, append(m.OrdinalPartitions, found...), nil)
 	}
-	// Only the complete target state shows what a standby unit blocks; see standby.go.
+	// Only the complete target state shows whether something needs the capacity of a group or replica on standby; see
+	// standby.go.
 	if releases := findReleases(m); len(releases) > 0 {
 		m = decide(f, strategy, m.OrdinalPartitions, releases)
 	}
@@ -76,7 +80,8 @@ func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.Ordi
 		strategy.markLeftovers(m, g)
 		prioritize(m, g)
 	}
-	// All role replicas pass the gates together, because dependencies, the trial and pairs span several pools.
+	// All role replicas pass through the gates together, because role dependencies, the limits for an unproven revision
+	// and prefill/decode pairs span several pools.
 	if strategy.RollsRoles() {
 		applyGates(m, m.rolledReplicas)
 	}

@@ -14,25 +14,28 @@ type Pool struct {
 	// Role is "" for the pool of groups.
 	Role string
 	*Policy
-	// Wanted is the number of units in the spec. Surge is the number that the rollout adds.
+	// Wanted is the number of groups or role replicas in the spec. Surge is the number that the rollout adds.
 	Wanted, Surge int
 	// Progress is set while a rollout coordinates the role with other roles.
 	Progress *Progress
-	// BelowPercentage is true if fewer units have the current revision than a percentage partition requires. The next unit that
-	// loses its Pods then gets the current revision.
+	// BelowPercentage is true if fewer groups or replicas have the current (old) revision than a percentage partition
+	// requires. The next group or replica that loses its Pods then gets that revision.
 	BelowPercentage bool
 
-	// needsSurvey is true if the Gateway might know of better units to remove in a scale-down.
+	// needsLoadQuery is true if the Gateway's report on the servers' load could change which groups or replicas a
+	// scale-down removes.
 	needsSurvey bool
-	// group is nil for the pool of groups.
+	// group is the group that contains the role. It is nil for the pool of groups.
 	group     *Group
 	positions *position.Table
 }
 
-// IsSuperseded reports whether the unit with an ordinal is unwanted because another unit has its position.
+// IsSuperseded reports whether the group or role replica with the given ordinal is unwanted because another one has its
+// position, as after a replacement has taken over.
 func (p *Pool) IsSuperseded(ordinal int) bool { return p.positions.IsSuperseded(ordinal) }
 
-// Unit is what a ServingGroup and a role replica have in common.
+// Unit contains the desired state that a ServingGroup and a role replica have in common, such as the position and the
+// target revision.
 type Unit struct {
 	// Key is the unit's name within Pool. Pool is nil for a replica of a role that the group should not have.
 	Key  string
@@ -55,7 +58,7 @@ type Unit struct {
 	target *state.Revision
 }
 
-// Target returns the revision for the unit's new Pods, or nil if that revision is unknown.
+// Target returns the revision for the new Pods of the group or role replica, or nil if that revision is unknown.
 func (u *Unit) Target() *state.Revision { return u.target }
 
 func (u *Unit) unit() *Unit   { return u }
@@ -66,13 +69,15 @@ type poolUnit interface {
 	unit() *Unit
 	ordinal() int
 	HasPods() bool
-	// forPosition and forSize fill in the fields whose meaning depends on the kind. addServerState adds what the Gateway reports.
+	// forPosition and forSize describe the unit to packages position and size, with the fields whose meaning differs
+	// between groups and role replicas. addServerState adds what the Gateway reports.
 	forPosition(*Model) position.Unit
 	forSize(*Model) size.Unit
 	addServerState(*Model, *size.Unit)
 	// fallback returns a working revision to use instead of the update revision, or nil.
 	fallback(*Model) *state.Revision
-	// claim returns the unit's priority for getting an unproven revision.
+	// claim returns the priority of the group or role replica for being among the limited number that get an unproven
+	// revision.
 	claim(*Model) revisionClaimKind
 }
 
@@ -99,7 +104,7 @@ func (m *Model) rolledReplicas(yield func(poolUnit) bool) {
 	}
 }
 
-// wantedUnits returns the wanted replicas of a role or, for "", the wanted groups.
+// wantedUnits returns the wanted replicas of a role or, if role is "", the wanted groups.
 func (m *Model) wantedUnits(role string) iter.Seq[*Unit] {
 	return func(yield func(*Unit) bool) {
 		for _, g := range m.Groups {

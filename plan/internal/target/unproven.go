@@ -12,22 +12,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// UnprovenLimiter counts and limits the units that have the update revision while it is unproven.
+// UnprovenLimiter counts and limits the groups and role replicas that get the update revision while it is unproven,
+// which means that none of them has served with it for minReadySeconds yet.
 type UnprovenLimiter struct {
 	fallbacks
 	// atRisk contains the groups that cannot serve unless the update revision works. maxAtRisk limits their number.
 	atRisk    map[*Group]bool
 	maxAtRisk int
-	// pools has an entry for each pool that has a fallback.
+	// pools contains the remaining limits of each pool whose update revision is unproven, and which therefore has a
+	// fallback revision.
 	pools map[*Pool]unprovenPoolLimits
 	// lacksNodes contains the roles that are down and have an updated replica that cannot be scheduled.
 	lacksNodes map[string]bool
 }
 
 type unprovenPoolLimits struct {
-	// places is how many more units can get the update revision. Surge units count too, because scaling changes which units they are.
+	// remaining is how many more groups or replicas can get the update revision. Surge replicas count too, because
+	// scaling changes which replicas are the surge.
 	places int
-	// safe is how many more units can get it before their group is at risk.
+	// safe is how many more replicas can get the update revision before their group depends on that revision in order
+	// to serve.
 	safe int
 	// roleIsDown is true if no group has a replica of the role that works or might still start.
 	roleIsDown bool
@@ -37,7 +41,8 @@ type unprovenPoolLimits struct {
 	excludesSpares bool
 }
 
-// openTrial sets the limits for each pool that has a fallback. It does not count any units yet.
+// setUnprovenLimits sets how many groups or role replicas can get an unproven update revision, for each pool that has a
+// fallback revision. It does not count any of them yet.
 func openTrial(m *Model) {
 	t, limits := &m.Unproven, m.Pool.Limits
 	t.atRisk, t.pools, t.lacksNodes = map[*Group]bool{}, map[*Pool]unprovenPoolLimits{}, map[string]bool{}
@@ -94,21 +99,22 @@ func isRoleDown(f *facts.Model, role string) bool {
 	return !slices.ContainsFunc(f.View.Groups, func(g *state.Group) bool { return slices.ContainsFunc(g.OfRole(role), isAlive) })
 }
 
-// revisionClaim is a unit's request for a place in the trial.
+// revisionClaim is a group's or role replica's request to be among the limited number that get an unproven revision.
 type revisionClaim struct {
 	poolUnit
 	kind revisionClaimKind
 }
 
-// revisionClaimKind orders the claims, strongest first.
+// revisionClaimKind is the priority of a request for an unproven revision. The constants are listed with the highest
+// priority first.
 type revisionClaimKind int
 
 const (
-	claimNone    revisionClaimKind = iota // The unit keeps the update revision, and does not take a place.
-	claimGranted                          // The unit keeps the update revision, even if that exceeds the limit.
+	claimNone    revisionClaimKind = iota // The unit keeps the update revision, and does not count toward the limit.
+	claimGranted                          // The unit keeps the unproven update revision, even if that exceeds the limit.
 	claimUrgent
 	claimOrdinary
-	claimDenied // The unit gets a fallback, even if a place is free.
+	claimDenied // The unit gets a fallback revision, even if the limit has not been reached.
 )
 
 func (g *Group) claim(*Model) revisionClaimKind {
@@ -122,7 +128,8 @@ func (g *Group) claim(*Model) revisionClaimKind {
 	}
 }
 
-// A role replica has more cases than a group, because it can be optional and competes with the other replicas for its group's nodes.
+// claim returns the role replica's priority for getting an unproven revision. A role replica has more cases than a
+// group, because it can be optional and competes with the other replicas for its group's nodes.
 func (r *Replica) claim(m *Model) revisionClaimKind {
 	isDown, stepHasBegun := m.Unproven.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
 	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes() && m.ReservesNodes(r.group.Record.Replacement)
@@ -141,7 +148,8 @@ func (r *Replica) claim(m *Model) revisionClaimKind {
 	}
 }
 
-// needsNodes reports whether a replica that is not optional lacks nodes, so that optional replicas must leave free nodes to it.
+// needsNodes reports whether one of the group's non-optional replicas lacks nodes, so that optional replicas must leave
+// free nodes to it.
 func (g *Group) needsNodes() bool {
 	for r := range g.WantedReplicas() {
 		if r.Priority != Optional && !facts.IsScheduled(r.Replica) {
@@ -151,7 +159,8 @@ func (g *Group) needsNodes() bool {
 	return false
 }
 
-// sortedClaims returns the claims of the units that have or would get an unproven revision, in the order in which they get places.
+// sortedClaims returns a claim for each group or role replica that has or would get an unproven revision, in the order
+// in which they count toward the limit.
 func sortedClaims(m *Model, members iter.Seq[poolUnit]) (claims []revisionClaim) {
 	for x := range members {
 		if _, isOnTrial := m.Unproven.pools[x.unit().Pool]; isOnTrial && x.unit().target == m.Update {
@@ -166,10 +175,11 @@ func sortedClaims(m *Model, members iter.Seq[poolUnit]) (claims []revisionClaim)
 	return claims
 }
 
-// trialRank orders equal claims by the history of their groups.
+// groupRank breaks ties between equal claims to an unproven revision, based on the history of their groups. The lower
+// rank goes first.
 func trialRank(m *Model, g *Group) int {
 	const (
-		replacesLostGroup = iota // The lost group will not get Pods, so it must not take the place.
+		replacesLostGroup = iota // The lost group will not get Pods, so it must not use up the limit before its replacement.
 		deletedForUpdate
 		added
 		lostItsPods
@@ -186,11 +196,12 @@ func trialRank(m *Model, g *Group) int {
 	}
 }
 
-// isSurgeReplica reports whether a unit is a role replica that its group does not need, so that it cannot put the group at risk.
+// isSurgeReplica reports whether u is a role replica that exists only as the rollout's surge. Its group does not need
+// it, so an unproven revision on that replica cannot put the group at risk.
 func isSurgeReplica(u *Unit) bool { return u.Surge && !u.isGroup() }
 
-// Allows reports whether one more unit can get the update revision. The unit needs a place in its pool. If its group cannot serve
-// without it, the group must also fit within maxAtRisk.
+// Allows reports whether one more group or role replica can get an unproven update revision. Its pool's limit must not
+// be used up. If its group cannot serve without it, the group must also fit within maxAtRisk.
 func (t *UnprovenLimiter) Allows(u *Unit) bool {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
@@ -200,7 +211,7 @@ func (t *UnprovenLimiter) Allows(u *Unit) bool {
 	return p.places > 0 && (!addsRisk || len(t.atRisk) < t.maxAtRisk)
 }
 
-// Add counts a unit that has or will get the update revision.
+// Add counts a group or role replica that has or will get the unproven update revision toward the limits.
 func (t *UnprovenLimiter) Add(u *Unit) {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
@@ -216,7 +227,7 @@ func (t *UnprovenLimiter) Add(u *Unit) {
 	t.pools[u.Pool] = p
 }
 
-// Clone returns a copy to which units can be added.
+// Clone returns a copy on which Add can be called without changing the original.
 func (t *UnprovenLimiter) Clone() UnprovenLimiter {
 	c := *t
 	c.atRisk, c.pools = maps.Clone(t.atRisk), maps.Clone(t.pools)
@@ -226,12 +237,14 @@ func (t *UnprovenLimiter) Clone() UnprovenLimiter {
 // IsAtRisk reports whether a group cannot serve unless the update revision works.
 func (t *UnprovenLimiter) IsAtRisk(g *Group) bool { return t.atRisk[g] }
 
-// WouldBeSpare reports whether a replica without nodes would come back as a spare replica, and therefore with the old template.
+// WouldBeSpare reports whether a replica without nodes would be recreated as an optional, unscheduled replica, and
+// would therefore keep the old template.
 func (t *UnprovenLimiter) WouldBeSpare(r *Replica) bool {
 	return t.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
 }
 
-// FreesNoNodes reports whether the repair of a role is waiting for nodes, and replacing this replica would not free any.
+// FreesNoNodes reports whether r's role is down and has an updated replica that is waiting for nodes, while replacing r
+// would not free any nodes.
 func (t *UnprovenLimiter) FreesNoNodes(r *Replica) bool {
 	return t.lacksNodes[r.Role] && !facts.IsScheduled(r.Replica)
 }

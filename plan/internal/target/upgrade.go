@@ -11,11 +11,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// Up to Gangway 0.2, a percentage partition protected the lowest ordinals regardless of their revisions. Now it protects that
-// percentage of units with the current revision. An upgrade must not replace Pods, so a pool in which the two meanings differ keeps
-// the earlier meaning until the user changes its template or partition. status.ordinalPartitions lists these pools.
+// Up to Gangway 0.2, a percentage partition protected the lowest ordinals regardless of their revisions. In later
+// releases, it protects that percentage of the groups or replicas with the current revision. An upgrade must not
+// replace Pods, so a pool in which the two meanings differ keeps the earlier meaning until the user changes its
+// template or partition. status.ordinalPartitions lists these pools.
 
-// keptOrdinalPartitions returns the entries of status.ordinalPartitions that still apply.
+// keptOrdinalPartitions returns the entries of status.ordinalPartitions that still apply, because their template and
+// partition have not changed.
 func keptOrdinalPartitions(f *facts.Model, strategy Strategy) (kept []workloadv1alpha1.OrdinalPartitionStatus) {
 	for _, record := range f.Status.OrdinalPartitions {
 		if record == ordinalPartitionRecord(f, strategy, record.Role) {
@@ -25,7 +27,8 @@ func keptOrdinalPartitions(f *facts.Model, strategy Strategy) (kept []workloadv1
 	return kept
 }
 
-// ordinalPartitionRecord describes the current spec of a role or, for "", the groups.
+// ordinalPartitionRecord returns the status.ordinalPartitions entry that matches the present spec of a role or, if role
+// is "", of the groups.
 func ordinalPartitionRecord(f *facts.Model, strategy Strategy, role string) workloadv1alpha1.OrdinalPartitionStatus {
 	record := workloadv1alpha1.OrdinalPartitionStatus{Role: role}
 	if role == "" {
@@ -39,8 +42,9 @@ func ordinalPartitionRecord(f *facts.Model, strategy Strategy, role string) work
 	return record
 }
 
-// findOrdinalPartitions returns the pools in which only the new meaning would replace a unit. It returns none unless an earlier
-// release wrote the status.
+// findOrdinalPartitions returns entries for the pools whose percentage partition must keep its meaning from Gangway
+// 0.2, because only the newer meaning would replace Pods. It returns nil unless Gangway 0.2 or earlier wrote the
+// status.
 func findOrdinalPartitions(m *Model) (found []workloadv1alpha1.OrdinalPartitionStatus) {
 	if !wasSettledByEarlierRelease(m.Model) {
 		return nil
@@ -53,7 +57,8 @@ func findOrdinalPartitions(m *Model) (found []workloadv1alpha1.OrdinalPartitionS
 	return found
 }
 
-// isDueOnlyByPercentage reports whether some units are due even though all outdated units have positions below the partition.
+// isDueOnlyByPercentage reports whether some groups or replicas are due for an update, even though the ordinal-based
+// partition of Gangway 0.2 would protect all that are outdated.
 func isDueOnlyByPercentage(units iter.Seq[*Unit]) (anyDue bool) {
 	for u := range units {
 		if u.origin.Outdated && u.Position >= u.Pool.Limits.Partition {
@@ -64,8 +69,8 @@ func isDueOnlyByPercentage(units iter.Seq[*Unit]) (anyDue bool) {
 	return anyDue
 }
 
-// wasSettledByEarlierRelease reports whether the status matches the spec, shows no rollout, and lacks the revisions that
-// releases after 0.2 record.
+// wasSettledByEarlierRelease reports whether Gangway 0.2 or earlier left the model without a rollout in progress. The
+// status must match the spec, show no rollout, and lack the revisions that later releases record.
 func wasSettledByEarlierRelease(f *facts.Model) bool {
 	hasRevision := func(r workloadv1alpha1.RoleStatus) bool { return r.LastServedRevision != "" || r.CurrentRevision != "" }
 	if f.Status.LastServedRevision != "" || slices.ContainsFunc(f.Status.Roles, hasRevision) {

@@ -15,11 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Template returns one from which a Pod of a group can be created again. like is the Pod that the spec has for its role now.
+// Template rebuilds a Pod template from a running Pod in the named group, so that the Pod can be created again. like is
+// the Pod that the present spec would produce for the same role.
 //
-// It returns nil where a copy is not safe. A container that like does not have may come from admission, which would add it
-// again, and a value with the name of the group may fit only this Pod. Of the labels and annotations, which other
-// controllers add to running Pods, it takes only those that like has.
+// It returns nil if a copy is not safe. A container that like does not have may come from an admission webhook, which
+// would add it again, and a value that contains the group's name may be valid only for this Pod. Other controllers add
+// labels and annotations to running Pods, so only the keys that like has are copied.
 func Template(pod, like *corev1.Pod, group string) *workloadv1alpha1.PodTemplateSpec {
 	spec := avoidnodes.OriginalSpec(pod)
 	removeAssigned(spec, &like.Spec, group)
@@ -36,18 +37,19 @@ func Template(pod, like *corev1.Pod, group string) *workloadv1alpha1.PodTemplate
 	}
 }
 
-// RemoveReservedEnv removes the variables that the controller adds to each container.
+// RemoveReservedEnv removes the environment variables that the controller adds to each container.
 func RemoveReservedEnv(spec *corev1.PodSpec) {
 	eachContainer(spec, func(c *corev1.Container) {
 		c.Env = slices.DeleteFunc(c.Env, func(v corev1.EnvVar) bool { return slices.Contains(names.ReservedEnv(), v.Name) })
 	})
 }
 
-// removeAssigned removes what the controller and Kubernetes give to each new Pod.
+// removeAssigned removes the values that the controller and Kubernetes assign to each new Pod, such as its node and its
+// service account token volume.
 func removeAssigned(spec, like *corev1.PodSpec, group string) {
 	spec.NodeName, spec.SchedulingGates, spec.SchedulingGroup = like.NodeName, like.SchedulingGates, like.SchedulingGroup
 	if strings.HasPrefix(spec.Subdomain, group) {
-		spec.Hostname, spec.Subdomain = "", "" // They are those of the plugin headless-service.
+		spec.Hostname, spec.Subdomain = "", "" // The headless-service plugin has set these fields.
 	}
 	spec.Priority, spec.PreemptionPolicy, spec.Overhead, spec.EphemeralContainers = nil, nil, nil, nil
 	initcontainer.RemovePreference(spec)
@@ -58,8 +60,8 @@ func removeAssigned(spec, like *corev1.PodSpec, group string) {
 	})
 }
 
-// removeMergedLabels removes what the API server has added to selectors for matchLabelKeys and mismatchLabelKeys. It adds
-// that to each new Pod, and rejects one that then has a key twice.
+// removeMergedLabels removes the expressions that the API server has added to label selectors for matchLabelKeys and
+// mismatchLabelKeys. The API server adds them to each new Pod, and rejects a Pod that then has a key twice.
 func removeMergedLabels(spec *corev1.PodSpec, labels map[string]string) {
 	remove := func(selector *metav1.LabelSelector, keys []string) {
 		if selector != nil {
@@ -90,7 +92,7 @@ func eachContainer(spec *corev1.PodSpec, visit func(*corev1.Container)) {
 	}
 }
 
-// mentions reports whether a value of a spec contains a text.
+// mentions reports whether text occurs anywhere in a Pod spec. It also returns true if the spec cannot be encoded.
 func mentions(spec *corev1.PodSpec, text string) bool {
 	encoded, err := spec.Marshal()
 	return err != nil || bytes.Contains(encoded, []byte(text))

@@ -1,5 +1,6 @@
-// Package templatematch judges whether a running Pod was created from a template, and rebuilds one. Defaults, admission and the scheduler add to
-// a Pod, so it may have more than the template: labels, containers, variables, volumes, tolerations.
+// Package templatematch decides whether a running Pod was created from a template, and rebuilds a template from a Pod.
+// Defaulting, admission webhooks and the scheduler all add to a Pod, so it can have more labels, containers,
+// environment variables, volumes and tolerations than its template.
 package templatematch
 
 import (
@@ -13,7 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Match returns the number of values in the labels, annotations and spec of wanted if pod has all of them, or else 0.
+// Match checks whether pod contains every value in the labels, annotations and spec of wanted. If so, it returns the
+// number of those values. Otherwise it returns 0.
 func Match(wanted, pod *corev1.Pod) int {
 	want, err := valuesOf(wanted)
 	if err != nil {
@@ -31,7 +33,7 @@ func Match(wanted, pod *corev1.Pod) int {
 
 func valuesOf(pod *corev1.Pod) (map[string]any, error) {
 	part := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: pod.Labels, Annotations: pod.Annotations}, Spec: pod.Spec}
-	part.Spec.SchedulingGates = nil // They are removed before a Pod runs.
+	part.Spec.SchedulingGates = nil // Scheduling gates are removed before a Pod runs.
 	return runtime.DefaultUnstructuredConverter.ToUnstructured(part)
 }
 
@@ -58,7 +60,7 @@ func contains(want, have any) (values int, ok bool) {
 }
 
 func containsFields(want, have map[string]any) (values int, ok bool) {
-	// These mean something else if they are longer, or only the Pod has them.
+	// These fields must be equal. They mean something else if the Pod's value is longer, or if only the Pod has them.
 	for _, key := range [...]string{"command", "args", "value"} {
 		if !reflect.DeepEqual(want[key], have[key]) {
 			return 0, false
@@ -66,7 +68,7 @@ func containsFields(want, have map[string]any) (values int, ok bool) {
 	}
 	for key, value := range want {
 		n, ok := contains(value, have[key])
-		// Admission may put the address of a mirror before an image.
+		// An admission webhook may prefix an image with the address of a registry mirror.
 		if !ok && (key != "image" || !strings.HasSuffix(fmt.Sprint(have[key]), fmt.Sprint("/", value))) {
 			return 0, false
 		}

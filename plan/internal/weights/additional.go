@@ -9,10 +9,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// The repositories of weights.additional are a part of the Source. One Job resolves them with the model, and their commits are
-// recorded wherever the model's commit is.
+// The repositories in weights.additional are part of a model's Source. One Job resolves them together with the model,
+// and their commits are recorded wherever the model's commit is recorded.
 
-// canonicalAdditional sorts the repositories, so that another order starts no rollout.
+// canonicalAdditional returns the additional repositories sorted and with defaults filled in, so that reordering them
+// does not start a rollout.
 func canonicalAdditional(written []workloadv1alpha1.AdditionalWeights) (canonical []workloadv1alpha1.AdditionalWeights) {
 	for _, a := range written {
 		a.Revision, a.Include = cmp.Or(a.Revision, "main"), canonicalPatterns(a.Include)
@@ -22,7 +23,8 @@ func canonicalAdditional(written []workloadv1alpha1.AdditionalWeights) (canonica
 	return canonical
 }
 
-// additionalStatus returns the status of a Source's additional repositories, with the commits that are known.
+// additionalStatus returns the status entries for the repositories in weights.additional, with the commits that are
+// already known.
 func additionalStatus(source *workloadv1alpha1.WeightsSpec, known weightsmount.Commits) (status []workloadv1alpha1.AdditionalWeightsStatus) {
 	for _, a := range source.Additional {
 		status = append(status, workloadv1alpha1.AdditionalWeightsStatus{Model: a.Model, Revision: a.Revision, Include: a.Include, Commit: known.Of(a.Model)})
@@ -30,7 +32,8 @@ func additionalStatus(source *workloadv1alpha1.WeightsSpec, known weightsmount.C
 	return status
 }
 
-// additionalSpec is the reverse of additionalStatus.
+// additionalSpec converts the additional repositories in a status record back to their spec form. It is the reverse of
+// additionalStatus.
 func additionalSpec(record *workloadv1alpha1.WeightsStatus) (spec []workloadv1alpha1.AdditionalWeights) {
 	for _, a := range record.Additional {
 		spec = append(spec, workloadv1alpha1.AdditionalWeights{Model: a.Model, Revision: a.Revision, Include: a.Include})
@@ -38,16 +41,17 @@ func additionalSpec(record *workloadv1alpha1.WeightsStatus) (spec []workloadv1al
 	return spec
 }
 
-// pinAdditional gives the repositories of a record the commits that a Job has reported for them, unless they have commits.
+// pinAdditional stores the commits that a Job reported for the additional repositories in a status record. A repository
+// that already has a commit keeps it.
 func pinAdditional(record *workloadv1alpha1.WeightsStatus, reported []string) {
-	record.Additional = slices.Clone(record.Additional) // The observed status has the same list.
+	record.Additional = slices.Clone(record.Additional) // The observed status shares this slice, and must not be modified.
 	for i, commit := range reported {
 		record.Additional[i].Commit = cmp.Or(record.Additional[i].Commit, commit)
 	}
 }
 
-// requestedAdditional returns the commits that the next Job asks for. A repository keeps the commit of its newest download, so
-// that adding one adapter does not update the others.
+// requestedAdditional returns the commits of the additional repositories that the next Job asks for. A repository keeps
+// the commit of its newest download, so that adding one adapter does not update the others.
 func requestedAdditional(in *Input, record *workloadv1alpha1.WeightsStatus) weightsmount.Commits {
 	requested := slices.Clone(record.Additional)
 	for i := range requested {

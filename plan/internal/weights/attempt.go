@@ -20,9 +20,10 @@ type phase int
 
 const (
 	starting phase = iota
-	// blocked: the Job cannot start now, and Kubernetes keeps trying.
+	// blocked means that the Job cannot start now, and Kubernetes keeps trying.
 	blocked
-	// queued means that the Job is waiting for Kueue, and evicted that Kueue has deleted its Pod without suspending it.
+	// queued means that the Job is waiting for Kueue. evicted means that Kueue has deleted the Job's Pod without
+	// suspending the Job.
 	queued
 	evicted
 	running
@@ -30,23 +31,24 @@ const (
 	failed
 )
 
-// attempt is what one Job has come to.
+// attempt is the observed state or result of one download Job.
 type attempt struct {
 	phase phase
-	// report is the last one of the script; zero if there is none.
+	// report is the download script's last report, or the zero value if there is none.
 	report download.Report
-	// detail says what the script cannot: why it does not run, or how it was ended.
+	// detail explains what the script cannot report itself: why it is not running, or how it was terminated.
 	detail string
-	// endedAt is set for a failed attempt.
+	// endedAt is when the attempt ended. It is set for a failed attempt.
 	endedAt time.Time
 }
 
-// isFetching reports whether the script has found that files are missing, and is getting them.
+// isFetching reports whether the download script has found that files are missing, and is downloading them.
 func (a *attempt) isFetching() bool {
 	return a.phase == running && a.report.Reason == "" && a.report.Bytes < a.report.Total
 }
 
-// readAttempt trusts the container more than the Job, whose status follows a second later, or never if a sidecar was injected.
+// readAttempt returns the state of a download Job. It trusts the container's status more than the Job's status, which
+// follows a second later, or never if a sidecar was injected.
 func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
 	if !hasCompleted(o.JobPod) {
 		if inQueue, found := readQueue(o); found {
@@ -77,7 +79,7 @@ func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
 	return readStart(o, now)
 }
 
-// hasCompleted reports whether the script in a Pod, which can be nil, has finished the download.
+// hasCompleted reports whether the script in a Job's Pod has finished the download successfully. pod can be nil.
 func hasCompleted(pod *corev1.Pod) bool {
 	exit := containerState(pod).Terminated
 	return exit != nil && readExit(pod, exit).phase == succeeded
@@ -111,7 +113,8 @@ func readStart(o weightsjob.Observed, now time.Time) attempt {
 	case now.Before(startTime(o.Job, now).Add(weightsjob.StartGrace)):
 		return attempt{phase: starting}
 	case o.JobPod == nil && o.Warning != "":
-		// Each try of the Job controller has another name for the Pod, and each would be a write of the status.
+		// The Job controller uses a new Pod name for each attempt. The name's suffix is removed, because each new name
+		// would cause a status update.
 		refusal := regexp.MustCompile(regexp.QuoteMeta(o.Job.Name)+`-\w{5}`).ReplaceAllLiteralString(o.Warning, o.Job.Name)
 		return attempt{phase: blocked, detail: detailNoPod + ": " + refusal + "; add the required settings in weights.jobPod, or change the rule"}
 	case o.JobPod == nil:
@@ -130,7 +133,7 @@ func readStart(o weightsjob.Observed, now time.Time) attempt {
 	return attempt{phase: starting, detail: "its Pod is waiting for the image or the volume; " + describe}
 }
 
-// kubeletProblem returns why the kubelet cannot start a container of the Job, or "".
+// kubeletProblem returns why the kubelet cannot start one of the download Job's containers, or "".
 func kubeletProblem(o weightsjob.Observed) string {
 	if o.JobPod == nil {
 		return ""
@@ -138,7 +141,8 @@ func kubeletProblem(o weightsjob.Observed) string {
 	for _, c := range slices.Concat(o.JobPod.Status.InitContainerStatuses, o.JobPod.Status.ContainerStatuses) {
 		switch waiting := ptr.Deref(c.State.Waiting, corev1.ContainerStateWaiting{}); waiting.Reason {
 		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull":
-			// The kubelet alternates between two messages, and each would be a write of the status.
+			// The kubelet alternates between two messages, and each change would cause a status update, so a fixed
+			// message is used.
 			image := cmp.Or(c.Image, o.Job.Spec.Template.Spec.Containers[0].Image)
 			return fmt.Sprintf("image %q cannot be pulled; correct its name or imagePullSecrets", image)
 		case "CreateContainerConfigError":
@@ -160,7 +164,8 @@ func schedulingProblem(pod *corev1.Pod) string {
 	return ""
 }
 
-// readInitFailure returns the attempt of a Job one of whose init containers has failed. A sidecar is restarted instead.
+// readInitFailure returns a failed attempt if one of the Job's init containers has failed. A sidecar does not count,
+// because it is restarted.
 func readInitFailure(o weightsjob.Observed) (_ attempt, found bool) {
 	if o.JobPod == nil || o.JobPod.Status.Phase == corev1.PodRunning {
 		return attempt{}, false
@@ -175,7 +180,7 @@ func readInitFailure(o weightsjob.Observed) (_ attempt, found bool) {
 	return attempt{}, false
 }
 
-// endOf returns the condition that has ended a Job; zero if there is none.
+// endOf returns the condition that marks a Job as complete or failed, or the zero value if the Job has not ended.
 func endOf(job *batchv1.Job) batchv1.JobCondition {
 	for _, c := range job.Status.Conditions {
 		isEnd := c.Type == batchv1.JobComplete || c.Type == batchv1.JobFailed || c.Type == batchv1.JobFailureTarget

@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// waitsForClaim reports whether the claim is what keeps the Job from starting. Most claims are bound only for a Pod that
-// has found a node, so another obstacle of the Pod comes first.
+// waitsForClaim reports whether an unbound PersistentVolumeClaim is what keeps the download Job from starting. Most
+// claims are bound only after the Pod has found a node, so any other scheduling problem is reported first.
 func waitsForClaim(in *Input, a *attempt) bool {
 	isWaiting := in.JobPod != nil && (a.phase == starting || a.phase == blocked)
 	if !weightsjob.IsUnbound(in.Claim) || !isWaiting || in.Now.Before(startTime(in.Job, in.Now).Add(weightsjob.StartGrace)) {
@@ -22,7 +22,8 @@ func waitsForClaim(in *Input, a *attempt) bool {
 	return schedulingProblem(in.JobPod) == "" || isAboutVolume(in.JobPod) || in.ClaimWarning != ""
 }
 
-// isAboutVolume knows the scheduler's "unbound immediate PersistentVolumeClaims" and "persistent volumes to bind".
+// isAboutVolume reports whether a Pod is unschedulable because of a volume. It matches the scheduler's messages
+// "unbound immediate PersistentVolumeClaims" and "persistent volumes to bind".
 func isAboutVolume(pod *corev1.Pod) bool {
 	return strings.Contains(strings.ToLower(schedulingProblem(pod)), "volume")
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// Reasons of WeightsReady. The script adds its own, such as ModelNotFound.
+// These are the reasons of the WeightsReady condition. The download script adds its own reasons, such as ModelNotFound.
 const (
 	ReasonDownloaded     = "Downloaded"
 	ReasonResolved       = "Resolved"
@@ -28,7 +28,7 @@ const (
 	reasonJobFailed      = "JobFailed"
 )
 
-// maxMessageBytes is the limit of an Event's message.
+// maxMessageBytes is the maximum length of an Event's message.
 const maxMessageBytes = 1024
 
 func isReady(reason string) bool { return reason == ReasonDownloaded || reason == ReasonResolved }
@@ -37,7 +37,7 @@ func isProblem(reason string) bool {
 	return !isReady(reason) && reason != ReasonDownloading && reason != workloadv1alpha1.ReasonWaitingForQuota
 }
 
-// describe returns the reason and the message of WeightsReady.
+// describe returns the reason and the message of the WeightsReady condition for the state of a download Job.
 func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
 	last := lastCondition(in)
 	isRetrying := record.Failures > 0 && (a.phase == starting || a.phase == running) && refusalOfJob(in.FailedWrites) == ""
@@ -55,32 +55,36 @@ func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (re
 	case a.isFetching():
 		return ReasonDownloading, describeDownload(in, record) + ": " + progress(&a.report)
 	case isRetrying && IsFailureOfJob(last.Reason):
-		return last.Reason, last.Message // The cause stays until an attempt gets further, so that alerts do not flap.
+		return last.Reason, last.Message // Keep the last failure until an attempt gets further, so that alerts do not flap.
 	case hasFiles(record, a, last.Status):
 		return ReasonDownloaded, describeFiles(record, a, last)
 	}
 	return describeJob(in, record, a)
 }
 
-// IsFailureOfJob reports whether a reason comes from a Job that has run.
+// IsFailureOfJob reports whether a WeightsReady reason is the failure of a Job that ran, as opposed to a Job that could
+// not start.
 func IsFailureOfJob(reason string) bool {
 	return reason != "" && isProblem(reason) && !slices.Contains([]string{reasonClaimNotFound, reasonClaimNotBound, ReasonJobCannotStart}, reason)
 }
 
-// hasFiles trusts a recorded commit, because a later Job that cannot start says nothing about the volume. But files that
-// were found missing are back only when a Job has succeeded.
+// hasFiles reports whether the weights are believed to be on the volume. It trusts a recorded commit, because a later
+// Job that cannot start says nothing about the volume. But once files were found missing, they count as present again
+// only after a Job has succeeded.
 func hasFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, last metav1.ConditionStatus) bool {
-	hasSucceeded := a.phase == succeeded || record.Commit == weightsjob.UnknownCommit // A forecast assumes success.
+	hasSucceeded := a.phase == succeeded || record.Commit == weightsjob.UnknownCommit // A forecast of a change uses UnknownCommit, and assumes that the download succeeds.
 	return record.Commit != "" && (hasSucceeded || last != metav1.ConditionFalse)
 }
 
-// describeJob is for missing weights about which the script has reported nothing.
+// describeJob returns the reason and the message of WeightsReady when the weights are missing, and the download script
+// has reported neither progress nor an error.
 func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
 	job, last := in.jobName(), lastCondition(in)
 	downloads, refusal := describeDownload(in, record), refusalOfJob(in.FailedWrites)
 	switch {
 	case in.ByUser && in.Job == nil && (in.Forbidden != "" || last.Reason == ReasonJobCannotStart):
-		// Only the manager can see the Job, or knows that it was refused.
+		// The kubectl plugin repeats the stored condition, because only the manager can see the Job or knows that it
+		// was rejected.
 		return cmp.Or(last.Reason, ReasonDownloading), cmp.Or(last.Message, downloads)
 	case in.Forbidden != "":
 		return ReasonJobCannotStart, in.Forbidden + "; apply the RBAC roles for this Gangway release"
@@ -93,7 +97,7 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 	case a.phase == blocked:
 		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot start: %s", job, a.detail)
 	case a.phase == running && hasProgress(last, downloads):
-		return ReasonDownloading, last.Message // A log that cannot be read does not take the percentage back.
+		return ReasonDownloading, last.Message // Keep the last reported percentage while the log cannot be read.
 	case a.detail != "":
 		return ReasonDownloading, downloads + "; " + a.detail
 	case isNoFurther(in, a, last):
@@ -102,7 +106,8 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 	return ReasonDownloading, downloads
 }
 
-// isNoFurther reports whether the Job replaces one that got no Pod or no node, and has no node yet either.
+// isStillUnscheduled reports whether the Job replaces an earlier Job that got no Pod or no node, and has no node yet
+// either.
 func isNoFurther(in *Input, a *attempt, last metav1.Condition) bool {
 	return lackedPodOrNode(last) && a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "")
 }
@@ -159,7 +164,8 @@ func refusalOfJob(faults []action.Fault) string {
 	return ""
 }
 
-// lastCondition returns the observed WeightsReady; zero if there is none, or if it is about other weights.
+// lastCondition returns the observed WeightsReady condition. It returns the zero value if there is none, or if the
+// condition is about other weights than the spec's.
 func lastCondition(in *Input) metav1.Condition {
 	c := meta.FindStatusCondition(in.Conditions, workloadv1alpha1.ConditionWeightsReady)
 	if c == nil || len(in.Records) == 0 || !in.isOwn(&in.Records[0]) {
@@ -168,7 +174,7 @@ func lastCondition(in *Input) metav1.Condition {
 	return *c
 }
 
-// newCondition returns WeightsReady, and an Event if its reason is new.
+// newCondition returns the new WeightsReady condition, and an Event if its reason has changed.
 func newCondition(in *Input, reason, message string) (*metav1.Condition, []action.Event) {
 	c := &metav1.Condition{
 		Type: workloadv1alpha1.ConditionWeightsReady, Status: metav1.ConditionFalse, Reason: reason, Message: shorten(message),
@@ -190,7 +196,8 @@ func newCondition(in *Input, reason, message string) (*metav1.Condition, []actio
 	return c, []action.Event{event}
 }
 
-// shorten cuts the middle, because a message begins with the cause and ends with the way out.
+// shorten limits a message to maxMessageBytes. It removes the middle, because a message begins with the cause and ends
+// with the fix.
 func shorten(message string) string {
 	const gap = " ... "
 	if len(message) <= maxMessageBytes {

@@ -1,13 +1,16 @@
-// Package weights decides how the weights of a ModelServing or VLLMService get onto their volume, and gives them to Pods.
+// Package weights plans the Jobs that download the weights of a ModelServing or VLLMService, and decides which commit
+// of the weights its Pods get.
 //
-// A model has one Job, for the weights of its spec. The first Job that succeeds pins the commit of that Source. A Job that
-// fails is replaced after a growing delay, for ever, so a corrected Secret or a larger volume needs no change of the spec.
+// A model has one Job, for the weights in its spec. The first Job that succeeds pins the commit for that Source. A
+// failed Job is replaced after a growing delay, without a limit on attempts, so a corrected Secret or a larger volume
+// takes effect without a change of the spec.
 //
-// The finished Job stays. If it is missing, as after a rollback or a restore from a backup, a new one runs for the pinned
-// commit. That Job holds no Pod back, and calls the hub only if the files are gone.
+// The finished Job is kept. If it is missing, as after a rollback or a restore from a backup, a new Job runs for the
+// pinned commit. That Job does not delay any Pod, and contacts the Hugging Face Hub only if the files are gone.
 //
-// Without a claim, that Job only resolves the commit and checks the access, and none follows it. The init container of
-// package initcontainer downloads the files. nodes.go says how nodes get them before a rollout.
+// Without a PersistentVolumeClaim, the model's Job only resolves the commit and checks access to the repository, and it
+// is not run again. The init container from package initcontainer then downloads the files. nodes.go describes how
+// nodes get the files before a rollout.
 package weights
 
 import (
@@ -28,69 +31,76 @@ import (
 )
 
 const (
-	// reasonAction is the reason of all writes, in logs and metrics.
+	// reasonAction is the reason that logs and metrics show for all of this package's writes.
 	reasonAction = "Weights"
-	// minJobInterval prevents a hot loop with a client that deletes Jobs.
+	// minJobInterval is the minimum time between the creation of two download Jobs. It prevents a hot loop with a
+	// client that deletes Jobs.
 	minJobInterval = 5 * time.Second
-	// maxStartDelay is when a Job that has got no Pod or no node is replaced. Its form and its nodes were chosen for a
-	// cluster that may have changed since.
+	// maxStartDelay is how long a Job can go without a Pod or a node before it is replaced. Its Pod template and its
+	// nodes were chosen for a cluster that may have changed since.
 	maxStartDelay = 5 * time.Minute
-	// maxRetryAfterSeconds limits the wait that a hub can ask for.
+	// maxRetryAfterSeconds caps the Retry-After delay that the Hugging Face Hub or a mirror can ask for.
 	maxRetryAfterSeconds = 3600
 )
 
-// Input is read-only.
+// Input contains a model's weights spec and the observed state of its download. Decide does not modify the objects that
+// it refers to.
 type Input struct {
 	weightsjob.Observed
-	// Owner is the model, and OwnerRef makes it the controller of the Job.
+	// Owner is the model. OwnerRef is the reference that makes the model the Job's controller.
 	Owner    metav1.Object
 	OwnerRef metav1.OwnerReference
-	// Spec is nil for a model without weights.
+	// Spec is the model's spec.weights, or nil if the model has none.
 	Spec *workloadv1alpha1.WeightsSpec
-	// Pod is the template of the engine's Pods, before Mount.
+	// Pod is the template of the engine's Pods, before the weights are mounted.
 	Pod *corev1.PodTemplateSpec
-	// KnownCommit is the commit that Pods already get for Spec, if any. It outlives the status, and overrides it.
+	// KnownCommit is the commit that Pods already get for Spec, if any. It is stored outside the status, so it survives
+	// the loss of the status, and it overrides the status.
 	KnownCommit string
-	// KnownBytes is the size that was recorded with KnownCommit, if any.
+	// KnownBytes is the size of the weights that was recorded with KnownCommit, or 0.
 	KnownBytes int64
-	// KnownChoice is the one that was recorded with KnownCommit. IsKnownForPod is true if both were recorded for Pod itself,
-	// and not only for another template with the same weights.
+	// KnownChoice is the choice of files, such as their format, that was recorded with KnownCommit. IsKnownForPod is
+	// true if both were recorded for the template in Pod itself, and not only for another template with the same
+	// weights.
 	KnownChoice   weightsmount.Choice
 	IsKnownForPod bool
-	// Pods are those of the model that load weights. Only a model without a claim needs them.
+	// Pods lists the model's Pods that load weights. They are needed only for a model without a PersistentVolumeClaim.
 	Pods []*corev1.Pod
-	// Records and Conditions are those of the observed status.
+	// Records and Conditions are status.weights and status.conditions from the observed status.
 	Records    []workloadv1alpha1.WeightsStatus
 	Conditions []metav1.Condition
-	// FailedWrites are the writes of this pass that have failed, once they are known.
+	// FailedWrites lists the writes that failed in this reconciliation. It is empty until their results are known.
 	FailedWrites []action.Fault
 	Now          time.Time
 
 	node jobNode
 }
 
-// Output is the decision.
+// Output is the result of Decide: the commit that Pods get, the writes for the download Jobs, and the status to report.
 type Output struct {
-	// Commit is the one that Pods get. While it is empty, no Pod with these weights may be created.
+	// Commit is the commit of the weights that Pods get. While it is empty, no Pod with these weights may be created.
 	Commit string
-	// Choice goes with Commit.
+	// Choice selects which files Pods use along with Commit, such as the weights' format and the commits of additional
+	// repositories.
 	Choice weightsmount.Choice
-	// Bytes is the size of the files, if Pods or nodes download them.
+	// Bytes is the size of the weights, if Pods or nodes download them rather than reading them from a
+	// PersistentVolumeClaim.
 	Bytes int64
-	// Condition is WeightsReady; nil for a model without weights.
+	// Condition is the WeightsReady condition, or nil for a model without weights.
 	Condition *metav1.Condition
-	// Failed is true if Condition reports a problem, and not a download on its way.
+	// Failed is true if Condition reports a problem, rather than a download that is in progress or complete.
 	Failed bool
-	// Records is status.weights.
+	// Records is the new status.weights.
 	Records []workloadv1alpha1.WeightsStatus
 	Actions []action.Action
-	// Events report a transition of Condition.
+	// Events contains an Event if the reason of Condition has changed.
 	Events []action.Event
-	// RequeueAt is when to decide again without an event; zero for never.
+	// RequeueAt is when to call Decide again even if no watched object changes. The zero value means never.
 	RequeueAt time.Time
 }
 
-// Decide returns what to do about the weights of a model, and what to report.
+// Decide returns the writes that a model's weights download needs, the commit that its Pods get, and the status to
+// report.
 func Decide(in Input) Output {
 	if in.Spec == nil {
 		return cleanUp(&in)
@@ -116,7 +126,8 @@ func Decide(in Input) Output {
 	return out
 }
 
-// advance takes the next step towards a commit that Pods can get, and returns the reason and the message of WeightsReady.
+// advance plans the next step toward a commit that Pods can use, and returns the reason and the message of the
+// WeightsReady condition.
 func advance(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (reason, message string) {
 	if !isResolved(record) {
 		current := runJob(in, record, out)
@@ -136,13 +147,14 @@ func advance(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (re
 	return ReasonResolved, describeResolved(in, record, out)
 }
 
-// isResolved reports whether the model's Job has done its part for weights without a claim. With a claim it never has,
-// because files can vanish from there.
+// isResolved reports whether the model's Job has resolved the commit of weights that have no PersistentVolumeClaim, and
+// is no longer needed. With a claim, it always returns false, because files can disappear from the volume.
 func isResolved(record *workloadv1alpha1.WeightsStatus) bool {
 	return record.ClaimName == "" && cmp.Or(record.Commit, record.PendingCommit) != ""
 }
 
-// runJob creates, follows or replaces one Job, and notes in the record what that has come to.
+// runJob creates, monitors or replaces one download Job. It stores the Job's result in record, and returns the Job's
+// current state.
 func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (current attempt) {
 	switch {
 	case in.Forbidden != "":
@@ -164,10 +176,12 @@ func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (cur
 	return current
 }
 
-// cleanUp deletes the Job of a model that no longer has weights. The commits stay, for a rollback.
+// cleanUp deletes the download Jobs of a model that no longer has spec.weights. The recorded commits are kept for a
+// rollback.
 func cleanUp(in *Input) Output {
 	if in.Job != nil || len(in.NodeJobs()) > 0 {
-		// Only a model with weights or records is searched for a Job.
+		// Keep all records until the Jobs are gone, because Jobs are looked up only for a model that has weights or
+		// records.
 		return Output{Records: in.Records, Actions: append(deleteJob(in.Job), deleteNodeJobs(in, nil)...)}
 	}
 	isIncomplete := func(r workloadv1alpha1.WeightsStatus) bool { return r.Commit == "" }
@@ -189,12 +203,14 @@ func recordAttempt(record *workloadv1alpha1.WeightsStatus, job *batchv1.Job, a *
 		}
 	}
 	if a.phase == failed {
-		before, _ := strconv.ParseUint(job.Annotations[annotationFailures], 10, 30) // An edited annotation counts as 0.
+		before, _ := strconv.ParseUint(job.Annotations[annotationFailures], 10, 30) // An annotation that is not a valid number counts as 0.
 		record.Failures = int32(before) + 1
 	}
 }
 
-// createJob does not wait for the claim to be bound: most storage classes bind a claim only for its first Pod.
+// createJob returns the write that creates the download Job, or the time to try again if the last Job is too recent. It
+// does not wait for the PersistentVolumeClaim to be bound, because most storage classes bind a claim only when its
+// first Pod exists.
 func createJob(in *Input, record *workloadv1alpha1.WeightsStatus) (actions []action.Action, requeueAt time.Time) {
 	if isClaimMissing(in) || isClaimDeleted(in) {
 		return nil, time.Time{}
@@ -205,7 +221,8 @@ func createJob(in *Input, record *workloadv1alpha1.WeightsStatus) (actions []act
 	return []action.Action{{Verb: action.Create, Object: newJob(in, record), Reason: reasonAction, Optional: true}}, time.Time{}
 }
 
-// followJob deletes the Job when it is time for another one.
+// followJob monitors an existing download Job. It deletes the Job when another Job should replace it, and otherwise
+// returns when to check again, if at all.
 func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (actions []action.Action, requeueAt time.Time) {
 	switch {
 	case a.phase == succeeded:
@@ -215,10 +232,11 @@ func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (a
 	case a.phase == running:
 		return nil, in.Now.Add(weightsjob.ProgressInterval)
 	case in.Job.Annotations[annotationSettings] != settingsHash(in):
-		// The user may have corrected the image, the Secret or the nodes, and no download is lost.
+		// The user may have corrected the image, the Secret or the nodes. The Job is not running, so replacing it loses
+		// no progress.
 		return deleteJob(in.Job), time.Time{}
 	case a.phase == queued:
-		return nil, time.Time{} // Another Job would lose this one's place in the queue.
+		return nil, time.Time{} // A new Job would lose this Job's position in the queue.
 	case a.phase == failed:
 		retryAfter := time.Duration(min(a.report.RetryAfterSeconds, maxRetryAfterSeconds)) * time.Second
 		retryAt := a.endedAt.Add(max(backoff.Delay(record.Failures), retryAfter))
@@ -230,7 +248,9 @@ func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (a
 	return followStart(in)
 }
 
-// followStart looks at a Job that has not started a few more times, because Events about it start no pass.
+// followStart schedules a few more checks of a Job that has not started, because Events about the Job do not trigger a
+// reconciliation. After maxStartDelay, it deletes a Job whose Pod is rejected or cannot be scheduled on the nodes that
+// were chosen for it.
 func followStart(in *Input) (actions []action.Action, requeueAt time.Time) {
 	for _, age := range []time.Duration{weightsjob.StartGrace, 55 * time.Second, maxStartDelay} {
 		if at := startTime(in.Job, in.Now).Add(age); in.Now.Before(at) {
@@ -259,11 +279,12 @@ func deleteJob(job *batchv1.Job) []action.Action {
 
 func isClaimMissing(in *Input) bool { return in.Spec.ClaimName != "" && in.Claim == nil }
 
-// isClaimDeleted reports whether the claim only waits for its Pods to go. No new Pod can mount it, and even the finished Pod
-// of the Job would keep it for ever.
+// isClaimDeleted reports whether the PersistentVolumeClaim is being deleted, and only waits for its Pods to be removed.
+// No new Pod can mount it, and even the Job's finished Pod would block its deletion forever.
 func isClaimDeleted(in *Input) bool { return in.Claim != nil && in.Claim.DeletionTimestamp != nil }
 
-// isClaimReplaced reports whether the Job wrote to an earlier claim of the same name. The Job of a forecast has no age.
+// isClaimReplaced reports whether the Job wrote to an earlier PersistentVolumeClaim with the same name. It returns
+// false for a Job without a creation time, which a forecast uses.
 func isClaimReplaced(in *Input) bool {
 	created := &in.Job.CreationTimestamp
 	return in.Claim != nil && !created.IsZero() && created.Before(&in.Claim.CreationTimestamp)

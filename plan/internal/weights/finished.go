@@ -7,23 +7,27 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// A finished Job stays, and whoever deletes it has the files checked again. But a Job that is in the way is removed, and
-// the status says so, lest it come back. A new value of annotationCheck on the model asks for a check in either case.
+// A finished Job is kept, and a user can delete it to have the files checked again. But a Job that could block a quota
+// or a PodDisruptionBudget is removed, and the status records that so that the Job is not recreated. In either case, a
+// new value of annotationCheck on the model requests a check.
 
-// annotationCheck is set by users on the model, and repeated on the Job that answers it.
+// annotationCheck is the annotation that users set on a model to have its weights checked again. Its value is copied to
+// the Job that performs the check.
 const annotationCheck = "gangway.dev/check-weights"
 
-// followFinishedJob deletes the Job if a new check is due, or if it is in the way.
+// followFinishedJob deletes a successful Job if the user has requested a new check, or if keeping the Job could block a
+// quota or a PodDisruptionBudget.
 func followFinishedJob(in *Input, record *workloadv1alpha1.WeightsStatus) []action.Action {
 	if in.Spec.ClaimName == "" {
-		return nil // Its result is all that counts, and advance sees to the Job once the status has that.
+		return nil // Only the Job's result matters, and advance handles the Job once the status contains that result.
 	}
 	record.Check = in.Job.Annotations[annotationCheck]
 	if record.Check != in.Owner.GetAnnotations()[annotationCheck] {
 		record.JobRemoved = false
 		return deleteJob(in.Job)
 	}
-	// The status must have the commit and the mark first, because the Job is their only other source.
+	// The Job is deleted only after the status contains the commit and JobRemoved, because the Job is the only other
+	// source of that information.
 	if record.JobRemoved {
 		return deleteJob(in.Job)
 	}
@@ -32,12 +36,13 @@ func followFinishedJob(in *Input, record *workloadv1alpha1.WeightsStatus) []acti
 }
 
 func isInTheWay(in *Input) bool {
-	// A PodDisruptionBudget that selects the Pod of a Job may allow no eviction, also after that Pod has ended.
+	// A PodDisruptionBudget that selects a Job's Pod may block all evictions, even after that Pod has terminated.
 	hasEngineLabels := len(in.Job.Spec.Template.Spec.ReadinessGates) > 0
 	return in.QuotaIsFull || hasEngineLabels
 }
 
-// staysRemoved reports whether nothing has happened since the removal of the Job that calls for another one.
+// staysRemoved reports whether a finished Job that Gangway removed should not be recreated. That is the case while the
+// weights are ready, the PersistentVolumeClaim has not been replaced, and no new check was requested.
 func staysRemoved(in *Input, record *workloadv1alpha1.WeightsStatus) bool {
 	isClaimNewer := in.Claim != nil && record.LastJobTime.Before(&in.Claim.CreationTimestamp)
 	isCheckDue := record.Check != in.Owner.GetAnnotations()[annotationCheck]

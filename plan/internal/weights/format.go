@@ -9,14 +9,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// Mistral publishes its weights in two formats, and the engine's flags say which it needs. So one Source can have two
-// records. When the flags ask for another format, a Job looks at the same commit again, and no Pod gets the new flags
-// before that has ended.
+// Mistral publishes its weights in two formats, and the engine's flags determine which format it needs. One Source can
+// therefore have two records. When the flags ask for another format, a Job examines the same commit again, and no Pod
+// gets the new flags until that Job has finished.
 
-// annotationFormat has the EngineFormat of the record for which a Job was created.
+// annotationFormat is the Job annotation that stores the EngineFormat of the status record for which the Job was
+// created.
 const annotationFormat = "gangway.dev/weights-engine-format"
 
-// askedFormat returns the format that the engine wants. With include, the user has chosen the files.
+// askedFormat returns the weights format that the engine's flags ask for. If weights.include is set, the user has
+// already chosen the files, so it returns the standard Hugging Face format.
 func askedFormat(in *Input) download.Format {
 	if len(in.Spec.Include) > 0 {
 		return download.HuggingFace
@@ -24,13 +26,15 @@ func askedFormat(in *Input) download.Format {
 	return engine.Read(&in.Pod.Spec).WeightsFormat()
 }
 
-// suits reports whether files that were chosen earlier are those that a download for the spec would choose.
+// matchesFormat reports whether an earlier download chose the same weights format as a download for the present spec
+// would.
 func suits(in *Input, earlier weightsmount.Choice) bool {
 	asked := askedFormat(in)
 	if earlier != (weightsmount.Choice{}) {
 		return earlier.Asked == asked
 	}
-	// Gangway 0.4.0 has not looked at the tokenizer. The names of Mistral's families spare all other models a Job.
+	// Gangway 0.4.0 recorded no format, and did not inspect the tokenizer. Matching the names of Mistral's model
+	// families avoids a new Job for all other models.
 	mayBeOfMistral := strings.Contains(strings.ToLower(in.Spec.Model), "tral")
 	return asked == download.HuggingFace || asked == download.Auto && !mayBeOfMistral
 }
@@ -39,12 +43,12 @@ func choiceOf(r *workloadv1alpha1.WeightsStatus) weightsmount.Choice {
 	return weightsmount.Choice{Asked: download.Format(r.EngineFormat), Found: download.Format(r.Format)}
 }
 
-// hasKnownFiles reports whether Pods can get the files of KnownCommit and KnownChoice.
+// hasKnownFiles reports whether new Pods can use the files that KnownCommit and KnownChoice identify.
 func (in *Input) hasKnownFiles() bool {
 	return in.KnownCommit != "" && (in.IsKnownForPod || suits(in, in.KnownChoice))
 }
 
-// isOwn reports whether a record is that of the files that the spec needs.
+// matchesSpec reports whether a status record describes the files that the spec needs.
 func (in *Input) isOwn(r *workloadv1alpha1.WeightsStatus) bool {
 	switch {
 	case !isRecordOf(r, Source(in.Spec)):
@@ -54,12 +58,13 @@ func (in *Input) isOwn(r *workloadv1alpha1.WeightsStatus) bool {
 	case in.hasKnownFiles():
 		return choiceOf(r).Asked == in.KnownChoice.Asked
 	case r.Commit == "" && r.EngineFormat == "":
-		return true // An upgrade interrupts no download.
+		return true // The record is from a release that did not record formats, and an upgrade must not interrupt its download.
 	}
 	return suits(in, choiceOf(r))
 }
 
-// choiceForPods returns false for the download of an earlier release that has just ended with other files than the spec needs.
+// choiceForPods returns the choice of files that Pods get with a record's commit. ok is false if there is no commit
+// yet, or if a download that an earlier release started has just finished with other files than the spec needs.
 func choiceForPods(in *Input, record *workloadv1alpha1.WeightsStatus) (_ weightsmount.Choice, ok bool) {
 	if in.IsKnownForPod {
 		return in.KnownChoice, true
@@ -68,13 +73,14 @@ func choiceForPods(in *Input, record *workloadv1alpha1.WeightsStatus) (_ weights
 	return choice, record.Commit != "" && in.isOwn(record)
 }
 
-// isForOtherFormat reports whether the Job looks for other files than those of a record.
+// isForOtherFormat reports whether the existing Job was created for a different weights format than the record's.
 func isForOtherFormat(in *Input, record *workloadv1alpha1.WeightsStatus) bool {
 	format := in.Job.Annotations[annotationFormat]
 	return format != record.EngineFormat && (format != "" || record.Commit == "")
 }
 
-// requestedFormat returns what the next Job asks for. Once a record has a commit, its files must stay the same.
+// requestedFormat returns the weights format that the next Job asks for. Once a record has a commit, that is the format
+// that was found, because the record's files must stay the same.
 func requestedFormat(record *workloadv1alpha1.WeightsStatus) download.Format {
 	if record.Commit != "" || record.PendingCommit != "" {
 		return choiceOf(record).Found

@@ -20,15 +20,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Annotations of the Job.
+// These annotations are set on the download Job.
 const (
-	// annotationSource has the SourceHash of what the Job downloads.
+	// annotationSource stores the SourceHash of the weights that the Job downloads.
 	annotationSource = "gangway.dev/weights-source"
-	// annotationSettings has the settingsHash, which leaves out the script.
+	// annotationSettings stores the settingsHash of the user's settings for the Job. The hash does not cover the
+	// download script.
 	annotationSettings = "gangway.dev/weights-settings"
-	// annotationFailures has the number of Jobs that failed before it, so that a repeated plan counts no failure twice.
+	// annotationFailures stores the number of Jobs that failed before this Job, so that a repeated plan does not count
+	// a failure twice.
 	annotationFailures = "gangway.dev/weights-failures"
-	// annotationBinds marks a Job that was made to bind its claim where the engine can run.
+	// annotationBinds marks a Job that was set up to bind its PersistentVolumeClaim where the engine can run.
 	annotationBinds = "gangway.dev/weights-binds-claim"
 )
 
@@ -57,9 +59,10 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 			},
 		},
 		Spec: batchv1.JobSpec{
-			// Gangway retries by itself: the Job controller would give up, and knows nothing of the hub's Retry-After.
+			// Gangway handles retries itself, because the Job controller would eventually give up, and does not know
+			// the Hugging Face Hub's Retry-After.
 			BackoffLimit: new(int32(0)),
-			// A deleted Job runs again, so it must not get the default lifetime that policies of some clusters add.
+			// A deleted Job runs again, so it must not get the default TTL that some clusters' policies add.
 			TTLSecondsAfterFinished: new(int32(math.MaxInt32)),
 			Template:                forms[0],
 		},
@@ -79,18 +82,19 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 	return job
 }
 
-// settingsHash covers all that the user has set for the Job, and nothing that depends on the state of the cluster.
+// settingsHash returns a hash of everything that the user has configured for the download Job. It covers nothing that
+// depends on the state of the cluster.
 func settingsHash(in *Input) string {
 	settings := *in
 	settings.Claim, settings.PerNode = nil, nil
 	return hash(jobTemplate(&settings, form{size: ofEngine, asEngine: true}))
 }
 
-// jobTemplate returns one form of the Job's Pod, without a command.
+// jobTemplate returns the download Job's Pod template in the variant that f describes, without a command.
 func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 	server := engine.Read(&in.Pod.Spec).Container().DeepCopy()
 	template := corev1.PodTemplateSpec{
-		// The Pod gets no sidecar of a mesh, which would never end.
+		// Disable service mesh sidecars, which would never terminate.
 		ObjectMeta: metav1.ObjectMeta{
 			Labels:      map[string]string{"sidecar.istio.io/inject": "false"},
 			Annotations: map[string]string{"linkerd.io/inject": "disabled"},
@@ -120,13 +124,14 @@ func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 	return template
 }
 
-// jobPod returns what all forms of the Pod take from the engine. It runs on the engine's nodes, which have the image and
-// can mount the volume, with the engine's way to the hub, and as the same user, so that the engine can read the files.
+// jobPod returns the Pod spec that all variants of the download Job share, derived from the engine's Pod. The Job runs
+// on the engine's nodes, which have the image and can mount the volume. It reaches the Hugging Face Hub in the same way
+// as the engine, and runs as the same user so that the engine can read the files.
 func jobPod(in *Input) corev1.PodSpec {
 	from := in.Pod.Spec.DeepCopy()
 	server := engine.Read(from).Container()
 	c := initcontainer.NewDownload(weightsjob.Container, from, in.Spec.SecretName)
-	c.TerminationMessagePolicy = "" // Another policy would change the settingsHash of existing Jobs.
+	c.TerminationMessagePolicy = "" // Any other policy would change the settingsHash of existing Jobs.
 	if image := jobImage(in); image != c.Image {
 		c.Image, c.ImagePullPolicy = image, ""
 	}
@@ -152,7 +157,7 @@ func jobPod(in *Input) corev1.PodSpec {
 	}
 	pod.Affinity = &corev1.Affinity{PodAffinity: nearServers(&in.OwnerRef), NodeAffinity: nodeAffinityOf(from)}
 	addJobVolume(in, &pod)
-	for i := 1; i < len(c.VolumeMounts); i++ { // The first mount is that of the weights.
+	for i := 1; i < len(c.VolumeMounts); i++ { // Skip the first mount, which is the weights volume.
 		shareVolume(&pod, &pod.Containers[0].VolumeMounts[i], from)
 	}
 	return pod
@@ -169,19 +174,21 @@ func nodeAffinityOf(pod *corev1.PodSpec) *corev1.NodeAffinity {
 	return pod.Affinity.NodeAffinity
 }
 
-// onlyResolves reports whether the Job leaves the download to Pods and nodes.
+// onlyResolves reports whether the Job only resolves the commit, and leaves the download to the engine's Pods and the
+// per-node Jobs.
 func (in *Input) onlyResolves() bool { return in.Spec.ClaimName == "" && in.node.name == "" }
 
 func addJobVolume(in *Input, pod *corev1.PodSpec) {
 	spec := *in.Spec
 	if in.onlyResolves() {
-		spec.HostPath = "" // It would leave a folder on a node that may never run the model.
+		spec.HostPath = "" // Mounting the hostPath would leave a folder on a node that may never run the model.
 	}
 	weightsmount.Files{Spec: &spec, Namespace: in.Owner.GetNamespace()}.AddVolume(pod)
 }
 
-// nearServers prefers a node on which the model runs. That node has the engine's image, and is the only one that can
-// mount a ReadWriteOnce volume. The affinity is not required, because the model may have no Pods.
+// nearServers returns an affinity that prefers a node on which the model runs. That node has the engine's image, and is
+// the only node that can mount a ReadWriteOnce volume. The affinity is not required, because the model may have no
+// Pods.
 func nearServers(model *metav1.OwnerReference) *corev1.PodAffinity {
 	label := modelinfo.NewID(model.Kind, "", model.Name).PodLabel()
 	term := corev1.PodAffinityTerm{

@@ -12,9 +12,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// Most claims get their volume in the zone or on the node of their first Pod, which is the Job's. A selector alone does
-// not keep that from a node without GPUs, so the Job of such a claim names the nodes that could run the engine. If there
-// is none, as before an autoscaler has added one, it requests the engine's GPUs until the claim is bound.
+// Most PersistentVolumeClaims get their volume in the zone or on the node of their first Pod, which is the download
+// Job's Pod. A node selector alone does not keep that Pod off nodes without GPUs, so the Job for such a claim lists the
+// nodes that could run the engine. If there are none, as before an autoscaler has added a node, the Job requests the
+// engine's GPUs until the claim is bound.
 
 // nodesForEngine returns the host names of the nodes that have capacity for the engine now. If there are none, it returns the nodes
 // that would be large enough if they were empty.
@@ -39,8 +40,9 @@ func nodesForEngine(in *Input) []string {
 	return sets.List(hosts)
 }
 
-// bindForEngine keeps the Pod of a Job to where the engine can run, whatever weights.jobPod says about nodes. It
-// requests the engine's GPUs if it may not tolerate their taints without that.
+// bindForEngine restricts a Job's Pod to the nodes where the engine can run, regardless of the node settings in
+// weights.jobPod. It lists those nodes by name. It requests the engine's GPUs instead if there are no such nodes, or if
+// mayTolerate is false because only Pods that request GPUs may tolerate GPU taints.
 func bindForEngine(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	from := in.Pod.Spec.DeepCopy()
 	server := engine.Read(from).Container()
@@ -51,7 +53,7 @@ func bindForEngine(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 		}
 	}
 	if hosts := nodesForEngine(in); len(hosts) > 0 && mayTolerate {
-		// They all match the engine's own required affinity.
+		// All of these hosts match the engine's own required affinity, so this term can replace it.
 		term := corev1.NodeSelectorTerm{MatchExpressions: []corev1.NodeSelectorRequirement{
 			{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: hosts},
 		}}
@@ -70,8 +72,9 @@ func bindForEngine(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	}
 }
 
-// hasOutlivedBinding reports whether the claim is bound, and what the Job has for that now does harm: it holds GPUs, or
-// the volume is not where it may run.
+// hasOutlivedBinding reports whether the settings that a Job got in order to bind its PersistentVolumeClaim have become
+// harmful, now that the claim is bound. That is the case if the Job requests GPUs, or if its Pod cannot be scheduled
+// where the volume is.
 func hasOutlivedBinding(in *Input) bool {
 	if in.Job.Annotations[annotationBinds] == "" || weightsjob.IsUnbound(in.Claim) {
 		return false

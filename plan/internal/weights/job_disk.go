@@ -12,15 +12,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// A Job needs no GPU, so the scheduler may put it on a system node, whose disk the engine's image would fill. The Job therefore
-// excludes such nodes by name. If no other node is left, as beside a pool at zero, it goes where the engine would.
+// A download Job needs no GPU, so the scheduler may put it on a system node, whose disk the engine's image would fill.
+// The Job therefore excludes such nodes by name. If no other node is left, as when the GPU node pool is scaled to zero,
+// the Job runs where the engine would.
 //
-// A request of ephemeral storage would not do: LimitRanges and quotas refuse it, and it also counts on a node that has the image.
+// An ephemeral storage request would not work instead, because LimitRanges and quotas reject it, and because it also
+// counts on a node that already has the image.
 
-// annotationAvoidsDisks marks a Job whose nodes were chosen for their disks.
+// annotationAvoidsDisks marks a Job that avoids the nodes whose disks are too small for its image.
 const annotationAvoidsDisks = "gangway.dev/weights-avoids-small-disks"
 
-// avoidSmallDisks keeps a Job's Pod off the nodes that cannot hold its image. It changes nothing for an image of unknown size.
+// avoidSmallDisks keeps a Job's Pod off the nodes whose disks are too small for its image. It changes nothing for an
+// image of unknown size.
 func avoidSmallDisks(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	small := smallHosts(in)
 	if len(small) == 0 || pod.NodeName != "" {
@@ -52,8 +55,8 @@ func isOpenTo(node *corev1.Node, tolerations []corev1.Toleration) bool {
 	return !node.Spec.Unschedulable && !slices.ContainsFunc(node.Spec.Taints, repels)
 }
 
-// smallHosts returns the sorted host names of the nodes that cannot hold the Job's image. It returns nil for a Job that must run
-// beside its volume, since that Job has no choice of nodes.
+// smallHosts returns the sorted host names of the nodes whose disks are too small for the Job's image. It returns nil
+// for a Job that must run where its volume is, because that Job has no choice of nodes.
 func smallHosts(in *Input) (hosts []string) {
 	if !in.onlyResolves() && !weightsjob.IsShared(in.Claim) {
 		return nil
@@ -69,7 +72,8 @@ func smallHosts(in *Input) (hosts []string) {
 	return hosts
 }
 
-// excludeHosts excludes the hosts in each required term, since a node needs to match only one of them.
+// excludeHosts adds a rule against the hosts to every required node affinity term, because a node needs to match only
+// one of the terms.
 func excludeHosts(affinity *corev1.Affinity, hosts []string) {
 	affinity.NodeAffinity = cmp.Or(affinity.NodeAffinity, &corev1.NodeAffinity{})
 	required := cmp.Or(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{}}})

@@ -14,14 +14,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// form is one way to write the Job's Pod. The zero value asks least of the cluster. Each other one gives way to a kind of
-// rule that the engine's Pods pass.
+// form is one variant of the download Job's Pod. If the cluster rejects a variant, the next variant is tried. The zero
+// value requests the least from the cluster. Each other variant satisfies a kind of cluster policy that the engine's
+// Pods also pass.
 type form struct {
 	size    size
 	devices devices
-	// offGPUs neither tolerates nor selects nodes with GPUs, which GKE Autopilot allows only to Pods that request some.
+	// offGPUs is true if the Pod neither tolerates nor selects GPU nodes. GKE Autopilot allows that only for Pods that
+	// request GPUs.
 	offGPUs bool
-	// asEngine has the engine's labels and annotations, for policies that require some, and for NetworkPolicies.
+	// asEngine is true if the Pod gets the engine's labels and annotations, which admission policies can require and
+	// NetworkPolicies can select.
 	asEngine bool
 }
 
@@ -29,20 +32,22 @@ type size int
 
 const (
 	modest size = iota
-	// even has limits that equal its requests, for a maxLimitRequestRatio.
+	// even sets the limits equal to the requests, to satisfy a LimitRange's maxLimitRequestRatio.
 	even
-	// ofEngine passes any LimitRange, but takes as much of a node as a server.
+	// ofEngine copies the engine's resources, except for devices. That satisfies any LimitRange, but reserves as much
+	// of a node as the engine does.
 	ofEngine
 )
 
-// devices says how the Job's container states the engine's GPUs.
+// devices says which limits the download Job's container declares for the GPU resources that the engine uses.
 type devices int
 
 const (
 	unstated devices = iota
-	// zero is for a LimitRange with a maximum, which it gives to each container that states none. A quota may not have that many.
+	// zero sets the GPU limits to 0. A LimitRange with a maximum assigns that maximum to each container that declares
+	// no limit, which can exceed a quota.
 	zero
-	// allOfEngine is for a LimitRange with a minimum or a ratio.
+	// allOfEngine copies the engine's GPU limits, to satisfy a LimitRange with a minimum or a ratio.
 	allOfEngine
 )
 
@@ -58,10 +63,11 @@ func (d devices) state(limits corev1.ResourceList, server *corev1.Container) {
 	}
 }
 
-// gateNeverReady keeps a Pod with the engine's labels out of the Services that select those.
+// gateNeverReady is a readiness gate that is never met. It keeps a download Pod that has the engine's labels out of the
+// Services that select those labels.
 const gateNeverReady = "gangway.dev/is-a-server"
 
-// jobTemplates returns the different forms of the Job's Pod, best first.
+// jobTemplates returns the distinct variants of the download Job's Pod template, in the order in which to try them.
 func jobTemplates(in *Input, startsAsEngine bool) (templates []corev1.PodTemplateSpec) {
 	for _, f := range allForms(startsAsEngine) {
 		template := jobTemplate(in, f)
@@ -87,16 +93,18 @@ func allForms(startsAsEngine bool) (forms []form) {
 	return forms
 }
 
-// mayNeedLabelsForHub reports whether the next Job should try the engine's labels, by which a NetworkPolicy may open the way
-// to the hub. Every other attempt does, unless the engine's Pods would then keep the Job from their nodes.
+// mayNeedLabelsForHub reports whether the next Job should have the engine's labels, because a NetworkPolicy may allow
+// only Pods with those labels to reach the Hugging Face Hub. While the Hub is unreachable, every second attempt uses
+// them, unless the engine's anti-affinity would then keep the Job off the engine's nodes.
 func mayNeedLabelsForHub(in *Input, failures int32) bool {
 	reason, affinity := lastCondition(in).Reason, in.Pod.Spec.Affinity
 	repels := affinity != nil && affinity.PodAntiAffinity != nil && len(affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0
 	return (reason == "HubUnavailable" || reason == "Stalled") && failures%2 == 1 && !repels
 }
 
-// resources has no value above the engine's limit, which a LimitRange is known to allow. The CPU has a limit only if the
-// engine's has one, because a ResourceQuota may then require it.
+// resources returns the download container's requests and limits for this size. No value exceeds the engine's limit,
+// which a LimitRange is known to allow. The modest size has a CPU limit only if the engine has one, because a
+// ResourceQuota may then require it.
 func (s size) resources(server *corev1.Container) corev1.ResourceRequirements {
 	r := corev1.ResourceRequirements{Requests: corev1.ResourceList{}, Limits: corev1.ResourceList{}}
 	set := func(name corev1.ResourceName, request, limit string) {
@@ -133,7 +141,8 @@ func smaller(a, b resource.Quantity) resource.Quantity {
 	return b
 }
 
-// deviceTolerations returns those that many clusters add only to Pods that request a GPU.
+// deviceTolerations returns tolerations for the taints of the engine's GPU resources. Many clusters add them
+// automatically, but only to Pods that request a GPU.
 func deviceTolerations(server *corev1.Container) (tolerations []corev1.Toleration) {
 	for _, device := range engine.Devices(server) {
 		tolerations = append(tolerations, corev1.Toleration{Key: string(device), Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule})
@@ -152,7 +161,8 @@ func leaveGPUNodes(pod *corev1.PodSpec, server *corev1.Container) {
 	})
 }
 
-// takeMetadata leaves out what Gangway and the gang scheduler select by, and annotations about the engine's containers and devices.
+// copyEngineMetadata copies the engine's labels and annotations to the Job's Pod template. It omits the keys that
+// Gangway and the gang scheduler select by, and annotations about the engine's containers and devices.
 func takeMetadata(job, from *corev1.PodTemplateSpec) {
 	for key, value := range from.Labels {
 		if _, isSet := job.Labels[key]; !isSet && key != names.LabelVLLMService && !isForKueue(key) && !slices.Contains(names.ReservedLabels(), key) {

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// mergeJobPod applies weights.jobPod. from is the engine's Pod.
+// mergeJobPod applies the user's weights.jobPod settings to the Job's Pod template. from is the engine's Pod spec.
 func mergeJobPod(template *corev1.PodTemplateSpec, own *workloadv1alpha1.WeightsJobPod, from *corev1.PodSpec) {
 	pod := &template.Spec
 	maps.Copy(template.Labels, own.Labels)
@@ -27,7 +27,8 @@ func mergeJobPod(template *corev1.PodTemplateSpec, own *workloadv1alpha1.Weights
 	}
 	for _, c := range own.InitContainers {
 		if len(c.Resources.Requests)+len(c.Resources.Limits) == 0 {
-			// A quota may require some, and these cost nothing more.
+			// A quota may require resources on every container. Copying the main container's resources does not
+			// increase what the Pod reserves.
 			c.Resources = *pod.Containers[0].Resources.DeepCopy()
 		}
 		for i := range c.VolumeMounts {
@@ -37,7 +38,8 @@ func mergeJobPod(template *corev1.PodTemplateSpec, own *workloadv1alpha1.Weights
 	}
 }
 
-// mergeResources keeps no default of a resource that the user names, because a request could then exceed its limit.
+// mergeResources applies the user's resources to the Job's defaults. For each resource that the user sets, it drops
+// both the default request and the default limit, because a request could otherwise exceed its limit.
 func mergeResources(into, own *corev1.ResourceRequirements) {
 	for _, list := range []corev1.ResourceList{own.Requests, own.Limits} {
 		for name := range list {
@@ -49,8 +51,8 @@ func mergeResources(into, own *corev1.ResourceRequirements) {
 	maps.Copy(into.Limits, own.Limits)
 }
 
-// addVolumeOfEngine gives the Job's Pod the volume that an init container mounts. The download sees it where the engine
-// does, so an init container can prepare certificates or a token for it.
+// addVolumeOfEngine adds the engine's volume that an init container mounts to the Job's Pod. The download container
+// mounts it at the same path as the engine, so an init container can prepare certificates or a token for the download.
 func addVolumeOfEngine(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *corev1.PodSpec) {
 	if !shareVolume(pod, mount, from) {
 		return
@@ -62,15 +64,16 @@ func addVolumeOfEngine(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *cor
 	}
 }
 
-// shareVolume gives the Job's Pod the volume of the engine's Pod that a mount names. It returns false if there is none, or if
-// the Job's Pod has that claim already. The mount then gets the name of that volume.
+// shareVolume copies the volume that mount refers to from the engine's Pod to the Job's Pod. It returns false if there
+// is no such volume, or if the Job's Pod already has a volume for the same PersistentVolumeClaim. In the second case,
+// it changes mount to refer to that existing volume.
 func shareVolume(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *corev1.PodSpec) bool {
 	i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
 	if i < 0 {
 		return false
 	}
 	if claim := from.Volumes[i].PersistentVolumeClaim; claim != nil {
-		// The kubelet may never start a Pod that names one claim twice.
+		// The kubelet may never start a Pod that has two volumes for the same PersistentVolumeClaim.
 		isSame := func(v corev1.Volume) bool {
 			return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim.ClaimName
 		}

@@ -13,22 +13,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// Under hostPath, a rollout would stop a replica and then hold its GPUs for a whole download. So each node on which the
-// model serves gets a Job first, and the commit stays pending until those have succeeded. That happens once: a node that
-// joins later, or that lacks the files of a rollback, downloads in the init container.
+// With weights.hostPath, a rollout would stop a replica and then occupy its GPUs for a whole download. Each node on
+// which the model serves therefore gets a download Job first, and the commit stays pending until those Jobs have
+// succeeded. That happens only once. On a node that joins later, or that lacks the files for a rollback, the Pod's init
+// container downloads the files.
 
-// maxNodeJobs is how many nodes download at once. More would mostly run into the rate limit of the hub.
+// maxNodeJobs is how many nodes download the weights at the same time. More Jobs would mostly run into the Hugging Face
+// Hub's rate limit.
 const maxNodeJobs = 10
 
-// nodeState is what WeightsReady would say about one node.
+// nodeState is the reason and the message that the WeightsReady condition would have for the download on one node.
 type nodeState struct {
 	reason, message string
-	// rank is higher for a failure than for a progress, and for that than for a Job that starts.
+	// rank selects the node to report. It is highest for a failed or blocked Job, lower for a download in progress, and
+	// lowest for a Job that is starting.
 	rank int
 }
 
-// fillNodes runs the Jobs of the nodes for a pending commit, and releases that when no node lacks it. Until then, it
-// returns the state of the node that says the most.
+// downloadToNodes runs a download Job for the pending commit on each node on which the model serves, and makes the
+// commit available to Pods once all of these nodes have the files. Until then, it returns the state of the node that is
+// most important to report, such as a node with a failure.
 func fillNodes(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) nodeState {
 	var serving []string
 	if record.HostPath != "" {
@@ -70,7 +74,8 @@ func fillNodes(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) n
 func describeNode(on *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) nodeState {
 	reason, message := describe(on, record, a)
 	if on.JobPod != nil && strings.HasPrefix(on.JobPod.Status.Reason, "OutOf") {
-		// The kubelet rejects a Pod that no scheduler has placed, and the engines may have requested the whole node.
+		// This Pod bypasses the scheduler, so the kubelet rejects it if it does not fit. The engines may have requested
+		// the whole node.
 		message += ". To make the Job fit alongside the engines, lower the requests in weights.jobPod.resources"
 	}
 	state := nodeState{reason: reason, message: message, rank: 1}
@@ -83,7 +88,8 @@ func describeNode(on *Input, record *workloadv1alpha1.WeightsStatus, a *attempt)
 	return state
 }
 
-// servingNodes leaves out those of Pods that are not Ready. A rollout loses nothing there, and the node may be gone.
+// servingNodes returns the sorted names of the nodes on which Pods have loaded the model. It omits the nodes of other
+// Pods, because a rollout loses nothing there, and the node may be gone.
 func servingNodes(pods []*corev1.Pod) (nodes []string) {
 	for _, pod := range pods {
 		isLoaded := podstate.IsReady(pod) || podstate.HasLostReadiness(pod)
@@ -95,7 +101,8 @@ func servingNodes(pods []*corev1.Pod) (nodes []string) {
 	return slices.Compact(nodes)
 }
 
-// onNode returns the input for the Job of one node.
+// onNode returns a copy of the input for planning one node's download Job. done and total count the model's nodes for
+// the status message.
 func onNode(in *Input, node string, done, total int) *Input {
 	on := *in
 	on.node = jobNode{name: node, done: done, total: total}
@@ -108,7 +115,8 @@ func onNode(in *Input, node string, done, total int) *Input {
 	return &on
 }
 
-// jobNode is the node that a Job fills, and how many of the model's nodes need none. It is zero for the model's own Job.
+// jobNode names the node to which a Job downloads the weights. done is how many of the model's total nodes already have
+// the files. It is the zero value for the model's main Job.
 type jobNode struct {
 	name        string
 	done, total int
@@ -116,7 +124,8 @@ type jobNode struct {
 
 func (in *Input) jobName() string { return weightsjob.NameOnNode(in.Owner, in.node.name) }
 
-// deleteNodeJobs deletes the Jobs of all nodes but some. They are many, so none stays after it has succeeded.
+// deleteNodeJobs deletes the per-node download Jobs, except on the listed nodes. There can be many of these Jobs, so
+// they are not kept after they succeed.
 func deleteNodeJobs(in *Input, except []string) (actions []action.Action) {
 	for i := range in.NodeJobs() {
 		if job := in.NodeJobs()[i].Job; !slices.Contains(except, job.Spec.Template.Spec.NodeName) {
@@ -126,8 +135,8 @@ func deleteNodeJobs(in *Input, except []string) (actions []action.Action) {
 	return actions
 }
 
-// pinToNode bypasses the scheduler, so that neither a cordon nor the selector of another role keeps the Job from a node
-// on which the model runs.
+// pinToNode assigns a Job's Pod directly to a node. It bypasses the scheduler, so that neither a cordon nor another
+// role's node selector keeps the Job off a node on which the model runs.
 func pinToNode(pod *corev1.PodSpec, node string) {
 	pod.NodeName, pod.NodeSelector, pod.Affinity = node, nil, nil
 }

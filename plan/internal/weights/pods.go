@@ -12,10 +12,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// Without a claim, a Pod downloads what it lacks. That is a part of its start: WeightsReady stays True, since one Pod on a
-// full disk must hold back no other, and the condition Ready reports the Pod.
+// Without a PersistentVolumeClaim, each Pod downloads the files that it lacks as part of its startup. WeightsReady
+// stays True, because one Pod on a full disk must not block the others. The Ready condition reports that Pod instead.
 
-// describeResolved returns the message of WeightsReady once Pods can get the commit.
+// describeResolved returns the message of the WeightsReady condition for weights without a PersistentVolumeClaim, once
+// their commit is resolved. It includes the progress of a Pod that is downloading.
 func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) string {
 	place := "each Pod"
 	if record.HostPath != "" {
@@ -30,7 +31,7 @@ func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Ou
 	if report, _ := download.LastReport(in.PodLog); report.Reason == "" && report.Total > 0 {
 		return fmt.Sprintf("%s; %s: %s", message, PodDownloads(pod), progress(&report))
 	}
-	// A log that cannot be read does not take the percentage back.
+	// Keep the last reported percentage while the log cannot be read.
 	last := lastCondition(in)
 	if known := WithProgress(PodDownloads(pod), &last); known != PodDownloads(pod) {
 		return message + "; " + known
@@ -38,12 +39,13 @@ func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Ou
 	return message
 }
 
-// PodDownloads describes a Pod whose init container runs.
+// PodDownloads returns the status message for a Pod whose init container is downloading the weights.
 func PodDownloads(pod *corev1.Pod) string {
 	return fmt.Sprintf("Pod %q downloads the weights", pod.Name)
 }
 
-// PodFailure returns why the init container of a Pod has failed, with the way out; "" if it has not, or runs again.
+// PodFailure returns why a Pod's init container failed to download the weights, along with the fix. It returns "" if
+// the container has not failed or is running again.
 func PodFailure(pod *corev1.Pod) string {
 	c := initcontainer.Status(pod)
 	if c == nil || c.State.Running != nil {

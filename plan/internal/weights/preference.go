@@ -11,17 +11,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// The status remembers which nodes have the files under hostPath, so that no node needs a label. If it is wrong, a Pod
-// only has to download.
+// The status records which nodes have the weights under hostPath, so that nodes do not need a label. If the record is
+// wrong, a Pod only has to download the files.
 
 const (
-	// maxKnownNodes limits the size of a status. A model that runs on more nodes keeps those.
+	// maxKnownNodes limits the node list in a status record, to bound the size of the status. If the model runs on more
+	// nodes, all of them are still listed.
 	maxKnownNodes = 100
-	// maxPreferredNodes limits the size of a Pod.
+	// maxPreferredNodes limits how many nodes a Pod's affinity prefers, to bound the size of the Pod.
 	maxPreferredNodes = 32
 )
 
-// noteNodes adds the nodes on which Pods have got the files of a record, and forgets the oldest of the others.
+// noteNodes updates the list of nodes that have a record's files under hostPath. It adds the nodes on which Pods use
+// the files, and drops the oldest unused nodes if the list is too long.
 func noteNodes(record *workloadv1alpha1.WeightsStatus, namespace string, pods []*corev1.Pod) {
 	if record.HostPath == "" || record.Commit == "" {
 		return
@@ -53,8 +55,8 @@ func noteNodes(record *workloadv1alpha1.WeightsStatus, namespace string, pods []
 	record.Nodes = slices.Concat(slices.Sorted(maps.Keys(inUse)), known)
 }
 
-// PreferredNodes returns nodes that have the weights of a revision. Those without a Pod of the model come first, because
-// their GPUs are likelier to be free.
+// PreferredNodes returns up to maxPreferredNodes nodes that already have the weights that source describes. Nodes
+// without a Pod of the model come first, because their GPUs are more likely to be free.
 func PreferredNodes(records []workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec, isBusy func(node string) bool) []string {
 	i := slices.IndexFunc(records, func(r workloadv1alpha1.WeightsStatus) bool { return isRecordOf(&r, source) })
 	if i < 0 {

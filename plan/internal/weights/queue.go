@@ -18,7 +18,8 @@ import (
 // suspends the Job if the namespace has a default LocalQueue, if it manages all jobs, or if weights.jobPod names a queue. Gangway
 // never resumes such a Job itself. It waits for as long as Kueue does, and counts neither the wait nor a preemption as a failure.
 
-// readQueue returns the attempt of a Job that is suspended, or whose Pod Kueue has gated or evicted.
+// readQueue returns the state of a download Job that is suspended, or whose Pod Kueue has gated or evicted. found is
+// false for any other Job.
 func readQueue(o weightsjob.Observed) (_ attempt, found bool) {
 	job, pod := o.Job, o.JobPod
 	isSuspended := ptr.Deref(job.Spec.Suspend, false) && endOf(job).Type == ""
@@ -32,7 +33,7 @@ func readQueue(o weightsjob.Observed) (_ attempt, found bool) {
 		return attempt{}, false
 	case kueuepod.Eviction(pod) != "":
 		return attempt{phase: evicted, detail: kueuepod.Eviction(pod)}, true
-	case kueuepod.IsManaged(pod) && slices.ContainsFunc(pod.Status.Conditions, isGated): // The manager does not cache the Pod's spec.
+	case kueuepod.IsManaged(pod) && slices.ContainsFunc(pod.Status.Conditions, isGated): // Check the conditions, because the manager does not cache the Pod's spec.
 		return waitInQueue(pod.Labels[kueuepod.LabelQueue], job.Namespace, string(pod.UID)), true
 	}
 	return attempt{}, false
@@ -78,8 +79,9 @@ func suspension(job *batchv1.Job) *batchv1.JobCondition {
 	return nil
 }
 
-// isForKueue reports whether a key of the engine's metadata groups or places its Pods, which would keep Kueue from admitting a Job.
-// A queue and a priority class in the Pod template are not such keys, because a policy may require them on every Pod.
+// isForKueue reports whether a label or annotation key tells Kueue how to group or place the engine's Pods. Copying
+// such a key would keep Kueue from admitting the download Job. The queue and priority class labels do not count,
+// because a policy may require them on every Pod.
 func isForKueue(key string) bool {
 	return strings.HasPrefix(key, kueuepod.Prefix) && key != kueuepod.LabelQueue && key != kueuepod.LabelPriorityClass
 }

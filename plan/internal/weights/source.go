@@ -15,13 +15,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// historyLimit is the number of earlier downloads in a status. A Deployment keeps as many ReplicaSets.
+// historyLimit is how many earlier downloads status.weights keeps. A Deployment keeps the same number of ReplicaSets by
+// default.
 const historyLimit = 10
 
-// annotationBytes has Output.Bytes on a ControllerRevision or a Deployment, beside the commit.
+// annotationBytes stores the size of the weights (Output.Bytes) on a ControllerRevision or a Deployment, next to the
+// commit.
 const annotationBytes = "gangway.dev/weights-bytes"
 
-// RecordedBytes returns the value of annotationBytes, or 0.
+// RecordedBytes returns the size of the weights that RecordBytes stored in an object's annotations, or 0 if it is
+// missing or invalid.
 func RecordedBytes(o metav1.Object) int64 {
 	bytes, err := strconv.ParseUint(o.GetAnnotations()[annotationBytes], 10, 50)
 	if err != nil {
@@ -30,7 +33,7 @@ func RecordedBytes(o metav1.Object) int64 {
 	return int64(bytes)
 }
 
-// RecordBytes sets annotationBytes, or removes it for 0.
+// RecordBytes stores the size of the weights in an object's annotations. It removes the annotation if bytes is 0.
 func RecordBytes(o *metav1.ObjectMeta, bytes int64) {
 	delete(o.Annotations, annotationBytes)
 	if bytes > 0 {
@@ -38,9 +41,10 @@ func RecordBytes(o *metav1.ObjectMeta, bytes int64) {
 	}
 }
 
-// Source returns the fields that say which files are in which place, in a canonical form; nil for nil. With a claim, the
-// Secret and the image only say how the files get there. Without one they are a part of each Pod, so a change of them is
-// checked and rolled out like one of the files.
+// Source returns a canonical copy of the fields that determine which files are stored in which location. It returns nil
+// if spec is nil. With a PersistentVolumeClaim, the Secret and the image only affect how the files get there, so they
+// are omitted. Without a claim they are part of each Pod, so a change to them is checked and rolled out like a change
+// of the files.
 func Source(spec *workloadv1alpha1.WeightsSpec) *workloadv1alpha1.WeightsSpec {
 	if spec == nil {
 		return nil
@@ -62,7 +66,8 @@ func canonicalPatterns(include []string) []string {
 	return slices.Compact(slices.Sorted(slices.Values(include)))
 }
 
-// SourceHash identifies a Source in annotations, so its result must never change.
+// SourceHash returns a hash of a spec's Source. The hash is stored in annotations, so the result for a given spec must
+// never change.
 func SourceHash(spec *workloadv1alpha1.WeightsSpec) string {
 	s := Source(spec)
 	parts := []string{s.Model, s.Revision, s.ClaimName}
@@ -76,12 +81,13 @@ func SourceHash(spec *workloadv1alpha1.WeightsSpec) string {
 }
 
 func hash(value any) string {
-	data, _ := json.Marshal(value) // API types always have a JSON form.
+	data, _ := json.Marshal(value) // API types can always be marshaled.
 	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:8])
 }
 
-// splitRecords returns the record of a spec, which may be new, and those of the other complete downloads.
+// splitRecords divides status.weights into the record for the spec's weights, which it creates if necessary, and up to
+// historyLimit records of other completed downloads.
 func splitRecords(in *Input) (own workloadv1alpha1.WeightsStatus, earlier []workloadv1alpha1.WeightsStatus) {
 	s, isFound := Source(in.Spec), false
 	own = workloadv1alpha1.WeightsStatus{
@@ -119,8 +125,9 @@ func hasFilesOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.Weig
 	return r.Model == source.Model && r.Revision == source.Revision && slices.Equal(r.Include, source.Include)
 }
 
-// commitInAnyPlace returns the commit of the newest download of a spec's files, or "". Whoever moves a model to another
-// place, or adds a draft, wants the same model there, also if its branch has moved.
+// commitInAnyLocation returns the commit of the newest download of a spec's files, regardless of where they were
+// stored, or "". A user who moves a model to another volume or adds a draft model wants the same weights as before,
+// even if the branch has moved.
 func commitInAnyPlace(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) string {
 	source := Source(spec)
 	for i := range records {

@@ -6,27 +6,31 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Some facts outlive the Job or the log that they came from, and only the message of the stored WeightsReady condition keeps them.
-// This file is the only place in the planner that parses that message. An earlier release may have written it.
+// Some facts must outlive the Job or the log that they came from, and are stored only in the message of the
+// WeightsReady condition. This file is the only code in the planner that parses that message. An earlier release may
+// have written the message.
 
-// These begin the details of a Job that has got no Pod or no node.
+// These phrases begin the status details of a Job that has no Pod or no node. lackedPodOrNode looks for them in the
+// stored condition.
 const (
 	detailNoPod  = "it has no Pod"
 	detailNoNode = "it needs a node"
 )
 
-// lackedPodOrNode reports whether the stored condition is about a Job that got no Pod or no node. Jobs that cannot start for other
-// causes have the same reason.
+// lackedPodOrNode reports whether the stored condition is about a Job that got no Pod or no node. It checks the
+// message, because Jobs that cannot start for other causes have the same reason.
 func lackedPodOrNode(last metav1.Condition) bool {
 	return last.Reason == ReasonJobCannotStart && (strings.Contains(last.Message, detailNoPod) || strings.Contains(last.Message, detailNoNode))
 }
 
-// hasProgress reports whether the stored condition has a percentage for the download that downloads describes.
+// hasProgress reports whether the stored condition's message contains a percentage for a download. downloads is the
+// start of the message that describes that download.
 func hasProgress(last metav1.Condition, downloads string) bool {
 	return strings.HasPrefix(last.Message, downloads+": ")
 }
 
-// WithProgress adds the progress to the result of PodDownloads, if WeightsReady, which may be nil, has it.
+// WithProgress appends the download progress from the WeightsReady condition to downloads, which is a result of
+// PodDownloads. It returns downloads unchanged if weightsReady is nil or has no progress for that Pod.
 func WithProgress(downloads string, weightsReady *metav1.Condition) string {
 	if weightsReady == nil {
 		return downloads
@@ -37,7 +41,8 @@ func WithProgress(downloads string, weightsReady *metav1.Condition) string {
 	return downloads
 }
 
-// withStoredWarning adds the download script's warning to a message, because the warning must outlive the script's Pod.
+// withStoredWarning returns message with the download script's warning that the stored condition appended to it, if
+// any. The warning must outlive the script's Pod.
 func withStoredWarning(message string, last metav1.Condition) string {
 	if strings.HasPrefix(last.Message, message) {
 		return last.Message

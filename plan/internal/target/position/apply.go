@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
 )
 
-// Allowance limits the replacements for units that are losing a node.
+// Allowance limits how many replacements are created for groups or role replicas that are losing a node.
 type Allowance struct {
 	// Surge is the part of maxSurge that the rollout does not use.
 	Surge int
@@ -17,8 +17,8 @@ type Allowance struct {
 	MayAdd bool
 }
 
-// Apply takes the positions that scaling adds and removes. It returns the resulting table, and the ordinals to add and remove. Those
-// include new replacements and superseded units.
+// Apply converts the positions that scaling adds and removes into ordinals. It returns the resulting table, and the
+// ordinals to add and remove. Those ordinals include new replacements and superseded groups or replicas.
 func (t *Table) Apply(positions size.Change, allowance Allowance) (next *Table, ordinals size.Change) {
 	if t == nil {
 		return nil, positions
@@ -43,7 +43,8 @@ func (t *Table) Apply(positions size.Change, allowance Allowance) (next *Table, 
 	}
 }
 
-// UnclaimedSurge returns what remains of an allowance after every unit that needs a replacement has one.
+// UnclaimedSurge returns how much of an allowance's surge remains after every group or role replica that needs a
+// replacement has one.
 func (t *Table) UnclaimedSurge(allowance Allowance) int {
 	if t == nil {
 		return allowance.Surge
@@ -52,7 +53,8 @@ func (t *Table) UnclaimedSurge(allowance Allowance) int {
 	return max(0, allowance.Surge-len(next.waiting))
 }
 
-// fill assigns an ordinal to each position. Positions that can reuse their last ordinal come first, so that no other position takes it.
+// fill assigns an ordinal to each position that scaling adds. Positions that can reuse their previous ordinal come
+// first, so that no other position takes that ordinal.
 func (t *Table) fill(positions []int) {
 	for _, position := range positions {
 		if ordinal, isUsable := t.lastOrdinal(position); isUsable && !t.isHeld(position) {
@@ -77,7 +79,8 @@ func (t *Table) assign(position, ordinal int) {
 	t.records[ordinal] = Record{Position: position}
 }
 
-// lastOrdinal returns a position's last ordinal, and whether new Pods can use its names.
+// lastOrdinal returns the ordinal that a position had most recently, and whether the Pod names of that ordinal are free
+// for new Pods.
 func (t *Table) lastOrdinal(position int) (ordinal int, isUsable bool) {
 	for _, recorded := range sortedKeys(t.records) {
 		if t.records[recorded].Position == position && !t.hasPods(recorded) {
@@ -100,7 +103,8 @@ func (t *Table) freeOrdinal() int {
 	return ordinal
 }
 
-// keepReplacements keeps up to allowed waiting replacements, the healthiest viable ones first. It returns how many more are allowed.
+// keepReplacements keeps at most allowed of the waiting replacements, and drops the others. It prefers those that serve
+// or can start, with the healthiest first. It returns how many more replacements are allowed.
 func (t *Table) keepReplacements(allowed int) int {
 	var viable, others []int
 	for _, ordinal := range sortedKeys(t.waiting) {
@@ -121,7 +125,7 @@ func (t *Table) keepReplacements(allowed int) int {
 	return allowed
 }
 
-// addReplacements adds up to allowed replacements.
+// addReplacements adds replacements for the groups or role replicas that are losing a node, up to the allowed number.
 func (t *Table) addReplacements(allowed int) {
 	if allowed <= 0 {
 		return
@@ -132,7 +136,8 @@ func (t *Table) addReplacements(allowed int) {
 	}
 }
 
-// MissingReplacements returns how many units did not get a replacement from Apply, because maxSurge was used up.
+// MissingReplacements returns how many groups or role replicas did not get a replacement from Apply, because maxSurge
+// was used up.
 func (t *Table) MissingReplacements(allowance Allowance) int {
 	if !allowance.MayAdd {
 		return 0
@@ -140,7 +145,8 @@ func (t *Table) MissingReplacements(allowance Allowance) int {
 	return len(t.neededReplacements())
 }
 
-// neededReplacements returns the units that are losing a node and have no replacement. Units that are already lost come first.
+// neededReplacements returns the groups or role replicas that are losing a node and have no replacement. Those that are
+// already lost come first.
 func (t *Table) neededReplacements() []wait {
 	var lost, others []wait
 	for _, position := range sortedKeys(t.holders) {
@@ -151,7 +157,7 @@ func (t *Table) neededReplacements() []wait {
 		switch d := t.cluster.NodeDisruption(holder, ""); {
 		case d.IsLost:
 			lost = append(lost, wait{holder, d})
-		case d.IsDrain && t.units[holder].Health == facts.Down: // Its next eviction will be admitted.
+		case d.IsDrain && t.units[holder].Health == facts.Down: // It needs no replacement, because its next eviction will be admitted.
 		case d.Node != "":
 			others = append(others, wait{holder, d})
 		}
@@ -159,8 +165,8 @@ func (t *Table) neededReplacements() []wait {
 	return slices.Concat(lost, others)
 }
 
-// hasReplacement also counts a replacement that is being deleted, unless its node is lost or being terminated. Its deletion or its
-// drain can then take minutes.
+// hasReplacement reports whether a replacement exists for a position. A replacement that is being deleted counts too,
+// unless its node is lost or being terminated, because its deletion or its drain can then take minutes.
 func (t *Table) hasReplacement(position int) bool {
 	for ordinal, record := range t.records {
 		if record.Position != position || record.Node == "" {
@@ -176,7 +182,8 @@ func (t *Table) hasReplacement(position int) bool {
 	return false
 }
 
-// Predecessor returns the ordinal of the stuck unit that a newly added ordinal replaces.
+// Predecessor returns the ordinal of the group or role replica that a newly added ordinal replaces because it has a Pod
+// that is stuck terminating.
 func (t *Table) Predecessor(ordinal int) (stuck int, found bool) {
 	if t == nil {
 		return 0, false
@@ -185,8 +192,8 @@ func (t *Table) Predecessor(ordinal int) (stuck int, found bool) {
 	return stuck, found
 }
 
-// Records returns the records for the next plan, by ordinal. An unwanted unit keeps its record until its Pods are gone, so that all
-// plans agree on which unit is superseded.
+// Records returns the records to store for the next plan, by ordinal. An unwanted group or replica keeps its record
+// until its Pods are gone, so that all plans agree on which of them is superseded.
 func (t *Table) Records() map[int]Record {
 	records := map[int]Record{}
 	for ordinal, record := range t.records {

@@ -1,19 +1,22 @@
-// Package position assigns a position to each unit in a pool.
+// Package position assigns a position to each unit (a ServingGroup or role replica) in a pool, which is a model's
+// groups or the replicas of one role in one group.
 //
-// Scaling and partitions count positions, and a unit's position is usually its ordinal. But a unit cannot be recreated under its own
-// name if one of its Pods is stuck terminating, or if it must keep running until its node is terminated. Such a unit gets a replacement
-// replica, which has a free ordinal and the original's position. A node drain therefore changes neither the number of units nor what a
-// partition protects. The API calls replacement replicas stand-ins, and status.standIns records their positions.
+// Scaling and partitions count positions, and a unit's position is usually its ordinal. But a unit cannot be recreated
+// under its own name if one of its Pods is stuck terminating, or if it must keep running until its node is terminated.
+// Such a unit gets a replacement replica, which has a free ordinal and the original's position. A node drain therefore
+// changes neither the number of units nor what a partition protects. The API calls replacement replicas stand-ins, and
+// status.standIns records their positions. The unit that currently counts for a position is called its holder.
 //
 // For example, a model has three groups, and group 0 is on a node that is being drained:
 //
-//  1. An eviction is refused, and group 3 is added as a replacement in position 0. Group 0 still holds that position, so scaling
-//     ignores group 3.
-//  2. Group 3 starts serving, so the eviction is admitted. Group 3 now holds the position, and group 0 is superseded and deleted.
+//  1. An eviction is rejected, and group 3 is added as a replacement in position 0. Group 0 still holds that position,
+//     so scaling ignores group 3.
+//  2. Group 3 starts serving, so the eviction is admitted. Group 3 now holds the position, and group 0 is superseded
+//     and deleted.
 //  3. If the node had been uncordoned before the eviction, group 3 would have been superseded instead.
 //
-// A termination notice, a shutdown, an unreachable node, an admitted eviction and repeated startup failures add a replacement in
-// the same way; see facts.NodeDisruption.
+// A termination notice, a shutdown, an unreachable node, an admitted eviction and repeated startup failures add a
+// replacement in the same way; see facts.NodeDisruption.
 //
 // Decide finds the positions of the existing units. Table.Apply finds ordinals for the positions that scaling adds.
 package position
@@ -25,10 +28,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// Record is a unit's entry in status.standIns.
+// Record is an entry in status.standIns. It stores the position of a group or role replica that replaces another one.
 type Record struct {
 	Position int
-	// Node is set while the replacement waits to take over. It is the node that the position's holder is losing.
+	// Node is the node that the original is losing. It is set only while the replacement waits to take over.
 	Node string
 }
 
@@ -36,22 +39,25 @@ type Record struct {
 type Unit struct {
 	Ordinal int
 	Health  facts.Health
-	// Scheduled is the number of its role replicas that have nodes.
+	// Scheduled is the number of the unit's role replicas that have nodes.
 	Scheduled int
 	// Stuck is true if the unit cannot be completed, because a Pod that is stuck terminating occupies one of its names.
 	Stuck bool
-	// FailsRequests is true if its version fails requests and a new unit would get a fallback. It is then useless as a replacement.
+	// FailsRequests is true if the unit's revision fails requests and a new unit would get a fallback revision. The
+	// unit is then useless as a replacement.
 	FailsRequests bool
-	// Terminating is true if all of its Pods are terminating. Dismissed is true if that is because an earlier plan superseded it,
-	// or if it was on standby and is being released.
+	// Terminating is true if all of the unit's Pods are terminating. Dismissed is true if that is because an earlier
+	// plan superseded the unit, or if the unit was on standby and is being released.
 	Terminating, Dismissed bool
 }
 
-// Cluster provides information about a pool's nodes and Pods.
+// Cluster provides information about the nodes and Pods of a pool's units (groups or role replicas), which it
+// identifies by ordinal.
 type Cluster interface {
-	// HasStuckPod reports whether a Pod that is stuck terminating occupies one of an ordinal's names.
+	// HasStuckPod reports whether a Pod that is stuck terminating occupies a Pod name of the unit with this ordinal.
 	HasStuckPod(ordinal int) bool
-	// NodeDisruption returns which node a unit is losing. recorded is the node for which the unit already has a replacement, or "".
+	// NodeDisruption returns which node a unit is losing, and why. recorded is the node for which the unit already has
+	// a replacement, or "".
 	NodeDisruption(ordinal int, recorded string) facts.NodeDisruption
 	// RunsOn reports whether a unit has an active Pod on a node.
 	RunsOn(ordinal int, node string) bool
@@ -61,18 +67,20 @@ type Cluster interface {
 	IsRepelledBy(ordinal int, node string) bool
 	// IsAsStrong reports whether a unit has at least as many available replicas of each role as another unit.
 	IsAsStrong(ordinal, other int) bool
-	// CanServeWithout reports whether a unit is reliable and satisfies IsAsStrong, so that the other unit can be deleted.
+	// CanServeWithout reports whether a unit serves reliably and has at least as many available replicas as another
+	// unit (see IsAsStrong), so that the other unit can be deleted.
 	CanServeWithout(ordinal, other int) bool
 	// CanStart reports whether a unit that does not serve yet has nodes and is within its progress deadline.
 	CanStart(ordinal int) bool
-	// LacksQuota reports whether a unit needs a queue's admission, and none of its Pods has it yet.
+	// LacksQuota reports whether a unit needs admission by a queue, and none of its Pods has been admitted yet.
 	LacksQuota(ordinal int) bool
 }
 
-// Slot is the result for one unit.
+// Slot is the position of one group or role replica, and says whether it is a replacement that has not taken over.
 type Slot struct {
 	Position int
-	// ReplacementFor is set for a replacement replica that waits to take over.
+	// ReplacementFor describes the node that the original is losing. It is set only for a replacement replica that
+	// waits to take over.
 	ReplacementFor facts.NodeDisruption
 	// Extra is true if another unit holds the position. Scaling and partitions then ignore this unit.
 	Extra bool
@@ -81,14 +89,16 @@ type Slot struct {
 // IsPendingReplacement reports whether the unit is a replacement replica that waits to take over.
 func (p Slot) IsPendingReplacement() bool { return p.ReplacementFor.Node != "" }
 
-// wait describes what a replacement replica waits for.
+// wait describes the original that a waiting replacement replica will take over from, and the node disruption that
+// affects it.
 type wait struct {
-	// holder is the ordinal of the unit that it replaces.
+	// holder is the ordinal of the original group or role replica.
 	holder    int
 	departure facts.NodeDisruption
 }
 
-// Table contains a pool's positions. In a nil Table, each unit's position is its ordinal.
+// Table maps the groups or role replicas in a pool to their positions. In a nil Table, each position equals the
+// ordinal.
 type Table struct {
 	cluster Cluster
 	// units and records are indexed by ordinal.
@@ -100,11 +110,12 @@ type Table struct {
 	waiting map[int]wait
 	// superseded contains the ordinals of the units that have lost their positions.
 	superseded map[int]bool
-	// predecessors maps each ordinal that Apply added for a stuck unit to that unit's ordinal.
+	// predecessors maps the ordinal of each replacement that Apply added for a stuck unit to the stuck unit's ordinal.
 	predecessors map[int]int
 }
 
-// Decide returns the positions of units, which must be sorted by ordinal. records are the previous plan's records, by ordinal.
+// Decide returns the positions of the existing groups or role replicas in units, which must be sorted by ordinal.
+// records contains the previous plan's records, by ordinal.
 func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 	t := &Table{
 		cluster: cluster, units: map[int]*Unit{}, records: map[int]Record{},
@@ -117,7 +128,7 @@ func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 		if u.Stuck || u.Dismissed || record.Node != "" {
 			continue
 		}
-		// If two units claim a position, the one with a record has replaced the other.
+		// If two units have the same position, the unit with a record has replaced the other.
 		if position := t.positionOf(u.Ordinal); isRecorded || !t.isHeld(position) {
 			t.holders[position] = u.Ordinal
 		}
@@ -133,7 +144,7 @@ func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 	return t
 }
 
-// Of returns the place of the unit with an ordinal.
+// Of returns the Slot of the group or role replica with the given ordinal.
 func (t *Table) Of(ordinal int) Slot {
 	if t == nil {
 		return Slot{Position: ordinal}
@@ -145,7 +156,8 @@ func (t *Table) Of(ordinal int) Slot {
 	return place
 }
 
-// IsSuperseded reports whether the unit with an ordinal is unwanted because another unit has its position.
+// IsSuperseded reports whether the group or role replica with the given ordinal is unwanted because another one has its
+// position, as after a replacement has taken over.
 func (t *Table) IsSuperseded(ordinal int) bool {
 	return t != nil && (t.superseded[ordinal] || t.hasOnlyStuckPods(ordinal))
 }
@@ -194,7 +206,8 @@ func (t *Table) hasOnlyStuckPods(ordinal int) bool {
 	return !t.hasPods(ordinal) && t.cluster.HasStuckPod(ordinal)
 }
 
-// isViable reports whether a unit serves or is expected to.
+// isViable reports whether the group or role replica with the given ordinal has Pods, and is serving or is expected to
+// start.
 func (t *Table) isViable(ordinal int) bool {
 	return t.hasPods(ordinal) && (t.units[ordinal].Health > facts.Down || t.cluster.CanStart(ordinal))
 }

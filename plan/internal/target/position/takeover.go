@@ -11,7 +11,7 @@ func (t *Table) resolveReplacement(ordinal int) {
 	}
 	holder, isHeld := t.holders[record.Position]
 	if !isHeld && t.cluster.LacksQuota(ordinal) {
-		// The former holder comes back instead, because it still has its quota.
+		// The original is recreated instead, because it still has its quota.
 		if !hasPods {
 			delete(t.records, ordinal)
 		}
@@ -45,7 +45,8 @@ func (t *Table) isUseless(replacement int) bool {
 	return t.hasOnlyStuckPods(replacement) || u.Stuck || u.Dismissed || u.FailsRequests
 }
 
-// hasSuccessor reports whether a second replacement was added for a replacement's position while the first one was being deleted.
+// hasSuccessor reports whether a second replacement was added for the same position while the given replacement was
+// being deleted.
 func (t *Table) hasSuccessor(replacement int) bool {
 	for ordinal, record := range t.records {
 		exists := t.isWaiting(ordinal) || t.hasPods(ordinal) && !t.units[ordinal].Dismissed
@@ -61,15 +62,17 @@ func (t *Table) await(replacement, holder int, departure facts.NodeDisruption) {
 	t.waiting[replacement] = wait{holder, departure}
 }
 
-// compare chooses between a replacement with Pods and its position's holder. A replacement that neither waits nor takes over is deleted.
+// compare chooses between a replacement that has Pods and holder, the original in its position. It returns the node
+// disruption for which the replacement keeps waiting, or reports that the replacement takes over. A replacement that
+// neither waits nor takes over is deleted.
 func (t *Table) compare(replacement, holder *Unit, departure facts.NodeDisruption) (waitsFor facts.NodeDisruption, takesOver bool) {
 	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
 	switch {
 	case t.cluster.LacksQuota(replacement.Ordinal):
-		// The holder would give up its quota, and a waiting job could take it.
+		// The original would give up its quota, and a waiting job could take it.
 		return departure, false
 	case departure.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
-		// The holder's nodes are not being terminated, so it must not give up GPUs that the replacement lacks.
+		// The original's nodes are not being terminated, so it must not give up GPUs that the replacement lacks.
 		return departure, false
 	case t.isBetter(replacement, holder, hasLeft || departure.IsLost || departure.FailsToStart):
 		return facts.NodeDisruption{}, true
@@ -83,27 +86,30 @@ func (t *Table) compare(replacement, holder *Unit, departure facts.NodeDisruptio
 	}
 }
 
-// compareAfterDisruption handles a holder that is no longer losing a node, either because it has left the node or because the node
-// is no longer disrupted.
+// compareAfterDisruption chooses between a replacement and an original (holder) that is no longer losing a node, either
+// because it has left the node or because the node is no longer disrupted.
 func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) (waitsFor facts.NodeDisruption, takesOver bool) {
-	// A holder that has lost a role replica can still serve, but its recovery may be about to delete the whole group.
+	// An original that has lost a role replica can still serve, but its recovery may be about to delete the whole
+	// group.
 	isWeaker := !t.cluster.IsAsStrong(holder.Ordinal, replacement.Ordinal)
 	switch node := t.records[replacement.Ordinal].Node; {
 	case hasLeft && holder.Health == facts.Down:
-		// Both must load the model, and the replacement is ahead. But the holder's other Pods stay if the replacement cannot start.
+		// Both must load the model, and the replacement is ahead. But the original's other Pods stay if the replacement
+		// cannot start.
 		return facts.NodeDisruption{}, holder.Terminating || t.cluster.CanStart(replacement.Ordinal)
 	case hasLeft && (t.cluster.CanStart(replacement.Ordinal) || isWeaker):
 		return facts.NodeDisruption{Node: node, IsLost: true, Cause: "a role replica lost node " + node}, false
 	case (holder.Health < facts.Fresh || isWeaker) && t.cluster.CanStart(replacement.Ordinal):
-		// After a reboot, the holder has to load the model again.
+		// After a node reboot, the original has to load the model again.
 		return facts.NodeDisruption{Node: node, Cause: "the replica on node " + node + " has not resumed serving yet"}, false
 	default:
 		return facts.NodeDisruption{}, isWeaker && t.isBetter(replacement, holder, true)
 	}
 }
 
-// isBetter reports whether a replacement serves well enough for the holder to be deleted. A working holder stays until it loses a Pod
-// along with its node or is released (../standby.go), so that a taint alone never deletes it.
+// isBetter reports whether a replacement serves well enough for the original (holder) to be deleted. A working original
+// stays until it loses a Pod along with its node or is released from standby (../standby.go), so that a taint alone
+// never deletes it.
 func (t *Table) isBetter(replacement, holder *Unit, isLost bool) bool {
 	if holder.Health == facts.Down {
 		return replacement.Health > facts.Down
@@ -111,9 +117,10 @@ func (t *Table) isBetter(replacement, holder *Unit, isLost bool) bool {
 	return isLost && replacement.Health == facts.Stable && t.cluster.IsAsStrong(replacement.Ordinal, holder.Ordinal)
 }
 
-// isOnDisruptedNode reports whether a replacement is losing a node too, and should be deleted so that a new replacement gets other
-// nodes. Spot nodes are often terminated together. A replacement that serves is deleted only if the holder can return from standby. A
-// replacement on the holder's node stays, because a volume or a node selector might not allow any other node.
+// isOnDisruptedNode reports whether a replacement is losing a node too, and should be deleted so that a new replacement
+// gets other nodes. Spot nodes are often terminated together. A replacement that serves is deleted only if the original
+// (holder) can return from standby. A replacement on the original's node stays, because a volume or a node selector
+// might not allow any other node.
 func (t *Table) isOnDisruptedNode(replacement, holder *Unit) bool {
 	node := t.cluster.NodeDisruption(replacement.Ordinal, "").Node
 	getsOtherNodes := node != "" && t.cluster.IsRepelledBy(replacement.Ordinal, node) &&

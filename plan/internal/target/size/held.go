@@ -6,8 +6,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// decideHeld implements Decide for a held rollout. The surge consists of units that fail requests, and shrinks as they are lost. A
-// scale-down removes the other failing units first, even before an old unit that is still loading the model.
+// decideHeld implements Decide for a rollout that is held because the new revision fails requests. The surge consists
+// of units that fail requests, and shrinks as they are lost. A scale-down removes the other failing units first, even
+// before an old unit that is still loading the model.
 func decideHeld(p Pool, units []Unit) (surge int, change Change) {
 	var failing, others []Unit
 	for _, u := range units {
@@ -18,7 +19,8 @@ func decideHeld(p Pool, units []Unit) (surge int, change Change) {
 		}
 	}
 	surge = min(p.Surge, p.MaxSurge, facts.Count(failing, func(u Unit) bool { return !u.Terminating }))
-	// While an old unit is missing, a failing unit would take its place instead of being removed.
+	// While an old unit is missing, a failing unit would count in its place instead of being removed, so the surge ends
+	// only if enough units exist.
 	if p.YieldsSurge && len(units) >= p.Wanted+surge {
 		surge = 0
 	}

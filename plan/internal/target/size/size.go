@@ -1,5 +1,6 @@
-// Package size decides how many units a pool has, and which positions it gains or loses. The number is the count in the spec plus
-// the rollout's surge. Package scale orders the units that are otherwise equal.
+// Package size decides how many ServingGroups a model has, or how many replicas a role has in one group, and which
+// positions are added or removed. The number is the count in the spec plus the rollout's surge. A unit is one such
+// group or role replica. Package scale orders the units that are otherwise equal.
 package size
 
 import (
@@ -14,20 +15,22 @@ import (
 
 // Pool describes the ServingGroups of a model, or the replicas of one role in one group.
 type Pool struct {
-	// Wanted is the number of units in the spec.
+	// Wanted is the number of groups or role replicas in the spec.
 	Wanted int
 	// Surge is how many units the rollout has added so far, and MaxSurge is how many it can add.
 	Surge, MaxSurge int
 	// Halted is true while the rollout cannot take a step. The surge must not grow then.
 	Halted bool
-	// Held is true while the update revision fails requests.
+	// Held is true while the rollout is held because the update revision fails requests.
 	Held bool
-	// YieldsSurge is true if an old replica needs the capacity that a held surge occupies. The whole surge is removed, because only
-	// the scheduler knows which nodes would help.
+	// YieldsSurge is true if an old replica needs the capacity that the surge of a held rollout occupies. The whole
+	// surge is removed, because only the scheduler knows which nodes would help.
 	YieldsSurge bool
-	// Settled is true if the remaining units are as available as they can be. The surge then ends, unless a unit is due.
+	// Settled is true if the units that would remain without the surge are as available as they can be. The surge then
+	// ends, unless a unit is still due for an update.
 	Settled bool
-	// Partition is a number of positions or, with IsPercentage, a number of units with the current revision.
+	// Partition is the number of lowest positions that the rollout does not update. With IsPercentage, it is instead
+	// the number of units that keep the current revision.
 	Partition    int
 	IsPercentage bool
 	// PrefersUpdated is true if a scale-down removes outdated units first, to preserve the rollout's progress.
@@ -36,34 +39,39 @@ type Pool struct {
 	Reserved []int
 }
 
-// Unit is a unit that has Pods and holds a position.
+// Unit is a ServingGroup or role replica that has Pods and counts toward its pool's size.
 type Unit struct {
 	Position int
 	// Health is the first criterion in a scale-down. The least healthy units are removed first, even below a partition.
 	Health facts.Health
 	// Unresponsive is true if the unit does not respond to the Gateway. It is removed right after the units that are down.
 	Unresponsive bool
-	// FailsRequests is true if its version fails requests that an older version serves. It is removed as early as an unresponsive unit.
+	// FailsRequests is true if the unit's revision fails requests that an older revision serves. The unit is removed as
+	// early as an unresponsive unit.
 	FailsRequests bool
 	// Work is the number of sequences that the Gateway has in flight on the unit.
 	Work int
-	// Available is true if all of its Pods are Ready. Terminating is true if all of them are terminating.
+	// Available is true if all of the unit's Pods are Ready. Terminating is true if all of them are terminating.
 	Available, Terminating bool
-	// ScaledDown is true if it is terminating because an earlier plan removed it from the pool.
+	// ScaledDown is true if the unit is terminating because an earlier plan removed it from the pool.
 	ScaledDown bool
-	// Progress ranks unavailable units by how much of each unit works or is about to.
+	// Progress ranks unavailable units by how much of each unit works or is about to. A scale-down prefers to keep
+	// units with higher values.
 	Progress int
-	// Cost is the sum of its Pods' deletion costs.
+	// Cost is the sum of the deletion costs of the unit's Pods.
 	Cost int64
-	// Outdated is true if it does not have the update revision. Due is true if the rollout will replace it.
+	// Outdated is true if the unit does not have the update revision. Due is true if the rollout will replace it.
 	Outdated, Due bool
-	// HasCurrent is true if it has the current revision, so that a percentage can protect it.
+	// HasCurrent is true if the unit has the revision that the rollout is leaving, so that a percentage partition can
+	// protect it.
 	HasCurrent bool
-	// Kind is set if the unit serves names that must remain available. A scale-down keeps one unit of each kind.
+	// Kind identifies the set of model names that the unit serves. It is set only if those names must remain available.
+	// A scale-down keeps one unit of each kind.
 	Kind string
 }
 
-// A scale-down removes all units in one tier before it removes any from the next.
+// These tiers rank groups or role replicas by health. A scale-down removes everything in one tier before it removes
+// anything from the next.
 const (
 	tierDown = iota
 	tierUnresponsive
@@ -87,7 +95,7 @@ func (u Unit) tier() int {
 	}
 }
 
-// Change lists what a pool gains and loses. Both lists are sorted.
+// Change lists the positions or ordinals that are added to and removed from a pool. Both lists are sorted.
 type Change struct{ Add, Remove []int }
 
 // Adds reports whether n is in Add.
@@ -102,10 +110,12 @@ func (c Change) Removes(n int) bool {
 	return found
 }
 
-// Decide returns a pool's new surge, and the positions to add and remove so that the pool has Wanted + surge units.
+// Decide returns a pool's new surge, and the positions to add and remove so that the pool has p.Wanted + surge groups
+// or role replicas. units describes the existing groups or replicas.
 func Decide(p Pool, units []Unit) (surge int, change Change) {
 	decide := decideRolling
-	// If only a suspect Pod fails requests, the other new units work, so the surge ends only to free that Pod's GPUs.
+	// If only a single Pod (a suspect) fails requests, the other new units work, so the surge ends only to free that
+	// Pod's GPUs.
 	if p.Held || p.YieldsSurge && slices.ContainsFunc(units, func(u Unit) bool { return u.FailsRequests }) {
 		decide = decideHeld
 	}
@@ -114,7 +124,8 @@ func Decide(p Pool, units []Unit) (surge int, change Change) {
 	return surge, change
 }
 
-// reservedFirst adds free reserved positions instead of the highest positions in lowest.
+// reservedFirst returns the positions to add. It takes the free positions in p.Reserved first and then those in lowest,
+// which are the lowest free positions, up to a total of len(lowest).
 func (p Pool) reservedFirst(units []Unit, lowest []int) (positions []int) {
 	if len(p.Reserved) == 0 {
 		return lowest
@@ -152,7 +163,8 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 		// stands while those units drain.
 		return surge, p.resize(units, p.Wanted+surge)
 	}
-	// The pool was scaled down during a rollout. If that removes all due units, the surge is no longer needed.
+	// The pool was scaled down during a rollout. If that removes all units that are due for an update, the surge is no
+	// longer needed.
 	if withoutSurge := p.resize(units, p.Wanted); countKept(units, withoutSurge, isDue) == 0 {
 		return 0, withoutSurge
 	}
@@ -165,8 +177,8 @@ func (p Pool) hasExcess(units []Unit) bool {
 	return facts.Count(units, func(u Unit) bool { return !u.Terminating }) > p.Wanted+p.Surge
 }
 
-// ChoosesAmongLoaded reports whether a scale-down removes some loaded units and keeps others. The Gateway's report on the servers
-// matters only in that case.
+// ChoosesAmongLoaded reports whether a scale-down removes some working groups or replicas and keeps others. The
+// Gateway's report on the servers' load matters only in that case.
 func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
 	if !p.hasExcess(units) {
 		return false
@@ -176,11 +188,11 @@ func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
 	return kept > 0 && kept < facts.Count(units, isLoaded)
 }
 
-// byTier contains the candidates for removal, indexed by tier.
+// byTier contains the candidates for removal in a scale-down, indexed by health tier.
 type byTier [tierStable + 1][]scale.Unit
 
-// candidates describes the units to package scale, given that n of them will remain. A percentage protects the best units with the
-// current revision.
+// candidates converts the units to the input of package scale, grouped by health tier, given that n of them will
+// remain. A percentage partition protects the best units with the current revision.
 func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	var bestOfKinds []func(Unit) bool
 	for _, kind := range p.sparedKinds(units) {
@@ -188,14 +200,15 @@ func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	}
 	inPartition := func(u Unit) bool { return u.Position < p.Partition }
 	switch canaries := len(bestOfKinds) - 1; {
-	case canaries > 0 && p.Partition+canaries > p.Wanted: // The partition would leave no place for the canaries.
+	case canaries > 0 && p.Partition+canaries > p.Wanted: // The partition would leave no position for the canaries.
 		inPartition = func(Unit) bool { return false }
 	case p.IsPercentage:
 		inPartition = p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent })
 	}
 	for _, u := range units {
 		tier, isSpared := u.tier(), slices.ContainsFunc(bestOfKinds, func(isBest func(Unit) bool) bool { return isBest(u) })
-		// A fresh unit already serves its names, so it is kept like a stable unit unless it would be the only unit left.
+		// A unit that has served for less than minReadySeconds already serves its model names, so it is kept like a
+		// stable unit unless it would be the only unit left.
 		if isSpared && tier == tierFresh && n > 1 {
 			tier = tierStable
 		}
@@ -204,7 +217,8 @@ func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	return all
 }
 
-// sparedKinds returns the kinds of the working units. If not all kinds can stay, the updated kind and one outdated kind do.
+// sparedKinds returns the values of Unit.Kind for which a scale-down keeps one working unit, with the updated kind
+// first. The list is limited to the wanted count, but always has space for the updated kind and one outdated kind.
 func (p Pool) sparedKinds(units []Unit) (kinds []string) {
 	for _, isOutdated := range []bool{false, true} {
 		for _, u := range units {
@@ -216,7 +230,8 @@ func (p Pool) sparedKinds(units []Unit) (kinds []string) {
 	return kinds[:min(len(kinds), max(2, p.Wanted))]
 }
 
-// best returns a predicate for the n matching units that a scale-down would remove last.
+// best returns a predicate that selects, among the units that match isOfKind, the n units that a scale-down would
+// remove last.
 func (p Pool) best(units []Unit, n int, isOfKind func(Unit) bool) func(Unit) bool {
 	var ofKind byTier
 	for _, u := range units {
@@ -240,7 +255,7 @@ func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
 	return c
 }
 
-// resize returns the change that leaves n units.
+// resize returns the positions to add or remove so that the pool has n units.
 func (p Pool) resize(units []Unit, n int) Change { return p.candidates(units, n).resize(n) }
 
 func (candidates byTier) resize(n int) (change Change) {

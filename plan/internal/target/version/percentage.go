@@ -2,8 +2,9 @@ package version
 
 import "github.com/gangway-serving/gangway/plan/internal/facts"
 
-// selectProtected returns which units a percentage protects, and whether there are too few. It selects the units with the current
-// revision first, and then units without Pods, which get that revision as a result. It never selects a unit that runs another revision.
+// selectProtected returns which units a percentage partition excludes from the rollout, and whether there are fewer
+// than it requires. It selects the units with the current revision first, and then units without Pods, which get that
+// revision as a result. It never selects a unit that runs another revision.
 func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
 	protected = make([]bool, len(units))
 	selected := 0
@@ -23,8 +24,8 @@ func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
 	// A group that is waiting for quota ranks like a group without Pods. Becoming protected can change its size, which recreates its Pods.
 	// If the group lost its protection while it had no Pods, it would be recreated in a loop.
 	selectUpTo(p.Partition, func(o Origin) bool { return p.HasCurrent(o) && !o.Queued })
-	// Units with a withdrawn revision become protected when the rollout replaces them. The surge that was added for them is removed
-	// afterward, so it must not take their places.
+	// Units with a withdrawn revision become protected when the rollout replaces them. The surge that was added for
+	// them is removed afterward, so it must not be protected instead of them.
 	limit := p.Partition - min(p.Surge, p.countWithdrawn(units))
 	// A unit that had the update revision comes last, so that a canary is still a canary after it recovers.
 	selectUpTo(limit, func(o Origin) bool { return p.HasCurrent(o) || !o.Pinned && !SameTemplate(p.Role, o.Own, p.Update) })
@@ -36,7 +37,8 @@ func (p *Pool) countWithdrawn(units []Unit) int {
 	return facts.Count(units, func(u Unit) bool { return u.Counts && u.Outdated && !p.HasCurrent(u.Origin) })
 }
 
-// HasCurrent reports whether a unit has or had the current revision. It assumes so for outdated Pods whose revision is inconclusive.
+// HasCurrent reports whether a group or role replica has or had the revision that the rollout is leaving. It assumes so
+// for outdated Pods whose revision is inconclusive.
 func (p *Pool) HasCurrent(o Origin) bool {
 	isUnknown := o.Own == nil || facts.IsRestored(o.Own)
 	if isUnknown || SameTemplate(p.Role, o.Own, p.Update) {

@@ -1,8 +1,9 @@
-// Package version chooses each unit's revision according to the user's settings: the template, the pause and the partition.
-// Pool.revisionFor is the main rule, and Pool.chooseForReplacement is the exception for replacement replicas.
+// Package version chooses the revision of each unit (a ServingGroup or role replica) according to the user's settings:
+// the template, the pause and the partition. Pool.revisionFor is the main rule, and Pool.chooseForReplacement is the
+// exception for replacement replicas.
 //
-// The update revision matches the spec, and the current revision is the one that the rollout is leaving. Any other revision, such as
-// a canary that the user reverted, is withdrawn.
+// The update revision matches the spec, and the current revision is the revision that the rollout is leaving. Any other
+// revision, such as a canary that the user reverted, is withdrawn.
 //
 // If the update revision is not safe to use yet, ../gates.go overrides the choice.
 package version
@@ -16,13 +17,14 @@ import (
 
 // Pool describes the ServingGroups of a model, or the replicas of one role in one group.
 type Pool struct {
-	// Role is "" for ServingGroups.
+	// Role is the name of the role, or "" if the pool consists of ServingGroups.
 	Role string
-	// Current is nil for role replicas that only follow their group.
+	// Update is the revision that matches the spec, and Current is the revision that the rollout is leaving. Current is
+	// nil for role replicas that only follow their group.
 	Update, Current *state.Revision
 	Paused          bool
-	// Partition protects the positions below it. With IsPercentage, it protects that many units with the current revision instead,
-	// regardless of their positions.
+	// Partition excludes the positions below it from the rollout. With IsPercentage, it excludes that many units with
+	// the current revision instead, regardless of their positions.
 	Partition    int
 	IsPercentage bool
 	// Surge is the number of units that the rollout has added.
@@ -31,7 +33,7 @@ type Pool struct {
 	UpdateIsSafe bool
 }
 
-// Origin is what is known about a unit's revision before this plan.
+// Origin is what is known about a group's or role replica's revision before this plan.
 type Origin struct {
 	// Pinned is true if the unit has Pods that determine its revision. Outdated is true if they do not match the update revision.
 	Pinned, Outdated bool
@@ -48,11 +50,12 @@ type Origin struct {
 type Unit struct {
 	Origin
 	position.Slot
-	// Counts is false if a percentage must not protect the unit, for example because a scale-down removes it.
+	// Counts is true if a percentage partition can protect the unit. It is false, for example, for a unit that a
+	// scale-down removes.
 	Counts bool
 }
 
-// Choice is the result for one unit.
+// Choice is the revision that Decide chose for one group or role replica, and how the rollout treats it.
 type Choice struct {
 	// Revision is the revision for the unit's new Pods. It is nil if the unit must keep a revision that is unknown.
 	Revision *state.Revision
@@ -60,18 +63,19 @@ type Choice struct {
 	Protected, Due bool
 }
 
-// Decision is the result for a pool.
+// Decision contains the revisions that Decide chose for a pool. Of returns the result for one unit.
 type Decision struct {
-	// BelowPercentage is true if fewer units have the current revision than a percentage requires.
+	// BelowPercentage is true if fewer units have the current revision than a percentage partition requires.
 	BelowPercentage bool
 
 	pool  *Pool
 	units []Unit
-	// protected records which units a percentage protects.
+	// protected records, for each element of units, whether a percentage partition excludes it from the rollout.
 	protected []bool
 }
 
-// Decide chooses the revisions of a pool's units. A percentage prefers to protect the units that come first.
+// Decide chooses the revision of each group or role replica in a pool. A percentage partition prefers to protect those
+// that come first in units.
 func Decide(p *Pool, units []Unit) Decision {
 	d := Decision{pool: p, units: units}
 	if p.IsPercentage {
@@ -80,7 +84,7 @@ func Decide(p *Pool, units []Unit) Decision {
 	return d
 }
 
-// Of returns the choice for units[i].
+// Of returns the Choice for the i-th unit that was passed to Decide.
 func (d *Decision) Of(i int) Choice {
 	p, u := d.pool, &d.units[i]
 	isProtected := u.Position < p.Partition
@@ -110,7 +114,7 @@ func (p *Pool) revisionFor(u *Unit, isProtected bool) *state.Revision {
 		// The unit is already updated. Neither a pause nor a higher partition rolls it back.
 		return p.Update
 	case isProtected && p.IsPercentage:
-		// A percentage protects only the current revision, so a withdrawn revision does not come back.
+		// A percentage partition protects only the current revision, so a withdrawn revision does not come back.
 		return p.currentFor(u)
 	case isProtected || p.Paused:
 		// The unit gets the revision that it had. A new unit gets the current revision.
@@ -120,8 +124,8 @@ func (p *Pool) revisionFor(u *Unit, isProtected bool) *state.Revision {
 	}
 }
 
-// currentFor returns the current revision. It returns the unit's default instead if that has the same template, so that a group has
-// no more revisions than necessary.
+// currentFor returns the revision that the rollout is leaving. It returns u.Default instead if there is no such
+// revision, or if both have the same template, so that a group has no more revisions than necessary.
 func (p *Pool) currentFor(u *Unit) *state.Revision {
 	if p.Current == nil || SameTemplate(p.Role, u.Default, p.Current) {
 		return u.Default
@@ -133,8 +137,9 @@ func isReplacedBy(u, replacement *Unit) bool {
 	return (u.Pinned || u.Counts) && !u.Extra && u.Position == replacement.Position
 }
 
-// chooseForReplacement makes a replacement replica follow the original, so that a node drain neither spreads a revision nor depends
-// on an unproven one. A replacement is not due until it has taken over.
+// chooseForReplacement chooses a replacement replica's revision. The replacement follows the original (holder), so that
+// a node drain neither spreads a revision nor depends on an unproven revision. A replacement is not due for an update
+// until it has taken over.
 func (p *Pool) chooseForReplacement(replacement, holder *Unit, own, original Choice) Choice {
 	choice := Choice{Protected: original.Protected}
 	switch {
@@ -152,7 +157,7 @@ func (p *Pool) chooseForReplacement(replacement, holder *Unit, own, original Cho
 	return choice
 }
 
-// SameTemplate reports whether two revisions have the same template for a role or, for "", the whole group.
+// SameTemplate reports whether two revisions have the same template for a role or, if role is "", for the whole group.
 func SameTemplate(role string, a, b *state.Revision) bool {
 	if a == b {
 		return true
