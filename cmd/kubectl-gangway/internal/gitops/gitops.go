@@ -1,4 +1,5 @@
-// Package gitops finds the tool that writes an object from a source of its own, and so can undo what a command changes.
+// Package gitops detects whether a tool such as Argo CD, Flux or Helm manages an object. Such a tool writes the object
+// from its own source, so it can undo a change that a command makes.
 package gitops
 
 import (
@@ -9,25 +10,29 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// tool is a program with the marks that it leaves on its objects.
+// tool describes a program that manages objects, and the metadata that identifies those objects.
 type tool struct {
 	name string
-	// keys are labels or annotations, and managers are field managers. Each also stands for all names that continue it with a slash.
+	// keys are label or annotation keys, and managers are field manager names. An entry also matches any name that has
+	// the entry as its prefix before the slash.
 	keys, managers []string
 }
 
-// tools begins with those whose objects also have the marks of later ones. External Secrets copies the labels of an ExternalSecret
-// that Argo CD has applied, and Flux installs charts with Helm.
+// tools lists the known tools in the order in which they are checked. A tool comes first if its objects can also carry
+// the metadata of a later tool: External Secrets copies the labels of an ExternalSecret that Argo CD applied, and Flux
+// installs charts with Helm.
 var tools = []tool{
 	{"External Secrets", []string{"reconcile.external-secrets.io"}, []string{"externalsecrets.external-secrets.io"}},
 	{"Sealed Secrets", []string{"sealedsecrets.bitnami.com"}, nil},
-	// Before version 3, Argo CD marks objects only with app.kubernetes.io/instance, which anybody uses. Its field manager tells.
+	// Before version 3, Argo CD labels objects only with app.kubernetes.io/instance, which many other tools use too.
+	// The field manager identifies those versions.
 	{"Argo CD", []string{"argocd.argoproj.io/tracking-id", "argocd.argoproj.io/instance"}, []string{"argocd-controller", "argocd-application-controller"}},
 	{"Flux", []string{"kustomize.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/name"}, []string{"kustomize-controller", "helm-controller"}},
 	{"Helm", []string{"meta.helm.sh/release-name", "helm.sh/hook"}, []string{"helm"}},
 }
 
-// Tool returns the name of a well-known tool that has marked an object, or "".
+// Tool returns the name of the well-known tool that manages an object, based on the object's labels, annotations and
+// field managers. It returns "" if no tool matches.
 func Tool(object metav1.Object) string {
 	for _, t := range tools {
 		isManager := func(entry metav1.ManagedFieldsEntry) bool {
@@ -54,7 +59,8 @@ func isAmong(name string, names []string) bool {
 	return slices.Contains(names, name) || slices.Contains(names, prefix)
 }
 
-// Applier returns the program that has applied an object from a manifest, or "".
+// Applier returns the name of the program that applied an object from a manifest, with client-side or server-side
+// apply. It returns "" if the object was not applied.
 func Applier(object metav1.Object) string {
 	if object.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != "" {
 		return "kubectl apply"

@@ -6,8 +6,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// DriverLabels have a value that begins with the major version of NVIDIA's driver. The first two are from GPU feature
-// discovery, and the others have values such as 580.105.08-v1.18.1.
+// DriverLabels are the node labels whose values begin with the major version of the NVIDIA driver. GPU Feature
+// Discovery sets the first two. The others come from Talos, and have values such as 580.105.08-v1.18.1.
 var DriverLabels = []string{
 	"nvidia.com/cuda.driver-version.major", "nvidia.com/cuda.driver.major",
 	talosToolkit + "-production", talosToolkit + "-lts", talosToolkit,
@@ -18,7 +18,8 @@ const (
 	gkeDriverAnnotation = "cloud.google.com/cuda.driver-version.major"
 )
 
-// Driver returns the major version of NVIDIA's driver on a node, or 0 if the node does not state it.
+// Driver returns the major version of the NVIDIA driver on a node, or 0 if the node's labels and annotations do not
+// state it.
 func Driver(node *corev1.Node) int {
 	for _, key := range DriverLabels {
 		major, _, _ := strings.Cut(node.Labels[key], ".")

@@ -1,5 +1,5 @@
-// Package gpulabels reads what the labels of a node say about its GPUs. They come from the operators of NVIDIA and AMD, and
-// from GKE, EKS and AKS.
+// Package gpulabels derives the type and memory of a node's GPUs from the node's labels, and builds node selectors from
+// those labels. It understands the labels of the NVIDIA and AMD GPU operators, and of GKE, EKS and AKS.
 package gpulabels
 
 import (
@@ -10,31 +10,33 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// GPU is what a Pod gets for one unit of a resource. What the labels do not state is zero.
+// GPU describes what a Pod gets when it requests one unit of a GPU resource. A field is zero if the labels do not state
+// its value.
 type GPU struct {
 	Product string
-	// Slice says which part of a GPU the unit is, such as "MIG slice 1g.10gb". A slice has its own memory.
+	// Slice names the partition of a GPU that the Pod gets, such as "MIG slice 1g.10gb". A slice has its own memory.
 	Slice string
-	// Sharing says how several units use the same GPU or slice, and Shares how many do.
+	// Sharing is the method by which several Pods share the GPU or slice, and Shares is the number of shares that it is
+	// divided into.
 	Sharing Sharing
 	Shares  int
-	// MiB is the memory of the GPU or slice, however it is shared.
+	// MiB is the total memory of the GPU or slice, even if it is shared.
 	MiB int
 	// Capability is NVIDIA's compute capability, such as 9.0 for an H100.
 	Capability float64
 }
 
-// Sharing is how several Pods use one GPU. It is empty if a Pod has its GPU alone.
+// Sharing is a method by which several Pods share one GPU. It is empty if a Pod has exclusive use of its GPU.
 type Sharing string
 
 const (
-	// TimeSlicing lets each Pod take any part of the memory.
+	// TimeSlicing lets each Pod allocate any amount of the GPU's memory.
 	TimeSlicing Sharing = "time-sliced share"
-	// MPS limits each Pod to an equal part of the memory.
+	// MPS, NVIDIA's Multi-Process Service, limits each Pod to an equal part of the GPU's memory.
 	MPS Sharing = "MPS share"
 )
 
-// IsPart reports whether a unit is less than a GPU.
+// IsPart reports whether g is a slice or a share of a GPU, rather than a whole GPU.
 func (g GPU) IsPart() bool { return g.Slice != "" || g.Sharing != "" }
 
 const (
@@ -44,18 +46,19 @@ const (
 	gkeSlice    = "cloud.google.com/gke-gpu-partition-size"
 	gkeShares   = "cloud.google.com/gke-max-shared-clients-per-gpu"
 	gkeSharing  = "cloud.google.com/gke-gpu-sharing-strategy"
-	// Karpenter and the Auto Mode of EKS end these with name, memory and count.
+	// Karpenter and EKS Auto Mode set labels that consist of these prefixes followed by "name", "memory" or "count".
 	karpenterPrefix = "karpenter.k8s.aws/instance-gpu-"
 	autoModePrefix  = "eks.amazonaws.com/instance-gpu-"
-	// The two labels for partitions are of different releases of AMD's labeller.
+	// Different releases of AMD's node labeller use different labels for the partition mode.
 	amdSlice        = "amd.com/gpu.compute-memory-partition"
 	earlierAMDSlice = "amd.com/compute-memory-partition"
 )
 
-// Read takes the labels of a node, or the nodeSelector of a Pod.
+// Read returns the GPU that labels describe for a resource. The labels can be a node's labels or a Pod's nodeSelector.
 func Read(resource corev1.ResourceName, labels map[string]string) GPU {
 	product, isShared := strings.CutSuffix(productOf(resource, labels), "-SHARED")
-	// With the MIG strategy "single", the slices are called nvidia.com/gpu, and only the product has their profile.
+	// With the MIG strategy "single", slices are advertised as nvidia.com/gpu, and the MIG profile appears only in the
+	// product name.
 	product, profile, _ := strings.Cut(product, "-MIG-")
 	name := nameInLabels(resource)
 	_, profileInName, _ := strings.Cut(name, "/mig-")
@@ -81,8 +84,9 @@ func Read(resource corev1.ResourceName, labels map[string]string) GPU {
 	return g
 }
 
-// OfNode is Read with what the number of units tells: a node that offers more of them than its machine has GPUs divides
-// these, and without the vendor's labels nothing says how.
+// OfNode returns the GPU that a node offers for a resource. Unlike Read, it also detects sharing that the labels do not
+// mention: a node that advertises more units than its instance type has GPUs must be dividing them. Without the
+// vendor's labels the method is unknown, so OfNode reports time-slicing.
 func OfNode(resource corev1.ResourceName, node *corev1.Node) GPU {
 	labels := node.Labels
 	g, units := Read(resource, labels), node.Status.Allocatable[resource]
@@ -103,7 +107,7 @@ func IsInMIGMode(node *corev1.Node) bool {
 	return strings.HasPrefix(config, "all-") && config != "all-disabled" && node.Labels[MIGConfig+".state"] != "failed"
 }
 
-// The domains of the resources.
+// These are the domains of the vendors' resource names, as in nvidia.com/gpu.
 const (
 	nvidia = "nvidia.com"
 	amd    = "amd.com"
@@ -114,12 +118,13 @@ func domainOf(resource corev1.ResourceName) string {
 	return domain
 }
 
-// nameInLabels removes the .shared that NVIDIA's device plugin can append to a resource. Its labels keep the first name.
+// nameInLabels returns a resource's name as it appears in node labels. NVIDIA's device plugin can append ".shared" to
+// the resource name, but the labels keep the original name.
 func nameInLabels(resource corev1.ResourceName) string {
 	return strings.TrimSuffix(string(resource), ".shared")
 }
 
-// number returns 0 for a value that is no positive number.
+// number parses a label value as a positive integer. It returns 0 if the value is invalid.
 func number(value string) int {
 	n, err := strconv.ParseUint(value, 10, 24)
 	if err != nil {
@@ -128,7 +133,8 @@ func number(value string) int {
 	return int(n)
 }
 
-// vendorLabels name the product, by the domain of the resource. They come first, since a node can have GPUs of two vendors.
+// vendorLabels maps the domain of a resource to the vendor's labels that name the product. They take precedence over
+// cloudLabels, because a node can have GPUs from two vendors.
 var vendorLabels = map[string][]string{
 	nvidia:           {"nvidia.com/gpu.product", "gpu.nvidia.com/model", "aliyun.accelerator/nvidia_name"},
 	amd:              {"amd.com/gpu.product-name", "beta.amd.com/gpu.product-name"},
@@ -137,7 +143,7 @@ var vendorLabels = map[string][]string{
 	"aws.amazon.com": {"karpenter.k8s.aws/instance-accelerator-name"},
 }
 
-// cloudLabels name the product on the nodes of GKE, EKS and AKS.
+// cloudLabels are the labels that name the GPU product on GKE, EKS and AKS nodes.
 var cloudLabels = []string{
 	gkeProduct, autoModePrefix + "name", karpenterPrefix + "name", "k8s.amazonaws.com/accelerator", "karpenter.azure.com/sku-gpu-name",
 }
@@ -153,7 +159,8 @@ func productOf(resource corev1.ResourceName, labels map[string]string) string {
 	return azureSizes[labels[corev1.LabelInstanceTypeStable]].product
 }
 
-// partitionOf returns the Slice of one of AMD's GPUs. In the mode spx, a GPU is whole.
+// partitionOf returns the GPU.Slice value for a partitioned AMD GPU. It returns "" for other vendors and for a whole
+// GPU, which includes the partition mode spx.
 func partitionOf(resource corev1.ResourceName, labels map[string]string) string {
 	mode, isAMD := strings.CutPrefix(string(resource), amd+"/")
 	if !strings.Contains(mode, "_nps") {

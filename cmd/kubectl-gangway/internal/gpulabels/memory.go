@@ -10,16 +10,18 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// source is a label that tells the memory of a GPU.
+// memorySource is a node label from which the memory of a GPU can be derived.
 type source struct {
 	key string
-	// values has the MiB for each known value. It is nil if the value is a number of MiB.
+	// values maps each known label value to the memory in MiB. It is nil if the label's value is itself a number of
+	// MiB.
 	values map[string]int
 	// isInGiB is true if the label's value is a number of GiB, such as 192G.
 	isInGiB bool
-	// isLimit says that the GPU can have less.
+	// isUpperBound is true if the label gives only an upper bound, so the GPU may have less memory.
 	isLimit bool
-	// cloud begins a label that each node has where this label is in use, also a node without GPUs.
+	// cloud is a label prefix that shows that a cluster uses this source. Every node of such a cluster has a label with
+	// the prefix, including nodes without GPUs.
 	cloud string
 }
 
@@ -45,7 +47,8 @@ func (s source) mib(value string) int {
 	return s.values[value]
 }
 
-// cloudSources are known to the cloud's autoscaler before a node exists. They describe the whole GPU.
+// cloudSources are the memory labels that a cloud's autoscaler knows before a node exists. They describe the whole GPU,
+// even if it is partitioned.
 var cloudSources = []source{
 	{key: gkeProduct, values: gkeProducts, cloud: "cloud.google.com/gke-"},
 	{key: karpenterPrefix + "memory", cloud: "karpenter.k8s.aws/"},
@@ -63,7 +66,8 @@ func azureMemory() map[string]int {
 	return values
 }
 
-// amdMemory has the values of AMD's label for its usual GPUs and their partitions. Other sizes in the form 192G are read too.
+// amdMemory maps the values of AMD's memory label to MiB, for common GPUs and their partitions. memorySource.mib also
+// parses other sizes of the form 192G.
 func amdMemory() map[string]int {
 	values := map[string]int{}
 	for _, gib := range []int{8, 12, 16, 20, 24, 30, 32, 36, 45, 48, 64, 72, 96, 128, 144, 192, 256, 288, 432} {
@@ -76,7 +80,8 @@ var amdSources = []source{
 	{key: "amd.com/gpu.vram", values: amdMemory(), isInGiB: true}, {key: "beta.amd.com/gpu.vram", values: amdMemory(), isInGiB: true},
 }
 
-// vendorSources are written on a running node. They describe the slice, if the GPU is divided.
+// vendorSources returns the memory labels that the GPU vendor's software sets once a node is running. If the GPU is
+// partitioned, they describe one slice.
 func vendorSources(resource corev1.ResourceName) []source {
 	if domainOf(resource) == amd {
 		return amdSources
@@ -94,7 +99,8 @@ func MemoryLabels(resource corev1.ResourceName) (keys []string) {
 	return keys
 }
 
-// leastOf returns the least memory that some sources state, or 0.
+// leastOf returns the smallest amount of memory, in MiB, that the sources find in labels. It returns 0 if they find no
+// amount, or only upper bounds.
 func leastOf(sources []source, labels map[string]string) (least int) {
 	isStated := false
 	for _, s := range sources {
@@ -110,7 +116,8 @@ func leastOf(sources []source, labels map[string]string) (least int) {
 
 var gigabytesOfProfile = regexp.MustCompile(`(\d+)gb`)
 
-// memoryOf takes the profile of a MIG slice, or "".
+// memoryOf returns the memory of a GPU or slice in MiB, or 0 if it is unknown. profile is the MIG profile, or "" if the
+// GPU is not a MIG slice.
 func memoryOf(resource corev1.ResourceName, labels map[string]string, profile string) int {
 	ofVendor := leastOf(vendorSources(resource), labels)
 	switch match := gigabytesOfProfile.FindStringSubmatch(profile); {
@@ -119,7 +126,7 @@ func memoryOf(resource corev1.ResourceName, labels map[string]string, profile st
 		if ofVendor > 0 && ofVendor <= nominal {
 			return ofVendor
 		}
-		return nominal * 88 / 100 // The names are rounded up: 1g.18gb has 16 GiB.
+		return nominal * 88 / 100 // Profile names round the memory up: 1g.18gb has 16 GiB.
 	case profile != "" || partitionOf(resource, labels) != "":
 		return ofVendor
 	}

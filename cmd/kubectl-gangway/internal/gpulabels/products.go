@@ -2,7 +2,8 @@ package gpulabels
 
 import "regexp"
 
-// The memory that a program finds on a GPU, in MiB. It is up to 7% less than the product's name says.
+// These are the amounts of memory, in MiB, that each GPU product reports to programs. They are up to 7% below the
+// advertised sizes.
 const (
 	t4      = 15360
 	v100    = 16384
@@ -20,26 +21,26 @@ const (
 	mi300x  = 196288
 )
 
-// gkeProducts has the memory for each value of gkeProduct.
+// gkeProducts maps each value of GKE's accelerator label to the GPU's memory in MiB.
 var gkeProducts = map[string]int{
 	"nvidia-tesla-p4": 7680, "nvidia-tesla-p100": 16384, "nvidia-tesla-v100": v100, "nvidia-tesla-t4": t4, "nvidia-l4": l4,
 	"nvidia-tesla-a100": a100, "nvidia-a100-80gb": a100x80, "nvidia-h100-80gb": h100, "nvidia-h100-mega-80gb": h100,
 	"nvidia-rtx-pro-6000": rtxPro, "nvidia-h200-141gb": h200, "nvidia-b200": b200, "nvidia-gb200": gb200,
 }
 
-// awsProducts has the most memory that a GPU of each name has. EC2 has stated the nominal size for some types of instances,
-// and the sum of all GPUs for others.
+// awsProducts maps each EC2 GPU name to the most memory, in MiB, that a GPU with that name has. It caps the memory that
+// EC2 reports, which has been the nominal size for some instance types, and the sum of all GPUs for others.
 var awsProducts = map[string]int{
 	"t4": t4, "t4g": t4, "a10g": a10, "l4": l4, "v100": 2 * v100, "l40s": l40s, "a100": a100x80, "h100": h100, "h200": h200, "b200": b200,
 }
 
-// azureSize is a size of Azure's virtual machines.
+// azureSize describes the GPUs of an Azure VM size.
 type azureSize struct {
 	product   string
 	gpus, mib int
 }
 
-// azureSizes are all that says which GPUs a node of AKS has.
+// azureSizes maps Azure VM sizes to their GPUs. The VM size is the only indication of which GPUs an AKS node has.
 var azureSizes = map[string]azureSize{
 	"Standard_NC4as_T4_v3": {"T4", 1, t4}, "Standard_NC8as_T4_v3": {"T4", 1, t4},
 	"Standard_NC16as_T4_v3": {"T4", 1, t4}, "Standard_NC64as_T4_v3": {"T4", 4, t4},
@@ -47,7 +48,7 @@ var azureSizes = map[string]azureSize{
 	"Standard_NC6s_v3": {"V100", 1, v100}, "Standard_NC12s_v3": {"V100", 2, v100},
 	"Standard_NC24s_v3": {"V100", 4, v100}, "Standard_ND40rs_v2": {"V100", 8, 2 * v100},
 
-	// The first three have a sixth, a third and a half of a GPU.
+	// The first three A10 sizes have a sixth, a third and a half of a GPU.
 	"Standard_NV6ads_A10_v5": {"A10", 1, a10 / 6}, "Standard_NV12ads_A10_v5": {"A10", 1, a10 / 3}, "Standard_NV18ads_A10_v5": {"A10", 1, a10 / 2},
 	"Standard_NV36ads_A10_v5": {"A10", 1, a10}, "Standard_NV36adms_A10_v5": {"A10", 1, a10}, "Standard_NV72ads_A10_v5": {"A10", 2, a10},
 
@@ -61,7 +62,7 @@ var azureSizes = map[string]azureSize{
 	"Standard_ND96isr_MI300X_v5":     {"MI300X", 8, mi300x}, "Standard_ND96is_MI300X_v5": {"MI300X", 8, mi300x},
 }
 
-// generations have the compute capability for the words in the names of products.
+// generations maps words in a GPU's product name to its CUDA compute capability.
 var generations = []struct {
 	capability float64
 	products   *regexp.Regexp

@@ -11,15 +11,15 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 )
 
-// Term selects the nodes that meet all of its requirements.
+// Term is a node selector term. It selects the nodes that meet all of its requirements.
 type Term []corev1.NodeSelectorRequirement
 
-// With returns the term with a further requirement.
+// With returns a copy of the term with one more requirement.
 func (t Term) With(key string, operator corev1.NodeSelectorOperator, values ...string) Term {
 	return append(slices.Clip(t), corev1.NodeSelectorRequirement{Key: key, Operator: operator, Values: values})
 }
 
-// Without returns the term with the requirement that a label has not a value.
+// Without returns a copy of the term that also excludes the nodes on which the label key has the given value.
 func (t Term) Without(key, value string) Term {
 	i := slices.IndexFunc(t, func(r corev1.NodeSelectorRequirement) bool {
 		return r.Key == key && r.Operator == corev1.NodeSelectorOpNotIn
@@ -32,10 +32,10 @@ func (t Term) Without(key, value string) Term {
 	return t
 }
 
-// Admits reports whether a node meets all requirements.
+// Admits reports whether a node meets all of the term's requirements. An empty term admits every node.
 func (t Term) Admits(node *corev1.Node) bool {
 	selector := nodeaffinity.NewLazyErrorNodeSelector(&corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchExpressions: t}}})
-	matches, _ := selector.Match(node) // The scheduler also takes a term that it cannot parse as one that does not match.
+	matches, _ := selector.Match(node) // Like the scheduler, treat a term that cannot be parsed as not matching.
 	return matches || len(t) == 0
 }
 
@@ -55,7 +55,8 @@ func Like(resource corev1.ResourceName, node *corev1.Node, leastMiB int) (t Term
 			}
 		}
 	}
-	// GKE gives a pool that divides its GPUs the same product, and such a pool may have no nodes now.
+	// GKE gives the same product label to a node pool that partitions or shares its GPUs. Exclude such pools even if
+	// they currently have no nodes.
 	for _, key := range []string{gkeSlice, gkeShares} {
 		if labels[gkeProduct] != "" && labels[key] == "" {
 			t = t.With(key, corev1.NodeSelectorOpDoesNotExist)
@@ -101,8 +102,8 @@ func (t Term) withSimilar(sources []source, labels map[string]string, leastMiB i
 	return t
 }
 
-// NoLessThan returns terms for the nodes that state at least so much memory, or none. Of the labels of clouds, it takes those
-// that some nodes show to be in use.
+// NoLessThan returns alternative terms that select the nodes whose labels state at least mib of GPU memory, or do not
+// state the memory at all. It uses a cloud provider's labels only if the given nodes show that the cluster uses them.
 func NoLessThan(mib int, resource corev1.ResourceName, nodes []corev1.Node) []Term {
 	terms := []Term{nil}
 	ofClouds := slices.DeleteFunc(slices.Clone(cloudSources), func(s source) bool { return !s.isUsedBy(nodes) })
@@ -135,7 +136,7 @@ func (s source) isUsedBy(nodes []corev1.Node) bool {
 	return false
 }
 
-// Traits returns the labels in which nodes with different GPUs differ, those that say most first.
+// Traits returns the labels that can distinguish nodes with different GPUs, with the most informative label first.
 func Traits(resource corev1.ResourceName) (keys []string) {
 	name := nameInLabels(resource)
 	keys = append(keys, gkeSlice, gkeShares, amdSlice, earlierAMDSlice, name+".replicas", name+".sharing-strategy")

@@ -1,4 +1,5 @@
-// Package gpus implements kubectl gangway gpus. The package allocation does the counting.
+// Package gpus implements kubectl gangway gpus, which shows the free GPUs of a cluster and the workloads that use or
+// wait for GPUs. Package allocation does the counting.
 package gpus
 
 import (
@@ -16,7 +17,7 @@ const example = `  # Show free, allocated, and requested GPUs
   # Show the details for each node
   kubectl gangway gpus -o wide`
 
-// NewCommand returns the command.
+// NewCommand returns the gpus command.
 func NewCommand(o *cli.Options) *cobra.Command {
 	var output string
 	cmd := &cobra.Command{

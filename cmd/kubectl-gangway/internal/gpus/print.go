@@ -12,10 +12,11 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 )
 
-// maxRows is the number of holders of one type, and of waiters, without --output=wide.
+// maxRows limits the rows that are printed without --output=wide. It applies to the holders of each GPU type, and to
+// the waiting workloads.
 const maxRows = 20
 
-// printer writes a census for people.
+// printer formats an allocation report as human-readable tables.
 type printer struct {
 	bytes.Buffer
 	style  cli.Styles
@@ -42,7 +43,7 @@ func (p *printer) census(c allocation.Report) {
 	}
 }
 
-// table prints one, unless it has only its heading.
+// table prints t, separated from earlier output by a blank line. A table that has only its heading is omitted.
 func (p *printer) table(t cli.Table) {
 	if len(t) > 1 && p.Len() > 0 {
 		fmt.Fprintln(p)
@@ -109,7 +110,8 @@ func (p *printer) nodes(pools []allocation.Pool) {
 	p.table(t)
 }
 
-// limit returns how many of some rows are printed. It never leaves out only one, since the line that says so is as long.
+// limit returns how many rows of a table to print. It never omits just one row, because the line that reports the
+// omission would take the same space.
 func (p *printer) limit(rows int) int {
 	if p.isWide || rows <= maxRows+1 {
 		return rows
@@ -119,7 +121,7 @@ func (p *printer) limit(rows int) int {
 
 func more(rows int) string { return fmt.Sprintf("%d more (-o wide)", rows) }
 
-// typeAmong returns a short name that tells a pool from the others, or "" if there is no other.
+// typeAmong returns a short name that distinguishes pool's GPU type from the other pools, or "" if it is the only pool.
 func typeAmong(pools []allocation.Pool, pool allocation.Pool) string {
 	if len(pools) == 1 {
 		return ""
@@ -143,7 +145,8 @@ func figure(n *int64) string {
 	return strconv.FormatInt(*n, 10)
 }
 
-// unlessZero is for a column that is omitted while it has nothing to say.
+// unlessZero formats n, or returns "" if n is nil or zero. It suits a column that is omitted when all of its cells are
+// empty.
 func unlessZero(n *int64) string {
 	if n == nil || *n == 0 {
 		return ""

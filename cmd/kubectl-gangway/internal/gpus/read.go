@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Read counts the GPUs of the cluster. For a user who may not list all Pods, it reads nothing of another namespace than one.
+// Read reads the cluster's nodes, Pods and models, and returns the GPU allocation report. If the user may not list Pods
+// in all namespaces, it reads namespaced objects only from the given namespace.
 func Read(ctx context.Context, from client.Reader, namespace string) (allocation.Report, error) {
 	found, err := nodeinventory.Read(ctx, from, namespace)
 	if err != nil {
@@ -44,8 +45,8 @@ func Read(ctx context.Context, from client.Reader, namespace string) (allocation
 	return allocation.Of(in), nil
 }
 
-// listWidest lists the first of some namespaces that the user may read, and returns the last refusal if there is one. A
-// cluster without the kind has no such objects.
+// listWidest fills list from the first of namespaces that the user may read. It returns the message of the last
+// Forbidden error, if there was one. If the kind is not installed, the list stays empty without an error.
 func listWidest(ctx context.Context, from client.Reader, list client.ObjectList, labels client.MatchingLabels, namespaces []string) (refusal []string, _ error) {
 	for _, namespace := range namespaces {
 		switch err := from.List(ctx, list, client.InNamespace(namespace), labels); {

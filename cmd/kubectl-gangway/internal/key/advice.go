@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// adviceOnUsers says where a new key does not fit what the policies of its Secret say about users, or returns "".
+// adviceOnUsers returns a note if a new key does not match the per-user settings of a TokenPolicy that uses its Secret.
+// Otherwise it returns "".
 func adviceOnUsers(all []gangwayv1alpha1.TokenPolicy, secret, client string, key tokenpolicy.Key) string {
 	hasUser := key.User != "" || key.ForUsers
 	keepsUsage := slices.ContainsFunc(all, func(p gangwayv1alpha1.TokenPolicy) bool { return policies.Spending(&p.Spec) != nil })

@@ -12,13 +12,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// choice has the flags that say which keys of a client a command concerns. Without any, it concerns all.
+// keyFilter holds the flags that select which of a client's keys a command applies to. The zero value selects all keys.
 type choice struct {
 	ends selector
 	user userName
 }
 
-// choose returns at least one key, or an error.
+// choose returns the client's keys that match the filter. It returns an error if no key matches.
 func (e *entry) choose(c choice) (keys []*line, err error) {
 	keys = e.keys()
 	if len(keys) == 0 {
@@ -37,8 +37,8 @@ func (e *entry) choose(c choice) (keys []*line, err error) {
 	return withEnds(keys, string(c.ends), holder(e.client, string(c.user)))
 }
 
-// keysOfUser returns the lines with the keys of a user. It includes lines that have such a key without naming the user, since
-// they would keep a revoked key valid.
+// keysOfUser returns the lines that hold a user's keys. It includes lines that repeat one of those keys without naming
+// the user, because they would keep a revoked key valid.
 func (e *entry) keysOfUser(user string) ([]*line, error) {
 	hashes := sets.New[string]()
 	for _, l := range e.keys() {
@@ -54,7 +54,8 @@ func (e *entry) keysOfUser(user string) ([]*line, error) {
 		wayOut = didYouMean(similar)
 	}
 	if e.hasKeyForUsers() {
-		// The name may belong to a user of the application, who has no key. A similar name would then belong to a colleague.
+		// The name may belong to an application's user, who has no personal key. The similar name would then be a
+		// different person's.
 		wayOut += "\nnote: " + lockOutInApplication
 	}
 	return nil, fmt.Errorf("the Secret %s has no key for %s; %s", e.secret, holder(e.client, user), wayOut)
@@ -73,9 +74,11 @@ func (e *entry) hasKeyForUsers() bool {
 	return slices.ContainsFunc(e.keys(), func(l *line) bool { return l.ForUsers })
 }
 
-// withEnds returns the lines of the one key with these last characters.
+// withEnds returns the lines of the single key that ends identifies, either by the key's last characters or as the full
+// key. It returns an error if no key or several different keys match.
 func withEnds(keys []*line, ends, owner string) ([]*line, error) {
-	// The value of --key can be copied from the list, or be a whole key that has leaked. So no error repeats the value.
+	// The value of --key can be copied from key list, or it can be a full key that has leaked. Errors must therefore
+	// not repeat the value.
 	hash, ends := tokenpolicy.Hash(ends), strings.TrimPrefix(ends, ellipsis)
 	keys = slices.DeleteFunc(keys, func(l *line) bool { return l.Hash != hash && (l.Ends == "" || l.Ends != ends) })
 	if len(keys) == 0 {
@@ -91,7 +94,8 @@ func withEnds(keys []*line, ends, owner string) ([]*line, error) {
 	return nil, fmt.Errorf("--key matches %d keys of %s: use the full key, or %s", len(keys), owner, wayOut)
 }
 
-// chooseToReplace returns keys that the key next can replace without locking anybody out. It copies their User and ForUsers to next.
+// chooseToReplace returns the keys that match the filter, and copies their User and ForUsers to the new key next. It
+// returns an error if replacing them all with next would lock a user out.
 func (e *entry) chooseToReplace(c choice, next *tokenpolicy.Key) ([]*line, error) {
 	old, err := e.choose(c)
 	valid := slices.DeleteFunc(slices.Clone(old), func(l *line) bool { return l.problem != nil })
@@ -114,7 +118,7 @@ func (e *entry) chooseToReplace(c choice, next *tokenpolicy.Key) ([]*line, error
 	return old, nil
 }
 
-// holder names a client, or one of its users, in a sentence.
+// holder returns the phrase that messages use for a client, or for one of its users if user is set.
 func holder(client, user string) string {
 	if user == "" {
 		return client

@@ -1,4 +1,5 @@
-// Package key implements kubectl gangway key, which edits the Secret with the API keys of a TokenPolicy.
+// Package key implements kubectl gangway key, which creates, lists, rotates and revokes API keys by editing the Secret
+// that a TokenPolicy references.
 package key
 
 import (
@@ -24,7 +25,7 @@ const long = `Create, list, rotate, and revoke the API keys of a TokenPolicy.
 These commands edit the Secret that the namespace's TokenPolicies reference in apiKeys. The Secret stores only each key's
 hash, last characters, dates, and user. Changes reach the proxy Pods in about a second.`
 
-// NewCommand returns the command key.
+// NewCommand returns the key command with its subcommands.
 func NewCommand(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "key",
@@ -58,7 +59,8 @@ func newCreate(o *cli.Options) *cobra.Command {
 			if forUsers && user != "" {
 				return errors.New("--user and --for-users cannot be used together: use --user for a person, or --for-users for an application that identifies its users")
 			}
-			// Other commands accept a placeholder, so that such a key from an earlier release can be revoked.
+			// Only create rejects a placeholder as the user. The other commands accept one, so that a key which an
+			// earlier release created for a placeholder can still be revoked.
 			if user != "" && spending.NamesNobody(string(user)) {
 				return fmt.Errorf("--user=%q is an unexpanded placeholder, not a user: use the person's name, "+
 					"or --for-users for an application that identifies its users", string(user))
@@ -158,14 +160,15 @@ func newRevoke(o *cli.Options) *cobra.Command {
 	return cmd
 }
 
-// issue gives a client a new key. prepare can change the entry and the key before that, and returns a sentence for the user.
-// Only the key goes to stdout, so that a script can take it.
+// issue creates a new key for a client, stores it in the Secret and prints it. prepare can modify the client's entry
+// and the key before they are stored, and returns a sentence to add to the confirmation. Only the key is written to
+// stdout, so that a script can capture it.
 func (s *secrets) issue(ctx context.Context, client string, expires expiry, prepare func(*entry, *tokenpolicy.Key) (string, error)) error {
 	if len(validation.IsConfigMapKey(client)) > 0 {
 		return fmt.Errorf("the client name %.64q is not a valid Secret key: use up to 253 letters, digits, -, _ and ., such as team-search", client)
 	}
 	random := make([]byte, 24)
-	_, _ = rand.Read(random) // It never fails.
+	_, _ = rand.Read(random) // rand.Read never fails.
 	text := "sk-" + hex.EncodeToString(random)
 	wanted := tokenpolicy.NewKey(text)
 	wanted.Created = s.Clock.Now().Truncate(time.Second)

@@ -8,18 +8,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// entry is what a Secret has for one client. Comments, and the lines that a command does not concern, stay as they are.
+// entry is one client's entry in a Secret with API keys. Editing it preserves comments, and the lines that the command
+// does not apply to.
 type entry struct {
 	client string
 	lines  []*line
-	// secret is NAMESPACE/NAME, and clients are all that it has. They are for errors.
+	// secret is the Secret's NAMESPACE/NAME, and clients lists all clients in the Secret. Both are used in error
+	// messages.
 	secret  string
 	clients []string
 }
 
 type line struct {
 	text string
-	// Key is zero for a comment, and for a line with a problem.
+	// Key is zero if the line is a comment or cannot be parsed.
 	tokenpolicy.Key
 	problem error
 }
@@ -37,10 +39,10 @@ func readLines(data []byte) (lines []*line) {
 
 func (l *line) isComment() bool { return tokenpolicy.IsComment(l.text) }
 
-// keys returns the lines that are no comments.
+// keys returns the entry's lines that are not comments, including invalid lines.
 func (e *entry) keys() []*line { return slices.DeleteFunc(slices.Clone(e.lines), (*line).isComment) }
 
-// encode returns nil if no key is left.
+// encode returns the entry as a Secret value, or nil if the entry has no keys left.
 func (e *entry) encode() (data []byte) {
 	if len(e.keys()) == 0 {
 		return nil
@@ -59,8 +61,9 @@ func (e *entry) remove(lines []*line) {
 	e.lines = slices.DeleteFunc(e.lines, func(l *line) bool { return slices.Contains(lines, l) })
 }
 
-// retire lets keys expire after the overlap, unless they do earlier, and returns when the last one does. Those that no longer work
-// are removed, so that an entry does not grow with each rotation.
+// retire makes the old keys expire after the overlap, unless they already expire sooner, and returns the latest of
+// their expiry times. It removes keys that are invalid or have expired, so that the entry does not grow with each
+// rotation.
 func (e *entry) retire(old []*line, now time.Time, overlap time.Duration) (last time.Time) {
 	deadline := now.Add(overlap)
 	for _, l := range old {
@@ -79,8 +82,9 @@ func (e *entry) retire(old []*line, now time.Time, overlap time.Duration) (last 
 	return last
 }
 
-// renewal returns when a key expires that lasts as long as the newest of the old ones, or zero for never.
-// It does not guess, because a key that was meant to expire must not be replaced by one that never does.
+// renewal returns the expiry time that gives a new key the same lifetime as the newest of the old keys, or zero if that
+// key never expires. If the lifetime is not recorded, it returns an error instead of guessing, because a key that was
+// meant to expire must not be replaced by one that never does.
 func renewal(old []*line, now time.Time) (time.Time, error) {
 	switch newest := old[len(old)-1]; {
 	case newest.problem == nil && newest.Expires.IsZero():

@@ -13,7 +13,7 @@ import (
 
 const day = 24 * time.Hour
 
-// span is the value of a flag for a duration that can have days.
+// span is a duration flag value that also accepts a number of days, such as 7d.
 type span time.Duration
 
 func (s *span) String() string { return strings.TrimSuffix(time.Duration(*s).String(), "0m0s") }
@@ -24,7 +24,7 @@ func (s *span) Set(text string) error {
 	d, err := time.ParseDuration(text)
 	if number, isDays := strings.CutSuffix(text, "d"); isDays {
 		var days uint64
-		days, err = strconv.ParseUint(number, 10, 16) // More would overflow.
+		days, err = strconv.ParseUint(number, 10, 16) // A larger number of days could overflow a Duration.
 		d = time.Duration(days) * day
 	}
 	if err != nil || d < 0 {
@@ -49,7 +49,8 @@ func (s *selector) Set(text string) error {
 	return nil
 }
 
-// userName is the value of --user. Like a selector, it cannot be empty.
+// userName is the value of --user. It cannot be empty, so that a script with an unset variable does not select the keys
+// of all users.
 type userName string
 
 func (u *userName) String() string { return string(*u) }
@@ -68,7 +69,7 @@ func (u *userName) Set(text string) error {
 	return nil
 }
 
-// expiry is the value of --expires. It means never if it has neither a time nor a duration.
+// expiry is the value of --expires: a point in time, or a duration. If neither is set, the key never expires.
 type expiry struct {
 	text  string
 	at    time.Time
@@ -97,7 +98,7 @@ func (e *expiry) Set(text string) error {
 	return nil
 }
 
-// from returns when a key expires that is created now, or zero for never.
+// from returns the expiry time of a key that is created at now, or zero if the key never expires.
 func (e *expiry) from(now time.Time) time.Time {
 	if e.after != nil {
 		return now.Add(time.Duration(*e.after)).Truncate(time.Second)

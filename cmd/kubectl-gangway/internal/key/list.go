@@ -20,14 +20,14 @@ import (
 // ellipsis precedes the last characters of a key in the table.
 const ellipsis = "..."
 
-// The values of row.Status.
+// These are the values of row.Status.
 const (
 	statusValid   = "Valid"
 	statusExpired = "Expired"
 	statusInvalid = "Invalid"
 )
 
-// row describes a key, and has nothing by which it could be used.
+// row describes one key in the output of key list. The output contains nothing that could be used to authenticate.
 type row struct {
 	Secret   string    `json:"secret"`
 	Client   string    `json:"client"`
@@ -36,7 +36,7 @@ type row struct {
 	Ends     string    `json:"ends,omitempty"`
 	Created  time.Time `json:"created,omitzero"`
 	Expires  time.Time `json:"expires,omitzero"`
-	// Plain says that the Secret has the key itself.
+	// Plain is true if the Secret stores the key itself instead of its hash.
 	Plain   bool   `json:"plain,omitempty"`
 	Status  string `json:"status"`
 	Problem string `json:"problem,omitempty"`
@@ -85,7 +85,8 @@ func newList(o *cli.Options) *cobra.Command {
 	return cmd
 }
 
-// rowsOfClient also returns a hint if the client has no keys, but a client with a similar name does.
+// rowsOfClient returns the rows of one client. If there are none, but a client with a similar name has keys, it returns
+// a hint about that client.
 func rowsOfClient(all []row, client string) (rows []row, hint string) {
 	var others []string
 	for _, r := range all {
@@ -101,7 +102,7 @@ func rowsOfClient(all []row, client string) (rows []row, hint string) {
 	return rows, hint
 }
 
-// rowsOfUser also returns a hint if users with similar names have keys.
+// rowsOfUser returns the rows of one user. It also returns a hint if users with similar names have keys.
 func rowsOfUser(all []row, user string) (rows []row, hint string) {
 	var others []string
 	for _, r := range all {

@@ -24,7 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// secrets finds and edits the Secrets with keys.
+// secrets finds and edits the Secrets that hold API keys.
 type secrets struct {
 	*cli.Options
 	// chosen is the value of --secret.
@@ -32,9 +32,10 @@ type secrets struct {
 
 	client    client.Client
 	namespace string
-	// policies are all TokenPolicies of the namespace.
+	// policies holds all TokenPolicies in the namespace.
 	policies []gangwayv1alpha1.TokenPolicy
-	// ofPolicies are the Secrets that the policies name. It is nil if the policies could not be read.
+	// referenced holds the names of the Secrets that the policies reference. It is nil if the policies could not be
+	// read.
 	ofPolicies sets.Set[string]
 }
 
@@ -42,7 +43,8 @@ func (s *secrets) addFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&s.chosen, "secret", "", "Secret that contains the keys. Default: the Secret that the namespace's TokenPolicies use.")
 }
 
-// find returns the names of the Secrets that a command concerns, at least one.
+// find connects to the cluster, and returns the names of the Secrets that a command applies to: the value of --secret,
+// or else the Secrets that the namespace's TokenPolicies reference. It returns an error if there are none.
 func (s *secrets) find(ctx context.Context) (_ []string, err error) {
 	s.client, err = s.Client()
 	if err != nil {
@@ -58,14 +60,14 @@ func (s *secrets) find(ctx context.Context) (_ []string, err error) {
 	}
 	switch {
 	case s.chosen != "":
-		return []string{s.chosen}, nil // The user need not be allowed to read policies.
+		return []string{s.chosen}, nil // With --secret, the user does not need permission to read policies.
 	case err != nil:
 		return nil, err
 	case len(s.ofPolicies) > 0:
 		return sets.List(s.ofPolicies), nil
 	}
 	wayOut := "specify the Secret, as in --secret=api-keys"
-	all, _ := s.listPolicies(ctx, metav1.NamespaceAll) // This is only for a hint.
+	all, _ := s.listPolicies(ctx, metav1.NamespaceAll) // The result is used only for a hint, so an error does not matter.
 	if elsewhere := secretsByNamespace(all); len(elsewhere) > 0 {
 		wayOut = fmt.Sprintf("add --namespace=%s, or %s", slices.Min(slices.Collect(maps.Keys(elsewhere))), wayOut)
 	}
@@ -90,7 +92,7 @@ func secretsByNamespace(all []gangwayv1alpha1.TokenPolicy) map[string][]string {
 	return byNamespace
 }
 
-// read returns a Secret without a resource version if it does not exist.
+// read returns the named Secret. If the Secret does not exist, it returns an empty one without a resourceVersion.
 func (s *secrets) read(ctx context.Context, name string) (*corev1.Secret, error) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name}}
 	if err := s.client.Get(ctx, client.ObjectKeyFromObject(secret), secret); client.IgnoreNotFound(err) != nil {
@@ -102,11 +104,12 @@ func (s *secrets) read(ctx context.Context, name string) (*corev1.Secret, error)
 	return secret, nil
 }
 
-// contention is enough for a script that edits one Secret in a hundred processes at once.
+// contention is the backoff for retrying conflicting writes. It allows enough attempts for a script that edits one
+// Secret from a hundred processes at once.
 var contention = wait.Backoff{Steps: 200, Duration: 20 * time.Millisecond, Jitter: 10}
 
-// edit changes the entry of a client, and returns the Secret as NAMESPACE/NAME. If somebody else writes the Secret meanwhile, it
-// calls change again with their version.
+// edit applies change to a client's entry, writes the Secret, and returns the Secret's NAMESPACE/NAME. If another
+// writer updates the Secret in the meantime, edit calls change again with the new version.
 func (s *secrets) edit(ctx context.Context, clientName string, change func(*entry) error) (string, error) {
 	names, err := s.find(ctx)
 	if err != nil {
@@ -127,7 +130,8 @@ func (s *secrets) edit(ctx context.Context, clientName string, change func(*entr
 		if err := change(e); err != nil {
 			return err
 		}
-		// The notes are about the Secret as it was read: a write drops the field manager whose only entry it changes.
+		// Write a copy, because the notes need the Secret as it was read. A write removes a field manager if it changes
+		// the only entry that the manager owns.
 		return s.write(ctx, secret.DeepCopy(), e)
 	})
 	if err != nil {
@@ -162,7 +166,8 @@ func (s *secrets) write(ctx context.Context, secret *corev1.Secret, e *entry) (e
 	return nil
 }
 
-// printNotes says why a change may not have the effect that the user expects.
+// printNotes warns if a change may not have the expected effect, because no policy uses the Secret or because another
+// tool can revert the change.
 func (s *secrets) printNotes(secret *corev1.Secret) {
 	if s.ofPolicies != nil && !s.ofPolicies.Has(secret.Name) {
 		fmt.Fprintf(s.ErrOut, "note: no TokenPolicy uses this Secret yet; add apiKeys: {secret: %s} to a policy\n", secret.Name)
@@ -172,7 +177,7 @@ func (s *secrets) printNotes(secret *corev1.Secret) {
 	}
 }
 
-// sourceOf returns what else writes a Secret, or "".
+// sourceOf describes the controller, tool or manifest that also writes a Secret. It returns "" if there is none.
 func sourceOf(secret *corev1.Secret) string {
 	if owner := metav1.GetControllerOf(secret); owner != nil {
 		return fmt.Sprintf("the %s %s", words.Printable(owner.Kind), words.Printable(owner.Name))

@@ -16,12 +16,12 @@ import (
 
 const (
 	maxSuggestions = 3
-	// maxTypos is how many characters can differ between two similar names that do not both split at an @.
+	// maxTypos is the largest edit distance at which two names count as similar if only one of them contains an @.
 	maxTypos = 2
 )
 
-// similarUsers returns the quoted names of other users that resemble a name, the closest first. Addresses are compared without their
-// domains, because a shared domain would make all colleagues look alike.
+// similarUsers returns the quoted names of other users that resemble name, with the closest first. Email addresses are
+// compared without their domains, because a shared domain would make all colleagues look alike.
 func similarUsers(name string, users []string) (similar []string) {
 	type distance struct{ local, whole int }
 	distances := map[string]distance{}
@@ -53,13 +53,13 @@ func comparedParts(name string) (whole, local string) {
 	return whole, local
 }
 
-// didYouMean asks about the result of similarUsers.
+// didYouMean formats the result of similarUsers as a question.
 func didYouMean(similar []string) string {
 	return "did you mean " + strings.Join(similar, " or ") + "?"
 }
 
-// noteOnSimilar is for a command that has found the user's keys. The same person can also have keys under a name such as Alice
-// instead of alice, and these remain valid.
+// noteOnSimilar returns a note about similar user names, for a command that did find the user's keys. The same person
+// may also have keys under a name such as Alice instead of alice, and those keys remain valid.
 func noteOnSimilar(similar []string) string {
 	return "note: keys also exist for " + words.Join(similar) + ", which Gangway treats as " +
 		words.Plural(len(similar), "a different user", "different users")

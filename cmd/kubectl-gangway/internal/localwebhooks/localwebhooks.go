@@ -1,7 +1,8 @@
-// Package localwebhooks runs Gangway's admission webhooks inside the plugin, against any source of objects. It calls the manager's
-// own handlers as the installed webhook configurations prescribe, so a new rule or lookup needs no counterpart here.
+// Package localwebhooks runs Gangway's admission webhooks inside the kubectl plugin, against a cluster or any other
+// source of objects. It calls the manager's own handlers, following the webhook configurations that Gangway installs,
+// so a new rule or lookup does not have to be duplicated here.
 //
-// Only an API server can validate Pod templates, so all of them pass.
+// Only an API server can validate Pod templates, so this package accepts all of them.
 package localwebhooks
 
 import (
@@ -22,10 +23,10 @@ import (
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
-// Request is the creation of an object or, if Old is not nil, an update.
+// Request is an admission request to create Object or, if Old is not nil, to update Old to Object.
 type Request struct {
 	Object, Old *unstructured.Unstructured
-	// Source has the other objects of the cluster.
+	// Source provides the other cluster objects that the webhooks look up.
 	Source memoryclient.Source
 	// Options are the manager's settings.
 	Options webhooks.Options
@@ -34,14 +35,14 @@ type Request struct {
 // Response combines the responses of all webhooks.
 type Response struct {
 	Warnings []string
-	// Rejection is nil if the request is allowed.
+	// Rejection is the status from the first webhook that rejected the request, or nil if the request is allowed.
 	Rejection *metav1.Status
 }
 
-// Mutate calls the mutating webhooks, and applies their patches to the request's Object.
+// Mutate calls the mutating webhooks that match the request, and applies their patches to the request's Object.
 func Mutate(ctx context.Context, r Request) (Response, error) { return call(ctx, r, true) }
 
-// Validate calls the validating webhooks.
+// Validate calls the validating webhooks that match the request, and combines their responses.
 func Validate(ctx context.Context, r Request) (Response, error) { return call(ctx, r, false) }
 
 func call(ctx context.Context, r Request, mutating bool) (all Response, _ error) {
@@ -69,7 +70,7 @@ func call(ctx context.Context, r Request, mutating bool) (all Response, _ error)
 	return all, nil
 }
 
-// send calls one handler, and applies its patch.
+// send sends the request to one webhook handler as a dry run, and applies the patch in the response to r.Object.
 func send(ctx context.Context, handler http.Handler, r Request) (*admissionv1.AdmissionResponse, error) {
 	object, err := r.Object.MarshalJSON()
 	if err != nil {

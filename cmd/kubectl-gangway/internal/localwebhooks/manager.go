@@ -27,9 +27,9 @@ func newHandlers(ctx context.Context, r Request) (map[string]http.Handler, error
 	return m.server.handlers, webhooks.SetupWithManager(m, r.Options)
 }
 
-// manager has the methods that webhooks.SetupWithManager calls. It starts nothing, and opens no connections. The embedded interfaces
-// in this file are nil, so any other method panics. If the webhooks begin to call one, the tests of package preview fail until it is
-// added here.
+// manager is a stub ctrl.Manager that implements only the methods that webhooks.SetupWithManager calls. It does not
+// start anything or open connections. The embedded interfaces in this file are nil, so any other method panics. If the
+// webhooks begin to call another method, the tests of package preview fail until that method is added here.
 type manager struct {
 	ctrl.Manager
 	cache  *indexedCache
@@ -52,7 +52,8 @@ type server struct {
 
 func (s *server) Register(at string, handler http.Handler) { s.handlers[at] = handler }
 
-// indexedCache reads from the source each time, and evaluates the indexes that the webhooks have registered.
+// indexedCache replaces the manager's cache. It reads from the source on every call, and evaluates the field indexes
+// that the webhooks have registered.
 type indexedCache struct {
 	cache.Informers
 	live    client.Reader
@@ -77,8 +78,9 @@ func (c *indexedCache) List(ctx context.Context, list client.ObjectList, opts ..
 	return c.indexes.Filter(list, indexed)
 }
 
-// acceptAll responds to the requests that the webhooks send directly to the API server. It accepts each dry run unchanged. It allows
-// each access review, because here the webhooks can read only what the user can read anyway.
+// acceptAll is an http.RoundTripper that responds to the requests that the webhooks send directly to the API server. It
+// accepts each dry run unchanged. It allows each access review, because here the webhooks can read only what the user
+// can read anyway.
 type acceptAll struct{}
 
 func (acceptAll) RoundTrip(r *http.Request) (*http.Response, error) {

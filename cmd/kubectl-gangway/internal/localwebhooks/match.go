@@ -18,7 +18,8 @@ import (
 // defaultNamespace is where Gangway is usually installed. The webhooks skip that namespace.
 const defaultNamespace = "gangway-system"
 
-// hook is an entry of a webhook configuration.
+// hook is one webhook from a mutating or validating webhook configuration, with its namespace selector and match
+// conditions compiled.
 type hook struct {
 	admissionregistrationv1.MutatingWebhook
 	isMutating bool
@@ -64,7 +65,7 @@ func (h *hook) compile(env *cel.Env) (err error) {
 	return err
 }
 
-// matches reports whether the API server would call the webhook.
+// matches reports whether the API server would call the webhook for the request.
 func (h *hook) matches(r Request) bool {
 	resource, _ := meta.UnsafeGuessKindToResource(r.Object.GroupVersionKind()) // The guess is right for all of Gangway's kinds.
 	hasRule := slices.ContainsFunc(h.Rules, func(rule admissionregistrationv1.RuleWithOperations) bool {
@@ -74,12 +75,13 @@ func (h *hook) matches(r Request) bool {
 	if !hasRule || !h.namespaces.Matches(labels.Set{corev1.LabelMetadataName: r.Object.GetNamespace()}) {
 		return false
 	}
-	// Gangway's conditions read the request only for Pods, HTTPRoutes and the scale subresource.
+	// The request variable can be empty, because Gangway's match conditions read it only for Pods, HTTPRoutes and the
+	// scale subresource.
 	variables := map[string]any{"object": r.Object.Object, "oldObject": nil, "request": map[string]any{}}
 	if r.Old != nil {
 		variables["oldObject"] = r.Old.Object
 	}
-	// A condition fails only for a malformed object, which the schema rejects afterwards.
+	// Evaluating a condition fails only for a malformed object, which schema validation rejects later.
 	return !slices.ContainsFunc(h.conditions, func(condition cel.Program) bool {
 		result, _, err := condition.Eval(variables)
 		return err != nil || result.Value() != true

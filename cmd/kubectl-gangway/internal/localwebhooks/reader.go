@@ -23,12 +23,13 @@ type reader struct {
 	// ctx replaces the webhooks' short deadlines, which suit a manager with a cache inside the cluster.
 	ctx    context.Context
 	source memoryclient.Source
-	// namespace is the namespace of the request.
+	// namespace is the namespace of the object in the admission request.
 	namespace string
 }
 
-// errUnknown keeps the webhooks from reporting a queue, priority class or volume claim as missing. Files with models rarely
-// contain these, and the webhooks do not warn about what they may not read.
+// errUnknown is a Forbidden error that keeps the webhooks from reporting a queue, priority class or
+// PersistentVolumeClaim as missing when there is no cluster. Manifest files with models rarely contain these objects,
+// and the webhooks do not warn about objects that they may not read.
 var errUnknown = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("it is not among the files"))
 
 func (r *reader) Get(_ context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
@@ -51,7 +52,7 @@ func (r *reader) List(_ context.Context, list client.ObjectList, opts ...client.
 	options := (&client.ListOptions{}).ApplyOptions(opts)
 	err := r.source.List(r.ctx, list, options)
 	if apierrors.IsForbidden(err) && options.Namespace == "" {
-		// Most conflicts are with the user's own models.
+		// Fall back to the request's namespace, because most conflicts are with the user's own models.
 		return r.source.List(r.ctx, list, options, client.InNamespace(r.namespace))
 	}
 	if claims, isClaims := list.(*corev1.PersistentVolumeClaimList); isClaims && len(claims.Items) == 0 && memoryclient.IsOffline(r.source) {
@@ -60,14 +61,15 @@ func (r *reader) List(_ context.Context, list client.ObjectList, opts ...client.
 	return err
 }
 
-// optionalKinds has a kind for each API group whose CRDs the webhooks look for.
+// optionalKinds maps each API group whose CRDs the webhooks look for to a representative kind in that group.
 var optionalKinds = map[string]schema.GroupVersionKind{
 	gatewayv1.GroupName:          schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"),
 	volcano.API.GangKind().Group: volcano.API.GangKind(),
 	kueue.GroupVersion.Group:     kueue.API.GangKind(),
 }
 
-// getCRD describes a CRD from the served APIs, because users may not read CRDs, and files do not contain them.
+// getCRD synthesizes a CRD from the APIs that the source serves, because users often lack permission to read CRDs, and
+// manifest files do not contain them.
 func (r *reader) getCRD(name string, into client.Object) error {
 	kind, isKnown := optionalKinds[schema.ParseGroupResource(name).Group]
 	if !isKnown {

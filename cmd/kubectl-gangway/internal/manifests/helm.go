@@ -9,8 +9,8 @@ import (
 
 const chartFile = "Chart.yaml"
 
-// checkNotHelm returns an error for the metadata and the templates of a Helm chart. Some templates are valid YAML, and would be
-// read with their placeholders.
+// checkNotHelm returns an error if a file is the Chart.yaml or a template of a Helm chart. Some templates are valid
+// YAML, and would otherwise be read with their placeholders unexpanded.
 func checkNotHelm(file string) error {
 	chart, isPart := filepath.Dir(file), filepath.Base(file) == chartFile
 	if !isPart {
@@ -26,7 +26,7 @@ func checkNotHelm(file string) error {
 
 // chartOfTemplate returns the directory of the Helm chart whose templates directory contains the file, or "".
 func chartOfTemplate(file string) string {
-	absolute, _ := filepath.Abs(file) // After an error, the path is empty and has no parents.
+	absolute, _ := filepath.Abs(file) // If Abs fails, the path is empty and the loop does not run.
 	for dir := filepath.Dir(absolute); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if filepath.Base(dir) != "templates" {
 			continue

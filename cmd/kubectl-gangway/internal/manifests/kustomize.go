@@ -37,7 +37,8 @@ func kustomizationKind(file string) string {
 	return cmp.Or(header.Kind, types.KustomizationKind)
 }
 
-// directoryKind is kustomizationKind for the kustomization file of a directory.
+// directoryKind returns the kind of a directory's kustomization file, Kustomization or Component. It returns "" if the
+// directory has no such file.
 func directoryKind(dir string) (kind string) {
 	for _, name := range konfig.RecognizedKustomizationFileNames() {
 		kind = cmp.Or(kind, kustomizationKind(filepath.Join(dir, name)))
@@ -53,7 +54,7 @@ func KustomizationBeside(file string) string {
 	return filepath.Dir(file)
 }
 
-// build is the result of one kustomization.
+// build is the result of building one kustomization.
 type build struct {
 	dir     string
 	objects []*unstructured.Unstructured
@@ -95,12 +96,12 @@ func buildOutermost(dirs []string) (outermost []build, _ error) {
 }
 
 func resolve(dir string) string {
-	resolved, _, _ := filesys.MakeFsOnDisk().CleanedAbs(dir) // The directory was just read.
+	resolved, _, _ := filesys.MakeFsOnDisk().CleanedAbs(dir) // This cannot fail, because the directory was just read.
 	return resolved.String()
 }
 
-// kustomize builds a directory without running plugins, as kubectl apply -k does. Unlike kubectl, it refuses to download anything,
-// because the user has asked only to read a directory.
+// kustomize builds a directory without running plugins, as kubectl apply -k does. Unlike kubectl, it does not download
+// anything, because the user has asked only to read a directory. A remote reference is an error.
 func kustomize(dir string) build {
 	files := &localFiles{FileSystem: filesys.MakeFsOnDisk()}
 	options := krusty.MakeDefaultOptions()
@@ -125,8 +126,8 @@ func kustomize(dir string) build {
 	return b
 }
 
-// localFiles is a file system that refuses to read any file that would make kustomize download something. The kustomize library has no
-// option to disable downloads.
+// localFiles is a file system that returns an error for any file that would make kustomize download something. It
+// exists because the kustomize library has no option to disable downloads.
 type localFiles struct {
 	filesys.FileSystem
 	kustomizations []string

@@ -1,5 +1,5 @@
-// Package manifests reads Kubernetes objects from files as kubectl apply does. Unlike kubectl apply -f, it builds the kustomizations
-// in a directory and refuses Helm templates, because neither patches nor templates are objects.
+// Package manifests reads Kubernetes objects from files, as kubectl apply does. Unlike kubectl apply -f, it builds the
+// kustomizations in a directory and rejects Helm templates, because neither patches nor templates are complete objects.
 package manifests
 
 import (
@@ -33,7 +33,8 @@ func ReadInput(options resource.FilenameOptions, stdin io.Reader) (all []*unstru
 	return all, kustomizations, nil
 }
 
-// readArgument reads one value of -f, which can also be a URL or a pattern.
+// readArgument reads the objects for one value of -f, which can be a file, a directory, a URL, a glob pattern, or "-"
+// for stdin.
 func readArgument(name string, recursive bool, stdin io.Reader) (all []*unstructured.Unstructured, kustomizations []string, err error) {
 	info, statErr := os.Stat(name)
 	switch {
@@ -84,7 +85,7 @@ func walk(dir string, recursive bool) (files, roots []string, _ error) {
 	if directoryKind(dir) != "" {
 		return nil, []string{dir}, nil
 	}
-	// The separator makes WalkDir follow dir if that is a symbolic link.
+	// The trailing separator makes WalkDir follow dir if it is a symbolic link.
 	top := filepath.Clean(dir) + string(filepath.Separator)
 	err := filepath.WalkDir(top, func(path string, entry fs.DirEntry, err error) error {
 		isInKustomization := slices.ContainsFunc(roots, func(root string) bool { return strings.HasPrefix(path, root+string(filepath.Separator)) })
@@ -138,7 +139,8 @@ func decode(builder *resource.Builder) ([]*unstructured.Unstructured, error) {
 	return all, nil
 }
 
-// syntaxAdvice returns a suffix with the usual fix for a parser error, or "".
+// syntaxAdvice returns text to append to a parser's error message, which suggests the usual fix. It returns "" for an
+// unfamiliar error.
 func syntaxAdvice(message string) string {
 	switch {
 	case strings.Contains(message, "cannot start any token"):

@@ -14,19 +14,20 @@ import (
 // Indexes emulates the field indexes of the manager's cache, because neither an API server nor a Store supports them.
 type Indexes map[indexKey]client.IndexerFunc
 
-// indexKey uses the Go type instead of the kind, because two schedulers both define a kind named PodGroup.
+// indexKey identifies a field index. It uses the Go type instead of the kind, because two schedulers both define a kind
+// named PodGroup.
 type indexKey struct {
 	goType reflect.Type
 	field  string
 }
 
-// IndexField implements client.FieldIndexer.
+// IndexField registers a field index for Filter to evaluate. It implements client.FieldIndexer.
 func (x Indexes) IndexField(_ context.Context, obj client.Object, field string, extract client.IndexerFunc) error {
 	x[indexKey{reflect.TypeOf(obj), field}] = extract
 	return nil
 }
 
-// Filter removes the items whose indexes do not have the selected values. A nil selector keeps all items.
+// Filter removes the items from list whose indexed fields do not match selector. A nil selector keeps all items.
 func (x Indexes) Filter(list client.ObjectList, selector fields.Selector) error {
 	if selector == nil {
 		return nil

@@ -17,13 +17,13 @@ func Memoize(cluster Source) Source { return &memo{Source: cluster} }
 
 type memo struct {
 	Source
-	// responses maps each request to its response.
+	// responses caches the response to each request.
 	responses sync.Map
 }
 
 type request struct {
 	goType reflect.Type
-	// kind tells unstructured objects apart.
+	// kind distinguishes requests for unstructured objects, which all have the same Go type.
 	kind      schema.GroupVersionKind
 	selection string
 }
@@ -43,7 +43,7 @@ func (m *memo) Get(ctx context.Context, key client.ObjectKey, into client.Object
 
 func (m *memo) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	options := (&client.ListOptions{}).ApplyOptions(opts)
-	if options.Limit > 0 { // The caller reads in pages to limit its memory.
+	if options.Limit > 0 { // Do not cache pages, because the caller paginates to limit its memory use.
 		return m.Source.List(ctx, list, options)
 	}
 	selection := fmt.Sprint(options.Namespace, "/", options.LabelSelector, "/", options.FieldSelector)

@@ -1,4 +1,5 @@
-// Package memoryclient holds Kubernetes objects in memory, and serves them to code that expects to read a cluster.
+// Package memoryclient holds Kubernetes objects in memory, and serves them to code that expects to read a cluster. This
+// lets the plugin work with objects that have not been applied.
 package memoryclient
 
 import (
@@ -23,7 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 )
 
-// Source is a cluster or a Store.
+// Source provides Kubernetes objects and information about the served APIs. It is either a real cluster or a Store.
 type Source interface {
 	client.Reader
 	// HasKind reports whether the API server serves a kind.
@@ -32,23 +33,24 @@ type Source interface {
 	HasSpecField(kind schema.GroupVersionKind, field string) (bool, error)
 }
 
-// Store is an in-memory layer on top of another Source. Its objects hide objects with the same kind and name in that Source. Reads may
-// be concurrent, but writes may not.
+// Store is an in-memory layer on top of another Source. Its objects hide objects with the same kind and name in that
+// Source. It is safe for concurrent reads, but not for concurrent writes.
 type Store struct {
 	below   Source
 	entries map[schema.GroupKind]map[client.ObjectKey]*entry
 }
 
 type entry struct {
-	// position is the number of objects of the kind that were added earlier.
+	// position is the entry's index among the entries of its kind, in the order in which they were added.
 	position int
-	// load returns nil for a deleted object.
+	// load returns the object, or nil if the object is deleted.
 	load func() (*unstructured.Unstructured, error)
 	// decoded caches the object by Go type, because a plan lists the same models many times.
 	decoded sync.Map
 }
 
-// New returns an empty layer. If below is nil, there is no cluster, and all APIs are assumed to be served.
+// New returns an empty Store on top of below. If below is nil, there is no cluster, and all APIs are assumed to be
+// served.
 func New(below Source) *Store {
 	return &Store{below: below, entries: map[schema.GroupKind]map[client.ObjectKey]*entry{}}
 }
@@ -60,10 +62,10 @@ func IsOffline(source Source) bool {
 	return isStore && (s.below == nil || IsOffline(s.below))
 }
 
-// Scheme returns the types that a Store can decode.
+// Scheme returns the scheme with all types that a Store can decode.
 var Scheme = sync.OnceValue(func() *runtime.Scheme {
 	scheme, err := gather.NewScheme()
-	utilruntime.Must(err) // It registers only types that are compiled in.
+	utilruntime.Must(err) // This cannot fail at run time, because NewScheme registers only compiled-in types.
 	return scheme
 })
 
@@ -95,12 +97,12 @@ func (s *Store) PutLazily(kind schema.GroupKind, key client.ObjectKey, load func
 	s.entries[kind][key] = &entry{position: position, load: sync.OnceValues(load)}
 }
 
-// Delete hides an object.
+// Delete makes an object appear deleted, even if it exists in the Source below.
 func (s *Store) Delete(kind schema.GroupKind, key client.ObjectKey) {
 	s.PutLazily(kind, key, func() (*unstructured.Unstructured, error) { return nil, nil })
 }
 
-// HasKind implements Source.
+// HasKind reports whether the Source below serves a kind. It returns true if there is no Source below.
 func (s *Store) HasKind(kind schema.GroupVersionKind) (bool, error) {
 	if s.below == nil {
 		return true, nil
@@ -108,7 +110,8 @@ func (s *Store) HasKind(kind schema.GroupVersionKind) (bool, error) {
 	return s.below.HasKind(kind)
 }
 
-// HasSpecField implements Source.
+// HasSpecField reports whether a kind's spec has a field in the Source below. It returns true if there is no Source
+// below.
 func (s *Store) HasSpecField(kind schema.GroupVersionKind, field string) (bool, error) {
 	if s.below == nil {
 		return true, nil
@@ -174,7 +177,7 @@ func (s *Store) List(ctx context.Context, list client.ObjectList, opts ...client
 			return s.find(itemKind, client.ObjectKeyFromObject(item.(client.Object))) != nil
 		})
 	}
-	if options.Continue == "" { // The first page has all objects of this layer.
+	if options.Continue == "" { // All of this layer's objects go on the first page.
 		selected, err := selectEntries(own, NewItem(list), options)
 		if err != nil {
 			return err
@@ -212,7 +215,8 @@ func copyUnlessShared(obj runtime.Object, options *client.ListOptions) runtime.O
 	return obj.DeepCopyObject()
 }
 
-// as returns the object with the Go type of like, or nil if it is deleted. The result must not be changed.
+// as returns the entry's object decoded into the Go type of like, or nil if the object is deleted. The result is
+// cached, so callers must not modify it.
 func (e *entry) as(like runtime.Object) (client.Object, error) {
 	obj, err := e.load()
 	if obj == nil || err != nil {
@@ -242,7 +246,7 @@ func assign(into, from runtime.Object) {
 func NewItem(list client.ObjectList) runtime.Object {
 	items, err := meta.GetItemsPtr(list)
 	if err != nil {
-		panic(err) // All lists have items.
+		panic(err) // Every list type has an Items field.
 	}
 	item, _ := reflect.New(reflect.TypeOf(items).Elem().Elem()).Interface().(runtime.Object)
 	return item

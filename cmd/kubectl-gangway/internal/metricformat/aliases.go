@@ -8,23 +8,27 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// ComparisonNote says what a comparison counts. The metrics of the data planes do not have the name that a request has asked for.
+// ComparisonNote is shown with a comparison of an alias's models, to explain which requests it counts. The proxy's
+// metrics do not record which model name a request asked for.
 const ComparisonNote = "These numbers include all requests to a model, including requests that use its other names."
 
-// Compared is a model beside the other models of its alias.
+// Compared is one model's row in a table that compares the models behind an alias.
 type Compared struct {
 	Model, Weight, Servers string
-	// IsDown: the model has no server, and no request wakes it.
+	// IsDown is true if the model has no servers and does not scale up from zero on a request.
 	IsDown bool
-	// Share is the model's part of the requests of all these models.
+	// Requests is the model's request rate per second. Share is the model's percentage of the requests to all of the
+	// alias's models.
 	Requests, Share string
-	// Errors and Refused are parts of the model's own requests. A canary with a smaller context shows only in Refused.
+	// Errors and Refused are the percentages of the model's own requests that failed, and that were rejected as client
+	// errors. The effect of a canary with a smaller context window shows only in Refused.
 	Errors, Refused                     string
 	HasErrors                           bool
 	FirstToken, FirstTokenP95, PerToken string
 }
 
-// Compare returns a row for each model of an alias, also for a model without requests. traffic is from the alias's Gateway.
+// Compare returns a row for each model behind an alias, including models without requests. traffic holds the metrics
+// from the alias's Gateway.
 func Compare(alias adminapi.SharedAlias, traffic []adminapi.Model) []Compared {
 	measured := make([]adminapi.Model, len(alias.Models))
 	var weights, requests float64
@@ -51,7 +55,8 @@ func Compare(alias adminapi.SharedAlias, traffic []adminapi.Model) []Compared {
 	return rows
 }
 
-// describeWeight adds the share that a weight stands for, unless the weight reads as a percentage already.
+// describeWeight formats a traffic weight, followed by the percentage of traffic that it represents. It omits the
+// percentage if the weight is 0, or if the weights add up to 100.
 func describeWeight(weight int32, sum float64) string {
 	if weight == 0 || sum == 100 {
 		return strconv.Itoa(int(weight))
@@ -59,7 +64,8 @@ func describeWeight(weight int32, sum float64) string {
 	return fmt.Sprintf("%d (%s)", weight, Percent(float64(weight), sum))
 }
 
-// describeServers does not say "asleep", because a model that is waking looks the same to the Gateway.
+// describeServers formats a model's number of servers. It says "on demand" rather than that the model is scaled to
+// zero, because a model in a cold start looks the same to the Gateway.
 func describeServers(model adminapi.AliasModel) string {
 	if model.Servers == 0 && model.ScalesToZero {
 		return "0 (on demand)"

@@ -1,4 +1,5 @@
-// Package metricformat puts traffic and usage into words, so that the commands top and usage and the console say the same.
+// Package metricformat formats traffic and usage data as text, so that kubectl gangway top, kubectl gangway usage and
+// the console present it in the same way.
 package metricformat
 
 import (
@@ -9,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// Percent returns "-" for a part of nothing.
+// Percent formats part as a percentage of whole. It returns "-" if whole is zero.
 func Percent(part, whole float64) string {
 	if whole == 0 {
 		return "-"
@@ -17,7 +18,7 @@ func Percent(part, whole float64) string {
 	return fmt.Sprintf("%.3g%%", 100*part/whole)
 }
 
-// Seconds returns a latency, such as 210ms or 1.4s.
+// Seconds formats a latency that is given in seconds, for example as 210ms or 1.4s.
 func Seconds(seconds float64) string {
 	if seconds < 0.9995 {
 		return fmt.Sprintf("%.3gms", 1000*seconds)
@@ -25,7 +26,7 @@ func Seconds(seconds float64) string {
 	return fmt.Sprintf("%.1fs", seconds)
 }
 
-// Latency returns "-" if nothing was measured.
+// Latency formats the mean and the 95th percentile of a latency. Both are "-" if nothing was measured.
 func Latency(l *adminapi.Latency) (mean, p95 string) {
 	if l == nil {
 		return "-", "-"
@@ -33,14 +34,15 @@ func Latency(l *adminapi.Latency) (mean, p95 string) {
 	return Seconds(l.Mean), Seconds(l.P95)
 }
 
-// BusiestFirst returns clients in the order of their tokens.
+// BusiestFirst returns a copy of clients sorted by tokens per second, with the highest first.
 func BusiestFirst(clients []adminapi.Client) []adminapi.Client {
 	return slices.SortedStableFunc(slices.Values(clients), func(a, b adminapi.Client) int {
 		return cmp.Compare(b.InputTokensPerSecond+b.OutputTokensPerSecond, a.InputTokensPerSecond+a.OutputTokensPerSecond)
 	})
 }
 
-// Warnings says what the traffic of a Gateway lacks, and which of its servers fail their checks.
+// Warnings returns a warning for each problem that makes a Gateway's traffic data incomplete, and for each server or
+// backend that fails its health check.
 func Warnings(g adminapi.Traffic) (warnings []string) {
 	for _, problem := range g.Problems {
 		warnings = append(warnings, fmt.Sprintf("Gateway %s: %s", g.Gateway, problem))

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// unpricedNotes names the models of a Gateway that have no price, so that a cost of 0 is not taken for the truth.
+// unpricedNotes returns a note that names a Gateway's models without a price, so that their cost of 0 is not mistaken
+// for the real cost.
 func unpricedNotes(g adminclient.GatewayUsage) []string {
 	const most = 20
 	if len(g.Unpriced) == 0 {

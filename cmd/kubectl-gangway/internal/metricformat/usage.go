@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// UsageNotes says what the answer to a query lacks.
+// UsageNotes returns notes that explain what is missing from the result of a usage query.
 func UsageNotes(q spending.Query, gateways []adminclient.GatewayUsage) (notes []string) {
 	isEmpty := !slices.ContainsFunc(gateways, func(g adminclient.GatewayUsage) bool { return len(g.Rows) > 0 })
 	if isEmpty {
@@ -37,13 +37,13 @@ func UsageNotes(q spending.Query, gateways []adminclient.GatewayUsage) (notes []
 	return notes
 }
 
-// Budget is the state of a budget in words.
+// Budget is the state of a budget, formatted for display.
 type Budget struct {
 	// Amounts, Period and State are texts such as "12.50 of 500", "this month" and "2%".
 	Amounts, Period, State string
 }
 
-// OfBudget describes a budget.
+// OfBudget formats a budget, and how much of it is spent, for display.
 func OfBudget(b spending.Budget) Budget {
 	var amounts []string
 	if b.IsInMoney() {
@@ -52,7 +52,7 @@ func OfBudget(b spending.Budget) Budget {
 	if b.Tokens > 0 {
 		amounts = append(amounts, fmt.Sprintf("%d of %d tokens", b.Spent.Tokens(), b.Tokens))
 	}
-	shown := Budget{strings.Join(amounts, " and "), "this month", fmt.Sprintf("%d%%", int64(100*b.Ratio(b.Spent)+1e-9))} // 0.29 * 100 is below 29.
+	shown := Budget{strings.Join(amounts, " and "), "this month", fmt.Sprintf("%d%%", int64(100*b.Ratio(b.Spent)+1e-9))} // In floating point, 0.29 * 100 is slightly below 29.
 	if b.Per == spending.Day {
 		shown.Period = "today"
 	}
@@ -65,7 +65,8 @@ func OfBudget(b spending.Budget) Budget {
 	return shown
 }
 
-// DecimalsFor returns 2, or 6 for an amount below 1, so that the first few requests do not seem to be free.
+// DecimalsFor returns the number of decimals to show for an amount of money. It is normally 2, but 6 for a nonzero
+// amount below 1, so that the first few requests do not appear to be free.
 func DecimalsFor(m spending.Money) int {
 	if m.Units == 0 && !m.IsZero() {
 		return 6
@@ -73,13 +74,14 @@ func DecimalsFor(m spending.Money) int {
 	return 2
 }
 
-// Rounded returns an amount with a number of decimals.
+// Rounded formats an amount of money, rounded to the given number of decimals.
 func Rounded(m spending.Money, decimals int) string {
-	exact, _ := new(big.Rat).SetString(m.String()) // It is a decimal number.
+	exact, _ := new(big.Rat).SetString(m.String()) // This cannot fail, because the string is a decimal number.
 	return exact.FloatString(decimals)
 }
 
-// OrNone names the client of a policy that asks for no key or token, and the user of requests that have none.
+// OrNone returns name, or "(none)" if it is empty. A client's name is empty if the policy does not require a key or
+// token, and a user's name is empty for requests without a user.
 func OrNone(name string) string {
 	if name == "" {
 		return "(none)"
@@ -87,7 +89,8 @@ func OrNone(name string) string {
 	return name
 }
 
-// QuoteUnprintable quotes a name that is not printable. An issuer of tokens chooses names, and two names must not look alike on a bill.
+// QuoteUnprintable quotes a name if it contains unprintable characters. Names can come from a token issuer, and two
+// different names must not look alike on a bill.
 func QuoteUnprintable(name string) string {
 	if words.Printable(name) != name {
 		return strconv.Quote(name)

@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// User returns the name of a user for display. People may choose their own names, so it quotes a name that could pass for a
-// label such as (none), for the quoted or padded name of another user, or for several columns.
+// User formats a user's name for display. People may choose their own names, so it quotes a name that could be mistaken
+// for a label such as (none), for the quoted or padded name of another user, or for several columns.
 func User(name string) string {
 	if name == "" || name == spending.OtherUsers {
 		return name
@@ -21,7 +21,8 @@ func User(name string) string {
 	return QuoteUnprintable(name)
 }
 
-// userNotes explains the rows that name no user.
+// userNotes returns a note that explains usage rows without an individual user: either the row that combines a client's
+// excess users, or that no request had a user at all.
 func userNotes(gateways []adminclient.GatewayUsage) []string {
 	hasUsers := false
 	for _, g := range gateways {

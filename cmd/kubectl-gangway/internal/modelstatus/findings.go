@@ -9,10 +9,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// age matches the time for which a Pod has been in its state. The Pods of one model are often created a second apart.
+// age matches the text in a finding that says how long a Pod has been in its state. Merge ignores this text, because
+// the Pods of one model are often created a second apart.
 var age = regexp.MustCompile(` \(for \w+\)`)
 
-// Merge joins findings that differ only in the name of the object and in its age.
+// Merge combines findings that differ only in the object's name and age into one finding with all of the names.
 func Merge(findings []explain.Finding) []explain.Finding {
 	var out []explain.Finding
 	index := map[string]int{}
@@ -32,7 +33,7 @@ func Merge(findings []explain.Finding) []explain.Finding {
 	return out
 }
 
-// sortFindings moves the findings about parts that work to the end, for example about those that wait for a rollout.
+// sortFindings moves the findings about healthy parts, such as parts that are only waiting for a rollout, to the end.
 func (m *Model) sortFindings() {
 	works := map[string]bool{}
 	for _, part := range m.Parts {

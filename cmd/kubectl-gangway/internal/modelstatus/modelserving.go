@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// OfModelServing returns the state of a ModelServing. What Gangway would do now comes from the planner.
+// OfModelServing returns the state of a ModelServing. It runs the planner to find out what Gangway would do next.
 func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 	ms, x := s.ModelServing, plan.Explain(s, o.Now)
 	m := newModel(modelinfo.Of(ms), explain.ModelServing(s, o))
@@ -61,7 +61,8 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 	return m
 }
 
-// leftObjects returns the objects of a ModelServing for which nothing is planned.
+// existingObjects returns a flat list of a ModelServing's Pods, PodGroups and Services. It is used when there are no
+// planned ServingGroups to show them under.
 func leftObjects(s state.Snapshot) []Part {
 	var parts []Part
 	for _, p := range s.Pods {
@@ -77,7 +78,7 @@ func leftObjects(s state.Snapshot) []Part {
 	return parts
 }
 
-// plannedWrites returns the verbs of what the planner creates and deletes now.
+// plannedWrites returns the verb of each write that the planner is about to make, keyed by the object's "Kind/name".
 func plannedWrites(sequences []action.Sequence) map[string]action.Verb {
 	verbs := map[string]action.Verb{}
 	for _, sequence := range sequences {
@@ -90,15 +91,15 @@ func plannedWrites(sequences []action.Sequence) map[string]action.Verb {
 	return verbs
 }
 
-// tree builds the parts of a ModelServing.
+// tree builds the tree of Parts for a ModelServing.
 type tree struct {
 	ms     *workloadv1alpha1.ModelServing
 	writes map[string]action.Verb
 	gangs  schedulers.Set
 }
 
-// add adds an object to the parts. One without a state does not exist. An object that the planner creates or deletes now is shown as Missing
-// or Deleting.
+// add appends p to parts. If the planner is about to create or delete the object, p is shown as Missing or Deleting.
+// Otherwise a Part without a state stands for an object that does not exist, and is omitted.
 func (t tree) add(parts *[]Part, p Part) {
 	switch t.writes[p.Kind+"/"+p.Name] {
 	case action.Create:
@@ -111,8 +112,9 @@ func (t tree) add(parts *[]Part, p Part) {
 	}
 }
 
-// podGroup shows a gang as pending only if the group has no Pods yet, or some are its members. The scheduler never reports on
-// one whose Pods are older than it.
+// podGroup returns the Part for a PodGroup. It shows the PodGroup as pending only if the ServingGroup has no Pods yet,
+// or if some of its Pods are members of the PodGroup. The scheduler never updates the status of a PodGroup that was
+// created after the Pods.
 func podGroup(pg gang.Object, g *state.Group) Part {
 	api := schedulers.APIOf(pg)
 	hasMember := slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool {
@@ -153,7 +155,8 @@ func (t tree) group(g *plan.GroupState) Part {
 	return out
 }
 
-// roles returns the names of the roles in the order of the spec, followed by those that the spec no longer has.
+// roles returns the role names in the order of the spec, followed by roles that still have replicas in the ServingGroup
+// but were removed from the spec.
 func (t tree) roles(g *plan.GroupState) []string {
 	var all []string
 	for i := range t.ms.Spec.Template.Roles {
@@ -200,12 +203,13 @@ func (t tree) role(g *plan.GroupState, role string) Part {
 	return out
 }
 
-// replica returns a role replica, with Pods that should exist and do not.
+// replica returns the Part for a role replica that should have size Pods. Pods that do not exist are included as
+// Missing.
 func (t tree) replica(g *plan.GroupState, id string, size int) Part {
 	out := Part{Kind: "RoleReplica", Name: id, State: Ready, Healthy: true}
 	service := Part{Kind: "Service", Name: names.EntryService(g.Name, id)}
 	discovery := Part{Kind: "Service", Name: names.DiscoveryService(g.Name, id)}
-	var pods []*state.Pod // sorted by index
+	var pods []*state.Pod // The Pods are sorted by index.
 	for _, r := range g.Replicas {
 		if r.ID != id {
 			continue
@@ -239,7 +243,8 @@ func (t tree) replica(g *plan.GroupState, id string, size int) Part {
 	return out
 }
 
-// pod returns the part for a Pod. Its state is the reason that the conditions of the model report for it.
+// pod returns the Part for a Pod. The state of a failing Pod is the reason that the model's conditions would report for
+// it.
 func pod(p *state.Pod, revision string) Part {
 	out := object("Pod", p.Pod, Ready, p.Ready)
 	out.Node, out.Revision = p.Spec.NodeName, revision

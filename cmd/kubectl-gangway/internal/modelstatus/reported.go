@@ -18,8 +18,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// List returns the ModelServings and VLLMServices of a namespace, or of all namespaces with "", sorted by namespace. missing
-// has the refusal of the API server if the user may read only one of the two kinds.
+// List returns the ModelServings and VLLMServices in a namespace, or in all namespaces if namespace is "", sorted by
+// namespace. If the user may list only one of the two kinds, missing holds the API server's error message for the
+// other.
 func List(ctx context.Context, from client.Reader, namespace string) (models []client.Object, missing []string, _ error) {
 	var modelServings workloadv1alpha1.ModelServingList
 	var vllmServices aiinfrav1alpha1.VLLMServiceList
@@ -41,7 +42,8 @@ func List(ctx context.Context, from client.Reader, namespace string) (models []c
 	return models, missing, nil
 }
 
-// Reported returns the state that Gangway has last reported for a ModelServing or VLLMService. It has no parts and no findings.
+// Reported returns the state that Gangway last wrote to the status of a ModelServing or VLLMService. The result has no
+// parts or findings.
 func Reported(obj client.Object) Model {
 	view := modelinfo.Of(obj)
 	ready := meta.FindStatusCondition(view.Conditions, "Ready")
@@ -59,7 +61,7 @@ func Reported(obj client.Object) Model {
 	return m
 }
 
-// reason returns the reason and the message of a condition as one text.
+// reason formats a condition's reason and message as a single line.
 func reason(c *metav1.Condition) string {
 	return strings.Join(strings.Fields(cmp.Or(c.Reason, string(c.Status))+": "+c.Message), " ")
 }

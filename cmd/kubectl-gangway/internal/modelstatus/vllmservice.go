@@ -18,7 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// OfVLLMService returns the state of a VLLMService.
+// OfVLLMService returns the state of a VLLMService, with its Deployment, Pods and other objects as parts.
 func OfVLLMService(s vllm.Snapshot, o explain.Observed) Model {
 	v, p := s.VLLMService, vllm.Compute(s, o.Now)
 	m := newModel(modelinfo.Of(v), explain.VLLMService(s, o))
@@ -36,7 +36,8 @@ func OfVLLMService(s vllm.Snapshot, o explain.Observed) Model {
 	}
 	slices.SortFunc(pods, func(a, b Part) int { return cmp.Compare(a.Name, b.Name) })
 
-	// Each object has a condition. Without one, the spec does not want the object.
+	// Each of these objects has its own status condition. If the condition is absent, the spec does not call for the
+	// object.
 	add := func(condition, kind, name string, exists metav1.Object, parts []Part) {
 		c := meta.FindStatusCondition(p.Status.Conditions, condition)
 		if c == nil {
@@ -56,7 +57,8 @@ func OfVLLMService(s vllm.Snapshot, o explain.Observed) Model {
 	return m
 }
 
-// existing returns nil for a nil pointer, which would not be equal to nil as an interface.
+// existing converts a pointer to a metav1.Object. For a nil pointer it returns a nil interface, because an interface
+// that holds a nil pointer would not compare equal to nil.
 func existing[T any, P interface {
 	*T
 	metav1.Object
@@ -67,7 +69,8 @@ func existing[T any, P interface {
 	return obj
 }
 
-// routeParts returns the Service and the HTTPRoute of a model. ready is the condition RouteReady; nil without a gatewayRef.
+// routeParts returns the Parts for a model's Service and HTTPRoute. ready is the RouteReady condition, or nil if the
+// model has no gatewayRef, in which case the HTTPRoute is omitted.
 func routeParts(in *route.Input, ready *metav1.Condition) []Part {
 	parts := []Part{{Kind: "Service", Name: in.Owner.Name, State: Missing}}
 	if in.Service != nil {

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
-// readAdapter returns the base model of a LoRA repository, with the adapter in it.
+// readAdapter takes the repository of a LoRA adapter, and returns the adapter's base model with the adapter added to
+// it.
 func (r *runner) readAdapter(ctx context.Context, repository *hub.Repository) (*model.Model, error) {
 	adapter, err := model.DescribeAdapter(repository)
 	if err != nil {

@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// readAdditional adds the draft, the adapters and the tokenizer that the engine's flags name on the hub to the model.
+// readAdditional reads the Hugging Face Hub repositories that the engine's flags name, such as a draft model, adapters
+// and a tokenizer, and adds them to m. It returns notes about those that it cannot account for.
 func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []string, err error) {
 	flags := r.wish.EngineFlags(m)
 	draft, err := flags.Draft()
@@ -26,9 +27,9 @@ func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []st
 		err := r.readUse(ctx, m, u)
 		switch {
 		case err == nil:
-		case r.wish.Source.IsOwn(): // The engine downloads the repository itself, and may reach another hub than this machine.
+		case r.wish.Source.IsOwn(): // The engine downloads the repository itself, and may use a different Hub endpoint than this machine does.
 			notes = append(notes, fmt.Sprintf("the estimate excludes %s in the engine's flags: %v", u.role, err))
-		case errors.Is(err, hub.ErrNoModel): // A relative folder in the image, such as adapters/sql, looks like a name on the hub.
+		case errors.Is(err, hub.ErrNoModel): // A relative directory in the image, such as adapters/sql, looks like a repository name.
 			m.NotOnHub = append(m.NotOnHub, u.Model)
 			notes = append(notes, fmt.Sprintf("the model starts only if %s is a directory in its container, because %v", u.Model, err))
 		default:
@@ -56,12 +57,12 @@ func (r *runner) readAdapterBases(ctx context.Context, m *model.Model) {
 	}
 }
 
-// repositoryUse is a repository in the engine's flags.
+// repositoryUse is a Hugging Face repository that the engine's flags name, and what the engine uses it for.
 type repositoryUse struct {
 	hub.Name
-	// role names the use in messages, such as "the draft".
+	// role names the use in messages, such as "the draft model".
 	role string
-	// add adds the repository to the model, or returns why it does not fit its role.
+	// add adds the repository to the model, or returns an error if the repository is unsuitable for its role.
 	add func(*hub.Repository) error
 }
 
@@ -83,7 +84,8 @@ func usesOf(flags *engine.Server, draft engine.Draft, m *model.Model) (uses []re
 	return uses
 }
 
-// addAdapter adds an adapter to the model. It checks the adapter's settings only for vLLM, and only if the hub has shown them.
+// addAdapter adds an adapter to the model. It checks the adapter's settings only for vLLM, and only if they could be
+// read from the Hugging Face Hub.
 func addAdapter(m *model.Model, r *hub.Repository, e *engine.Engine) error {
 	describe := model.UncheckedAdapter
 	if e == engine.VLLM && r.IsAdapter() && !r.IsLocked {
@@ -98,7 +100,7 @@ func addAdapter(m *model.Model, r *hub.Repository, e *engine.Engine) error {
 
 func (r *runner) readUse(ctx context.Context, m *model.Model, u repositoryUse) error {
 	if !r.wish.Source.IsOwn() && strings.EqualFold(u.Model, m.Model) {
-		return nil // weights.additional cannot have the model itself, so the engine downloads it, and the manifest gets a note.
+		return nil // weights.additional cannot list the model itself, so the engine downloads it, and the manifest gets a note.
 	}
 	if err := r.openHub(); err != nil {
 		return err

@@ -26,7 +26,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
-// apply writes nothing until it knows that the model is accepted.
+// apply creates or updates the model and its supporting objects in the cluster. It does not write anything until a dry
+// run has shown that the API server accepts the model.
 func (r *runner) apply(ctx context.Context, d decision) error {
 	secret, err := r.secretToWrite(ctx, d.Choices)
 	if err != nil {
@@ -57,7 +58,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 			return err
 		}
 	} else {
-		d.Notes = append(d.Notes, ofQueue...) // For a change, the API server's warnings have already said this.
+		d.Notes = append(d.Notes, ofQueue...) // If the model is new or changed, the API server's warnings have already reported this.
 	}
 
 	r.printChoices(d.Choices)
@@ -81,8 +82,8 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	return nil
 }
 
-// tryModel writes the model in a dry run, and updates d with the earlier choices that an existing model keeps. before is nil for a new
-// model.
+// tryModel writes the model in a dry run, and updates d with the earlier choices that an existing model keeps. It
+// returns the model before and after the write. before is nil for a new model.
 func (r *runner) tryModel(ctx context.Context, d *decision) (before, after *workloadv1alpha1.ModelServing, _ error) {
 	dryRun, err := r.dryRunClient(*d)
 	if err != nil {
@@ -96,7 +97,7 @@ func (r *runner) tryModel(ctx context.Context, d *decision) (before, after *work
 	return before, after, err
 }
 
-// write stores the Secret, if there is one, and the model.
+// write stores the Secret, if there is one, and then creates or updates the model, unless the model is unchanged.
 func (r *runner) write(ctx context.Context, d decision, secret *corev1.Secret, isNew, isChanged bool) (err error) {
 	if secret != nil {
 		if err := createOrUpdate(ctx, r.client, secret); err != nil {
@@ -115,7 +116,8 @@ func (r *runner) write(ctx context.Context, d decision, secret *corev1.Secret, i
 	return nil
 }
 
-// checkPods returns an error if the namespace or the nodes stand in the way of a change, and notes what it must wait for.
+// checkPods returns an error if the namespace's limits or the nodes' capacity would prevent the model's Pods from
+// running. It adds notes to d about anything that the Pods will have to wait for.
 func (r *runner) checkPods(ctx context.Context, d *decision, before, after *workloadv1alpha1.ModelServing) error {
 	ofNamespace, err := r.checkNamespace(ctx, *d, before)
 	if err != nil {
@@ -126,13 +128,14 @@ func (r *runner) checkPods(ctx context.Context, d *decision, before, after *work
 	return err
 }
 
-// strict keeps an earlier release of Gangway from dropping a field in silence.
+// strict turns on strict field validation, so that a cluster with an earlier release of Gangway rejects an unknown
+// field instead of silently dropping it.
 const strict = client.FieldValidation(metav1.FieldValidationStrict)
 
-// writeModel creates the model, or replaces its whole spec. A merge would leave parts of another model in it. before is nil for
-// a new one.
+// writeModel creates the model, or replaces the whole spec of an existing one. Merging would leave parts of the
+// previous model in the spec. before is nil for a new model.
 func (r *runner) writeModel(ctx context.Context, d decision, c client.Client) (before, after *workloadv1alpha1.ModelServing, err error) {
-	// Each write of the status causes a conflict.
+	// Retry, because every status update by the controller causes a conflict.
 	err = retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		before = &workloadv1alpha1.ModelServing{}
 		switch err := c.Get(ctx, client.ObjectKeyFromObject(d.object), before); {
@@ -150,13 +153,13 @@ func (r *runner) writeModel(ctx context.Context, d decision, c client.Client) (b
 	return before, after, err
 }
 
-// withManifest returns a copy of a model with the spec and the queue of the manifest. It has kubectl's record of that, so that a later
-// kubectl apply of an edited manifest also removes fields.
+// withManifest returns a copy of ms with the spec and the Kueue queue from d's manifest. It also sets kubectl's
+// last-applied-configuration annotation, so that a later kubectl apply of an edited manifest can remove fields.
 func withManifest(ms *workloadv1alpha1.ModelServing, d decision) *workloadv1alpha1.ModelServing {
 	result := ms.DeepCopy()
 	result.Spec = *d.object.Spec.DeepCopy()
 	if d.Replicas == nil {
-		result.Spec.Replicas = ms.Spec.Replicas // An autoscaler or the user has set them.
+		result.Spec.Replicas = ms.Spec.Replicas // Keep the replica count that an autoscaler or the user has set.
 	}
 	if d.QueueName != "" {
 		metav1.SetMetaDataLabel(&result.ObjectMeta, kueue.LabelQueue, d.QueueName)
@@ -167,7 +170,7 @@ func withManifest(ms *workloadv1alpha1.ModelServing, d decision) *workloadv1alph
 	if sizedFor := d.SizedFor(); sizedFor != "" {
 		metav1.SetMetaDataAnnotation(&result.ObjectMeta, manifest.AnnotationSizedFor, sizedFor)
 	}
-	record, _ := yaml.YAMLToJSON(d.manifest) // The object was read from it.
+	record, _ := yaml.YAMLToJSON(d.manifest) // This cannot fail, because d.object was decoded from the manifest.
 	metav1.SetMetaDataAnnotation(&result.ObjectMeta, corev1.LastAppliedConfigAnnotation, string(record)+"\n")
 	return result
 }
@@ -180,7 +183,7 @@ func createOrUpdate(ctx context.Context, c client.Client, obj client.Object) err
 }
 
 func specOf(ms *workloadv1alpha1.ModelServing) map[string]any {
-	spec, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&ms.Spec) // It came from JSON.
+	spec, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&ms.Spec) // This cannot fail, because the spec was decoded from JSON.
 	return spec
 }
 
@@ -204,7 +207,7 @@ func describe(changes []fields.Change) string {
 	return cli.Shorten(paths, 3)
 }
 
-// printPlan runs kubectl gangway plan.
+// printPlan prints the effects of changing the model from before to after, by running kubectl gangway plan.
 func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.ModelServing) error {
 	metadata := map[string]any{"namespace": after.Namespace, "name": after.Name, "labels": withRemovals(labelsOf(after), labelsOf(before))}
 	if sizedFor := after.Annotations[manifest.AnnotationSizedFor]; sizedFor != "" {
@@ -226,7 +229,8 @@ func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.
 	return err
 }
 
-// withRemovals sets the members that only the earlier value has to null, with which kubectl apply removes them.
+// withRemovals sets each field that exists only in earlier to null in value, recursively, and returns value. kubectl
+// apply removes fields that are null.
 func withRemovals(value, earlier map[string]any) map[string]any {
 	for key := range earlier {
 		inner, isObject := value[key].(map[string]any)

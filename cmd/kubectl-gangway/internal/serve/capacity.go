@@ -20,8 +20,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
 
-// checkRoom returns notes on what the Pods must wait for, or a capacitycheck.Refusal. What is free has no effect on the manifest, so
-// the same command gives the same model in a full cluster. before is nil for a new model.
+// checkCapacity checks whether the cluster has capacity for the model. It returns notes about what the Pods must wait
+// for, or a capacitycheck.Refusal error. Free capacity does not affect the manifest, so the same command produces the
+// same model in a full cluster. before is nil for a new model.
 func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workloadv1alpha1.ModelServing) (notes []string, err error) {
 	change := capacitycheck.Change{Model: after, Demands: capacitycheck.OfNewModel(after), Neighbours: d.neighbours, AllowsDowntime: d.AllowDowntime, IsNoted: d.LacksNodes}
 	if before != nil {
@@ -38,7 +39,8 @@ func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workl
 	return capacitycheck.Analyze(change, d.inventory.View)
 }
 
-// forecastDemands runs the planner, which alone knows which Pods a change replaces, and in which order.
+// forecastDemands returns the capacity that updating a model to ms requires. It simulates the rollout with the planner,
+// because only the planner knows which Pods a change replaces, and in which order.
 func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.ModelServing) (footprint.Demands, error) {
 	discovery, err := r.Config.ToDiscoveryClient()
 	if err != nil {
@@ -62,7 +64,8 @@ func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.Model
 	return footprint.OfModelServing(in, &f), nil
 }
 
-// notePods is checkPods for a dry run, which prints its manifest whatever it finds.
+// notePods runs the namespace and capacity checks for --dry-run. Unlike checkPods, it prints problems as notes, because
+// a dry run always prints its manifest.
 func (r *runner) notePods(ctx context.Context, d decision) {
 	const unknown = "could not check whether the nodes have enough capacity: "
 	if err := r.readRoom(ctx, &d); err != nil {
@@ -83,10 +86,12 @@ func (r *runner) notePods(ctx context.Context, d decision) {
 	r.printNotes(notes)
 }
 
-// embeddedSchemas compiles the CRDs once, which takes longer than the rest of a dry run.
+// embeddedSchemas returns the compiled schemas of Gangway's CRDs. It compiles them only once, because that takes longer
+// than the rest of a dry run.
 var embeddedSchemas = sync.OnceValues(admission.NewSchemas)
 
-// withoutWriting is writeModel for a user who may only read.
+// withoutWriting returns the model before and after the change, as writeModel does, but computes the result locally. It
+// works for a user who has only read access.
 func (r *runner) withoutWriting(ctx context.Context, d decision) (before, after *workloadv1alpha1.ModelServing, _ error) {
 	before = &workloadv1alpha1.ModelServing{}
 	switch err := r.client.Get(ctx, client.ObjectKeyFromObject(d.object), before); {
@@ -95,7 +100,7 @@ func (r *runner) withoutWriting(ctx context.Context, d decision) (before, after 
 	case err != nil:
 		return nil, nil, err
 	}
-	// Without the defaults of the API server, each Pod would seem to change.
+	// Apply the CRD's defaults as the API server would. Otherwise every Pod would appear to change.
 	schemas, err := embeddedSchemas()
 	if err != nil {
 		return nil, nil, err

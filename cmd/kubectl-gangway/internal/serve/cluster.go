@@ -27,7 +27,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// readCluster reads all that the choices depend on. Many users may read only their own namespace, so it does without the rest.
+// readCluster reads all cluster state that the choices depend on. Many users may read only their own namespace, so it
+// does without most objects that are forbidden.
 func (r *runner) readCluster(ctx context.Context) (c manifest.Cluster, err error) {
 	c.Namespace, err = r.Namespace()
 	if err != nil {
@@ -47,7 +48,8 @@ func (r *runner) readCluster(ctx context.Context) (c manifest.Cluster, err error
 	return c, nil
 }
 
-// ifAllowed ignores that objects do not exist, or that the user may not read them.
+// ifAllowed returns nil if err means that the objects or their kind do not exist, or that the user may not read them.
+// It wraps any other error with what was being read.
 func ifAllowed(what string, err error) error {
 	if err == nil || apierrors.IsForbidden(err) || apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return nil
@@ -96,13 +98,13 @@ func (r *runner) readNodes(ctx context.Context, c *manifest.Cluster) error {
 }
 
 func (r *runner) readSchedulers(ctx context.Context, c *manifest.Cluster) (err error) {
-	apis := observe.Cluster(r.client, nil) // Only schemas need discovery.
+	apis := observe.Cluster(r.client, nil) // No discovery client is needed, because only schema lookups use one.
 	c.HasVolcano, err = apis.HasKind(volcano.API.GangKind())
 	if err == nil && c.HasVolcano && r.mayUseDRA(c) {
 		err = r.readVolcano(ctx, c)
 	}
-	// The question for a kind that the cluster lacks reads all APIs again, and rewrites kubectl's cache of them. Volcano's
-	// Pods need no other gangs.
+	// Skip the check for Kubernetes' gang API if Volcano will schedule the Pods. Looking up a kind that the cluster
+	// lacks repeats API discovery, and rewrites kubectl's discovery cache.
 	if err != nil || c.HasVolcano && r.wish.Scheduler == "" && c.VolcanoIgnoresClaims == "" {
 		return err
 	}
@@ -132,7 +134,7 @@ func (r *runner) readGateways(ctx context.Context, c *manifest.Cluster) error {
 		}
 		g.Services = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return s.Labels[names.LabelGateway] != g.Name })
 		g.Controller = class.Spec.ControllerName
-		if g.Controller == "" && g.Spec.GatewayClassName == "gangway" { // Many users may not read the class that the chart installs.
+		if g.Controller == "" && g.Spec.GatewayClassName == "gangway" { // Many users may not read the GatewayClass that the chart installs.
 			g.Controller = names.GatewayController
 		}
 		c.Gateways = append(c.Gateways, g)
@@ -140,7 +142,8 @@ func (r *runner) readGateways(ctx context.Context, c *manifest.Cluster) error {
 	return nil
 }
 
-// listGateways returns all Gateways, or else those of the namespaces that the user is likely to be allowed to read.
+// listGateways returns all Gateways in the cluster. If the user may not list them all, it tries the model's namespace,
+// the namespace in --gateway, and the namespaces of the Gateways that other models use.
 func (r *runner) listGateways(ctx context.Context, c *manifest.Cluster) (gateways []gatewayv1.Gateway, _ error) {
 	var all gatewayv1.GatewayList
 	err := r.client.List(ctx, &all)

@@ -1,7 +1,8 @@
-// Package serve implements kubectl gangway serve, which turns the name of a model into a ModelServing that answers.
+// Package serve implements kubectl gangway serve, which turns the name of a model into a running ModelServing.
 //
-// It reads the hub and the cluster once, chooses without further reads, writes the manifest, applies it, and follows its
-// status. No controller knows of this command: all that it decides is in the manifest.
+// The command reads the Hugging Face Hub and the cluster once, and chooses the model's settings without further reads.
+// It then generates a manifest, applies it, and follows the model's status. No controller knows about this command:
+// every decision that it makes is recorded in the manifest.
 package serve
 
 import (
@@ -65,7 +66,7 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
   # Share GPUs with other models through model swapping
   kubectl gangway serve Qwen/Qwen3-8B --share-gpus --host-path=/var/lib/models`
 
-// runner runs the command once.
+// runner holds the flags and the state of one run of the serve command.
 type runner struct {
 	*cli.Options
 	wish                                manifest.Options
@@ -78,7 +79,7 @@ type runner struct {
 	network podNetwork
 }
 
-// NewCommand returns the command.
+// NewCommand returns the serve command.
 func NewCommand(o *cli.Options) *cobra.Command {
 	r := &runner{Options: o}
 	cmd := &cobra.Command{
@@ -144,16 +145,17 @@ func (r *runner) run(ctx context.Context, argument string) error {
 	return nil
 }
 
-// decision is what serve wants the cluster to have.
+// decision holds the objects that serve wants to apply, the choices behind them, and the cluster state that they are
+// checked against.
 type decision struct {
 	*manifest.Choices
 	manifest []byte
-	// object is read from the manifest.
+	// object is the ModelServing decoded from manifest.
 	object *workloadv1alpha1.ModelServing
 	// templateManifest is empty and template is nil unless the Pods claim their GPUs through DRA.
 	templateManifest []byte
 	template         *resourcev1.ResourceClaimTemplate
-	// neighbours are the models of its namespace.
+	// neighbours are the models in the same namespace that are attached to a Gateway.
 	neighbours []route.Input
 	inventory  nodeinventory.Inventory
 	quotas     namespacecheck.Quotas
@@ -167,7 +169,7 @@ func (d decision) documents() []byte {
 	return slices.Concat(d.templateManifest, []byte("---\n"), d.manifest)
 }
 
-// decide changes nothing.
+// decide reads the model's metadata and the cluster, and returns the objects to apply. It does not change the cluster.
 func (r *runner) decide(ctx context.Context, argument string) (decision, error) {
 	if err := r.readNetwork(ctx); err != nil {
 		return decision{}, err
@@ -198,7 +200,7 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	return d, r.checkAccess(ctx, d.Choices)
 }
 
-// choose reads nothing.
+// choose picks the model's settings and generates its manifests. It uses only data that has already been read.
 func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, error) {
 	wish, err := r.withAccess(m)
 	if err != nil {
@@ -234,7 +236,8 @@ func (r *runner) render(choices *manifest.Choices, cluster manifest.Cluster) (_ 
 	if err := yaml.UnmarshalStrict(d.templateManifest, &d.template); err != nil {
 		return decision{}, fmt.Errorf("read the manifest of the ResourceClaimTemplate: %w", err)
 	}
-	// Admission's own rules judge the names and paths in the flags, also for a dry run of a user who may only read.
+	// Validate the names and paths from the flags with the webhook's own rules. Running them locally also covers a dry
+	// run by a user with only read access.
 	if errs, _ := admission.ModelServing(d.object, nil, route.Input{}, cluster.HasVolcano); len(errs) > 0 {
 		return decision{}, fmt.Errorf("the flags give an invalid model: %s", words.Printable(errs.ToAggregate().Error()))
 	}
@@ -262,7 +265,8 @@ func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model
 	return model.Describe(repository, model.Task(r.task))
 }
 
-// openHub is called only when the hub is needed, since the user's own weights can do without it.
+// openHub creates the Hugging Face Hub client if it does not exist yet. It is called on demand, because serving the
+// user's own weights may not need the Hub.
 func (r *runner) openHub() (err error) {
 	if r.hub != nil {
 		return nil
@@ -293,7 +297,7 @@ func (r *runner) printNotes(notes []string) {
 	}
 }
 
-// kubectl returns a command line that reaches the same cluster and a namespace.
+// kubectl returns a kubectl command line for the user to run against the same cluster, in the given namespace.
 func (r *runner) kubectl(namespace string, args ...string) string {
 	return shell.Kubectl(r.Options, namespace, args...)
 }

@@ -11,10 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Everyone who may read a model sees its variables and flags, so credentials do not belong there. The patterns for flags
-// also match the abbreviations that the engines accept.
+// These patterns detect credentials in environment variables and engine flags, where everyone who may read the model
+// could see them. The patterns for flags also match the abbreviations that the engines accept.
 var (
-	// keyOfWeights matches the names of what grants access to weights, and keyOfEngine those of the engine's own secrets.
+	// keyOfWeights matches the names of variables and flags that grant access to weights. keyOfEngine matches the names
+	// of the engine's own secrets, such as its API key.
 	keyOfWeights = regexp.MustCompile(`(?i)^(HF|HUGGING_FACE_HUB|AWS|AZURE|RUNAI)_(\w+_)?(TOKEN|KEY|KEY_ID|SECRET|CONNECTION_STRING)$|^--hf-t`)
 	keyOfEngine  = regexp.MustCompile(`^VLLM_API_KEY$|^--(api-k|admin-api|ssl-keyfile-p)`)
 
@@ -22,12 +23,15 @@ var (
 	credentialInURL = regexp.MustCompile(`^(\w+://)?[^/\s@]*:[^\s@]*@[\w\[]`)
 )
 
-// isCredential judges a variable, or a flag of the engine.
+// isCredential reports whether an environment variable or engine flag with the given name and value contains a
+// credential.
 func isCredential(name, value string) bool {
 	return keyOfWeights.MatchString(name) || keyOfEngine.MatchString(name) || addressName.MatchString(name) && credentialInURL.MatchString(value)
 }
 
-// showsCredential says what is wrong with a variable or flag with a name, which the user has written as an argument.
+// credentialExposure returns a message that explains that a variable or flag would expose a credential, and how to
+// avoid that. argument is the argument as the user wrote it, without the value, and name is the name of the variable or
+// flag.
 func showsCredential(argument, name string) string {
 	way := "store it in a Secret, and specify the Secret with --secret"
 	switch {
@@ -39,12 +43,12 @@ func showsCredential(argument, name string) string {
 	return fmt.Sprintf("%s=... would expose a credential to everyone who can read the model: %s", words.Printable(argument), way)
 }
 
-// credentialNotes has a note for each flag of the engine with a credential. They are no errors, as they are in --env, because
-// commands that were written for Gangway 0.5.0 have such flags.
+// credentialNotes returns a note for each engine flag that contains a credential. A credential in --env is an error,
+// but these flags are only noted, because commands that were written for Gangway 0.5.0 use them.
 func credentialNotes(args []string) (notes []string) {
 	command := commandline.Own(&corev1.Container{Args: args})
 	for flag := range command.Flags() {
-		// A reference such as $(KEY) is Unreadable.
+		// A reference to a variable, such as $(KEY), is reported as Unreadable and exposes nothing.
 		isShown := func(value string) bool {
 			return value != "" && value != commandline.Unreadable && isCredential(flag.Name, value)
 		}

@@ -38,7 +38,8 @@ func (r *runner) readDevices(ctx context.Context, c *manifest.Cluster) (err erro
 	if !isDenied && !mayAssumeNodes {
 		return nil
 	}
-	// If the slices are hidden, or a node pool is scaled to zero, only the class shows that the cluster uses DRA.
+	// If the user may not read ResourceSlices, or a node pool is scaled to zero, only the DeviceClass shows that the
+	// cluster uses DRA.
 	var class resourcev1.DeviceClass
 	if err := r.client.Get(ctx, client.ObjectKey{Name: dra.ClassGPU}, &class); err != nil {
 		c.Devices.IsDenied = isDenied || apierrors.IsForbidden(err)
@@ -49,7 +50,8 @@ func (r *runner) readDevices(ctx context.Context, c *manifest.Cluster) (err erro
 	return nil
 }
 
-// mayUseDRA reports whether the Pods could get a resource claim, so that clusters without DRA are spared some API requests.
+// mayUseDRA reports whether the model's Pods could get a ResourceClaim. It lets serve skip some API requests in
+// clusters without DRA.
 func (r *runner) mayUseDRA(c *manifest.Cluster) bool {
 	if r.wish.CPU {
 		return false
@@ -57,7 +59,7 @@ func (r *runner) mayUseDRA(c *manifest.Cluster) bool {
 	return len(c.Devices.Devices)+len(c.Devices.ClassNames()) > 0 || c.Devices.IsDenied && (r.wish.Hardware.Mechanism == sizing.DRA || len(c.ModelServings) > 0)
 }
 
-// readVolcano finds out whether Volcano's configuration lets it allocate resource claims.
+// readVolcano records in c whether Volcano's configuration makes it ignore ResourceClaims.
 func (r *runner) readVolcano(ctx context.Context, c *manifest.Cluster) error {
 	get := func(ctx context.Context, key client.ObjectKey, into gang.Object) error {
 		return r.client.Get(ctx, key, into)
@@ -145,11 +147,12 @@ func (r *runner) withTemplate(ctx context.Context, d decision, isMissing bool, w
 	return create()
 }
 
-// removeTemplate cleans up after a failure, also if the user has pressed Ctrl-C. It returns the cause.
+// removeTemplate deletes the ResourceClaimTemplate after a failed write, unless the model uses it. It runs even if the
+// user has pressed Ctrl-C. It returns cause, with cleanup instructions added if the cleanup fails.
 func (r *runner) removeTemplate(ctx context.Context, d decision, cause error) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
 	defer cancel()
-	// A write whose response was lost may have succeeded.
+	// Check the model first, because a write whose response was lost may have succeeded.
 	ms := &workloadv1alpha1.ModelServing{}
 	err := client.IgnoreNotFound(r.client.Get(ctx, client.ObjectKeyFromObject(d.object), ms))
 	if err == nil && !usesTemplate(ms, d.template.Name) {
@@ -173,7 +176,8 @@ func usesTemplate(ms *workloadv1alpha1.ModelServing, name string) bool {
 	return false
 }
 
-// dryRunClient returns a client that writes nothing. It hides admission's warnings about a template that serve has yet to create.
+// dryRunClient returns a client whose writes are dry runs. It hides admission warnings about the ResourceClaimTemplate,
+// which serve may not have created yet.
 func (r *runner) dryRunClient(d decision) (client.Client, error) {
 	if d.template == nil {
 		return client.NewDryRunClient(r.client), nil
@@ -187,13 +191,13 @@ func (r *runner) dryRunClient(d decision) (client.Client, error) {
 	return client.New(config, client.Options{Scheme: r.client.Scheme(), Mapper: r.client.RESTMapper(), DryRun: new(true)})
 }
 
-// warningFilter drops the warnings that mention a name.
+// warningFilter is a rest.WarningHandler that drops API server warnings that mention name.
 type warningFilter struct {
 	next rest.WarningHandler
 	name string
 }
 
-// HandleWarningHeader implements rest.WarningHandler.
+// HandleWarningHeader passes a warning on to the next handler, unless the warning mentions the filter's name.
 func (f warningFilter) HandleWarningHeader(code int, agent, text string) {
 	if !strings.Contains(text, f.name) {
 		f.next.HandleWarningHeader(code, agent, text)

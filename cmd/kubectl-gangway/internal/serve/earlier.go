@@ -60,9 +60,10 @@ func (r *runner) readSelector(ctx context.Context, e manifest.Existing) string {
 	return ""
 }
 
-// keepEarlierChoices lets a command that has created a model with an earlier release still find it unchanged. Without --overwrite,
-// such a model keeps what serve now chooses differently, and a note says so. The fields in kubectl's record of the last applied
-// manifest tell which release has written the model.
+// keepEarlierChoices ensures that repeating a command that created a model with an earlier release leaves the model
+// unchanged. Without --overwrite, it copies the settings that serve would choose differently today from before to
+// after, and adds a note. The fields in kubectl's last-applied-configuration annotation show which release wrote the
+// model.
 func (r *runner) keepEarlierChoices(d *decision, before, after *workloadv1alpha1.ModelServing) {
 	record := before.Annotations[corev1.LastAppliedConfigAnnotation]
 	if r.overwrite || record == "" || strings.Contains(record, `"leaveFailingNodes"`) || len(before.Spec.Template.Roles) != 1 {
@@ -93,13 +94,14 @@ func additionalOf(ms *workloadv1alpha1.ModelServing) []workloadv1alpha1.Addition
 	return ms.Spec.Weights.Additional
 }
 
-// keepEngineDownloads keeps the variables with which Gangway 0.6.0 let the engine download what its flags name.
+// keepEngineDownloads preserves the environment variables with which Gangway 0.6.0 let the engine download the
+// repositories that its flags name.
 func keepEngineDownloads(earlier, engine *corev1.Container) {
 	online := corev1.EnvVar{Name: manifest.OfflineVariable, Value: "0"}
 	if i := slices.Index(earlier.Env, online); i >= 0 && !slices.Contains(engine.Env, online) {
 		engine.Env = slices.Insert(engine.Env, min(i, len(engine.Env)), online)
 	}
-	// That engine also took the proxy from the Secret, which has the password.
+	// In that release, the engine also read the proxy URL from the Secret, which includes the password.
 	isProxy := func(v corev1.EnvVar) bool { return v.Name == manifest.ProxyVariable }
 	was, is := slices.IndexFunc(earlier.Env, isProxy), slices.IndexFunc(engine.Env, isProxy)
 	if was >= 0 && is >= 0 && earlier.Env[was].ValueFrom != nil {
@@ -107,7 +109,8 @@ func keepEngineDownloads(earlier, engine *corev1.Container) {
 	}
 }
 
-// keepAdapterDownload keeps the init container with which Gangway 0.6.0 downloaded an adapter, if it has the same commit.
+// keepAdapterDownload preserves the init container with which Gangway 0.6.0 downloaded a LoRA adapter, provided that it
+// downloads the same commit.
 func keepAdapterDownload(a *model.Adapter, earlier, pod *corev1.PodSpec) {
 	if a == nil || len(earlier.InitContainers) != 1 || !slices.Contains(earlier.InitContainers[0].Command, a.Commit) {
 		return

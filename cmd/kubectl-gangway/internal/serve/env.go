@@ -12,7 +12,8 @@ import (
 
 var variableName = regexp.MustCompile(`^[A-Za-z_][-.\w]*$`)
 
-// parseEnv reads the values of --env. Of two with the same name, the later one wins. No error repeats a value.
+// parseEnv parses the values of --env. If a name is repeated, the last value wins. Errors never include a value, which
+// could be a credential.
 func parseEnv(assignments []string) (env []manifest.Variable, _ error) {
 	for i, assignment := range assignments {
 		name, value, hasValue := strings.Cut(assignment, "=")

@@ -21,7 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// addFlags returns a function that completes and checks the wish, once the flags are parsed.
+// addFlags registers the command's flags. It returns a function to call after parsing, which completes r.desired from
+// the flags and validates them.
 func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags, w := cmd.Flags(), &r.wish
 	flags.SortFlags = false
@@ -174,7 +175,8 @@ func (r *runner) checkQueue(name string) error {
 	return nil
 }
 
-// checkFlags leaves to admission what that checks without an API server.
+// checkFlags rejects invalid flag values and conflicting flags. It skips whatever the admission rules can check without
+// an API server, because render runs those rules.
 func (r *runner) checkFlags() error {
 	w := &r.wish
 	switch {

@@ -28,11 +28,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// interrupted is the exit code of a shell's command after Ctrl-C.
+// interrupted is the exit code that shells use for a command that was stopped with Ctrl-C.
 const interrupted = cli.ExitCode(130)
 
-// follow shows the progress of a model, and returns it once it is Ready. It asks once a second: a start takes minutes, and
-// unlike a watch, that needs no care when the API server restarts.
+// follow prints a model's progress, and returns the model once it is Ready. It polls once a second instead of watching:
+// a startup takes minutes, and polling needs no special handling when the API server restarts.
 func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServing) (*workloadv1alpha1.ModelServing, error) {
 	name := cli.ModelServing.Argument(object.Name)
 	p := &progress{out: r.Out, columns: command.Columns(r.Out), start: r.Clock.Now()}
@@ -71,26 +71,29 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 	}
 }
 
-// failedTurn returns the step of a model that has failed to start and has given way, or else the zero step. Such a model is Ready
-// like any model that sleeps, and only its route has the failure.
+// failedStartup returns a step that reports the failure if a swapped model failed to start and yielded its GPUs.
+// Otherwise it returns the zero step. Such a model is Ready, like any model that is scaled to zero, and only its
+// HTTPRoute records the failure.
 func (r *runner) failedTurn(ctx context.Context, ms *workloadv1alpha1.ModelServing) step {
 	if !stepOf(ms).isReady || !meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
 		return step{}
 	}
 	route := &gatewayv1.HTTPRoute{}
 	if err := r.client.Get(ctx, client.ObjectKey{Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name)}, route); err != nil {
-		return step{} // A user who may not read routes sees the failure in the message of Ready.
+		return step{} // A user who may not read HTTPRoutes sees the failure in the Ready condition's message.
 	}
 	failure := swapstate.Of(route).Failure
 	template := swapstate.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
-	if failure.Template != template { // The route learns of an edit a moment later.
+	if failure.Template != template { // The failure belongs to an earlier template. The route reflects an edit only after a short delay.
 		return step{}
 	}
 	return step{message: "it is scaled to zero because its last startup failed: " + failure.Cause, needsUser: true}
 }
 
-// podCannotDownload reports whether the download of a Pod needs the user. The conditions have that only for the Job. In a
-// rollout, such a Pod can be one that is being replaced. A user who may not list Pods waits on, and sees the message.
+// podCannotDownload reports whether a Pod's weights download has failed in a way that only the user can fix. The
+// model's conditions report this only for a download Job. It returns false during a rollout, because the failing Pod
+// may be one that is being replaced. It also returns false if the user may not list Pods, who then keeps waiting and
+// sees the condition's message.
 func (r *runner) podCannotDownload(ctx context.Context, ms *workloadv1alpha1.ModelServing) bool {
 	if meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress) {
 		return false
@@ -108,15 +111,16 @@ func (r *runner) howToGoOn(ms *workloadv1alpha1.ModelServing) string {
 		r.kubectl(ms.Namespace, "gangway", "status", name, "--watch"), r.kubectl(ms.Namespace, "delete", name))
 }
 
-// step is how far a model has come.
+// step describes how far a model has progressed toward Ready.
 type step struct {
 	stage, message string
 	isReady        bool
-	// needsUser says that waiting will not help.
+	// needsUser is true if waiting will not help, because the user has to fix something.
 	needsUser bool
 }
 
-// stages have a word for the usual reasons of the condition Ready. Other reasons stand for themselves.
+// stages maps the common reasons of the Ready condition to the stage names that are printed. Other reasons are printed
+// unchanged.
 var stages = map[string]string{
 	workloadv1alpha1.ReasonWeightsPending: "Downloading",
 	workloadv1alpha1.ReasonGroupsCreating: "Scheduling",
@@ -127,7 +131,8 @@ var stages = map[string]string{
 	workloadv1alpha1.ReasonRouteNotReady:  "Routing",
 }
 
-// The reasons that only a user can end: of the conditions Ready, WeightsReady and RouteReady.
+// These are the failure reasons that only the user can fix, for the conditions Ready, WeightsReady and RouteReady, in
+// that order.
 var (
 	lastingFaults = []string{
 		workloadv1alpha1.ReasonInvalidSpec, workloadv1alpha1.ReasonNameConflict, workloadv1alpha1.ReasonRolloutStalled, workloadv1alpha1.ReasonNameNotServed,
@@ -160,7 +165,7 @@ func stepOf(ms *workloadv1alpha1.ModelServing) step {
 	}
 	switch ready.Reason {
 	case workloadv1alpha1.ReasonCrashLooping:
-		// In a rollout, it can be the Pods that are being replaced.
+		// During a rollout, the crashing Pods may be the old ones that are being replaced.
 		s.needsUser = !meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionUpdateInProgress)
 	case workloadv1alpha1.ReasonWeightsFailed:
 		s.needsUser = hasReason(workloadv1alpha1.ConditionWeightsReady, weightsFaults)
@@ -172,14 +177,15 @@ func stepOf(ms *workloadv1alpha1.ModelServing) step {
 	return s
 }
 
-// progress prints a line for each change. On a terminal, the lines of one stage replace each other.
+// progress prints a line whenever a model's step changes. On a terminal, each line overwrites the previous line of the
+// same stage.
 type progress struct {
 	out io.Writer
-	// columns is 0 without a terminal.
+	// columns is the terminal's width, or 0 if the output is not a terminal.
 	columns int
 	start   time.Time
 	last    step
-	// isOpen says that the last line has no line break yet.
+	// isOpen is true if the last printed line has not been ended with a newline.
 	isOpen bool
 }
 
@@ -198,7 +204,7 @@ func (p *progress) show(now time.Time, s step) {
 	case len(line) < p.columns:
 		fmt.Fprint(p.out, string(line))
 		p.isOpen = true
-	case isNew: // A line that wraps cannot be replaced, and its end often has the cause.
+	case isNew: // A line that wraps cannot be overwritten. Print it in full, because its end often names the cause.
 		fmt.Fprintln(p.out, string(line))
 	}
 }

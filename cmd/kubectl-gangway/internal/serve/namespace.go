@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
-// readRoom completes a decision with the Pods and the quotas beside which the model must fit.
+// readCapacity adds the cluster's nodes and Pods, and the namespace's quotas, to d. The capacity checks use them to
+// decide whether the model fits.
 func (r *runner) readRoom(ctx context.Context, d *decision) error {
 	config, err := r.Config.ToRESTConfig()
 	if err != nil {
@@ -28,7 +29,8 @@ func (r *runner) readRoom(ctx context.Context, d *decision) error {
 	return err
 }
 
-// checkNamespace returns an error if the model would get no Pods, and a note if that stays unknown. before is nil for a new model.
+// checkNamespace returns an error if the namespace would reject the model's Pods, and a note if that could not be
+// determined. before is nil for a new model.
 func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing) (notes []string, _ error) {
 	config, err := r.Config.ToRESTConfig()
 	if err != nil {
@@ -49,8 +51,9 @@ func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloa
 	return notes, err
 }
 
-// noteNamespace is checkNamespace for a dry run, which prints its manifest also for a user who may only read. It writes no
-// model, so only a refusal is worth a note.
+// noteNamespace runs checkNamespace for --dry-run, and prints a note only if the namespace would reject the Pods. Other
+// results are ignored, because a dry run does not write the model, and must print its manifest even for a user with
+// only read access.
 func (r *runner) noteNamespace(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing) {
 	_, err := r.checkNamespace(ctx, d, before)
 	if refusal, isRefused := errors.AsType[*namespacecheck.Refusal](err); isRefused {

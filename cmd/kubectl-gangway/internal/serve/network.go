@@ -22,7 +22,7 @@ import (
 
 const defaultBundleKey = "ca.crt"
 
-// parseNetwork reads --proxy and --ca-bundle. No error repeats a URL, which may have a password.
+// parseNetwork parses --proxy and --ca-bundle. Errors never include the proxy URL, which may contain a password.
 func parseNetwork(proxy, bundle string) (n manifest.Network, _ error) {
 	if strings.Contains(proxy, "@") {
 		return n, errors.New("--proxy contains a username or password, which would be visible to everyone who can read the model: " +
@@ -43,14 +43,18 @@ func parseNetwork(proxy, bundle string) (n manifest.Network, _ error) {
 	return n, nil
 }
 
-// podNetwork is what the cluster has for --proxy and --ca-bundle.
+// podNetwork holds the proxy URL and the CA certificates that the Pods will use, as resolved from --proxy, --ca-bundle
+// and the objects in the cluster.
 type podNetwork struct {
 	hub.FallbackEgress
-	// missing is a sentence if the Pods would lack their authorities.
+	// missing is a message that explains why the Pods would not get their CA certificates. It is empty if no problem
+	// was found.
 	missing string
 }
 
-// readNetwork completes the wish. It comes before the calls to the hub, for which the way of the Pods may be the only one.
+// readNetwork reads the Secret and the ConfigMap that belong to --proxy and --ca-bundle, and completes
+// r.desired.Network and r.network. It must run before any request to the Hugging Face Hub, which may be reachable only
+// with the Pods' proxy and CA certificates.
 func (r *runner) readNetwork(ctx context.Context) error {
 	n := &r.wish.Network
 	if *n == (manifest.Network{}) {

@@ -16,15 +16,16 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 )
 
-// localPath matches what cannot be a name on the hub, because it begins as a path does.
+// localPath matches arguments that begin like a file path, and so cannot be a repository name on the Hugging Face Hub.
 var localPath = regexp.MustCompile(`^([./\\~]|[A-Za-z]:[/\\])`)
 
-// checkSource refuses the flags that make no sense for the place of the weights.
+// checkSource rejects flags that do not apply to the source of the weights, and invalid names in --secret and
+// --service-account.
 func (r *runner) checkSource(argument string) error {
 	w := &r.wish
 	for flag, name := range map[string]string{"--secret": w.Secret, "--service-account": w.ServiceAccount} {
 		if name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 {
-			// The value may be the key itself.
+			// Do not print the value, which may be the credential itself.
 			return fmt.Errorf("%s is not a valid object name: specify the lowercase name of an object in the model's namespace, as in %[1]s=models", flag)
 		}
 	}
@@ -57,7 +58,8 @@ func (r *runner) checkOwnSource() error {
 	return nil
 }
 
-// readLike returns the facts that stand for the user's own weights.
+// readLike returns the metadata of the model that --like names. It is used in place of the metadata of the user's own
+// weights, which only the Pods can read.
 func (r *runner) readLike(ctx context.Context) (*model.Model, error) {
 	repository, err := r.readFolderOrHub(ctx, strings.TrimSpace(r.like))
 	if err != nil {
@@ -74,9 +76,10 @@ func (r *runner) readLike(ctx context.Context) (*model.Model, error) {
 	return m, nil
 }
 
-// readFolderOrHub prefers a folder to a model of the same name, as Transformers does.
+// readFolderOrHub reads the value of --like from a local directory or from the Hugging Face Hub. Like Transformers, it
+// prefers a directory to a repository of the same name.
 func (r *runner) readFolderOrHub(ctx context.Context, like string) (*hub.Repository, error) {
-	if rest, isInHome := strings.CutPrefix(like, "~/"); isInHome { // Shells leave a tilde after = as it is.
+	if rest, isInHome := strings.CutPrefix(like, "~/"); isInHome { // Shells do not expand a tilde that follows "=".
 		home, _ := os.UserHomeDir()
 		like = filepath.Join(home, rest)
 	}

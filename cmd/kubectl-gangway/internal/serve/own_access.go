@@ -17,7 +17,9 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 )
 
-// secretForms say what the Secret for each source has: a key that matches, which the arguments of kubectl create secret give it.
+// secretForms describes the credentials Secret for each kind of bucket, and for an image registry. At least one of the
+// Secret's keys must match key. kind and arguments are the arguments of kubectl create secret that create such a
+// Secret.
 var secretForms = map[weightsurl.Scheme]struct {
 	key             *regexp.Regexp
 	kind, arguments string
@@ -40,7 +42,8 @@ var secretForms = map[weightsurl.Scheme]struct {
 	},
 }
 
-// readClaim reads how many nodes can mount the claim of the user's own weights.
+// readPVC reads the access modes of the PersistentVolumeClaim that holds the user's own weights. They determine how
+// many nodes can mount it.
 func (r *runner) readClaim(ctx context.Context, c *manifest.Cluster) error {
 	if r.wish.Source.Scheme != weightsurl.PVC {
 		return nil
@@ -51,7 +54,8 @@ func (r *runner) readClaim(ctx context.Context, c *manifest.Cluster) error {
 	return ifAllowed("the claim", err)
 }
 
-// checkAccess refuses a model whose Pods would wait for ever. A dry run only has notes, since its manifest may be applied later.
+// checkAccess returns an error if an object that the Pods need to reach their weights is missing, because the Pods
+// would wait forever. A dry run gets notes instead, because its manifest may be applied later.
 func (r *runner) checkAccess(ctx context.Context, c *manifest.Choices) error {
 	missing, err := r.missingAccess(ctx, c)
 	if len(missing) > 0 && !r.dryRun {
@@ -61,7 +65,9 @@ func (r *runner) checkAccess(ctx context.Context, c *manifest.Choices) error {
 	return err
 }
 
-// missingAccess returns a sentence for each object that the Pods need to reach their weights, and that the namespace is known to lack.
+// missingAccess returns a message for each ServiceAccount, PersistentVolumeClaim or Secret that the Pods need to reach
+// their weights, and that is known to be missing from the namespace. It also reports a Secret without suitable
+// credentials.
 func (r *runner) missingAccess(ctx context.Context, c *manifest.Choices) (missing []string, _ error) {
 	isMissing := func(name string, obj client.Object) (bool, error) {
 		err := r.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: name}, obj)
@@ -89,7 +95,7 @@ func (r *runner) missingAccess(ctx context.Context, c *manifest.Choices) (missin
 			missing = append(missing, fmt.Sprintf("the namespace %s has no %s %q: %s", c.Namespace, needed.kind, needed.name, needed.fix))
 		}
 	}
-	// Beside the identity of a ServiceAccount, the Secret may have nothing but the proxy's password.
+	// If a ServiceAccount provides the identity, the Secret may contain only the proxy URL with its password.
 	needsKey := c.EnvSecret == "" || c.ServiceAccount == "" || !c.Network.SecretHasProxy
 	if needsKey && secret.Name != "" && !slices.ContainsFunc(slices.Collect(maps.Keys(secret.Data)), form.key.MatchString) {
 		missing = append(missing, fmt.Sprintf("the Secret %q does not contain credentials for %s://: specify another with --secret, or delete it and run %s",

@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// printChoices prints the main ones. The manifest has all.
+// printChoices prints a summary of the main choices. The manifest contains all of them.
 func (r *runner) printChoices(c *manifest.Choices) {
 	row := func(label, format string, args ...any) {
 		fmt.Fprintf(r.Out, "%-9s %s\n", label+":", words.Printable(fmt.Sprintf(format, args...)))
@@ -61,10 +61,11 @@ func (r *runner) printChoices(c *manifest.Choices) {
 	row("Gateway", "%s, listener %s, %s", c.Listener.Gateway.Name, c.Listener.Listener.Name, keys)
 }
 
-// forwardedPort is the local end of a forwarded port.
+// forwardedPort is the local port in the suggested kubectl port-forward command.
 const forwardedPort = "8080"
 
-// printRequest prints commands that get an answer on this machine. No DNS server needs to know the host.
+// printRequest prints the commands that send an example request to the model from this machine. If the Gateway's
+// address is known or forwarded, they work without a DNS record for the model's hostname.
 func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address string) {
 	address = strings.Replace(address, "*", "llm", 1)
 	fmt.Fprintf(r.Out, "\nThe model %s is served at %s/v1.", c.ServedName, address)
@@ -72,13 +73,13 @@ func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address 
 	case guard == nil:
 	case guard.Spec.APIKeys == nil:
 		fmt.Fprintf(r.Out, " Set API_KEY to a token issued by %s.", guard.Spec.JWT[0].Issuer)
-	default: // The Secret may have only hashes.
+	default: // Also offer to create a key, because the Secret may contain only hashes.
 		fmt.Fprintf(r.Out, " Set API_KEY to a key from the Secret %s/%s, or create one with kubectl gangway key create.", guard.Namespace, guard.Spec.APIKeys.Secret)
 	}
 	fmt.Fprint(r.Out, " Try it:\n\n")
 
 	g, port := c.Listener.Gateway, strconv.Itoa(int(c.Listener.Listener.Port))
-	// A data plane learns of a new server a moment after the status, so curl may have to try again.
+	// The proxy Pods learn of a new server a moment after the model becomes Ready, so curl may have to retry.
 	options, target := "--retry 3", addressOf(g, port)
 	if len(g.Services) > 0 && !isReachable(ctx, target) {
 		fmt.Fprintf(r.Out, "  %s >/dev/null &\n", r.kubectl(g.Namespace, "port-forward", "service/"+g.Services[0].Name, forwardedPort+":"+port))
@@ -94,7 +95,7 @@ func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address 
 	fmt.Fprintf(r.Out, "  curl %s %s \\\n    %s\n", shell.Word(address+path), options, body)
 }
 
-// addressOf returns "" for a Gateway without an address.
+// addressOf returns the Gateway's first address as host:port, or "" if the Gateway has no address.
 func addressOf(g *listener.Gateway, port string) string {
 	if len(g.Status.Addresses) == 0 {
 		return ""
@@ -102,7 +103,8 @@ func addressOf(g *listener.Gateway, port string) string {
 	return net.JoinHostPort(g.Status.Addresses[0].Value, port)
 }
 
-// isReachable tells whether this machine needs a forwarded port, as it usually does for a ClusterIP.
+// isReachable reports whether this machine can open a TCP connection to address. If it cannot, as is usual for a
+// ClusterIP, the user needs to forward a port.
 func isReachable(ctx context.Context, address string) bool {
 	if address == "" {
 		return false
@@ -114,7 +116,7 @@ func isReachable(ctx context.Context, address string) bool {
 	return err == nil
 }
 
-// exampleRequest returns a path, and the arguments of curl for the body.
+// exampleRequest returns the URL path of an example request for a task, and the curl arguments that send its body.
 func exampleRequest(task model.Task, name string) (path, body string) {
 	var members string
 	switch task {
@@ -129,6 +131,6 @@ func exampleRequest(task model.Task, name string) (path, body string) {
 	case model.Chat:
 		path, members = "/v1/chat/completions", `"messages": [{"role": "user", "content": "Say hello."}]`
 	}
-	quoted, _ := json.Marshal(name) // A string always has a JSON form.
+	quoted, _ := json.Marshal(name) // Marshaling a string cannot fail.
 	return path, "-H 'Content-Type: application/json' \\\n    -d " + shell.Word(fmt.Sprintf(`{"model": %s, %s}`, quoted, members))
 }

@@ -20,14 +20,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// readQueue reads the flavors of the model's queue, if it has one.
+// readQueue reads the ResourceFlavors of the model's Kueue queue, if the model has a queue.
 func (r *runner) readQueue(ctx context.Context, m *model.Model, c *manifest.Cluster) (err error) {
 	name := manifest.QueueName(m, *c, r.wish)
 	if name == "" {
 		return nil
 	}
 	c.Queue, err = kueueflavors.Read(ctx, r.client, client.ObjectKey{Namespace: c.Namespace, Name: name})
-	// Admission reports that Kueue is not installed.
+	// If Kueue is not installed, the admission webhook reports that later.
 	if errors.As(err, &c.UnreadableQueue) || meta.IsNoMatchError(err) {
 		return nil
 	}
@@ -50,8 +50,8 @@ func (r *runner) checkKueue(ctx context.Context, d decision) (warnings []string,
 	return warnings, err
 }
 
-// noteKueue is checkKueue for a dry run, which prints errors as notes and still prints the manifest. It includes the warnings that
-// applying the manifest to an existing model would cause.
+// noteKueue runs checkKueue for --dry-run. It prints warnings and errors as notes, so that the manifest is still
+// printed. It includes the warnings that applying the manifest to an existing model would cause.
 func (r *runner) noteKueue(ctx context.Context, d decision) {
 	warnings, err := r.checkKueue(ctx, d)
 	if err == nil && d.QueueName != "" {

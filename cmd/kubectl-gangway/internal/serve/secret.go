@@ -24,11 +24,12 @@ const (
 	endpointKey   = "HF_ENDPOINT"
 )
 
-// withAccess returns the wish with what the download needs to reach the model.
+// withAccess returns a copy of the desired options, with the Hugging Face Hub endpoint and the Secret that the Pods
+// need to download the model.
 func (r *runner) withAccess(m *model.Model) (manifest.Options, error) {
 	wish := r.wish
 	if wish.Source.IsOwn() {
-		return wish, nil // The Pods never ask the hub.
+		return wish, nil // The Pods do not download these weights from the Hub.
 	}
 	wish.Network.Hub = r.hub.Endpoint()
 	if r.storeToken && r.hub.Credentials() == nil {
@@ -37,13 +38,14 @@ func (r *runner) withAccess(m *model.Model) (manifest.Options, error) {
 	if len(m.GatedRepositories()) > 0 || r.hub.HasPassword() || r.storeToken {
 		wish.Secret = cmp.Or(wish.Secret, defaultSecret)
 	}
-	if r.hub.IsMirror() && !r.hub.HasPassword() { // With a password, the endpoint belongs in the Secret.
+	if r.hub.IsMirror() && !r.hub.HasPassword() { // An endpoint URL that contains a password goes into the Secret instead.
 		wish.Endpoint = r.hub.Endpoint()
 	}
 	return wish, nil
 }
 
-// secretCommand names the user's variable, and never its value.
+// secretCommand returns the kubectl command that creates the Secret with the user's Hugging Face credentials. The
+// command refers to the user's environment variable, and never contains its value.
 func (r *runner) secretCommand(c *manifest.Choices) string {
 	key := tokenKey
 	if r.hub.HasPassword() {
@@ -52,7 +54,8 @@ func (r *runner) secretCommand(c *manifest.Choices) string {
 	return fmt.Sprintf(`%s --from-literal=%s="$%[2]s"`, r.kubectl(c.Namespace, "create", "secret", "generic", c.Secret), key)
 }
 
-// secretToWrite returns the Secret that --store-token asks for, or nil if the cluster has what the download needs.
+// secretToWrite returns the Secret to create or update for --store-token, or nil if nothing needs to be written.
+// Without --store-token, it returns an error if the download needs a Secret that does not exist.
 func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev1.Secret, error) {
 	if c.DownloadSecret() == "" {
 		return nil, nil
@@ -70,7 +73,8 @@ func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev
 	case err != nil && !isMissing:
 		return nil, fmt.Errorf("read the Secret %q: %w", c.Secret, err)
 	}
-	// Both keys are replaced together, so that the token never goes to the endpoint of an earlier one.
+	// Replace the token and the endpoint together, so that a new token is never sent to the endpoint that was stored
+	// with an earlier token.
 	data := r.hub.Credentials()
 	for key, value := range secret.Data {
 		if key != tokenKey && key != endpointKey {

@@ -1,7 +1,8 @@
-// Package allocation counts the GPUs of a cluster: which are free, who holds the others, and who waits. kubectl gangway gpus and the
-// console both show it. It reads nothing itself.
+// Package allocation counts the GPUs of a cluster: how many are free, which workloads hold the others, and which
+// workloads are waiting for GPUs. Both kubectl gangway gpus and the console show the result. The package works only on
+// its input, and does not call the API server.
 //
-// A figure that the user's permissions do not reveal is nil, and never a guess.
+// A count that the user's permissions do not reveal is nil, rather than an estimate.
 package allocation
 
 import (
@@ -19,34 +20,37 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Input is what the user may read.
+// Input holds the cluster objects that the user has permission to read.
 type Input struct {
 	nodeinventory.Inventory
-	// The models and their routes say which models are idle, and which wait without Pods.
+	// The models and their routes show which models are idle, and which are waiting for GPUs without having Pods.
 	ModelServings []workloadv1alpha1.ModelServing
 	VLLMServices  []aiinfrav1alpha1.VLLMService
 	Routes        []gatewayv1.HTTPRoute
-	// MissingOfModels has the refusals of the API server for these three.
+	// MissingOfModels holds the API server's Forbidden messages from listing ModelServings, VLLMServices and
+	// HTTPRoutes.
 	MissingOfModels []string
 }
 
-// Report is also the output of kubectl gangway gpus -o json.
+// Report describes how the cluster's GPUs are allocated. It is also the output format of kubectl gangway gpus -o json.
 type Report struct {
 	Pools []Pool `json:"types"`
-	// Waiting has the longest wait first.
+	// Waiting lists the workloads that are waiting for GPUs, with the longest wait first.
 	Waiting []Waiter `json:"waiting"`
-	// IsPartial says that the user may not read all Pods or claims, so more GPUs may be held.
+	// IsPartial is true if the user may not read all Pods or ResourceClaims, so more GPUs may be in use than the report
+	// shows.
 	IsPartial bool `json:"partial,omitempty"`
-	// Missing is what the user may not read, in the words of the API server.
+	// Missing holds the API server's error messages for the objects that the user may not read.
 	Missing []string `json:"missing,omitempty"`
 	// Gaps are notes for the user about the effects of Missing, and about other problems that the counts do not show.
 	Gaps []string `json:"-"`
-	// WithoutGPUs is what to say if there are no Pools.
+	// WithoutGPUs is the message to show if there are no Pools.
 	WithoutGPUs string `json:"-"`
 }
 
-// WithoutUnusedShares takes out the kinds of shares and slices that nobody holds or waits for, and names them in a sentence.
-// They stay if the cluster has nothing else, or if the user cannot see all holders.
+// WithoutUnusedShares returns the report without the pools of shared or partitioned GPUs that no workload holds or
+// waits for, and a sentence that names those pools. The pools are kept if the cluster has no others, or if the user
+// cannot see all holders.
 func (c Report) WithoutUnusedShares() (_ Report, sentence string) {
 	var kept []Pool
 	var unused []string
@@ -65,51 +69,56 @@ func (c Report) WithoutUnusedShares() (_ Report, sentence string) {
 	return c, "Not in use: " + words.Join(unused) + "."
 }
 
-// Pool has all GPUs of one Type.
+// Pool describes all GPUs of one Type in the cluster.
 type Pool struct {
 	Type
 	Counts
-	// LargestPod is the most GPUs that one further Pod can get.
+	// LargestPod is the largest number of these GPUs that a new Pod could get, which is the most that are free on one
+	// node.
 	LargestPod *int64 `json:"largestPod"`
-	// Holders has the largest first.
+	// Holders lists the workloads that use these GPUs, with the largest first.
 	Holders []Holder `json:"holders"`
 	// Nodes are sorted by name, with node-9 before node-10.
 	Nodes []Node `json:"nodes"`
 }
 
-// Counts divide GPUs by their state. If all are known, Total is the sum of the others.
+// Counts breaks a number of GPUs down by state. If all counts are known, Total is the sum of the others.
 type Counts struct {
 	Total *int64 `json:"total"`
 	Free  *int64 `json:"free"`
-	// Held are the GPUs of the Pods that the user may read.
+	// Held is the number of GPUs that are allocated to Pods which the user may read.
 	Held int64 `json:"held"`
-	// Unavailable GPUs are neither held nor free: they are unhealthy, or their node takes no Pod.
+	// Unavailable is the number of GPUs that are neither held nor free, because they are unhealthy or their node does
+	// not accept new Pods.
 	Unavailable *int64 `json:"unavailable"`
 }
 
-// Node has the GPUs of one Type on a node.
+// Node describes the GPUs of one Type on one node.
 type Node struct {
 	Name string `json:"name"`
 	Counts
-	// Obstacle says why GPUs are unavailable.
+	// Obstacle is the reason why GPUs on the node are unavailable, such as "cordoned".
 	Obstacle string `json:"obstacle,omitempty"`
 	// Taints are the keys of the taints that a Pod must tolerate.
 	Taints  []string `json:"taints,omitempty"`
 	Holders []Holder `json:"holders"`
 }
 
-// Holder is a model, or an object of another tool, whose Pods have GPUs. It can also be a ResourceClaim without Pods.
+// Holder is a workload whose Pods have GPUs allocated: a model, or an object that another tool manages. It can also be
+// a ResourceClaim without Pods.
 type Holder struct {
 	modelinfo.ID
 	GPUs int64 `json:"gpus"`
 	Pods int   `json:"pods"`
-	// Stopping are the GPUs whose Pods have been deleted, and still run.
+	// Stopping is the number of GPUs held by Pods that have been deleted but are still running.
 	Stopping int64 `json:"stopping,omitempty"`
-	// IsIdle says that the Gateway reports no requests for the model. It reports only on models with scaleToZero.
+	// IsIdle is true if the Gateway reports that the model is not receiving requests. The Gateway reports this only for
+	// models with scaleToZero.
 	IsIdle bool `json:"idle,omitempty"`
 }
 
-// State returns what is worth saying of a Holder, or "".
+// State returns the holder's state for display, such as "idle" or "stopping". It returns "" if there is nothing to
+// note.
 func (h Holder) State() string {
 	switch {
 	case h.Stopping == h.GPUs:
@@ -122,7 +131,7 @@ func (h Holder) State() string {
 	return ""
 }
 
-// Sum returns the figures of several Holders, with the owner of the first.
+// Sum adds up the GPU and Pod counts of holders, which must not be empty. The result has the ID of the first holder.
 func Sum(holders []Holder) Holder {
 	sum := holders[0]
 	for _, h := range holders[1:] {
@@ -131,7 +140,7 @@ func Sum(holders []Holder) Holder {
 	return sum
 }
 
-// CountIdle returns how many of some Holders are idle.
+// CountIdle returns the number of idle holders.
 func CountIdle(holders []Holder) (idle int) {
 	for _, h := range holders {
 		if h.IsIdle {
@@ -141,7 +150,7 @@ func CountIdle(holders []Holder) (idle int) {
 	return idle
 }
 
-// Of takes time in proportion to the nodes and Pods.
+// Of builds the allocation report from in. Its running time is proportional to the number of nodes and Pods.
 func Of(in Input) Report {
 	c := Report{Pools: []Pool{}, Waiting: waiters(in), IsPartial: !in.AllPods, Missing: slices.Concat(in.Missing, in.MissingOfModels), Gaps: gaps(in)}
 	nodes := nodesOfCluster
@@ -176,7 +185,8 @@ func newPool(t Type, nodes []Node) Pool {
 	return p
 }
 
-// add adds a figure that is known for all nodes, or for none.
+// add adds a node's count to a sum, where nil means unknown. It relies on a count being known either for all nodes or
+// for none.
 func add(sum, n *int64) *int64 {
 	if sum == nil || n == nil {
 		return n
@@ -184,7 +194,7 @@ func add(sum, n *int64) *int64 {
 	return new(*sum + *n)
 }
 
-// sumByOwner returns one Holder for each owner, the largest first.
+// sumByOwner merges holders into one Holder per owner, sorted by GPU count with the largest first.
 func sumByOwner(holders []Holder) []Holder {
 	byOwner := map[modelinfo.ID][]Holder{}
 	for _, h := range holders {

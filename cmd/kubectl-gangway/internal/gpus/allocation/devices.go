@@ -14,14 +14,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// deviceGroup is the DRA devices of one Type on a node.
+// deviceGroup holds the DRA devices of one Type on a node.
 type deviceGroup struct {
 	offered, held []*dra.Device
 	holders       []Holder
 }
 
 func typeOfDevice(d *dra.Device) Type {
-	// The device plugin's labels have dashes for spaces, and a product should have one name in a cluster with both mechanisms.
+	// The device plugin's labels replace spaces with dashes. Do the same, so that a product has one name in a cluster
+	// that uses both the device plugin and DRA.
 	t := Type{Resource: capacity.ResourceOf(d), Product: productName(d.Product())}
 	if d.Type() == dra.TypeMIG {
 		t.Part = strings.TrimSpace("MIG slice " + d.Profile())
@@ -59,7 +60,8 @@ func addDevices(byType map[Type][]Node, in Input, name string, node *capacity.No
 			case free+n.Held < total:
 				n.Obstacle = "partitioned"
 			}
-			// Claims keep their devices while a driver restarts, and its slices can then be missing.
+			// ResourceClaims keep their devices while a driver restarts, but the driver's ResourceSlices can be missing
+			// during that time.
 			total = max(total+withdrawn, free+n.Held)
 			lost := min(taken, free)
 			total, free, taken = total-lost, free-lost, taken-lost
@@ -78,7 +80,8 @@ func countWithdrawn(catalog *dra.Catalog, held []*dra.Device) (count int64) {
 	return count
 }
 
-// contestedGPUs warns about the nodes on which both the device plugin and DRA allocate the same GPUs.
+// contestedGPUs returns a warning about the nodes on which both the device plugin and DRA allocate the same GPUs, if
+// there are any.
 func contestedGPUs(in Input) []string {
 	if in.Cluster == nil {
 		return nil
@@ -98,7 +101,7 @@ func contestedGPUs(in Input) []string {
 
 func isTainted(d *dra.Device) bool { return !d.IsTolerated(nil) }
 
-// groupDevices also returns all devices that are held on the node.
+// groupDevices groups the DRA GPUs of a node by Type. It also returns all GPUs on the node that ResourceClaims hold.
 func groupDevices(resources *capacity.DRA, node string, idle map[modelinfo.ID]bool) (groups map[Type]*deviceGroup, held []*dra.Device) {
 	groups = map[Type]*deviceGroup{}
 	groupOf := func(d *dra.Device) *deviceGroup {
@@ -117,7 +120,7 @@ func groupDevices(resources *capacity.DRA, node string, idle map[modelinfo.ID]bo
 			g.offered = append(g.offered, d)
 		}
 	}
-	// Pods that share a claim hold the same devices, which count once for each owner and once for the node.
+	// Pods that share a ResourceClaim hold the same devices. Count each device once per owner, and once for the node.
 	ofOwner := map[modelinfo.ID][]*dra.Device{}
 	for _, h := range resources.Holdings(node) {
 		owner, gpus := capacity.OwnerOf(h.Holder), map[*deviceGroup]int64{}

@@ -7,7 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/forbidden"
 )
 
-// gaps returns a sentence for each thing that the user's permissions hide, or that the figures leave out.
+// gaps returns a note for each piece of information that the user's permissions hide, or that the counts do not take
+// into account.
 func gaps(in Input) (gaps []string) {
 	switch {
 	case in.Cluster == nil:
@@ -30,7 +31,8 @@ func gaps(in Input) (gaps []string) {
 	return gaps
 }
 
-// withoutGPUs says no more than the user can know.
+// withoutGPUs returns the message for a report without any GPUs. The message claims only what the user's permissions
+// reveal.
 func withoutGPUs(in Input) string {
 	switch {
 	case in.Cluster != nil:

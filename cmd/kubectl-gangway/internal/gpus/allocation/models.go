@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// reports returns the conditions that Gangway's own Gateway has set on the route of each model.
+// routeConditions returns, for each model, the conditions that Gangway's Gateway has set on the model's HTTPRoute.
 func reports(routes []gatewayv1.HTTPRoute) map[modelinfo.ID][]metav1.Condition {
 	byModel := map[modelinfo.ID][]metav1.Condition{}
 	for i := range routes {
@@ -45,7 +45,8 @@ func idleModels(in Input) map[modelinfo.ID]bool {
 	return idle
 }
 
-// waitersWithoutPods returns the models that wait for their turn, or for a quota.
+// waitersWithoutPods returns the models that need GPUs but have no pending Pods to show it, because they are waiting to
+// be swapped in or a quota rejects their Pods.
 func waitersWithoutPods(in Input) []Waiter {
 	waiters, reported := []Waiter{}, reports(in.Routes)
 	add := func(object client.Object) {
@@ -62,7 +63,8 @@ func waitersWithoutPods(in Input) []Waiter {
 		case awaitsTurn:
 			waiters = append(waiters, newWaiter(in.DRA, owner, WaitingForTurn, pods, swapstate.Read(reported[owner]).WaitsSince))
 		default:
-			// A model with all its replicas lacks the further replica of a rollout or a drain.
+			// If the model already has all of its replicas, the quota rejected the extra replica for a rollout or a
+			// drain.
 			missing := max(1, int(model.Replicas)-countPodsWithGPUs(in.DRA, in.Pods, owner)/len(pods))
 			waiters = append(waiters, refusedWaiter(in.DRA, owner, pods, missing, conditions[refusal].LastTransitionTime.Time))
 		}
@@ -76,7 +78,8 @@ func waitersWithoutPods(in Input) []Waiter {
 	return waiters
 }
 
-// refusedWaiter takes the Pods of one replica, and the number of replicas that a quota refuses.
+// quotaWaiter returns the Waiter for a model whose replicas a quota rejects. pods are the Pods of one replica, and
+// replicas is the number of rejected replicas.
 func refusedWaiter(dra *capacity.DRA, owner modelinfo.ID, pods []*corev1.Pod, replicas int, since time.Time) Waiter {
 	if owner.Kind == modelinfo.VLLMService {
 		return newWaiter(dra, owner, QuotaExceeded, slices.Repeat(pods, min(replicas, names.MaxPods)), since)
@@ -116,7 +119,8 @@ func GPUsOfReplica(dra *capacity.DRA, model client.Object) (sum int64) {
 	return sum
 }
 
-// ExtraGPUs returns the GPUs of the Pods that a model has beyond its spec, such as the surge of a rollout.
+// ExtraGPUs returns the number of GPUs requested by the Pods that a model has in addition to its desired replicas, such
+// as the surge of a rollout.
 func ExtraGPUs(dra *capacity.DRA, model client.Object) (sum int64) {
 	for _, t := range templates(model) {
 		sum += t.extra * dra.Requests(t.pod).GPUs()
@@ -129,10 +133,11 @@ func UsesClaims(model client.Object) bool {
 	return slices.ContainsFunc(templates(model), func(t template) bool { return podstate.UsesClaims(t.pod) })
 }
 
-// template is a kind of Pod.
+// template is one of a model's Pod templates, with the number of Pods that are created from it.
 type template struct {
 	pod *corev1.Pod
-	// count is the number of such Pods in one replica of the model. extra is the number that the whole model has beyond its spec.
+	// count is the number of Pods with this template in one replica of the model. extra is the number of such Pods that
+	// the whole model has in addition to its desired replicas.
 	count, extra int64
 }
 
@@ -146,7 +151,7 @@ func templates(model client.Object) (all []template) {
 		for _, role := range m.Status.Roles {
 			existing[role.Name] = int64(role.Replicas)
 		}
-		for _, role := range engineplugin.Expand(m).Spec.Template.Roles { // The plugin of an engine writes the template of workers.
+		for _, role := range engineplugin.Expand(m).Spec.Template.Roles { // An engine plugin generates the worker template.
 			replicas, workers := int64(ptr.Deref(role.Replicas, 1)), int64(role.WorkerReplicas)
 			extra := max(0, existing[role.Name]-replicas*int64(ptr.Deref(m.Spec.Replicas, 1)))
 			all = append(all, template{podOf(role.EntryTemplate.Spec), replicas, extra})

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// nodesOfCluster returns the nodes that have GPUs. A node with two types is in both lists.
+// nodesOfCluster returns the nodes that have GPUs, grouped by GPU type. A node with two types appears in both lists.
 func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	byType := map[Type][]Node{}
 	for i := range in.Cluster.Nodes {
@@ -36,7 +36,8 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 				n.Obstacle = "unhealthy"
 			}
 			n.count(node, total, free, in.AllPods)
-			// A kubelet keeps the name of a resource that its device plugin no longer offers.
+			// The kubelet keeps listing a resource after its device plugin has stopped offering it, so skip resources
+			// without any GPUs.
 			if *n.Total > 0 {
 				t := typeOf(resource, node.Labels)
 				byType[t] = append(byType[t], n)
@@ -47,7 +48,8 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	return byType
 }
 
-// nodesOfPods is for a user who may not read the nodes. It returns the nodes that the Pods name.
+// nodesOfPods returns the nodes that Pods with GPUs are bound to, grouped by GPU type. It replaces nodesOfCluster when
+// the user may not list nodes.
 func nodesOfPods(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	podsByNode := map[string][]*corev1.Pod{}
 	for i := range in.Pods {
@@ -66,7 +68,7 @@ func nodesOfPods(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	return byType
 }
 
-// holdersOf returns a Holder for each Pod and each of its resources that is a GPU from a device plugin.
+// holdersOf returns one Holder for each Pod that requests a GPU resource from a device plugin, grouped by resource.
 func holdersOf(dra *capacity.DRA, pods []*corev1.Pod, idle map[modelinfo.ID]bool) map[corev1.ResourceName][]Holder {
 	holders := map[corev1.ResourceName][]Holder{}
 	for _, pod := range pods {
@@ -94,7 +96,8 @@ func newHolder(pod *corev1.Pod, gpus int64, idle map[modelinfo.ID]bool) Holder {
 	return h
 }
 
-// namesGPU spares most Pods of a cluster the costly sum of their requests. A container cannot request a GPU without a limit.
+// hasGPULimit reports whether any of a Pod's containers has a GPU limit. A container cannot request a GPU without a
+// limit, so this check avoids the costly summing of requests for most Pods in a cluster.
 func namesGPU(pod *corev1.Pod) bool {
 	for _, containers := range [][]corev1.Container{pod.Spec.Containers, pod.Spec.InitContainers} {
 		for i := range containers {
@@ -116,7 +119,8 @@ func newNode(name string, holders []Holder) Node {
 	return n
 }
 
-// count records the node's total and what makes its GPUs unusable. It records the free GPUs only if all holders are known.
+// count records the node's GPU total, its taints, and any node condition that makes its GPUs unusable. It records the
+// free and unavailable GPUs only if all holders are known.
 func (n *Node) count(node *capacity.Node, total, free int64, hasAllHolders bool) {
 	n.Total = &total
 	switch {
@@ -131,7 +135,7 @@ func (n *Node) count(node *capacity.Node, total, free int64, hasAllHolders bool)
 		n.Free, n.Unavailable = new(free), new(*n.Total-n.Held-free)
 	}
 	for _, taint := range node.Spec.Taints {
-		// The taints of Kubernetes repeat the Obstacle.
+		// Kubernetes' built-in taints would only repeat the Obstacle.
 		isRepetition := n.Obstacle != "" && strings.HasPrefix(taint.Key, "node.kubernetes.io/")
 		if taint.Effect != corev1.TaintEffectPreferNoSchedule && !isRepetition {
 			n.Taints = append(n.Taints, taint.Key)

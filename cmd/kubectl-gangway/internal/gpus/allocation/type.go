@@ -10,12 +10,14 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 )
 
-// Type tells GPUs apart that cannot stand in for each other.
+// Type identifies a kind of GPU. GPUs of different Types are not interchangeable.
 type Type struct {
 	Resource corev1.ResourceName `json:"resource"`
-	// Product is from a label of the node, or from a DRA device. It is empty if there is none, or if it cannot be read.
+	// Product is the product name from a node label or a DRA device. It is empty if neither states a product, or if the
+	// user may not read them.
 	Product string `json:"product,omitempty"`
-	// Part says what one unit of the resource is, such as "MIG slice 1g.10gb". It is empty for a whole GPU.
+	// Part describes the slice or share that one unit of the resource provides, such as "MIG slice 1g.10gb". It is
+	// empty for a whole GPU.
 	Part string `json:"part,omitempty"`
 }
 
@@ -36,7 +38,7 @@ func (t Type) compare(other Type) int {
 	return cmp.Or(cmp.Compare(t.Resource, other.Resource), cmp.Compare(t.Product, other.Product), cmp.Compare(t.Part, other.Part))
 }
 
-// typeOf takes the labels of a node.
+// typeOf returns the Type of a GPU resource on a node with the given labels.
 func typeOf(resource corev1.ResourceName, labels map[string]string) Type {
 	gpu := gpulabels.Read(resource, labels)
 	var parts []string

@@ -19,37 +19,43 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// What a Waiter waits for.
+// These are the values of Waiter.Reason.
 const (
-	// NotScheduled: its Pods exist, and have no node.
+	// NotScheduled means that the workload's Pods exist, but are not bound to a node.
 	NotScheduled = "NotScheduled"
-	// WaitingForTurn: the model stays asleep, with its requests held, until it has room.
+	// WaitingForTurn means that the model is waiting to be swapped in. It stays scaled to zero, and its requests are
+	// buffered, until there are free GPUs for it.
 	WaitingForTurn = "WaitingForTurn"
-	// QuotaExceeded: a ResourceQuota refuses Pods of the model, or their ResourceClaims, so they do not exist.
+	// QuotaExceeded means that a ResourceQuota rejects the model's Pods or their ResourceClaims, so they cannot be
+	// created.
 	QuotaExceeded = "QuotaExceeded"
 )
 
-// Waiter is an owner that lacks GPUs. If its gangs have different needs, there is a Waiter for each need.
+// Waiter is a workload that is waiting for GPUs. If its gangs (groups of Pods that are scheduled together) have
+// different needs, there is one Waiter for each need.
 type Waiter struct {
 	modelinfo.ID
 	Reason string `json:"reason"`
-	// FullQueue is the Volcano or Kueue queue that Pods which are NotScheduled are waiting for, or is empty.
+	// FullQueue is the Volcano or Kueue queue that the unscheduled Pods are waiting for. It is empty if they are not
+	// waiting for a queue.
 	FullQueue string `json:"fullQueue,omitempty"`
-	// Gangs is the number of ServingGroups that each have the Need. It is 1 for other kinds.
+	// Gangs is the number of waiting ServingGroups, each of which requires Need. It is 1 for a workload that is not a
+	// ModelServing.
 	Gangs int `json:"gangs"`
-	// Need is, for example, "3 Pods with 8 nvidia.com/gpu each".
+	// Need describes what one gang requires, such as "3 Pods with 8 nvidia.com/gpu each".
 	Need string `json:"need"`
-	// GPUs is the sum for all Gangs, by resource.
+	// GPUs is the number of GPUs that all gangs request together, by resource.
 	GPUs map[corev1.ResourceName]int64 `json:"gpus"`
-	// Products are the GPU products that the nodeSelectors or the claims of the Pods ask for.
+	// Products are the GPU products that the Pods' nodeSelectors or ResourceClaims ask for.
 	Products []string `json:"products,omitempty"`
-	// Since is zero for a model that waits for its turn, if the user may not read its route.
+	// Since is when the wait began. It is zero for a model that is waiting to be swapped in, if the user may not read
+	// the model's HTTPRoute.
 	Since metav1.Time `json:"since"`
-	// GPUsOfPods has the number for each Pod of one gang, the largest first.
+	// GPUsOfPods holds the GPU count of each Pod in one gang, with the largest first.
 	GPUsOfPods []int64 `json:"-"`
 }
 
-// State returns the Reason in words.
+// State returns a human-readable description of what the workload is waiting for.
 func (w Waiter) State() string {
 	switch {
 	case w.Reason == WaitingForTurn:
@@ -62,7 +68,7 @@ func (w Waiter) State() string {
 	return "not scheduled"
 }
 
-// Age returns how long it has waited.
+// Age returns how long the workload has been waiting, in human-readable form, or "unknown".
 func (w Waiter) Age(now time.Time) string {
 	if w.Since.IsZero() {
 		return "unknown"
@@ -70,7 +76,8 @@ func (w Waiter) Age(now time.Time) string {
 	return duration.HumanDuration(max(now.Sub(w.Since.Time), 0))
 }
 
-// Needs returns the Need with the Gangs and the Products.
+// Needs describes everything that the workload is waiting for: Need, together with the number of gangs and the GPU
+// products.
 func (w Waiter) Needs() string {
 	text := w.Need
 	if w.Gangs > 1 {
@@ -95,7 +102,7 @@ func waiters(in Input) []Waiter {
 		case capacity.AwaitsKueue(oldest):
 			w.FullQueue = oldest.Labels[kueuepod.LabelQueue]
 		case limit == nil:
-		case limit.Kind == capacity.KindQuota: // The quota has admitted the Pods, but not their claims.
+		case limit.Kind == capacity.KindQuota: // The quota has admitted the Pods, but not their ResourceClaims.
 			w.Reason = QuotaExceeded
 		default:
 			w.FullQueue = limit.Name
@@ -116,7 +123,7 @@ type gang struct {
 	group string
 }
 
-// pendingGangs returns the Pods that ask for GPUs and have no node.
+// pendingGangs returns the Pods that request GPUs and are not bound to a node, grouped by gang.
 func pendingGangs(dra *capacity.DRA, pods []corev1.Pod) map[gang][]*corev1.Pod {
 	gangs := map[gang][]*corev1.Pod{}
 	for i := range pods {
@@ -128,7 +135,7 @@ func pendingGangs(dra *capacity.DRA, pods []corev1.Pod) map[gang][]*corev1.Pod {
 	return gangs
 }
 
-// newWaiter takes the Pods of one gang that ask for GPUs.
+// newWaiter returns the Waiter for a single gang. pods are the gang's Pods that request GPUs.
 func newWaiter(dra *capacity.DRA, owner modelinfo.ID, reason string, pods []*corev1.Pod, since time.Time) Waiter {
 	w := Waiter{ID: owner, Reason: reason, Gangs: 1, Need: dra.Need(pods), GPUs: map[corev1.ResourceName]int64{}, Since: metav1.NewTime(since)}
 	products := map[string]bool{}
@@ -151,7 +158,8 @@ func newWaiter(dra *capacity.DRA, owner modelinfo.ID, reason string, pods []*cor
 	return w
 }
 
-// plus adds other gangs with the same need. The zero Waiter has none.
+// plus merges w with others, a Waiter whose gangs have the same need, and keeps the earlier start time. others may be
+// the zero Waiter.
 func (w Waiter) plus(others Waiter) Waiter {
 	w.Gangs += others.Gangs
 	for resource, gpus := range others.GPUs {

@@ -1,4 +1,4 @@
-// Package gpustest has clusters with GPUs for the tests of kubectl gangway gpus and of the console.
+// Package gpustest builds fake clusters with GPUs for the tests of kubectl gangway gpus and the console.
 package gpustest
 
 import (
@@ -25,23 +25,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// NVIDIA is the resource of most GPUs here.
+// NVIDIA is the resource name of most GPUs in the test clusters.
 const NVIDIA corev1.ResourceName = "nvidia.com/gpu"
 
-// Now is the time of the clusters.
+// Now is the fixed current time in the test clusters.
 var Now = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
-// Cluster has objects. A pointer that a method returns is valid until the next object of that kind is added.
+// Cluster holds the objects of a fake cluster. A pointer that one of its methods returns is valid until the next object
+// of that kind is added.
 type Cluster struct {
 	Nodes  []corev1.Node
 	Pods   []corev1.Pod
 	Models []workloadv1alpha1.ModelServing
 	Routes []gatewayv1.HTTPRoute
-	// DRA is nil for a cluster with device plugins only.
+	// DRA holds the cluster's DRA objects. It is nil if the cluster uses only device plugins.
 	DRA *nvidia.Objects
 }
 
-// Node adds one that is Ready. labels are as in key=value.
+// Node adds a Ready node with the given GPUs. Each label has the form key=value.
 func (c *Cluster) Node(name string, gpu corev1.ResourceName, gpus int64, labels ...string) *corev1.Node {
 	offered := corev1.ResourceList{corev1.ResourcePods: resource.MustParse("110"), corev1.ResourceCPU: resource.MustParse("96"), gpu: *resource.NewQuantity(gpus, resource.DecimalSI)}
 	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{}}, Status: corev1.NodeStatus{
@@ -55,7 +56,8 @@ func (c *Cluster) Node(name string, gpu corev1.ResourceName, gpus int64, labels 
 	return &c.Nodes[len(c.Nodes)-1]
 }
 
-// Pod adds one of an owner such as team/ms/llama or team/job/train. Without a node, it has waited for five minutes.
+// Pod adds a Pod that was created five minutes ago. owner has the form namespace/kind/name, such as team/ms/llama or
+// team/job/train. If node is empty, the Pod is unscheduled.
 func (c *Cluster) Pod(owner, node string, gpu corev1.ResourceName, gpus int64) *corev1.Pod {
 	parts := strings.Split(owner, "/")
 	namespace, kind, name := parts[0], parts[1], parts[2]
@@ -80,7 +82,7 @@ func (c *Cluster) Pod(owner, node string, gpu corev1.ResourceName, gpus int64) *
 	return &c.Pods[len(c.Pods)-1]
 }
 
-// Route adds that of a ModelServing, with what the Gateway reports.
+// Route adds the HTTPRoute of a ModelServing, with the conditions that the Gateway reports on it.
 func (c *Cluster) Route(namespace, model string, conditions ...metav1.Condition) {
 	c.Routes = append(c.Routes, gatewayv1.HTTPRoute{
 		ObjectMeta: metav1.ObjectMeta{
@@ -93,12 +95,13 @@ func (c *Cluster) Route(namespace, model string, conditions ...metav1.Condition)
 	})
 }
 
-// Idle says that a ModelServing has had no request for its yieldSeconds.
+// Idle adds an HTTPRoute which reports that a ModelServing has not received a request for its yieldSeconds.
 func (c *Cluster) Idle(namespace, model string) {
 	c.Route(namespace, model, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: swapstate.ReasonSpare})
 }
 
-// ModelWaitingForSwap adds a ModelServing of two Pods that fell asleep an hour ago, and has waited for its turn for 20 seconds.
+// ModelWaitingForSwap adds a two-Pod ModelServing that scaled to zero an hour ago, and has been waiting to be swapped
+// in for 20 seconds.
 func (c *Cluster) ModelWaitingForSwap(namespace, name, gpusOfPod string) {
 	asleep := metav1.Condition{
 		Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonWaitingForTurn, LastTransitionTime: metav1.NewTime(Now.Add(-time.Hour)),
@@ -109,7 +112,7 @@ func (c *Cluster) ModelWaitingForSwap(namespace, name, gpusOfPod string) {
 	c.Route(namespace, name, *waiting.Condition(), metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue, Reason: asleep.Reason})
 }
 
-// Input returns what an administrator reads.
+// Input returns the cluster's objects as an administrator with full read access would see them.
 func (c *Cluster) Input() allocation.Input {
 	var rules capacity.Rules
 	if c.DRA != nil {
@@ -121,7 +124,7 @@ func (c *Cluster) Input() allocation.Input {
 	}
 }
 
-// Objects returns all of them.
+// Objects returns all of the cluster's objects in one list.
 func (c *Cluster) Objects() (all []client.Object) {
 	for i := range c.Nodes {
 		all = append(all, &c.Nodes[i])
@@ -148,7 +151,7 @@ func pointers[T any](items []T) (all []client.Object) {
 	return all
 }
 
-// WithDRA replaces NVIDIA's device plugin with its DRA driver.
+// WithDRA converts the cluster's nodes, Pods and models from NVIDIA's device plugin to its DRA driver, and returns c.
 func (c *Cluster) WithDRA() *Cluster {
 	c.DRA = nvidia.Migrate(c.Nodes, c.Pods)
 	for i := range c.Models {
@@ -163,7 +166,7 @@ func (c *Cluster) WithDRA() *Cluster {
 	return c
 }
 
-// Small has four nodes with GPUs, and the namespaces chat and research.
+// Small returns a cluster with four GPU nodes, and workloads in the namespaces chat and research.
 func Small() *Cluster {
 	c := &Cluster{}
 	for i := range 4 {
@@ -186,7 +189,8 @@ func Small() *Cluster {
 	return c
 }
 
-// Large has 30 Pods for each node. Of ten nodes, one has L4s, and the others H100s.
+// Large returns a cluster with the given number of nodes, and 30 Pods per node. Every tenth node has L4 GPUs, and the
+// others have H100s.
 func Large(nodes int) *Cluster {
 	c, random := &Cluster{}, rand.New(rand.NewPCG(1, 2))
 	owner := func(n int) string {

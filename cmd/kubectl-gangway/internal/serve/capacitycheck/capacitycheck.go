@@ -1,7 +1,9 @@
-// Package capacitycheck says what the Pods of a model from serve must wait for in a full cluster.
+// Package capacitycheck works out what the Pods of a model from kubectl gangway serve would have to wait for in a full
+// cluster.
 //
-// A wait that harms nobody gets a note. A change that would replace running Pods and then not finish is refused, unless the
-// user accepts a downtime: with a surge it would never take effect, and without one it would leave the model down.
+// A wait that does no harm results in a note. A change that would replace running Pods and could not finish is
+// rejected, unless the user accepts downtime. With a surge, such a change would never take effect, and without a surge
+// it would leave the model down.
 package capacitycheck
 
 import (
@@ -23,33 +25,38 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Change is a model that is about to be written.
+// Change describes a model that is about to be created or updated, and the capacity that it needs.
 type Change struct {
 	Model   *workloadv1alpha1.ModelServing
 	Demands footprint.Demands
-	// Neighbours are the models of its namespace.
+	// Neighbours are the models in the same namespace.
 	Neighbours []route.Input
-	// QuotaForSurge says what a quota lacks for the Pods of Surge, or is empty.
+	// QuotaForSurge describes the quota that is missing for the Pods that Surge returns. It is empty if no quota is
+	// missing.
 	QuotaForSurge string
-	// QuotaForReplica says why Kueue could never admit one new replica, although it has admitted the old ones, or is empty.
+	// QuotaForReplica explains why Kueue could never admit even one new replica, although it has admitted the old
+	// replicas. It is empty if there is no such problem.
 	QuotaForReplica string
 	AllowsDowntime  bool
-	// IsNoted says that the user knows already that the nodes are too few.
+	// IsNoted is true if the user has already been told that the cluster has too few nodes.
 	IsNoted bool
 }
 
-// Refusal says what a change needs, and how to get on.
+// Refusal is the error for a change that is rejected for lack of capacity or quota. It says what the change needs, and
+// how the user can proceed.
 type Refusal string
 
 func (r Refusal) Error() string { return string(r) }
 
-// OfNewModel returns the demands of a model that does not exist yet. serve writes one role, whose workers are like its entry.
+// OfNewModel returns the capacity demands of a model that does not exist yet. It treats all Pods as identical, because
+// serve generates a single role whose workers match its entry Pod.
 func OfNewModel(ms *workloadv1alpha1.ModelServing) footprint.Demands {
 	pod := footprint.NewPodOf(ms, map[string]string{podmeta.LabelModelServing: ms.Name}, ms.Spec.Template.Roles[0].EntryTemplate.Spec)
 	return footprint.Demands{AtEnd: footprint.Demand{Pods: slices.Repeat([]*corev1.Pod{pod}, footprint.CountPods(ms))}}
 }
 
-// Surge returns the Pods that the rollout starts before it stops any.
+// Surge returns the Pods that the rollout starts before it stops any old Pods. It returns nil if the rollout stops Pods
+// first, or if downtime is allowed.
 func (c Change) Surge() []*corev1.Pod {
 	if len(c.Demands.AtFirst.Gone) > 0 || c.AllowsDowntime {
 		return nil
@@ -57,7 +64,8 @@ func (c Change) Surge() []*corev1.Pod {
 	return c.Demands.AtFirst.Pods
 }
 
-// Analyze returns notes, or a Refusal.
+// Analyze checks a change against the cluster's free capacity and quotas. It returns notes about what the Pods must
+// wait for, or a Refusal if the change must not be applied.
 func Analyze(c Change, view capacity.View) (notes []string, refusal error) {
 	atEnd, atFirst := c.Demands.AtEnd, c.Demands.AtFirst
 	if len(atEnd.Pods) == 0 {
@@ -66,7 +74,7 @@ func Analyze(c Change, view capacity.View) (notes []string, refusal error) {
 	if c.QuotaForReplica != "" && !c.AllowsDowntime {
 		return nil, c.refuse("for its quota: "+c.QuotaForReplica, "to stop the old Pods anyway", []string{"ask for a higher quota"})
 	}
-	if namespacecheck.UsesSwapping(c.Model) { // Other models are swapped out for only one replica.
+	if namespacecheck.UsesSwapping(c.Model) { // Swapping frees GPUs for only one replica, so check only that replica.
 		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(modelinfo.PodsPerGroup(&c.Model.Spec)))], footprint.Demand{}
 	}
 	explain := c.explainer(view)
@@ -87,7 +95,8 @@ func Analyze(c Change, view capacity.View) (notes []string, refusal error) {
 	return c.judgeSurge(view, first.HasRoom)
 }
 
-// judgeSurge is for a change for which the nodes lack nothing, as far as is known.
+// analyzeSurge checks the rollout's surge when the nodes are not known to lack capacity. It rejects the change if a
+// quota is too small for the surge, and returns a note if the nodes' free capacity is unknown.
 func (c Change) judgeSurge(view capacity.View, hasRoom bool) (notes []string, refusal error) {
 	switch surge := c.Surge(); {
 	case c.QuotaForSurge != "":
@@ -100,8 +109,9 @@ func (c Change) judgeSurge(view capacity.View, hasRoom bool) (notes []string, re
 	return nil, nil
 }
 
-// explainer returns the estimate for a demand, which is empty if nothing is known. It leaves out the Pods that go by
-// themselves. It also leaves out the nodes that serve has not selected, or it would advise GPUs that are too small.
+// explainer returns a function that estimates whether a demand fits into the cluster. The estimate is empty if nothing
+// is known. It ignores Pods that will free their resources anyway, because they are terminating or can be swapped out.
+// It also ignores the nodes that serve has not selected, to avoid recommending GPUs that are too small.
 func (c Change) explainer(view capacity.View) func(footprint.Demand) capacity.Account {
 	view = view.Without(func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || c.givesWay(pod) })
 	if footprint.KnowsNodes(view) {
@@ -115,11 +125,11 @@ func (c Change) explainer(view capacity.View) func(footprint.Demand) capacity.Ac
 	}
 }
 
-// selected returns the nodes that the model's Pods select, or all nodes if the Pods select none.
+// selected returns the nodes that match the Pods' node selector and affinity, or all nodes if none matches.
 func (c Change) selected(nodes []capacity.Node) []capacity.Node {
 	affinity := nodeaffinity.GetRequiredNodeAffinity(c.Demands.AtEnd.Pods[0])
 	selected := slices.DeleteFunc(slices.Clone(nodes), func(node capacity.Node) bool {
-		matches, _ := affinity.Match(node.Node) // Admission has checked the terms.
+		matches, _ := affinity.Match(node.Node) // The terms are valid, because admission has checked them.
 		return !matches
 	})
 	if len(selected) == 0 {
@@ -128,7 +138,8 @@ func (c Change) selected(nodes []capacity.Node) []capacity.Node {
 	return selected
 }
 
-// givesWay reports whether a Pod belongs to a model that takes turns with this model.
+// yieldsGPUs reports whether a Pod would yield its GPUs to this model through model swapping. Both models must use
+// swapping, and be in the same namespace.
 func (c Change) givesWay(pod *corev1.Pod) bool {
 	if pod.Namespace != c.Model.Namespace || !namespacecheck.UsesSwapping(c.Model) {
 		return false
@@ -148,7 +159,8 @@ func (c Change) stopsRunningPods(view capacity.View) bool {
 	return false
 }
 
-// describe completes "the model must wait".
+// describe returns the end of a sentence that begins with "the model must wait". It says what is lacking, what the Pods
+// need, and why they do not fit.
 func describe(view capacity.View, a capacity.Account, d footprint.Demand, needs string) string {
 	return fmt.Sprintf("for %s: %s %s; %s", a.Lack, needs, view.Need(d.Pods), strings.Join(a.Why, "; "))
 }

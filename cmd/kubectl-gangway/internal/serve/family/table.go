@@ -1,23 +1,24 @@
 package family
 
-// What several rows share.
+// These conditions are shared by several rows of Table.
 var (
 	deepSeekV3 = ofType("deepseek_v3", "deepseek_v32")
 	kimi       = either(has("<|tool_calls_section_begin|>"), ofType("kimi_k2*"))
 	mistral    = either(has("[TOOL_CALLS]"), mistralTokenizer)
 	lfm        = either(has("<|tool_call_start|>"), ofType("lfm2*"))
-	// xmlCalls are written as <function=NAME><parameter=KEY>, and jsonCalls as JSON in <tool_call>.
+	// xmlCalls matches models that write tool calls as <function=NAME><parameter=KEY>. jsonCalls matches models that
+	// write them as JSON inside <tool_call>.
 	xmlCalls  = has("<function=", "<parameter=")
 	jsonCalls = either(all(has("<tool_call>"), not(has("<arg_key>"))), all(noTemplate, ofType("qwen2", "qwen3*")))
 )
 
-// Table has the parsers of the makers' recipes and of the engines' documentation. The first row that includes a model counts,
-// so a special case stands before the general one.
+// Table lists the known families, with the parsers that the model makers' recipes and the engines' documentation
+// recommend. The first matching row wins, so special cases come before general ones.
 var Table = []Family{
 	{
 		Name: "gpt-oss", includes: ofType("gpt_oss"),
 		VLLM: Parsers{Tools: "openai"}, SGLang: Parsers{"gpt-oss", "gpt-oss"}, // vLLM selects its reasoning parser itself.
-		// vLLM brings the vocabulary along.
+		// vLLM needs no such note, because it ships with the vocabulary.
 		SGLangNote: "SGLang downloads the gpt-oss vocabulary from openaipublic.blob.core.windows.net at every startup; " +
 			"if the Pods cannot reach that host, mount a copy and set TIKTOKEN_ENCODINGS_BASE",
 	},
@@ -48,12 +49,12 @@ var Table = []Family{
 		VLLM: Parsers{"deepseek_v4", "deepseek_v4"}, SGLang: Parsers{"deepseekv4", "deepseek-v4"},
 	},
 	{
-		// V3.2-Exp has the same type, and the template of V3.1.
+		// Exclude V3.2-Exp, which has the same model type but uses V3.1's template.
 		Name: "DeepSeek V3.2", includes: all(ofType("deepseek_v32"), not(has("<｜tool▁sep｜>")), not(named("-exp"))),
 		VLLM: Parsers{"deepseek_v32", "deepseek_v3"}, SGLang: Parsers{"deepseekv32", "deepseek-v3"},
 	},
 	{
-		// Earlier versions have no switch for thinking, and put the arguments of a call into a block of code.
+		// Earlier versions have no switch for thinking, and put a tool call's arguments in a code block.
 		Name: "DeepSeek V3.1", includes: all(deepSeekV3, either(all(has("thinking"), not(has("```json"))), named("v3.1", "v3.2"))),
 		VLLM: Parsers{"deepseek_v31", "deepseek_v3"}, SGLang: Parsers{"deepseekv31", "deepseek-v3"},
 		VLLMTemplate: "tool_chat_template_deepseekv31.jinja",
@@ -69,7 +70,8 @@ var Table = []Family{
 		VLLMTemplate: "tool_chat_template_deepseekv3.jinja",
 	},
 	{
-		// They have the architecture of Qwen or Llama. Their template never shows the tools to the model.
+		// These models have the Qwen or Llama architecture. They get no tool parser, because their template never shows
+		// the tools to the model.
 		Name: "the distills of DeepSeek R1", includes: either(has("<｜Assistant｜>", "</think>"), named("r1-distill", "r1-0528-qwen")),
 		VLLM: Parsers{Reasoning: "deepseek_r1"}, SGLang: Parsers{Reasoning: "deepseek-r1"},
 	},
@@ -84,7 +86,7 @@ var Table = []Family{
 	},
 
 	{
-		// Unlike GLM-4.5, it writes no line breaks in a call.
+		// Unlike GLM-4.5, these models write tool calls without line breaks.
 		Name:     "GLM-4.7 and GLM-5",
 		includes: either(has("[gMASK]", "'<tool_call>' + tc.name"), ofType("glm4_moe_lite", "glm_moe_dsa", "glm5*"), all(ofType("glm*"), named("glm-4.7"))),
 		VLLM:     Parsers{"glm47", "glm45"}, SGLang: Parsers{"glm47", "glm45"},
@@ -95,7 +97,8 @@ var Table = []Family{
 	},
 
 	{
-		// The first Magistral has no tokens for thinking, and vLLM's parser does not start without them.
+		// Exclude the first Magistral (2506), which has no special tokens for thinking. vLLM's reasoning parser does
+		// not start without them.
 		Name: "Mistral with reasoning", includes: all(mistralTokenizer, either(has("[THINK]"), named("magistral", "reasoning")), not(named("2506"))),
 		VLLM: Parsers{"mistral", "mistral"}, SGLang: Parsers{"mistral", "mistral"},
 	},
@@ -166,7 +169,8 @@ var Table = []Family{
 		VLLM: Parsers{Tools: "olmo3"},
 	},
 	{
-		// Only the name tells: the templates of those that never think have the tags too.
+		// Only the name identifies these models, because the templates of the variants that never think contain the
+		// same tags.
 		Name: "LFM2.5 Thinking", includes: all(lfm, named("thinking")),
 		VLLM: Parsers{"lfm2", "qwen3"}, SGLang: Parsers{"lfm2", "qwen3-thinking"},
 	},
@@ -283,7 +287,7 @@ var Table = []Family{
 		VLLM: Parsers{"qwen3_coder", "nemotron_v3"}, SGLang: Parsers{"qwen3_coder", "nemotron_3"},
 	},
 	{
-		// The type qwen4_exp is that of Qwen3.8-Flash-Next, which has the format of Qwen3.5.
+		// The model type qwen4_exp is not listed here. It belongs to Qwen3.8-Flash-Next, which uses Qwen3.5's format.
 		Name: "Qwen4", includes: ofType("qwen4", "qwen4_moe"),
 		VLLM: Parsers{"qwen4", "qwen4"}, SGLang: Parsers{"qwen4", "qwen4"},
 	},
@@ -309,7 +313,7 @@ var Table = []Family{
 		VLLM: Parsers{"hermes", "qwen3"}, SGLang: Parsers{"qwen", "qwen3"},
 	},
 	{
-		// It never thinks, so it must not get the parser qwen3, whatever its template mentions.
+		// This model never thinks, so it must not get the qwen3 reasoning parser, whatever its template mentions.
 		Name: "Mellum2", includes: all(ofType("mellum"), named("instruct")),
 		VLLM: Parsers{Tools: "hermes"}, SGLang: Parsers{Tools: "qwen"},
 	},
@@ -322,13 +326,14 @@ var Table = []Family{
 		VLLM: Parsers{"hermes", "qwen3"}, SGLang: Parsers{"qwen", "qwen3"},
 	},
 	{
-		// They must not get the parser qwen3, which would take a whole answer without </think> for reasoning.
+		// These models must not get the qwen3 reasoning parser, which would treat a whole response without </think> as
+		// reasoning.
 		Name: "Qwen Instruct and Hermes", includes: jsonCalls,
 		VLLM: Parsers{Tools: "hermes"}, SGLang: Parsers{Tools: "qwen"},
 	},
 
 	{
-		// They have the architecture of Llama or Qwen, and write their calls as a list in JSON.
+		// These models have the Llama or Qwen architecture, and write their tool calls as a JSON list.
 		Name: "xLAM", includes: named("xlam"),
 		VLLM: Parsers{Tools: "xlam"},
 	},

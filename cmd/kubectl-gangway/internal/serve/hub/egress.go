@@ -14,18 +14,23 @@ import (
 	"golang.org/x/net/http/httpproxy"
 )
 
-// connectTimeout leaves time for the detour where a firewall drops the packets of the first way.
+// connectTimeout limits the first attempt to connect, so that there is time left to try the fallback proxy if a
+// firewall drops the packets.
 const connectTimeout = 8 * time.Second
 
-// FallbackEgress is how the Pods reach the hub. It is tried if the environment of this program gives no way.
+// FallbackEgress holds the network settings with which the Pods reach the Hugging Face Hub. The plugin falls back to
+// their proxy if it cannot reach the Hub with the settings in its own environment.
 type FallbackEgress struct {
-	// Proxy is a URL as people write it into a Secret, or "".
+	// Proxy is the proxy's URL as a user might write it into a Secret, possibly with quotes or an unescaped password.
+	// It is empty if there is no proxy.
 	Proxy string
-	// Authorities are trusted on both ways, beside those of this machine.
+	// Authorities are PEM-encoded CA certificates that are trusted in addition to this machine's, both with and without
+	// the fallback proxy.
 	Authorities []byte
 }
 
-// Transport returns one for a Hub. Its requests must have no body, so that they can be repeated.
+// Transport returns a transport for a Hub that tries this machine's network settings first, and then the fallback
+// proxy. Requests must not have a body, so that they can be repeated.
 func (d FallbackEgress) Transport() http.RoundTripper {
 	own := http.DefaultTransport.(*http.Transport).Clone()
 	if pool, err := x509.SystemCertPool(); err == nil && pool.AppendCertsFromPEM(d.Authorities) {
@@ -42,7 +47,8 @@ func (d FallbackEgress) Transport() http.RoundTripper {
 	return &fallbackTransport{first: own, second: second, proxy: proxy.Host}
 }
 
-// parseProxy accepts what the download does: the quotes and the end of line of a file, and a password in which nothing is escaped.
+// parseProxy parses a proxy URL as leniently as the Pods' download does. It accepts surrounding quotes, a trailing
+// newline from a file, and a password with unescaped special characters.
 func parseProxy(text string) *url.URL {
 	scheme, rest, hasScheme := strings.Cut(strings.Trim(text, " \t\r\n\"'\ufeff"), "://")
 	if !hasScheme {
@@ -67,12 +73,13 @@ func unescape(text string) string {
 // fallbackTransport switches to the second transport once a request fails on the first.
 type fallbackTransport struct {
 	first, second http.RoundTripper
-	// proxy is the host of the second way.
+	// proxy is the host of the proxy that the second transport uses, for error messages.
 	proxy     string
 	hasFailed atomic.Bool
 }
 
-// RoundTrip implements http.RoundTripper.
+// RoundTrip sends the request over the first transport. If that fails, it sends this request and all later ones over
+// the second.
 func (w *fallbackTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if !w.hasFailed.Load() {
 		response, err := w.first.RoundTrip(r)

@@ -15,24 +15,27 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// maxFileBytes limits a file of a folder. The largest real ones are the indexes of models with many experts.
+// maxFileBytes limits the size of a metadata file in a local directory. The largest real files are the weight indexes
+// of models with many experts.
 const maxFileBytes = 128 << 20
 
 var (
-	// pointer matches what a clone without Git LFS has in place of a large file.
+	// lfsPointer matches the pointer file that a clone without Git LFS has in place of a large file. It captures the
+	// real file's size.
 	pointer = regexp.MustCompile(`(?s)^version https://git-lfs.*\nsize (\d+)`)
-	// shard matches a part of the weights. Its groups are what all parts have in common.
+	// shard matches the name of one shard of the weights, such as model-00001-of-00004.safetensors. It captures what
+	// all shards have in common: the prefix, the shard count and the extension.
 	shard = regexp.MustCompile(`^(.+)-\d+-of-(\d+)(\.\w+)$`)
 )
 
-// folder is a copy of a repository on this machine.
+// folder is the path of a local directory that holds a copy of a model's repository.
 type folder string
 
-// ReadFolder returns what the files of a local folder say about a model. It needs only the configuration. The Files have the
-// weights if the folder has them all, or their index.
+// ReadFolder reads a model's metadata from a local directory. Only the configuration file is required. The result's
+// Files include the weights if the directory contains all of their shards, or their index.
 func ReadFolder(path string) (*Repository, error) {
 	f := folder(path)
-	absolute, _ := filepath.Abs(path) // Without a working directory, the folder cannot be read either.
+	absolute, _ := filepath.Abs(path) // Abs fails only without a working directory, in which case reading the directory fails too.
 	r := &Repository{Name: Name{Model: unquoted(filepath.Base(absolute))}, IsFolder: true, Files: map[string]int64{}}
 	for _, read := range []func(*Repository) error{f.readSizes, f.readConfig, f.readTemplate, f.readIndexes} {
 		if err := read(r); err != nil {
@@ -42,7 +45,7 @@ func ReadFolder(path string) (*Repository, error) {
 	return r, nil
 }
 
-// unquoted returns a text with escapes for what a terminal would not show.
+// unquoted returns text with its unprintable characters escaped, but without surrounding quotes.
 func unquoted(text string) string { return strings.Trim(strconv.Quote(text), `"`) }
 
 func (f folder) readSizes(r *Repository) error {
@@ -51,7 +54,7 @@ func (f folder) readSizes(r *Repository) error {
 		return fmt.Errorf("cannot read the directory %q: %w; specify a directory that contains the model's config.json", f, withoutPath(err))
 	}
 	for _, entry := range entries {
-		// In Hugging Face's cache, each file is a link.
+		// Follow symbolic links, because every file in Hugging Face's cache is one.
 		info, err := os.Stat(filepath.Join(string(f), entry.Name()))
 		if err != nil || !info.Mode().IsRegular() || strings.HasPrefix(entry.Name(), ".") {
 			continue
@@ -59,7 +62,7 @@ func (f folder) readSizes(r *Repository) error {
 		r.Files[entry.Name()] = info.Size()
 		const maxPointerBytes = 1024
 		if info.Size() < maxPointerBytes {
-			text, _ := f.read(entry.Name()) // A file that matters is read again.
+			text, _ := f.read(entry.Name()) // Ignore the error, because any file that matters is read again later.
 			if match := pointer.FindSubmatch(text); match != nil {
 				r.Files[entry.Name()], _ = strconv.ParseInt(string(match[1]), 10, 64)
 			}
@@ -69,7 +72,8 @@ func (f folder) readSizes(r *Repository) error {
 	return nil
 }
 
-// dropIncompleteShards keeps a part of the weights from counting as all of them.
+// dropIncompleteShards removes each set of weight shards that is incomplete from files, so that its size is not
+// mistaken for the size of all the weights.
 func dropIncompleteShards(files map[string]int64) {
 	sets := map[[3]string][]string{}
 	for file := range files {
@@ -113,7 +117,8 @@ func (f folder) readTemplate(r *Repository) error {
 	return err
 }
 
-// readIndexes adds the weights that only their index shows, as one file.
+// readIndexes handles weights whose index is in the directory, but whose shards are not all there. It records them in
+// r.Files as a single file with the total size from the index.
 func (f folder) readIndexes(r *Repository) error {
 	for _, whole := range []string{"model.safetensors", "consolidated.safetensors", "pytorch_model.bin"} {
 		if !r.Has(whole+".index.json") || r.Files[whole] > 0 {

@@ -1,7 +1,7 @@
-// Package hub reads the metadata of a model from Hugging Face, from a mirror of it, or from a local folder.
+// Package hub reads a model's metadata from the Hugging Face Hub, from a mirror, or from a local directory.
 //
-// The hub and the authors of models are strangers. Each answer has a limit of size and time, and errors repeat none of
-// their words.
+// The Hub and the authors of models are not trusted. Each response is limited in size and time, and errors do not
+// repeat the Hub's error messages or the content of a model's files.
 package hub
 
 import (
@@ -23,25 +23,26 @@ import (
 
 const (
 	publicEndpoint = "https://huggingface.co"
-	// maxBytes limits an answer. The largest real ones are tokenizer configurations of a few megabytes.
+	// maxBytes limits the size of a response. The largest real responses are tokenizer configurations of a few
+	// megabytes.
 	maxBytes     = 16 << 20
 	maxRedirects = 5
 )
 
-// Hub is an endpoint, and the user's credentials for it.
+// Hub is a client for the Hugging Face Hub or a mirror. It holds the endpoint and the user's credentials.
 type Hub struct {
-	// Timeout limits the time of Read.
+	// Timeout limits the total duration of a call to Read.
 	Timeout time.Duration
-	// Transport can be nil, for the default of Go.
+	// Transport sends the requests. If it is nil, http.DefaultTransport is used.
 	Transport http.RoundTripper
 
-	// endpoint has no user, so that it can be shown.
+	// endpoint is the Hub's URL without its username and password, so that it is safe to print.
 	endpoint url.URL
 	user     *url.Userinfo
 	token    string
 }
 
-// FromEnvironment returns the hub that Hugging Face's own tools would use.
+// FromEnvironment returns a Hub with the endpoint and token that Hugging Face's own tools would use.
 func FromEnvironment() (*Hub, error) {
 	endpoint, err := url.Parse(strings.TrimRight(cmp.Or(strings.TrimSpace(os.Getenv("HF_ENDPOINT")), publicEndpoint), "/"))
 	if err != nil || endpoint.Host == "" || endpoint.RawQuery != "" || endpoint.Scheme != "https" && endpoint.Scheme != "http" {
@@ -55,29 +56,30 @@ func FromEnvironment() (*Hub, error) {
 	return h, nil
 }
 
-// userToken returns that of the environment, or else the one that hf auth login has saved.
+// userToken returns the Hugging Face token from the environment, or else the token that hf auth login has saved.
 func userToken() string {
 	token := cmp.Or(os.Getenv("HF_TOKEN"), os.Getenv("HUGGING_FACE_HUB_TOKEN"))
 	if token == "" {
 		home, _ := os.UserHomeDir()
 		cache := cmp.Or(os.Getenv("XDG_CACHE_HOME"), filepath.Join(home, ".cache"))
 		folder := cmp.Or(os.Getenv("HF_HOME"), filepath.Join(cache, "huggingface"))
-		saved, _ := os.ReadFile(cmp.Or(os.Getenv("HF_TOKEN_PATH"), filepath.Join(folder, "token"))) // Most users have none.
+		saved, _ := os.ReadFile(cmp.Or(os.Getenv("HF_TOKEN_PATH"), filepath.Join(folder, "token"))) // Most users do not have this file.
 		token = string(saved)
 	}
 	return strings.Trim(token, " \t\r\n\"'\ufeff")
 }
 
-// Endpoint returns the URL of the hub without its user and password.
+// Endpoint returns the Hub's URL without its username and password.
 func (h *Hub) Endpoint() string { return h.endpoint.String() }
 
-// IsMirror is false for the public hub.
+// IsMirror reports whether the endpoint is a mirror, rather than huggingface.co.
 func (h *Hub) IsMirror() bool { return h.Endpoint() != publicEndpoint }
 
-// HasPassword reports whether the URL of the hub has credentials.
+// HasPassword reports whether the endpoint's URL contains credentials.
 func (h *Hub) HasPassword() bool { return h.user != nil }
 
-// Credentials returns the keys of a Secret with which a download has the same access; none if the user has no credentials.
+// Credentials returns the data for a Secret that gives a download the same access as the user has. It returns nil if
+// the user has no credentials.
 func (h *Hub) Credentials() map[string][]byte {
 	if h.token == "" && h.user == nil {
 		return nil
@@ -94,10 +96,10 @@ func (h *Hub) Credentials() map[string][]byte {
 	return data
 }
 
-// statusError is an answer with another status than 200.
+// statusError is the error for a response with a status other than 200.
 type statusError struct {
 	status int
-	// code is the hub's name for the error. It is compared, and never shown.
+	// code is the Hub's error code. It is untrusted, so it is only compared and never printed.
 	code string
 }
 
@@ -107,7 +109,8 @@ func (r statusError) isDenial() bool {
 	return r.status == http.StatusUnauthorized || r.status == http.StatusForbidden
 }
 
-// get returns the body for a path, and the query of the next page if there is one. Its errors continue "cannot read it:".
+// get requests a path, and returns the response body and the query string for the next page, if there is one. Its
+// errors are worded to follow "cannot read it:".
 func (h *Hub) get(ctx context.Context, path, query string) (body []byte, nextQuery string, err error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, h.Endpoint()+path, http.NoBody)
 	if err != nil {
@@ -137,7 +140,8 @@ func (h *Hub) get(ctx context.Context, path, query string) (body []byte, nextQue
 	return h.withoutToken(body), nextPage(response.Header), nil
 }
 
-// checkRedirect keeps the credentials at the endpoint. Go would also send them to its subdomains and to its other ports.
+// checkRedirect limits the number of redirects, and removes the credentials from a redirect that leaves the endpoint.
+// By default, Go would also send them to the endpoint's subdomains and to its other ports.
 func (h *Hub) checkRedirect(next *http.Request, earlier []*http.Request) error {
 	if len(earlier) > maxRedirects {
 		return errors.New("it redirects in a loop")
@@ -148,7 +152,8 @@ func (h *Hub) checkRedirect(next *http.Request, earlier []*http.Request) error {
 	return nil
 }
 
-// nextPage takes only the query of the link, so that the hub cannot send the token elsewhere.
+// nextPage returns the query string of the "next" link in a response's Link header, or "". It ignores the rest of the
+// URL, so that the Hub cannot direct a request with the token elsewhere.
 func nextPage(header http.Header) (query string) {
 	for link := range strings.SplitSeq(header.Get("Link"), ",") {
 		target, relation, _ := strings.Cut(link, ";")
@@ -159,7 +164,8 @@ func nextPage(header http.Header) (query string) {
 	return ""
 }
 
-// cause returns an error of the network without its URL. It can quote a broken answer, so it is escaped.
+// cause returns a network error without its URL, in a form that is safe to print. The text is escaped and truncated,
+// because it can quote a malformed response.
 func (h *Hub) cause(err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return fmt.Errorf("it did not respond within %s", h.Timeout)
@@ -170,7 +176,8 @@ func (h *Hub) cause(err error) error {
 	return errors.New(strings.Trim(fmt.Sprintf("%+.200q", h.withoutToken([]byte(err.Error()))), `"`))
 }
 
-// withoutToken covers a hub that repeats the token. A very short one is no secret, and would match ordinary text.
+// withoutToken masks the user's token in text, in case the Hub echoes it. A very short token is not masked, because it
+// is not a real secret and would match ordinary text.
 func (h *Hub) withoutToken(text []byte) []byte {
 	if len(h.token) < 8 {
 		return text

@@ -12,11 +12,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// Name is a model on the hub.
+// Name identifies a revision of a model on the Hugging Face Hub.
 type Name struct {
-	// Model is the name of its repository, such as Qwen/Qwen3-8B.
+	// Model is the repository name, such as Qwen/Qwen3-8B.
 	Model string
-	// Revision is a branch, a tag or a commit; empty for main.
+	// Revision is a branch, tag or commit. If it is empty, the main branch is used.
 	Revision string
 }
 
@@ -25,7 +25,7 @@ var (
 	tokenForm   = regexp.MustCompile(`\bhf_[A-Za-z0-9]{30,}`)
 )
 
-// ParseName reads OWNER/NAME, OWNER/NAME@REVISION, or the URL of a model's page on the public hub or on this one.
+// ParseName parses OWNER/NAME, OWNER/NAME@REVISION, or the URL of a model's page on huggingface.co or on h's endpoint.
 func (h *Hub) ParseName(text string) (Name, error) {
 	text = strings.TrimSpace(text)
 	if tokenForm.MatchString(text) {
@@ -50,7 +50,7 @@ func (h *Hub) ParseName(text string) (Name, error) {
 	return name, nil
 }
 
-// parseURL repeats no part of the URL in an error, because it can have a password.
+// parseURL parses the URL of a model's page. Errors do not quote the URL, because it can contain a password.
 func (h *Hub) parseURL(text string) (Name, error) {
 	page, err := url.Parse(text)
 	if err != nil || page.Host != h.endpoint.Host && !slices.Contains(publicHosts, page.Host) {
@@ -67,7 +67,7 @@ func (h *Hub) parseURL(text string) (Name, error) {
 	}
 	name := Name{Model: strings.TrimSuffix(strings.Join(parts[:min(2, len(parts))], "/"), ".git")}
 	if len(parts) >= 4 && slices.Contains([]string{"tree", "blob", "resolve", "commit"}, parts[2]) {
-		name.Revision, _ = url.PathUnescape(parts[3]) // url.Parse has checked the escapes.
+		name.Revision, _ = url.PathUnescape(parts[3]) // This cannot fail, because url.Parse has validated the escapes.
 	}
 	return name, nil
 }

@@ -11,27 +11,28 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Repository is what the hub says about one commit of a model.
+// Repository holds the metadata of one commit of a model's repository.
 type Repository struct {
 	Name
 	Commit string
-	// Info is the hub's summary, with the tags of the model's card.
+	// Info is the Hub API's summary of the model, which includes the tags from the model card.
 	Info gjson.Result
-	// Files has the sizes of the files by their paths. A size is 0 if the hub does not state it.
+	// Files maps each file's path to its size in bytes. A size is 0 if the Hub does not report it.
 	Files map[string]int64
-	// Config is config.json, Mistral's params.json, or an adapter's adapter_config.json.
+	// Config is the content of config.json, of Mistral's params.json, or of an adapter's adapter_config.json.
 	Config gjson.Result
-	// ChatTemplate has the text of all chat templates.
+	// ChatTemplate is the concatenated text of all of the model's chat templates.
 	ChatTemplate string
-	// NeedsToken says that the model is gated or private.
+	// NeedsToken is true if the model is gated or private.
 	NeedsToken bool
-	// IsLocked says that only Info and Files could be read, because the user has no token.
+	// IsLocked is true if only Info and Files could be read, because the user has no token.
 	IsLocked bool
-	// IsFolder says that the files are those of a local folder, which has no Commit and no Info, and may lack any but the Config.
+	// IsFolder is true if the metadata comes from a local directory. Commit and Info are then empty, and any file
+	// except the configuration may be missing.
 	IsFolder bool
 }
 
-// Has reports whether the repository has a file.
+// Has reports whether the repository contains a file with the given path.
 func (r *Repository) Has(file string) bool {
 	_, has := r.Files[file]
 	return has
@@ -39,7 +40,7 @@ func (r *Repository) Has(file string) bool {
 
 const adapterFile = "adapter_config.json"
 
-// configFiles returns the candidates for the Config. The first that the repository has is read.
+// configFiles returns the names of the files that can provide Config, in order of preference.
 func (r *Repository) configFiles() []string {
 	if r.IsAdapter() {
 		return []string{adapterFile}
@@ -47,10 +48,10 @@ func (r *Repository) configFiles() []string {
 	return []string{"config.json", "params.json"}
 }
 
-// TemplateFile has the chat template of a model or an adapter.
+// TemplateFile is the name of the file that holds a model's or an adapter's chat template.
 const TemplateFile = "chat_template.jinja"
 
-// fileError is an error with one file of a repository.
+// fileError is an error from reading a specific file of a repository.
 type fileError struct {
 	file string
 	error
@@ -65,21 +66,23 @@ func inFile(file string, err error) error {
 	return fileError{file, err}
 }
 
-// maxPages ends a list of files that never ends. The hub has 1,000 files on a page.
+// maxPages limits the pages of a file listing that are read, in case the listing never ends. The Hub returns 1,000
+// files per page.
 const maxPages = 100
 
 var (
 	commitForm = regexp.MustCompile(`^[0-9a-f]{40}$`)
 
-	// The first of these that a repository has is read.
+	// filesWithTemplate are the JSON files that can contain the chat template. Only the first one that the repository
+	// has is read.
 	filesWithTemplate = []string{"chat_template.json", "tokenizer_config.json"}
 
 	errNotJSON = errors.New("a response is not JSON")
 	errNotAHub = errors.New("its response does not match the Hugging Face API")
 )
 
-// Read asks for the summary, the configuration, and the chat template unless the summary has it. A mirror whose summary
-// has no sizes is also asked for its list of files.
+// Read fetches a model's metadata: the summary, the configuration and, unless the summary includes it, the chat
+// template. If a mirror's summary has no file sizes, Read also fetches the file listing.
 func (h *Hub) Read(ctx context.Context, name Name) (*Repository, error) {
 	ctx, cancel := context.WithTimeout(ctx, h.Timeout)
 	defer cancel()
@@ -105,7 +108,7 @@ func (h *Hub) readInfo(ctx context.Context, r *Repository) (err error) {
 	if !commitForm.MatchString(r.Commit) {
 		return errNotAHub
 	}
-	gated := r.Info.Get("gated") // It is false, "auto" or "manual".
+	gated := r.Info.Get("gated") // The value is false, "auto" or "manual".
 	r.NeedsToken = gated.Str != "" || gated.Bool() || r.Info.Get("private").Bool()
 	for _, file := range r.Info.Get("siblings").Array() {
 		r.Files[file.Get("rfilename").Str] = file.Get("size").Int()
@@ -122,7 +125,7 @@ func (h *Hub) readSizes(ctx context.Context, r *Repository) error {
 	for range maxPages {
 		page, next, err := h.getJSON(ctx, "/api/models/"+r.Model+"/tree/"+r.Commit, query)
 		if refused, _ := errors.AsType[statusError](err); refused.status == http.StatusNotFound && len(r.Files) > 0 {
-			return nil // The summary also counts the parameters.
+			return nil // The sizes are optional, because the summary also has the parameter count.
 		}
 		if err != nil {
 			return err
@@ -144,7 +147,8 @@ func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
 			continue
 		}
 		if h.token != "" && h.user == nil && !r.Info.Get("gated").Exists() {
-			// The summary of this mirror does not say whether the download needs the token, so only a try can tell.
+			// This mirror's summary does not say whether the model is gated, so try without the token to find out
+			// whether the download needs it.
 			anonymous := &Hub{Timeout: h.Timeout, Transport: h.Transport, endpoint: h.endpoint}
 			r.Config, _, err = anonymous.getJSON(ctx, r.pathOf(file), "")
 			if refused, _ := errors.AsType[statusError](err); !refused.isDenial() {
@@ -177,7 +181,8 @@ func (h *Hub) readTemplate(ctx context.Context, r *Repository) error {
 	return nil
 }
 
-// templates returns the text of a template, or of a list of templates with names.
+// templates returns the text of a chat_template value, which is either a single template or a list of named templates.
+// A list is concatenated.
 func templates(value gjson.Result) string {
 	text := value.Str
 	for _, named := range value.Get("#.template").Array() {
@@ -202,10 +207,10 @@ func (h *Hub) getJSON(ctx context.Context, path, query string) (_ gjson.Result, 
 	return value, nextQuery, nil
 }
 
-// ErrNoModel says that the hub has no repository of a name, or hides the repository from the user.
+// ErrNoModel means that the Hub has no repository with the requested name, or hides the repository from the user.
 var ErrNoModel = errors.New("no model")
 
-// explain returns an error with the way out.
+// explain turns an error from reading r into a message for the user that suggests a fix.
 func (h *Hub) explain(r *Repository, err error) error {
 	refused, _ := errors.AsType[statusError](err)
 	isFound, what := r.Commit != "", r.Model

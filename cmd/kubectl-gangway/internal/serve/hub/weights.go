@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// copies sort the files at the top of a repository into copies of the weights. A file belongs to the first that it matches.
-// The copy with the lowest rank is the one that counts.
+// weightFormats classifies the files in a repository's root directory by weight format, because a repository can hold
+// several copies of its weights in different formats. A file belongs to the first format that it matches. Of the
+// formats that are present, the one with the lowest rank determines the size of the weights.
 var copies = []struct {
 	files *regexp.Regexp
 	rank  int
@@ -19,7 +20,8 @@ var copies = []struct {
 	{regexp.MustCompile(`^(model|consolidated).*\.pth?$`), 4},
 }
 
-// copyOf returns the rank of the copy that a file belongs to, if the file has weights of a whole model.
+// formatOf returns the rank of a file's entry in weightFormats. hasWeights is false if the file does not hold weights
+// of a complete model.
 func copyOf(file string) (rank int, hasWeights bool) {
 	if strings.Contains(file, "/") || strings.HasPrefix(file, "adapter_model.") {
 		return 0, false
@@ -32,7 +34,8 @@ func copyOf(file string) (rank int, hasWeights bool) {
 	return 0, false
 }
 
-// WeightBytes returns the size of one copy of the weights. It is 0 if there are none, or if the hub states no sizes.
+// WeightBytes returns the size of one copy of the weights. It is 0 if there are no weights, or if the Hub does not
+// report file sizes.
 func (r *Repository) WeightBytes() float64 {
 	sizes := make([]float64, len(copies))
 	for file, size := range r.Files {
@@ -43,7 +46,7 @@ func (r *Repository) WeightBytes() float64 {
 	return cmp.Or(sizes...)
 }
 
-// IsAdapter reports whether the repository has a LoRA adapter, and no whole model beside it.
+// IsAdapter reports whether the repository contains a LoRA adapter without the weights of a complete model.
 func (r *Repository) IsAdapter() bool {
 	for file := range r.Files {
 		if _, hasWeights := copyOf(file); hasWeights {

@@ -17,10 +17,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Queue is the ClusterQueue behind a LocalQueue.
+// Queue describes the flavors and quotas of the ClusterQueue behind a Kueue LocalQueue.
 type Queue struct {
 	ClusterQueue string
-	// Groups are the resource groups. Kueue assigns one flavor of each group from which a Pod requests a resource.
+	// Groups holds the flavors of each resource group. Kueue assigns one flavor from every group that covers a resource
+	// that the Pod requests.
 	Groups [][]*Flavor
 }
 
@@ -34,14 +35,15 @@ type Flavor struct {
 	Taints []corev1.Taint
 	Quotas map[corev1.ResourceName]Quota
 
-	// group is the index in Queue.Groups.
+	// group is the index of the flavor's resource group in Queue.Groups.
 	group int
 }
 
 // Quota is a flavor's quota for one resource.
 type Quota struct {
 	Nominal resource.Quantity
-	// BorrowingLimit is nil if only the cohort limits borrowing. It is zero without a cohort.
+	// BorrowingLimit is how much the ClusterQueue may borrow beyond Nominal. It is nil if only the cohort's quota
+	// limits borrowing, and zero if there is no cohort.
 	BorrowingLimit *resource.Quantity
 }
 
@@ -52,11 +54,11 @@ func (q Quota) String() string {
 	return q.Nominal.String() + " plus a borrowing limit of " + q.BorrowingLimit.String()
 }
 
-// Basis says which quota counts.
+// Basis selects which quota counts as available when Replicas computes how many replicas fit.
 type Basis int
 
 const (
-	// Nominal counts the ClusterQueue's own quota.
+	// Nominal counts only the ClusterQueue's own quota.
 	Nominal Basis = iota
 	// Borrowed also counts what the ClusterQueue may borrow from its cohort.
 	Borrowed
@@ -67,7 +69,7 @@ const (
 // Usage maps the name of a flavor to the quota that is in use.
 type Usage map[string]corev1.ResourceList
 
-// Assignment is a set of flavors that Kueue can assign to one Pod.
+// Assignment is a combination of flavors, at most one per resource group, that Kueue can assign to a Pod.
 type Assignment struct {
 	Flavors []*Flavor
 	// NodeLabels combines the labels of all Flavors.
@@ -108,8 +110,9 @@ func (q *Queue) Covers(name corev1.ResourceName) bool {
 	return slices.ContainsFunc(q.Groups, func(group []*Flavor) bool { return group[0].covers(name) })
 }
 
-// ResourceOfClass guesses the resource name under which the queue counts the GPUs of a DeviceClass. The real mapping is in Kueue's
-// configuration file, which serve cannot read. A GPU resource outside the vendor's domain is assumed to come from that mapping.
+// ResourceOfClass guesses the resource name under which the queue counts the GPUs of a DeviceClass. The real mapping is
+// in Kueue's configuration file, which serve cannot read. A GPU resource outside the vendor's domain is assumed to come
+// from that mapping. The fallback is ofVendor, the vendor's resource name.
 func (q *Queue) ResourceOfClass(class string, ofVendor corev1.ResourceName) corev1.ResourceName {
 	var candidates []corev1.ResourceName
 	for _, group := range q.Groups {

@@ -18,7 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// UnreadableError says that one of a queue's objects does not exist, or that the user may not read it.
+// UnreadableError reports that a LocalQueue, ClusterQueue or ResourceFlavor does not exist, or that the user may not
+// read it.
 type UnreadableError struct {
 	Kind, Name  string
 	IsForbidden bool
@@ -31,7 +32,7 @@ func (e *UnreadableError) Error() string {
 	return fmt.Sprintf("the %s %s does not exist", e.Kind, e.Name)
 }
 
-// These types have the fields of Kueue's objects that serve needs.
+// These types mirror the fields of Kueue's objects that serve needs.
 type (
 	localQueueSpec struct {
 		ClusterQueue string `json:"clusterQueue"`
@@ -64,7 +65,8 @@ type (
 	}
 )
 
-// Read returns the flavors behind a LocalQueue, or an UnreadableError.
+// Read returns the flavors and quotas of the ClusterQueue behind a LocalQueue. It returns an UnreadableError if one of
+// the objects is missing or forbidden.
 func Read(ctx context.Context, from client.Reader, localQueue client.ObjectKey) (*Queue, error) {
 	var local localQueueSpec
 	if err := readSpec(ctx, from, "LocalQueue", localQueue, &local); err != nil {

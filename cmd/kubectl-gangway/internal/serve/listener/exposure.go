@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// guard returns a policy that asks for a key or a token at the Gateway, its listener, or the model's route. Its status does
-// not matter: if Gangway cannot enforce such a policy, it closes the routes.
+// accessPolicy returns a TokenPolicy that requires an API key or token on the Gateway, on the listener named section,
+// or on the named model's route. It returns nil if there is none. The policy's status does not matter, because Gangway
+// closes the routes if it cannot enforce such a policy.
 func (c Cluster) guard(g *Gateway, section, name string) *gangwayv1alpha1.TokenPolicy {
 	if !g.IsGangways() {
 		return nil
@@ -35,7 +36,8 @@ func (c Cluster) guard(g *Gateway, section, name string) *gangwayv1alpha1.TokenP
 // IsInternal reports whether the Gateway is known to be reachable only from within the cluster.
 func (g *Gateway) IsInternal() bool { return g.exposure() == "" }
 
-// exposure returns why clients from outside the cluster may reach the Gateway, or "". In doubt, they may.
+// exposure returns the reason why clients outside the cluster may be able to reach the Gateway, or "" if they cannot.
+// When in doubt, it assumes that they can.
 func (g *Gateway) exposure() string {
 	if len(g.Services) == 0 {
 		return "it has no Service that you can read"

@@ -1,4 +1,5 @@
-// Package listener chooses the Gateway, the listener and the host of a model, and keeps it from being published by accident.
+// Package listener chooses the Gateway, listener and hostname for a model. It also keeps the model from being exposed
+// outside the cluster without authentication by accident.
 package listener
 
 import (
@@ -17,49 +18,51 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Gateway is a Gateway with the objects around it, as far as the user may read them.
+// Gateway is a Gateway together with its controller name and Services, as far as the user may read them.
 type Gateway struct {
 	*gatewayv1.Gateway
 	Controller gatewayv1.GatewayController
-	// Services are those of its data planes.
+	// Services are the Services that expose the Gateway's proxy Pods.
 	Services []corev1.Service
 }
 
-// IsGangways reports whether it is Gangway's own, which alone routes by model and enforces TokenPolicies.
+// IsGangways reports whether Gangway implements the Gateway. Only such a Gateway routes by model name and enforces
+// TokenPolicies.
 func (g *Gateway) IsGangways() bool { return g.Controller == names.GatewayController }
 
 func (g *Gateway) key() string { return g.Namespace + "/" + g.Name }
 
-// Cluster is what the choice depends on.
+// Cluster holds the cluster state that the choice of a listener depends on.
 type Cluster struct {
 	Namespace       string
 	NamespaceLabels map[string]string
 	Gateways        []Gateway
-	// Policies are those of the namespace, and of the namespaces of the Gateways.
+	// Policies are the TokenPolicies in the model's namespace and in the Gateways' namespaces.
 	Policies []gangwayv1alpha1.TokenPolicy
-	// Models are the gatewayRefs of the namespace's models.
+	// Models describes the models in the namespace that have a gatewayRef.
 	Models []route.Input
 }
 
-// Options are the settings that the user has specified.
+// Options holds the routing flags that the user has specified.
 type Options struct {
 	// Gateway is NAME or NAMESPACE/NAME.
 	Gateway, Listener, Host string
 	AllowUnauthenticated    bool
 }
 
-// Choice is where a model is served.
+// Choice is a Gateway, listener and hostname at which a model can be served.
 type Choice struct {
 	Gateway  *Gateway
 	Listener *gatewayv1.Listener
 	Host     string
-	// IsHostInUse says that other models of the namespace have the Host.
+	// IsHostInUse is true if a model in the namespace already uses Host on this listener.
 	IsHostInUse bool
-	// AccessPolicy is the policy that asks for API keys, or nil.
+	// AccessPolicy is the TokenPolicy that requires an API key or token for the model, or nil if there is none.
 	AccessPolicy *gangwayv1alpha1.TokenPolicy
 }
 
-// Choose returns the place for the model with a name.
+// Choose returns the Gateway, listener and hostname for the named model. It returns an error if the model might be
+// reachable from outside the cluster without authentication, unless the options allow that.
 func Choose(c Cluster, name string, wish Options) (Choice, error) {
 	choices, err := c.candidates(name, wish)
 	if err != nil {
@@ -77,7 +80,8 @@ func Choose(c Cluster, name string, wish Options) (Choice, error) {
 	return best, nil
 }
 
-// rank orders the listeners of a Gateway: first by keys, then by the other models, then by encryption.
+// rank scores a listener, where higher is better. Requiring authentication matters most, then a hostname that the
+// namespace's models already use, and then HTTPS.
 func (c Choice) rank() (rank int) {
 	for _, has := range []bool{c.AccessPolicy != nil, c.IsHostInUse, c.Listener.Protocol == gatewayv1.HTTPSProtocolType} {
 		rank *= 2
@@ -88,7 +92,8 @@ func (c Choice) rank() (rank int) {
 	return rank
 }
 
-// candidates returns all listeners that would accept the route.
+// candidates returns a Choice for each listener that matches the options and would accept the model's route. It returns
+// an error if there is none.
 func (c Cluster) candidates(name string, wish Options) (choices []Choice, _ error) {
 	var existing []string
 	var refusal string
@@ -134,7 +139,8 @@ func sectionsOf(g *Gateway) (sections []string) {
 	return sections
 }
 
-// ofOneGateway keeps the listeners of the only Gateway, or of the only one that the namespace's models use.
+// ofOneGateway narrows the choices to a single Gateway: the only Gateway among them, or else the only one that the
+// namespace's models already use. It returns an error if that leaves the Gateway ambiguous.
 func (c Cluster) ofOneGateway(choices []Choice) ([]Choice, error) {
 	inUse := slices.DeleteFunc(slices.Clone(choices), func(choice Choice) bool {
 		return !slices.ContainsFunc(c.Models, func(m route.Input) bool { return m.Ref.Namespace+"/"+m.Ref.Name == choice.Gateway.key() })
@@ -155,8 +161,9 @@ func gatewaysOf(choices []Choice) (keys []string) {
 	return slices.Compact(keys)
 }
 
-// host returns the one that the model has, or else the one that most models of the namespace have on the listener, or else a
-// new one. Behind another Gateway than Gangway's, models cannot share a host.
+// host returns the hostname for the named model on a listener. It prefers the model's current hostname, then the
+// hostname that most of the namespace's models use on that listener, and otherwise makes up a new one. Models can share
+// a hostname only behind Gangway's own Gateway.
 func (c Cluster) host(g *Gateway, listener route.Ref, name string) string {
 	uses, mostUsed := map[string]int{}, ""
 	for _, m := range c.Models {
@@ -173,7 +180,7 @@ func (c Cluster) host(g *Gateway, listener route.Ref, name string) string {
 			mostUsed = host
 		}
 	}
-	// The namespace is in the name, because a host belongs to the first namespace that uses it.
+	// The default hostname includes the namespace, because a hostname belongs to the first namespace that uses it.
 	label, hostname := "llm", "*."+c.Namespace+".internal"
 	if !g.IsGangways() {
 		label = name

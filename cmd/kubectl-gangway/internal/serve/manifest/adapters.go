@@ -17,18 +17,20 @@ import (
 const (
 	adapterFlag = "--lora-modules"
 	rankFlag    = "--max-lora-rank"
-	// defaultRank is vLLM's value without rankFlag.
+	// defaultRank is vLLM's default for --max-lora-rank.
 	defaultRank = 16
 )
 
-// RoutedNames returns the models that clients may ask for. The base model of an adapter is not among them, so that it and
-// its other adapters can be served at the same host.
+// RoutedNames returns the model names that clients may request: the served name, and the adapters in the engine's
+// flags. When the user serves an adapter, its base model is not included, so that the base model and its other adapters
+// can be served on the same host.
 func (c *Choices) RoutedNames() []string {
 	adapters, _ := c.written.Adapters()
 	return slices.Concat([]string{c.ServedName}, slices.DeleteFunc(adapters, func(name string) bool { return name == c.ServedName }))
 }
 
-// chooseAdapters serves the adapter that the user has named as the model, or those in the engine's flags.
+// chooseAdapters checks the LoRA adapters against the model, and adds the engine flags that they need. It handles both
+// an adapter that the user has named as the model, and adapters in the engine's flags.
 func (c *Choices) chooseAdapters() error {
 	ownRank, _ := strconv.Atoi(c.writtenValue(rankFlag))
 	rank := 0
@@ -55,9 +57,9 @@ func (c *Choices) chooseAdapters() error {
 	return nil
 }
 
-// compareAdapter compares the model with the one that an adapter was trained on. vLLM copies an adapter's matrices into buffers
-// that are sized for the model, so it exits only if the matrices are too large. With smaller matrices, it starts and generates
-// nonsense.
+// compareAdapter compares the served model with the model that an adapter was trained on, and reports a mismatch as an
+// error or a note. vLLM copies an adapter's matrices into buffers that are sized for the served model, so it exits only
+// if the matrices are too large. With smaller matrices, it starts and generates nonsense.
 func (c *Choices) compareAdapter(a *model.Adapter) error {
 	m, base := c.Model, a.Base.Model
 	difference, differs := m.Shape.DifferenceTo(a.BaseShape)
@@ -81,7 +83,8 @@ func (c *Choices) hasAdapters() bool {
 	return c.Model.Adapter != nil || len(c.RoutedNames()) > 1 || c.written.Has(engine.EnableAdaptersFlag)
 }
 
-// serveAdapter is for the adapter that the user has named as the model.
+// serveAdapter adds the engine flags that serve a, the adapter that the user has named as the model. It returns an
+// error if the engine or the user's flags conflict with that.
 func (c *Choices) serveAdapter(a *model.Adapter) error {
 	switch {
 	case !c.isVLLM():
@@ -100,7 +103,8 @@ func (c *Choices) serveAdapter(a *model.Adapter) error {
 	return nil
 }
 
-// addAdapterEmbeddings lets adapters change the first and the last layer. Without the flag, vLLM silently ignores these changes.
+// addAdapterEmbeddings adds vLLM's flag for adapters that modify the model's first or last layer, if there is such an
+// adapter. Without the flag, vLLM silently ignores these modifications.
 func (c *Choices) addAdapterEmbeddings() {
 	if slices.ContainsFunc(c.Model.Adapters, func(a *model.Adapter) bool { return a.ChangesEmbeddings }) && c.runsKnownCode() {
 		c.add("An adapter also modifies the first or last layer.", "--enable-lora-embedding-modules")

@@ -10,10 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// OfflineVariable keeps the engine from calling the hub.
+// OfflineVariable is the environment variable that keeps the engine from contacting the Hugging Face Hub.
 const OfflineVariable = "HF_HUB_OFFLINE"
 
-// countAdditionalFiles replaces the Model with a copy whose FileBytes include the additional repositories.
+// countAdditionalFiles replaces c.Model with a copy whose FileBytes includes the additional repositories, such as a
+// draft model or adapters, that are downloaded with the weights.
 func (c *Choices) countAdditionalFiles() {
 	if c.Source.IsOwn() {
 		return
@@ -25,13 +26,14 @@ func (c *Choices) countAdditionalFiles() {
 	c.Model = &m
 }
 
-// downloadsOfEngine returns the repositories that the engine must download itself, unless it finds folders of their names. A model
-// with the user's own weights has no field weights, so its engine downloads all repositories.
+// downloadsOfEngine returns the repositories that the engine must download itself, unless it finds local directories
+// with those names. A model with the user's own weights has no spec.weights, so its engine downloads every repository
+// that the flags name.
 func (c *Choices) downloadsOfEngine() []string {
 	if !c.Source.IsOwn() {
 		return sets.List(sets.New(c.Model.NotOnHub...))
 	}
-	names := sets.New(engine.OtherRepositories(c.written.Arguments())...) // These include what serve could not read.
+	names := sets.New(engine.OtherRepositories(c.written.Arguments())...) // These include the repositories that serve could not read.
 	for _, a := range c.Model.Additional {
 		names.Insert(a.Model)
 	}
@@ -43,7 +45,8 @@ func (c *Choices) namesModelTwice() bool {
 	return !c.Source.IsOwn() && slices.ContainsFunc(engine.OtherRepositories(c.written.Arguments()), isModel)
 }
 
-// provideAdditional lets the engine find the repositories that the user's flags name, or notes why it will not.
+// provideAdditional lets the engine download the repositories in the user's flags that Gangway does not download for
+// it. It adds notes about the drawbacks, and about a flag that would hide a downloaded draft model.
 func (c *Choices) provideAdditional() {
 	switch downloads := c.downloadsOfEngine(); {
 	case c.namesModelTwice() && !c.hasEnv(OfflineVariable):
@@ -52,7 +55,7 @@ func (c *Choices) provideAdditional() {
 			"replace that name with $(MODEL_PATH), in single quotes")
 	case len(downloads) > 0 && !c.hasEnv(OfflineVariable):
 		c.setEnv(OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
-		if c.Source.IsOwn() { // Otherwise the hub does not show these names, and each has its note already.
+		if c.Source.IsOwn() { // Otherwise these are names that were not found on the Hub, and each already has a note.
 			c.note("the engine downloads %s at every startup, without a token, so it needs the Hugging Face Hub even after a crash; "+
 				"put a gated repository on a volume, and specify its path", words.Join(downloads))
 		}
@@ -61,7 +64,8 @@ func (c *Choices) provideAdditional() {
 	}
 }
 
-// noteDraft says what is not known of the draft, and where the layout may not suit it.
+// noteDraft adds notes if the draft model's layers are unknown, or if the chosen parallelism may not work with the
+// draft model.
 func (c *Choices) noteDraft() {
 	d, l := c.Model.Draft, c.Layout
 	if d == nil {

@@ -1,5 +1,6 @@
-// Package manifest makes all choices for a model, and writes them as a ModelServing with a comment for each. It reads
-// nothing: what it knows of the hub and of the cluster is in its input.
+// Package manifest chooses all settings for a model that kubectl gangway serve deploys, and renders them as a
+// ModelServing manifest with a comment that explains each choice. It performs no I/O: everything that it knows about
+// the Hugging Face Hub and the cluster comes from its input.
 package manifest
 
 import (
@@ -27,16 +28,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/runasuser"
 )
 
-// Options has the user's flags. What is zero is chosen.
+// Options holds the user's flags. Choose picks a value for each setting that is left at its zero value.
 type Options struct {
 	Name, ServedName string
 	Replicas         *int32
 	Engine, Image    string
-	// EngineArgs go to the engine as they are. They replace the flags that would be chosen.
+	// EngineArgs are passed to the engine unchanged. They override the flags that serve would choose.
 	EngineArgs []string
-	// Env begins with the user's variables, which replace those that would be chosen.
+	// Env holds the engine's environment variables. It begins with the user's variables, which override the ones that
+	// serve would choose.
 	Env []Variable
-	// ToolParser and ReasoningParser can also be "none".
+	// ToolParser and ReasoningParser name the engine's parsers. The value "none" disables a parser.
 	ToolParser, ReasoningParser string
 
 	CPU                     bool
@@ -45,35 +47,36 @@ type Options struct {
 	Requests                map[string]string
 	Limits                  map[string]string
 	Scheduler, RuntimeClass string
-	// Queue names a LocalQueue of Kueue. It is nil without --queue, and empty to take a model out of its queue.
+	// Queue names a Kueue LocalQueue. It is nil without --queue, and empty to take a model out of its queue.
 	Queue *string
-	// Restricted runs the Pods as the level of Pod Security with that name asks.
+	// Restricted makes the Pods comply with the "restricted" Pod Security level.
 	Restricted bool
-	// ShareGPUs lets the model take turns on its GPUs with other such models.
+	// ShareGPUs enables model swapping, so that the model shares GPUs with other models that also use it.
 	ShareGPUs bool
 	// Offload extends the KV cache into host memory.
 	Offload Offload
-	// AllowDowntime does without a surge.
+	// AllowDowntime disables the surge in a rollout, so an old replica stops before its replacement starts.
 	AllowDowntime bool
 
-	// Source is where the user's own weights are.
+	// Source is the location of the user's own weights, if they do not come from the Hugging Face Hub.
 	Source                                  weightsurl.Source
 	Claim, HostPath, Secret, ServiceAccount string
-	// Endpoint is that of a mirror, if the manifest may show it.
+	// Endpoint is the URL of a Hugging Face Hub mirror. It is set only if the URL has no password, and so may appear in
+	// the manifest.
 	Endpoint string
 	Network  Network
 
 	Route listener.Options
 }
 
-// EngineFlags returns the EngineArgs as the engine reads them.
+// EngineFlags parses EngineArgs as the engine would when it serves m.
 func (w *Options) EngineFlags(m *model.Model) *engine.Server {
 	return engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
 		Name: w.Engine, Command: []string{w.Engine, "serve", m.Model}, Args: w.EngineArgs,
 	}}})
 }
 
-// Cluster is what the choices depend on.
+// Cluster holds the cluster state that the choices depend on.
 type Cluster struct {
 	listener.Cluster
 	Nodes []corev1.Node
@@ -84,65 +87,78 @@ type Cluster struct {
 	UnreadableQueue *kueueflavors.UnreadableError
 	// Devices lists what the cluster offers through DRA. It can be nil.
 	Devices *dra.Catalog
-	// User is one other than root that the namespace admits.
+	// User is a non-root user that Pods in the namespace may run as.
 	User runasuser.User
-	// ClaimModes are those of the claim with the user's own weights, if they are known.
+	// ClaimModes are the access modes of the PersistentVolumeClaim that holds the user's own weights, if they are
+	// known.
 	ClaimModes []corev1.PersistentVolumeAccessMode
-	// HasVolcano and HasKubernetesGangs say which kinds of PodGroups are served.
+	// HasVolcano and HasKubernetesGangs are true if the cluster serves Volcano's PodGroup API and Kubernetes' own
+	// PodGroup API, respectively.
 	HasVolcano, HasKubernetesGangs bool
-	// VolcanoIgnoresClaims says why Volcano may not allocate resource claims and how to fix that. It is empty if Volcano does.
+	// VolcanoIgnoresClaims explains why Volcano may not allocate ResourceClaims, and how to fix that. It is empty if no
+	// such problem was found.
 	VolcanoIgnoresClaims string
-	// IsVolcanoCertain is false if VolcanoIgnoresClaims depends on a version or a configuration that cannot be read.
+	// IsVolcanoCertain is false if VolcanoIgnoresClaims is only a suspicion, because Volcano's version or configuration
+	// cannot be read.
 	IsVolcanoCertain bool
 }
 
-// Choices are the Options with all gaps filled.
+// Choices holds every setting of the model: the user's Options with all defaults filled in, and the values that are
+// derived from them.
 type Choices struct {
 	Options
 	Model     *model.Model
 	Namespace string
 	Listener  listener.Choice
-	// Layout is zero on the CPU.
+	// Layout describes the GPUs of a replica, and how the model is split across them. It is zero if the model runs on
+	// the CPU.
 	Layout sizing.Layout
 	Flags  []Flags
-	// User runs Pods that are Restricted.
+	// User is the user that the Pods run as if Restricted is set.
 	User runasuser.User
-	// Volumes have the user's own weights, or their key. The Secret can also be the EnvSecret of the engine, or the PullSecret.
+	// Volumes are extra volumes for the engine, such as the user's own weights, the key that gives access to them, or a
+	// CA bundle. The user's Secret can also be used as EnvSecret, which provides the engine's environment variables, or
+	// as PullSecret, the image pull secret.
 	Volumes               []Volume
 	EnvSecret, PullSecret string
 	// QueueName is the LocalQueue through which Kueue admits the Pods, or "".
 	QueueName string
-	// Notes are what the user must know: each guess, and each thing that will not work.
+	// Notes tell the user about each guess that serve has made, and about anything that will not work.
 	Notes []string
 
-	// These explain choices.
+	// These fields explain the choice of the size, the scheduler and the storage of the weights to the user.
 	SizeReason, SchedulerReason, WeightsReason string
 	// OffloadReason describes the KV cache in host memory. It is empty if there is none.
 	OffloadReason string
-	// Tools and Reasoning are the parsers in effect.
+	// Tools and Reasoning are the tool-call parser and the reasoning parser that the engine will use.
 	Tools, Reasoning string
-	// HasGang asks the scheduler of Kubernetes for a gang, and HasSurge keeps the old Pods until the new ones are Ready.
+	// HasGang is true if the manifest requests gang scheduling from Kubernetes' own scheduler. HasSurge is true if a
+	// rollout keeps the old Pods until the new ones are Ready.
 	HasGang, HasSurge bool
-	// LacksNodes says that even empty nodes do not hold all replicas, as a note tells.
+	// LacksNodes is true if not all replicas would fit even on empty nodes. Notes then says so.
 	LacksNodes bool
-	// HasObstacles says that the Pods would not start on some nodes with GPUs, which NodeAffinity may therefore exclude.
+	// HasObstacles is true if the Pods would fail to start on some of the GPU nodes, which NodeAffinity may therefore
+	// exclude.
 	HasObstacles bool
 
 	// existing is the model that the manifest would replace, or nil.
 	existing *workloadv1alpha1.ModelServing
 	// kept is the existing model's Pod spec if the manifest reuses its nodeSelector and node affinity. Otherwise it is nil.
 	kept *corev1.PodSpec
-	// allowsHost says that no known level of Pod Security forbids hostPath and hostIPC.
+	// allowsHost is true unless the Pods are known to be subject to a Pod Security level that forbids hostPath and
+	// hostIPC.
 	allowsHost bool
-	// sequences is how many requests of a model with a state have room at once, or 0.
+	// sequences is the number of concurrent requests that fit into GPU memory, for a model that keeps a fixed-size
+	// state per request. It is 0 if no such limit is needed.
 	sequences int
-	// written has the EngineArgs.
+	// userFlags holds the parsed EngineArgs, which are the engine flags that the user has written.
 	written *engine.Server
-	// terms select the nodes of the Layout.
+	// terms are the node selector terms for the nodes that Layout uses.
 	terms []gpulabels.Term
 }
 
-// Choose returns the choices, or why the model cannot be served.
+// Choose picks all settings for serving m in the cluster, or returns an error that explains why the model cannot be
+// served.
 func Choose(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
 	c, err := chooseHardware(m, cluster, wish)
 	if err != nil {
@@ -154,7 +170,8 @@ func Choose(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
 	return c, nil
 }
 
-// chooseHardware makes the first part of the choices, which ends with the model's size and nodes.
+// chooseHardware makes the first part of the choices, up to and including the model's size and nodes. Choices.complete
+// makes the rest.
 func chooseHardware(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
 	c := &Choices{Options: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
 	c.Env = slices.Clone(c.Env)
@@ -172,7 +189,8 @@ func chooseHardware(m *model.Model, cluster Cluster, wish Options) (*Choices, er
 	if err := c.checkExpertParallel(); err != nil {
 		return nil, err
 	}
-	// An existing model keeps its mechanism, so that the same command does not move it when the cluster gains the other one.
+	// An existing model keeps its GPU mechanism (device plugin or DRA), so that repeating the command does not switch
+	// it when the cluster adds the other mechanism.
 	c.Hardware.Devices, c.Hardware.Mechanism = cluster.Devices, cmp.Or(c.Hardware.Mechanism, c.existingMechanism())
 	if err := c.chooseSize(cluster); err != nil {
 		return nil, c.suggestOtherMechanism(err, m, cluster, wish)
@@ -180,7 +198,8 @@ func chooseHardware(m *model.Model, cluster Cluster, wish Options) (*Choices, er
 	return c, nil
 }
 
-// complete makes the choices that follow chooseHardware.
+// complete makes the choices that remain after chooseHardware, such as the image, the listener, the scheduler and the
+// engine flags.
 func (c *Choices) complete(cluster Cluster) error {
 	c.noteRisks(cluster)
 	if p := c.Layout.Pool; p.UsesDRA() && !p.IsAssumed {
@@ -232,15 +251,16 @@ func (c *Choices) writtenValue(flag string) string {
 
 func (c *Choices) resourceName() string { return cmp.Or(c.Name, objectName(c.defaultName())) }
 
-// maxNameLength leaves room for what the names of Pods add.
+// maxNameLength limits a generated model name, to leave space for the suffixes of Pod names.
 const maxNameLength = 45
 
 var notInName = regexp.MustCompile(`[^a-z0-9]+`)
 
-// objectName turns Qwen/Qwen2.5-7B into qwen2-5-7b. A long name keeps its end too, which tells the variants of a model apart.
+// objectName derives a Kubernetes object name from a repository name. For example, Qwen/Qwen2.5-7B becomes qwen2-5-7b.
+// A long name is shortened in the middle, because its end distinguishes the variants of a model.
 func objectName(repository string) string {
 	name := strings.Trim(notInName.ReplaceAllString(strings.ToLower(path.Base(repository)), "-"), "-")
-	// A Service named vllm would set VLLM_PORT in the Pods of its namespace.
+	// Avoid the name vllm, because a Service with that name would set VLLM_PORT in the Pods of its namespace.
 	if name == "" || name[0] <= '9' || name == engine.VLLM.Name {
 		name = strings.TrimSuffix("model-"+name, "-")
 	}
@@ -259,7 +279,8 @@ func (c *Choices) chooseImage() error {
 	return nil
 }
 
-// imageFor returns the image for the GPUs of a vendor, or "" if the user must name one.
+// imageFor returns the engine image for a vendor's GPUs, or "" if there is no default and the user must specify an
+// image.
 func (c *Choices) imageFor(vendor corev1.ResourceName) string {
 	switch {
 	case c.Image != "":
@@ -276,7 +297,8 @@ func (c *Choices) imageFor(vendor corev1.ResourceName) string {
 	return ""
 }
 
-// Paths returns the prefixes that clients need. Clients of rerankers follow Jina's or Cohere's API, which have their own.
+// Paths returns the URL path prefixes to route to the model. Rerankers need extra prefixes, because their clients
+// follow Jina's or Cohere's API.
 func (c *Choices) Paths() []string {
 	if c.Model.Task == model.Reranking && c.isVLLM() {
 		return []string{"/v1", "/rerank", "/v2/rerank"}
@@ -284,7 +306,8 @@ func (c *Choices) Paths() []string {
 	return []string{"/v1"}
 }
 
-// NeedsTimeout reports whether the Gateway would cut long answers by default.
+// NeedsTimeout reports whether the route needs an explicit timeout, because the Gateway's default would cut off long
+// responses.
 func (c *Choices) NeedsTimeout() bool {
 	return implementations.KeepsEnvoyTimeout(c.Listener.Gateway.Controller)
 }

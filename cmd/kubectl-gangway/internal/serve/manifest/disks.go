@@ -17,7 +17,8 @@ func (c *Choices) downloadsIntoPods() bool {
 	return c.Claim == "" && c.HostPath == "" && !c.Source.IsOwn()
 }
 
-// bytesOnDisk returns what the image takes of a node's disk, with the weights if they are certain to be on that disk too.
+// bytesOnDisk returns the space that the model needs on a node's disk: the image, plus the weights if they are certain
+// to be stored on that disk too.
 func (c *Choices) bytesOnDisk(imageBytes int64) float64 {
 	if c.downloadsIntoPods() || c.Source.Scheme == weightsurl.Image {
 		return float64(imageBytes) + c.Model.FileBytes
@@ -65,7 +66,8 @@ func (c *Choices) readOnlyFolder(s candidateNode) string {
 		system.Name, c.HostPath, way)
 }
 
-// placeCompiledCode keeps what the engine compiles in its Pod, if a node would not let the engine load that code from --host-path.
+// placeCompiledCode moves the engine's compilation caches to the Pod's scratch volume if a node mounts --host-path with
+// noexec, because the engine could not load compiled code from there.
 func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
 	forbidsCode := func(s candidateNode) bool { return !nodedistro.Of(s.Node).CanExecute(c.HostPath) }
 	if c.HostPath == "" || !slices.ContainsFunc(c.sites(nodes), forbidsCode) {
@@ -76,7 +78,8 @@ func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
 	}
 }
 
-// smallFolder notes that --host-path may lack room. That is not certain, since the folder can be on a second disk.
+// smallFolder returns a note if the --host-path directory may not have enough space for the weights on a node, or "".
+// This is not certain, because the directory can be on a second disk.
 func (c *Choices) smallFolder(s candidateNode) string {
 	switch {
 	case c.HostPath == "", c.readOnlyFolder(s) != "", c.smallDisk(s) != "":

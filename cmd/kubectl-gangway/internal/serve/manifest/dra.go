@@ -24,12 +24,14 @@ func (c *Choices) ClaimTemplateName() string {
 	if !p.UsesDRA() {
 		return ""
 	}
-	// The hash covers each value in the template's spec. Changing it would restart the Pods of an unchanged command.
+	// The hash covers every value in the template's spec. Do not change how it is computed, or repeating an unchanged
+	// command would restart the model's Pods.
 	hash := sha256.Sum256(fmt.Appendln(nil, p.Claim.Class, c.GPUsOfPod(), c.NeedsEqualGPUs(), p.Claim.Selector))
 	return fmt.Sprintf("%s-gpus-%x", c.Name, hash[:4])
 }
 
-// NeedsEqualGPUs reports whether the selector alone would allow a Pod to get different types of GPUs.
+// NeedsEqualGPUs reports whether the ResourceClaim must require identical GPUs, because its selector alone would allow
+// a Pod to get a mix of GPU products.
 func (c *Choices) NeedsEqualGPUs() bool {
 	return c.Layout.Pool.Claim.HasSeveralProducts && c.GPUsOfPod() > 1
 }
@@ -93,8 +95,8 @@ func (c *Choices) pluginProblem(cluster Cluster) string {
 	return ""
 }
 
-// deviceProblem returns why GPUs in ResourceSlices cannot be used and how to fix that, or "". isFatal says that Pods with a
-// claim would not start on future nodes either.
+// deviceProblem explains why GPUs in ResourceSlices cannot be used and how to fix that, or returns "". isFatal is true
+// if Pods with a ResourceClaim would not start on nodes that are added later either.
 func (c *Choices) deviceProblem(cluster Cluster) (problem string, isFatal bool) {
 	if c.Hardware.Mechanism == sizing.DevicePlugin {
 		return "", false
@@ -156,7 +158,8 @@ func (c *Choices) explainFailure(err error, cluster Cluster) error {
 	return fmt.Errorf("%w; also, %s", err, problem)
 }
 
-// checkAssumedDevices returns an error if Pods that wait for new nodes could not claim GPUs there either.
+// checkAssumedDevices handles a pool whose nodes do not exist yet. It returns an error if the Pods could not claim GPUs
+// on new nodes either, and adds a note about any lesser problem with the existing GPUs.
 func (c *Choices) checkAssumedDevices(p sizing.Pool, cluster Cluster) error {
 	problem, isFatal := c.deviceProblem(cluster)
 	problem = cmp.Or(problem, c.pluginProblem(cluster))
@@ -172,7 +175,8 @@ func (c *Choices) checkAssumedDevices(p sizing.Pool, cluster Cluster) error {
 	return nil
 }
 
-// noteHiddenDevices stays silent if nothing points to DRA, because many users of clusters without it may not list slices either.
+// noteHiddenDevices adds a note if the user may not list ResourceSlices. It does so only if something suggests that the
+// cluster uses DRA, because many users of clusters without DRA lack that permission too.
 func (c *Choices) noteHiddenDevices(p sizing.Pool, cluster Cluster) {
 	const denied = "you do not have permission to list ResourceSlices, so "
 	switch {
@@ -204,7 +208,8 @@ func (c *Choices) noteExtendedResource(resource corev1.ResourceName, cluster Clu
 	}
 }
 
-// noteDRA must run after chooseScheduler, because its notes depend on the scheduler.
+// noteDRA adds notes about what could keep the Pods from getting their GPUs through DRA. It must run after
+// chooseScheduler, because the notes depend on the scheduler.
 func (c *Choices) noteDRA(cluster Cluster) {
 	switch p := c.Layout.Pool; {
 	case c.needsExtendedResource(p, cluster):

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// compareDraft returns an error if the model and its draft model cannot work together, and notes where they may not.
+// compareDraft returns an error if the model and its draft model cannot work together, and adds notes about possible
+// incompatibilities.
 func (c *Choices) compareDraft(flags engine.Draft) error {
 	m, d := c.Model, c.Model.Draft
 	if flags.Method == engine.MethodLookup || flags.Method == engine.MethodOther {
@@ -23,7 +24,7 @@ func (c *Choices) compareDraft(flags engine.Draft) error {
 	if err := c.compareDraftMethod(flags); err != nil {
 		return err
 	}
-	// After a wrong method, the comparison continues for the method that the user is advised to set.
+	// If the flags specify the wrong method, continue with the method that the user has been advised to set.
 	method := cmp.Or(d.Method, flags.Method)
 	notes := len(c.Notes)
 	if err := c.compareDraftSizes(method); err != nil {
@@ -57,7 +58,7 @@ func (c *Choices) compareDraftMethod(flags engine.Draft) error {
 		return nil
 	}
 	problem := fmt.Sprintf("%s is a draft model for the method %s, and not for %s", d.Model, d.Method, flags.MethodName)
-	// vLLM checks the method only for some architectures. An EAGLE-3 head fails at the size of its input instead.
+	// vLLM validates the method only for some architectures. An EAGLE-3 head fails on its input size instead.
 	if c.isVLLM() && (d.Method == engine.MethodEAGLE3 || d.Method == engine.MethodDFlash || d.Method == engine.MethodDSpark) {
 		return c.refuse(problem, fix)
 	}
@@ -73,7 +74,8 @@ func (c *Choices) compareDraftSizes(method engine.DraftMethod) error {
 	hasOtherVocabulary := differs(d.Shape.Vocabulary, m.Shape.Vocabulary)
 
 	var problem string
-	// The input of these heads has a fixed size. Other methods have architectures that adapt their input.
+	// A mismatch is certain to fail for these methods, because their heads have a fixed input size. Other methods have
+	// architectures that adapt to their input.
 	isCertain := method == engine.MethodEAGLE3 || method == engine.MethodDFlash
 	switch {
 	case method == "":
@@ -99,7 +101,8 @@ func (c *Choices) compareDraftSizes(method engine.DraftMethod) error {
 	return nil
 }
 
-// noteDraftFormat is for SGLang. Unlike vLLM, it loads an EAGLE head only if the configuration names one of its own classes.
+// noteDraftFormat adds a note if SGLang will not recognize an EAGLE draft model. Unlike vLLM, SGLang loads an EAGLE
+// head only if its configuration names one of SGLang's own classes.
 func (c *Choices) noteDraftFormat(method engine.DraftMethod) {
 	d := c.Model.Draft
 	isHead := method == engine.MethodEAGLE || method == engine.MethodEAGLE3
@@ -109,8 +112,9 @@ func (c *Choices) noteDraftFormat(method engine.DraftMethod) {
 	}
 }
 
-// extendDraftContext is for SGLang, which gives the draft model the model's context window, and exits if the draft model states a
-// shorter one. A longer window cannot make responses wrong, because the model verifies each token.
+// extendDraftContext lets SGLang use a draft model with a shorter context window than the model's. SGLang gives the
+// draft model the model's context window, and by default exits if the draft model declares a shorter one. The longer
+// window cannot make responses wrong, because the model verifies each token.
 func (c *Choices) extendDraftContext() error {
 	d := c.Model.Draft
 	served := cmp.Or(c.context(), c.Model.Shape.SGLangContext)

@@ -36,11 +36,13 @@ func (c *Choices) SizedFor() string {
 // Existing is a model in the cluster that an earlier run of the same command may have created.
 type Existing struct {
 	*workloadv1alpha1.ModelServing
-	// Selector is the CEL expression in the model's ResourceClaimTemplate. It is empty if the template cannot be read.
+	// Selector is the CEL expression in the model's ResourceClaimTemplate. It is empty if there is no template, or if
+	// the template cannot be read.
 	Selector string
 }
 
-// FindExisting returns the model that a manifest would replace, if it has GPUs and the single role that serve writes.
+// FindExisting returns the existing model that the manifest would replace. found is true only if that model has the
+// single role that serve generates, and the command does not use --cpu.
 func FindExisting(m *model.Model, cluster Cluster, wish Options) (_ Existing, found bool) {
 	ms := cluster.modelServing((&Choices{Options: wish, Model: m}).resourceName())
 	return Existing{ModelServing: ms}, ms != nil && !wish.CPU && len(ms.Spec.Template.Roles) == 1
@@ -96,7 +98,8 @@ func affinityOf(pod *corev1.PodSpec) (terms []gpulabels.Term) {
 	return terms
 }
 
-// Repeat returns the choices that the command could have made when it wrote an existing model. The caller must compare them with the model.
+// Repeat yields each set of choices that the same command could have made when it created the existing model e. The
+// caller must compare them with the model to find a match.
 func Repeat(m *model.Model, cluster Cluster, wish Options, e Existing) iter.Seq[*Choices] {
 	hardware, mib := wish.Hardware, e.sizedFor()
 	hardware.Devices, hardware.Mechanism = cluster.Devices, (&Choices{existing: e.ModelServing}).existingMechanism()
@@ -126,7 +129,8 @@ func Repeat(m *model.Model, cluster Cluster, wish Options, e Existing) iter.Seq[
 	}
 }
 
-// keepSelectors replaces the selectors with those of an existing model, unless the command asks for other nodes or another product.
+// keepSelectors replaces the chosen node and device selectors with the existing model's, unless the command asks for
+// different nodes or a different GPU product.
 func (c *Choices) keepSelectors(e Existing) {
 	p := &c.Layout.Pool
 	chosen := gpulabels.LikeLabels(p.Resource)
@@ -138,7 +142,8 @@ func (c *Choices) keepSelectors(e Existing) {
 	if maps.Equal(ofUser, c.Hardware.NodeSelector) {
 		c.kept = e.pod()
 	}
-	// The template's name is a hash, so the comparison of the models also compares the class and the number of GPUs.
+	// Only the selector needs checking here. The template's name is a hash of its spec, so comparing the models also
+	// compares the DeviceClass and the GPU count.
 	if p.UsesDRA() && p.IsNamedIn(e.Selector) {
 		p.Claim.Selector = e.Selector
 	}

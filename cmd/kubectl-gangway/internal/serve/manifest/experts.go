@@ -7,7 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// checkExpertParallel says why the model cannot have --expert-parallel.
+// checkExpertParallel returns an error if --expert-parallel is set, but conflicts with the engine's flags or does not
+// suit the model.
 func (c *Choices) checkExpertParallel() error {
 	m := c.Model
 	switch sizes := c.written.Layout().Sizes; {
@@ -22,7 +23,7 @@ func (c *Choices) checkExpertParallel() error {
 	}
 }
 
-// addExpertParallel makes each GPU a data-parallel rank.
+// addExpertParallel adds the engine flags for expert parallelism, which make each GPU a data-parallel rank.
 func (c *Choices) addExpertParallel() {
 	const reason = "Each GPU is a data-parallel rank with its own requests, its own KV cache, and a subset of the experts."
 	l := c.Layout
@@ -30,7 +31,8 @@ func (c *Choices) addExpertParallel() {
 		c.note("the experts exchange data between nodes for every token, which is slow without RDMA: add your RDMA device plugin's resource to the manifest")
 	}
 	if !c.isVLLM() {
-		// The dense layers stay whole, because many GPUs would cut the blocks of their quantized weights.
+		// Keep the dense layers unsplit, because splitting them across many GPUs would cut through the blocks of their
+		// quantized weights.
 		c.add(reason, fmt.Sprint("--tensor-parallel-size=", l.GPUs), fmt.Sprint("--attn-dp-size=", l.GPUs), fmt.Sprint("--ep-size=", l.GPUs), "--moe-dense-tp-size=1")
 		return
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Flags are arguments of the engine that have one reason.
+// Flags is a group of engine arguments that were chosen for the same reason.
 type Flags struct {
 	Reason string
 	Args   []string
@@ -24,7 +24,8 @@ const (
 	noParser      = "none"
 )
 
-// chooseFlags leaves to the engine's plugin what follows from the manifest: the model's path, the port and the workers.
+// chooseFlags chooses the engine's flags. It omits those that Gangway's engine plugin derives from the manifest: the
+// model's path, the port and the worker settings.
 func (c *Choices) chooseFlags() {
 	c.addParallelSizes()
 	c.addContext()
@@ -60,7 +61,8 @@ func (c *Choices) chooseFlags() {
 	}
 }
 
-// add leaves out the flags that the user has written.
+// add appends engine flags with the reason for them. It skips any flag that the user has already specified, including
+// in its --no- form.
 func (c *Choices) add(reason string, args ...string) {
 	args = slices.DeleteFunc(args, func(arg string) bool {
 		name, _, _ := strings.Cut(arg, "=")
@@ -106,7 +108,8 @@ func (c *Choices) contextFlag() string {
 	return "--context-length"
 }
 
-// addContext needs nothing for SGLang, which starts also if its cache is smaller than the model's context.
+// addContext adds the flag for the size of the context window. Without --context-length, SGLang needs no flag, because
+// it starts even if its KV cache is smaller than the model's context window.
 func (c *Choices) addContext() {
 	m := c.Model
 	if c.Size.Context > 0 {
@@ -123,7 +126,8 @@ func (c *Choices) addContext() {
 	}
 }
 
-// addSequences needs nothing for SGLang, which lowers its limit to the states that have room.
+// addSequences adds the flags that limit vLLM's concurrent requests or batch size, where vLLM would otherwise exit.
+// SGLang needs no flag, because it lowers its own limit to the number of request states that fit in memory.
 func (c *Choices) addSequences() {
 	if !c.isVLLM() {
 		return
@@ -139,8 +143,9 @@ func (c *Choices) addSequences() {
 	}
 }
 
-// addMistralFormat names the format, and does not let vLLM detect it, because the download follows these flags. The user's
-// own weights may have another format than the model that they are like, and a bucket allows no --load-format.
+// addMistralFormat adds vLLM's flags for Mistral's tokenizer and weight format. It names the format instead of letting
+// vLLM detect it, because the download selects files by these flags. It skips the user's own weights: they may have a
+// different format than the --like model, and a bucket does not allow another --load-format.
 func (c *Choices) addMistralFormat() {
 	const tokenizer, config, load = "--tokenizer-mode", "--config-format", "--load-format"
 	m := c.Model
@@ -190,8 +195,8 @@ func (c *Choices) addParsers() {
 	c.noteGuessedParsers(f, known)
 }
 
-// noteGuessedParsers notes the parsers that only the chat template suggests, unless the user has chosen them. f is nil for an
-// unknown family.
+// noteGuessedParsers adds a note if the parsers were guessed from the chat template alone, unless the user has
+// specified them. f is nil for an unknown family.
 func (c *Choices) noteGuessedParsers(f *family.Family, chosen family.Parsers) {
 	if f == nil || !f.IsGuessFor(c.Model) {
 		return
@@ -208,7 +213,7 @@ func (c *Choices) noteGuessedParsers(f *family.Family, chosen family.Parsers) {
 	}
 }
 
-// noteTools says why the tool calls of a family may not work. f is nil for an unknown one.
+// noteTools adds a note if tool calls may not work for the model's family. f is nil for an unknown family.
 func (c *Choices) noteTools(f *family.Family) {
 	switch {
 	case f == nil && c.isVLLM():
@@ -218,13 +223,14 @@ func (c *Choices) noteTools(f *family.Family) {
 	case c.Tools == noParser:
 		c.note("%s has no tool-call parser for %s, so requests with tools will fail; to choose a parser, set --tool-parser", c.Engine, f.Name)
 	case c.isVLLM() && f.VLLMTemplate != "" && !c.written.Has("--chat-template"):
-		// A path that an image lacks would keep the engine from starting, so it is not added.
+		// Only suggest the flag, because the engine would not start if the image lacks this path.
 		c.note("for tool calling with %s, vLLM recommends its own chat template; if you use vLLM's NVIDIA image, end the command with: "+
 			"-- --chat-template=/vllm-workspace/examples/%s", f.Name, f.VLLMTemplate)
 	}
 }
 
-// qwen3Reranker makes vLLM score by the tokens "no" and "yes", as that model is trained to.
+// qwen3Reranker is the flag that makes vLLM score documents by the tokens "no" and "yes", as Qwen3's reranker is
+// trained to do.
 const qwen3Reranker = `--hf-overrides={"architectures":["Qwen3ForSequenceClassification"],"classifier_from_token":["no","yes"],"is_original_qwen3_reranker":true}`
 
 func (c *Choices) addPooling() {

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 )
 
-// modelsShare is the part of a node's allocatable memory that is divided among its GPUs. The rest is for DaemonSets and sidecars.
+// modelsShare is the fraction of a node's allocatable memory that is divided among its GPUs. The remainder is left for
+// DaemonSets and sidecars.
 const modelsShare = 0.9
 
 // nodeMemory describes the host memory of the nodes that a Pod can be scheduled to. It is zero if no such node is known.
@@ -61,7 +62,8 @@ func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
 	return n
 }
 
-// gpusOn also counts GPUs and slices of other types, because their Pods need memory too.
+// gpusOn returns the number of GPUs on a node. It includes GPUs and slices of other types, because their Pods need host
+// memory too.
 func (c *Choices) gpusOn(s candidateNode) (gpus int) {
 	for name, units := range s.Status.Allocatable {
 		if sizing.VendorOf(name) != "" {
@@ -81,7 +83,8 @@ type memoryBudget struct {
 	reason, fix string
 }
 
-// memoryBudget lets the user's request replace the Pod's share of a node. A limit can only lower the budget.
+// memoryBudget returns the host memory that a Pod may use. This is the user's memory request if there is one, and
+// otherwise the Pod's share of a node. A memory limit can only lower that share, or replace it if it is unknown.
 func (c *Choices) memoryBudget(n nodeMemory) memoryBudget {
 	if request, has := memoryIn(c.Requests); has {
 		return memoryBudget{request, "--requests=memory is " + sizing.Size(request), "raise the request"}

@@ -13,7 +13,8 @@ func allowsHost(cluster Cluster, wish Options) bool {
 	return !wish.Restricted && level != "restricted" && level != "baseline"
 }
 
-// fitNamespace adapts the Pods to the level of Pod Security, and to the limits that a quota or a LimitRange may ask for.
+// fitNamespace adapts the Pods to the namespace's Pod Security level. It also lowers any resource request that exceeds
+// its value in --limits, which a quota or a LimitRange may require the user to set.
 func (c *Choices) fitNamespace(cluster Cluster) {
 	c.Restricted, c.User = c.Restricted || cluster.NamespaceLabels[enforcedLevel] == "restricted", cluster.User
 	if c.Restricted && c.Layout.Pool.Vendor() == sizing.AMD {
@@ -21,7 +22,7 @@ func (c *Choices) fitNamespace(cluster Cluster) {
 			"otherwise add the nodes' render group to supplementalGroups in the manifest")
 	}
 	for name, text := range c.Limits {
-		// The flags are checked, and a request that is absent counts as zero.
+		// The flags have already been validated, and a missing request parses as zero.
 		limit, _ := resource.ParseQuantity(text)
 		if request, _ := resource.ParseQuantity(c.Requests[name]); request.Cmp(limit) > 0 {
 			c.Requests[name] = text

@@ -7,34 +7,39 @@ import (
 	"strings"
 )
 
-// Network is the way of the Pods out of a company's network. The download takes all of it from the engine.
+// Network holds the proxy and CA settings that the Pods need for outbound traffic from a corporate network. They are
+// set on the engine's container, from which the download inherits them.
 type Network struct {
-	// Proxy is a URL without a password.
+	// Proxy is the proxy's URL, without a password.
 	Proxy string
-	// SecretHasProxy is true if the Secret is known to have HTTPS_PROXY, which may have a password.
+	// SecretHasProxy is true if the user's Secret is known to contain HTTPS_PROXY, a URL that may include a password.
 	SecretHasProxy bool
-	// HasEscapedLogin says that the user or the password in that URL has escapes such as %23.
+	// HasEscapedLogin is true if the username or password in the Secret's proxy URL contains percent-escapes, such as
+	// %23.
 	HasEscapedLogin bool
-	// IsSecretUnread says that the Secret does not exist yet, or that the user may not read it.
+	// IsSecretUnread is true if the Secret does not exist yet, or if the user may not read it.
 	IsSecretUnread bool
-	// BucketEndpoint is the Secret's EndpointVariable.
+	// BucketEndpoint is the bucket endpoint URL that the Secret holds under the key EndpointVariable.
 	BucketEndpoint string
-	// Bundle is a ConfigMap, and BundleKey its key with the authorities.
+	// Bundle names a ConfigMap, and BundleKey is its key that holds the CA certificates.
 	Bundle, BundleKey string
-	// Hub is the URL of the hub, if the Pods call one.
+	// Hub is the URL of the Hugging Face Hub or mirror, if the Pods download the model from there.
 	Hub string
 }
 
 const (
-	// ProxyVariable is also the key of a Secret with the proxy's password.
+	// ProxyVariable is the environment variable for the proxy. It is also the key under which a Secret holds the
+	// proxy's URL with its password.
 	ProxyVariable = "HTTPS_PROXY"
 	bundleFolder  = "/etc/gangway/authorities"
 	bundleFile    = "ca.crt"
-	// inCluster has the Pod itself, the names of Services, and the ranges from which Pods get their addresses.
+	// inCluster is the NO_PROXY value for in-cluster traffic. It covers the Pod itself, Service names, and the IP
+	// ranges from which Pods get their addresses.
 	inCluster = "localhost,127.0.0.1,0.0.0.0,.svc,.cluster.local,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10"
 )
 
-// chooseNetwork comes after the choice of the weights, which says who gets the Secret.
+// chooseNetwork adds the variables and volumes for the proxy and the CA bundle. It must run after chooseWeights, which
+// decides how the Secret is passed to the Pods.
 func (c *Choices) chooseNetwork() error {
 	c.chooseAuthorities()
 	if c.Network.Proxy == "" {
@@ -48,26 +53,27 @@ func (c *Choices) chooseNetwork() error {
 	if isSkipped {
 		return nil
 	}
-	// The Pods of a model talk to each other by address, in plain HTTP and in gRPC, and httpx knows no ranges in NO_PROXY. So
-	// they get no HTTP_PROXY unless they need it, and no variables in lowercase, which are the ones that gRPC reads.
+	// A model's Pods talk to each other by IP address, over plain HTTP and gRPC, and httpx does not support IP ranges
+	// in NO_PROXY. So the Pods get HTTP_PROXY only if they need it, and do not get the lowercase variables, which are
+	// the ones that gRPC reads.
 	c.setEnv(ProxyVariable, c.Network.Proxy, "If the download's Secret has this key, that value takes precedence and can include a password.")
 	if c.Source.IsBucket() || engineCallsHub {
-		c.Env = c.withProxyPassword(c.Env) // The engine itself leaves the company.
+		c.Env = c.withProxyPassword(c.Env) // The engine itself connects through the proxy, so it needs the password too.
 	}
 	direct := inCluster
 	switch hub, _ := url.Parse(c.Network.Hub); {
 	case c.Network.Hub == "" || hub == nil:
 	case !strings.ContainsAny(hub.Hostname(), ".:"):
-		direct += "," + hub.Hostname() // A Service of the namespace.
+		direct += "," + hub.Hostname() // A name without dots is a Service in the namespace.
 	case hub.Scheme == "http":
 		c.setEnv("HTTP_PROXY", c.Network.Proxy, "The mirror does not use TLS.")
-		direct += ",." + c.Namespace // The name of a replica's entry Pod ends with it.
+		direct += ",." + c.Namespace // The hostname of a replica's entry Pod ends with the namespace.
 	}
 	c.bypassProxy(direct)
 	return nil
 }
 
-// withProxyPassword takes the proxy from the Secret, if that has one.
+// withProxyPassword makes the proxy variable in env take its value from the Secret, if the Secret contains a proxy URL.
 func (c *Choices) withProxyPassword(env []Variable) []Variable {
 	if i := slices.IndexFunc(env, func(v Variable) bool { return v.Name == ProxyVariable }); i >= 0 && c.Network.SecretHasProxy {
 		env[i].Secret = c.Secret
@@ -75,7 +81,7 @@ func (c *Choices) withProxyPassword(env []Variable) []Variable {
 	return env
 }
 
-// bypassProxy adds hosts to the user's own NO_PROXY, in either spelling.
+// bypassProxy adds hosts to the user's NO_PROXY or no_proxy variable, and sets NO_PROXY if the user has not.
 func (c *Choices) bypassProxy(hosts string) {
 	for i := range c.Env {
 		if v := &c.Env[i]; strings.EqualFold(v.Name, "NO_PROXY") && v.Value != "*" {

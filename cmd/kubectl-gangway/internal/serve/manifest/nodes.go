@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// chooseNodes returns the best layout that the nodes allow.
+// chooseNodes returns the best GPU layout that the cluster's nodes allow. It also records the node selector terms and
+// whether a surge fits, and adds notes about the chosen nodes.
 func (c *Choices) chooseNodes(cluster Cluster, size sizing.Constraints) (l sizing.Layout, err error) {
 	hardware := c.Hardware
 	hardware.HasOwnShare, size.Replicas = size.Settings.Share > 0 && c.isVLLM(), c.replicas()
@@ -40,7 +41,7 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Constraints) (l sizin
 func (c *Choices) explainNodes(l sizing.Layout, cluster Cluster) {
 	p := l.Pool
 	switch {
-	case c.needsExtendedResource(p, cluster): // Its note depends on the scheduler.
+	case c.needsExtendedResource(p, cluster): // noteDRA adds this note later, because it depends on the scheduler.
 	case p.IsAssumed && p.UsesDRA():
 		c.note("no nodes with such GPUs were found, so serve assumes nodes that offer up to %d GPUs through DRA; "+
 			"most autoscalers cannot add the first such node; to change the assumption, use --node-selector, --dra=false, --gpus and --nodes", p.GPUsPerNode)
@@ -61,7 +62,8 @@ func (c *Choices) explainNodes(l sizing.Layout, cluster Cluster) {
 	}
 }
 
-// noteNeedsOfImage is for nodes that cannot be checked, since they do not exist yet.
+// noteNeedsOfImage adds a note with the driver version and disk space that the engine's image needs. It is used for
+// nodes that cannot be checked because they do not exist yet.
 func (c *Choices) noteNeedsOfImage(image images.Image) {
 	if image.Driver > 0 {
 		c.note("these nodes need NVIDIA driver %d or later and about %s of free disk space", image.Driver, sizing.Size(c.bytesOnDisk(image.DiskBytes)))
@@ -100,7 +102,9 @@ func (c *Choices) memoryShareFlag() string {
 	return "--mem-fraction-static"
 }
 
-// adaptToSharedGPU keeps the engine from asking for memory that other Pods have. ownShare is from the user's flags, or 0.
+// adaptToSharedGPU handles a GPU that is shared through time-slicing or MPS. It adds a flag or a note, so that the
+// engine does not ask for GPU memory that other Pods use. ownShare is the memory fraction from the user's engine flags,
+// or 0 if they do not set one.
 func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
 	flag := c.memoryShareFlag()
 	switch gpu := p.GPU; {
@@ -110,7 +114,7 @@ func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
 	case gpu.Sharing == gpulabels.TimeSlicing:
 		c.note("the GPUs are time-sliced, so the model starts only if the other Pods on its GPU leave %g of the memory free", ownShare)
 	case gpu.Sharing != gpulabels.MPS || gpu.Shares == 0:
-	case !c.isVLLM(): // SGLang takes a part of what is free, and vLLM a part of the whole GPU.
+	case !c.isVLLM(): // SGLang needs no flag, because its fraction applies to the free memory. vLLM's fraction applies to the whole GPU.
 	case ownShare == 0:
 		c.add(fmt.Sprintf("MPS gives a Pod 1/%d of a GPU's memory.", gpu.Shares), fmt.Sprint(flag, "=", p.ShareUnderMPS()))
 	case ownShare*float64(gpu.Shares) >= 1:
@@ -118,8 +122,9 @@ func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
 	}
 }
 
-// HostIPC reports whether the Pods share their node's IPC, which MPS needs. GKE's daemon for MPS is reached only in that way.
-// NVIDIA's device plugin mounts the daemon's /dev/shm, and without hostIPC, Gangway would mount an emptyDir over that folder.
+// HostIPC reports whether the Pods use their node's IPC namespace, which MPS requires. GKE's MPS daemon is reachable
+// only that way. NVIDIA's device plugin mounts the daemon's /dev/shm, and without hostIPC, Gangway would mount an
+// emptyDir over that directory.
 func (c *Choices) HostIPC() bool { return c.Layout.Pool.GPU.Sharing == gpulabels.MPS && c.allowsHost }
 
 func (c *Choices) noteHostIPC() {
@@ -128,7 +133,8 @@ func (c *Choices) noteHostIPC() {
 	}
 }
 
-// NodeSelector returns the user's labels, and those that all chosen nodes have.
+// NodeSelector returns the Pods' nodeSelector: the labels from --node-selector, plus the exact label matches that
+// select the chosen nodes. If an existing model's selectors are kept, it returns that model's nodeSelector.
 func (c *Choices) NodeSelector() map[string]string {
 	if c.kept != nil {
 		return c.kept.NodeSelector
@@ -149,7 +155,8 @@ func isEquality(r corev1.NodeSelectorRequirement) bool {
 	return r.Operator == corev1.NodeSelectorOpIn && len(r.Values) == 1
 }
 
-// NodeAffinity returns what a nodeSelector cannot express: several sets of nodes, ranges of values, and labels that a node must not have.
+// NodeAffinity returns the terms of the Pods' required node affinity. They cover what a nodeSelector cannot express:
+// alternative sets of nodes, ranges of values, and labels that a node must not have.
 func (c *Choices) NodeAffinity() []gpulabels.Term {
 	if c.kept != nil {
 		return affinityOf(c.kept)
@@ -158,7 +165,7 @@ func (c *Choices) NodeAffinity() []gpulabels.Term {
 	if len(terms) == 1 {
 		terms = []gpulabels.Term{slices.DeleteFunc(slices.Clone(terms[0]), isEquality)}
 	}
-	// An empty term stands for all nodes here, and for none in Kubernetes.
+	// An empty term matches all nodes here, but no nodes in Kubernetes, so omit the affinity.
 	if slices.ContainsFunc(terms, func(t gpulabels.Term) bool { return len(t) == 0 }) {
 		return nil
 	}

@@ -13,20 +13,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/images"
 )
 
-// candidateNode is a node, with the resource and the image that a Pod would have there.
+// candidateNode is a node that a Pod could run on, with the GPU resource and the engine image that the Pod would use
+// there.
 type candidateNode struct {
 	*corev1.Node
 	resource corev1.ResourceName
 	image    images.Image
 }
 
-// nodeCheck returns a note with the way out, or "".
+// nodeCheck checks a node for one kind of problem. It returns a note that describes the problem and its fix, or "".
 type nodeCheck func(*Choices, candidateNode) string
 
 var (
-	// obstacles keep a Pod from starting although its GPUs fit. Nodes with an obstacle are chosen only if the others hold no replica.
+	// obstacles are checks for problems that keep a Pod from starting on a node although the node's GPUs are suitable.
+	// Nodes with an obstacle are chosen only if no replica fits on the other nodes.
 	obstacles = []nodeCheck{(*Choices).oldDriver, (*Choices).smallDisk, (*Choices).readOnlyFolder, (*Choices).unreachableMPS}
-	// doubts may keep a Pod from starting, but a Node does not tell. So they get a note, and do not affect the choice of nodes.
+	// possibleObstacles are checks for problems that may keep a Pod from starting, but that the Node object cannot
+	// confirm. They only produce notes, and do not affect the choice of nodes.
 	doubts = []nodeCheck{(*Choices).driverCheck, (*Choices).smallFolder, (*Choices).missingRuntime}
 )
 
@@ -43,11 +46,13 @@ func (c *Choices) obstacles() (all []sizing.Obstacle) {
 	return all
 }
 
-// noteObstacles has one note for each kind of obstacle or doubt that a Pod can meet.
+// noteObstacles adds one note for each kind of certain or possible obstacle on the nodes that the Pods can be scheduled
+// to.
 func (c *Choices) noteObstacles(nodes []corev1.Node) {
 	checks := slices.Concat(obstacles, doubts)
 	if c.Layout.Pool.IsAssumed {
-		// Future nodes probably have the system of the present ones, but other disks and drivers.
+		// Nodes that are added later probably run the same OS and distribution as the existing nodes, but have
+		// different disks and drivers.
 		checks = []nodeCheck{(*Choices).readOnlyFolder, (*Choices).missingRuntime}
 	}
 	sites := c.sites(nodes)
@@ -61,14 +66,15 @@ func (c *Choices) noteObstacles(nodes []corev1.Node) {
 	}
 }
 
-// sites returns the nodes on which a Pod can land. For a pool at zero, it returns all nodes as examples of the future nodes.
+// candidateNodes returns the nodes that a Pod can be scheduled to. For a node pool that is scaled to zero, the existing
+// nodes serve as examples of the future nodes.
 func (c *Choices) sites(nodes []corev1.Node) (sites []candidateNode) {
 	for i := range nodes {
 		if c.Layout.Pool.IsAssumed || c.admits(&nodes[i]) {
 			sites = append(sites, c.siteOf(c.Layout.Pool.Resource, &nodes[i]))
 		}
 	}
-	// The scheduler keeps the Pods off disks that are smaller than their request.
+	// The scheduler does not place a Pod on a node with less ephemeral storage than the Pod requests.
 	if large := slices.DeleteFunc(slices.Clone(sites), c.exceedsEphemeralStorage); len(large) > 0 {
 		return large
 	}
@@ -112,8 +118,8 @@ func (c *Choices) oldDriver(s candidateNode) string {
 	return note
 }
 
-// driverCheck warns that the container toolkit may reject a GeForce driver. It does not affect the choice of nodes, because a Node
-// does not show the toolkit's mode.
+// driverCheck warns that the NVIDIA Container Toolkit may reject the driver of a GeForce GPU. It does not affect the
+// choice of nodes, because a Node object does not show the toolkit's mode.
 func (c *Choices) driverCheck(s candidateNode) string {
 	if c.CPU || c.oldDriver(s) != "" || !c.mayFailDriverCheck(s, s.image) {
 		return ""
@@ -123,7 +129,8 @@ func (c *Choices) driverCheck(s candidateNode) string {
 		s.image.Name, s.image.GeForceDriver, s.Name, gpulabels.Driver(s.Node), images.SkipCheckVariable)
 }
 
-// mayFailDriverCheck reports whether the legacy mode of NVIDIA's container toolkit would refuse an image on a GeForce GPU.
+// mayFailDriverCheck reports whether the NVIDIA Container Toolkit, in its legacy mode, would reject an image because
+// the driver of the node's GeForce GPU is too old.
 func (c *Choices) mayFailDriverCheck(s candidateNode, image images.Image) bool {
 	driver := gpulabels.Driver(s.Node)
 	skipsCheck, _ := strconv.ParseBool(c.envValue(images.SkipCheckVariable))

@@ -16,7 +16,7 @@ type Offload struct {
 	Bytes float64
 }
 
-// IsSet reports whether the flag was given.
+// IsSet reports whether --kv-offload was specified.
 func (o Offload) IsSet() bool { return o != Offload{} }
 
 func (o Offload) String() string {
@@ -48,7 +48,7 @@ func (c *Choices) chooseOffload(memory sizing.HostMemory, cluster Cluster) (byte
 	if bytes == 0 && !c.Offload.IsAuto {
 		return 0, nil
 	}
-	// Only vLLM's implementation for NVIDIA GPUs uses memory that the processes of a node share.
+	// Only vLLM's implementation for NVIDIA GPUs keeps the offloaded cache in memory that a node's processes share.
 	sharesCopies := c.runsKnownCode() && l.Pool.Vendor() == sizing.NVIDIA
 	p := offloadPlan{HostMemory: memory, gpuCache: l.GPUCache(c.Model, sharesCopies), nodes: c.nodeMemory(cluster)}
 	if c.Offload.IsAuto {
@@ -72,7 +72,8 @@ func (c *Choices) chooseOffload(memory sizing.HostMemory, cluster Cluster) (byte
 	return bytes, nil
 }
 
-// omitSurgeWithoutMemory is needed because chooseNodes counts only GPUs, while a large cache can use up a node's memory first.
+// omitSurgeWithoutMemory turns off the rollout's surge if the nodes lack the host memory for an extra replica.
+// chooseNodes counts only GPUs, but a large offloaded cache can use up a node's memory first.
 func (c *Choices) omitSurgeWithoutMemory(p offloadPlan, bytes float64) {
 	request, has := memoryIn(c.Requests)
 	if !has {
@@ -119,7 +120,8 @@ func (c *Choices) automaticOffload(p offloadPlan) (float64, error) {
 	return bytes, nil
 }
 
-// checkOffloadFits returns an error if the engine is certain to fail. vLLM touches every page of the cache when it starts.
+// checkOffloadFits returns an error if an offloaded cache of the given size certainly does not fit into the Pod's
+// memory limit or on any suitable node. The full size counts, because vLLM touches every page of the cache at startup.
 func (c *Choices) checkOffloadFits(p offloadPlan, bytes float64) error {
 	needed, fix := p.PodGiB(bytes), "use a smaller size or --kv-offload=auto"
 	if c.Offload.IsAuto {

@@ -16,8 +16,8 @@ const (
 	allocatorVariable  = "PYTORCH_CUDA_ALLOC_CONF"
 )
 
-// checkOffload rejects --kv-offload where it cannot work. A conflict with vLLM's own flag only causes a note, because the user might
-// have set that flag deliberately.
+// checkOffload rejects --kv-offload where it cannot work. If the user has set vLLM's own offloading flag instead, a
+// conflict only results in a note, because the user might have set that flag deliberately.
 func (c *Choices) checkOffload() error {
 	if c.Offload.IsSet() {
 		if err := c.offloadFlagConflict(); err != nil {
@@ -56,7 +56,7 @@ func (c *Choices) offloadFlagConflict() error {
 	return c.offloadConflict()
 }
 
-// offloadConflict returns why vLLM would exit, or would drop another setting, if it offloaded the KV cache.
+// offloadConflict returns an error if offloading the KV cache would make vLLM exit or override another setting.
 func (c *Choices) offloadConflict() error {
 	m, w := c.Model, c.written
 	connector, _ := w.Object(engine.VLLMConnectorFlag)["kv_connector"].(string)

@@ -13,24 +13,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/images"
 )
 
-// This file has the choices for a user's own weights. Gangway downloads nothing for them: the engine streams a bucket, and the
-// kubelet mounts a claim or an image.
+// This file makes the choices for a user's own weights. Gangway does not download such weights: the engine streams them
+// from a bucket, or the kubelet mounts a PersistentVolumeClaim or an image.
 
 const (
 	weightsPath = "/mnt/weights"
-	// GoogleKey is the key of a Secret with the file of Google's credentials. Its clients take no key from a variable.
+	// GoogleKey is the Secret key that holds the Google Cloud credentials file. The Secret is mounted as a file,
+	// because Google's clients do not accept a key in an environment variable.
 	GoogleKey     = "key.json"
 	googleKeyPath = "/var/run/secrets/bucket"
 )
 
-// Volume is one that the engine's container mounts read-only.
+// Volume is a volume that the engine's container mounts read-only.
 type Volume struct {
 	Name, Path string
-	// Source is a member of the volume in YAML, whose values have passed through scalar.
+	// Source is the volume's source field as inline YAML, such as "secret: {secretName: key}". Its values must be
+	// quoted with scalar.
 	Source string
 }
 
-// Title returns the model as the user has named it.
+// Title returns a description of the model for display, based on how the user has named it.
 func (c *Choices) Title() string {
 	if c.Source.IsOwn() {
 		return fmt.Sprintf("%s, like %s", c.Source, c.Model.Model)
@@ -41,7 +43,7 @@ func (c *Choices) Title() string {
 	return c.Model.Model
 }
 
-// defaultName returns the name of the model in requests, from which the name of the object follows too.
+// defaultName returns the default model name for requests. The default name of the ModelServing is derived from it too.
 func (c *Choices) defaultName() string {
 	if c.Source.IsOwn() {
 		return c.Source.Name()
@@ -69,15 +71,16 @@ func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 		volume.Source = fmt.Sprintf("persistentVolumeClaim: {claimName: %s, readOnly: true}", scalar(c.Source.Holder))
 		c.WeightsReason = size + ", read from the claim " + c.Source.Holder
 	}
-	// The whole volume is mounted. With a subPath, the kubelet would try to create a wrong folder, and links in the folder,
-	// as Hugging Face's cache has them, would lead nowhere.
+	// Mount the whole volume. With a subPath, the kubelet would try to create the directory if the path is wrong, and
+	// symbolic links that leave the directory, as in Hugging Face's cache, would break.
 	c.Volumes = append(c.Volumes, volume)
 	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{path.Join(weightsPath, c.Source.Folder)}})
 	c.setEnv(OfflineVariable, "1", "Stops the engine from looking for missing files on the Hugging Face Hub.")
 	return c.fitClaimModes(cluster.ClaimModes)
 }
 
-// noteGuesses says what a folder has left open.
+// noteGuesses adds notes about what had to be guessed because the --like directory lacks the weights or the chat
+// template.
 func (c *Choices) noteGuesses() {
 	m := c.Model
 	if m.IsSizeEstimated {
@@ -90,11 +93,12 @@ func (c *Choices) noteGuesses() {
 	}
 }
 
-// chooseBucket needs no --load-format, since both engines choose their streamer by the scheme.
+// chooseBucket configures the engine to stream the weights from a bucket. No --load-format is needed, because both
+// engines select their model streamer by the URL's scheme.
 func (c *Choices) chooseBucket() {
 	c.WeightsReason = sizing.Size(c.Model.FileBytes) + ", streamed from the bucket at every startup"
 	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{c.Source.String()}})
-	// Any other limit fails for a model with a larger tensor.
+	// Use 0, because a fixed limit fails for a model that has a tensor larger than the limit.
 	c.setEnv("RUNAI_STREAMER_MEMORY_LIMIT", "0", "Sizes the buffer for the largest tensor. The default uses up to 40 GB per GPU.")
 	switch {
 	case c.Secret == "":
@@ -121,7 +125,9 @@ func (c *Choices) chooseBucket() {
 	}
 }
 
-// fitClaimModes keeps a Pod from waiting for ever for a claim that another Pod holds. Unknown modes restrict nothing.
+// fitClaimModes adapts the choices to the access modes of the PersistentVolumeClaim with the weights, so that a Pod
+// does not wait forever for a volume that another Pod has mounted. It returns an error, adds a note, or turns off the
+// surge. If the modes are unknown, it does nothing.
 func (c *Choices) fitClaimModes(modes []corev1.PersistentVolumeAccessMode) error {
 	if len(modes) == 0 || slices.Contains(modes, corev1.ReadOnlyMany) || slices.Contains(modes, corev1.ReadWriteMany) {
 		return nil
@@ -135,7 +141,7 @@ func (c *Choices) fitClaimModes(modes []corev1.PersistentVolumeAccessMode) error
 	case isForOnePod && c.replicas() > 1:
 		return fmt.Errorf("%s, so only one of the %d replicas could start: remove --replicas, or %s", claim, c.replicas(), fix)
 	case !isForOnePod && c.Hardware.NodeSelector[corev1.LabelHostname] != "":
-		return nil // All Pods are on one node.
+		return nil // All Pods run on the same node, so they can share the volume.
 	case c.replicas() > 1:
 		c.note("%s, so replicas can start only on the node that mounts it first; %s, or select one node with --node-selector=%s=NAME", claim, fix, corev1.LabelHostname)
 	}

@@ -60,7 +60,7 @@ func (c *Choices) chooseQueue(cluster Cluster) error {
 	return nil
 }
 
-// explainQueue adds the queue's flavors to an error from sizing.
+// explainQueue extends a sizing error with the flavors that the model's Kueue queue offers.
 func (c *Choices) explainQueue(err error) error {
 	q := c.Hardware.Queue
 	if q == nil || len(q.Groups) == 0 {
@@ -69,7 +69,7 @@ func (c *Choices) explainQueue(err error) error {
 	return fmt.Errorf("%w; the queue %s offers only %s", err, c.QueueName, kueueflavors.Describe(slices.Concat(q.Groups...)))
 }
 
-// ReplicaRequests returns the quota that one replica needs in its queue.
+// ReplicaRequests returns the resources that one replica counts against the quota of its Kueue queue.
 func (c *Choices) ReplicaRequests() corev1.ResourceList {
 	requests, pods := corev1.ResourceList{}, int64(max(1, c.Layout.Nodes))
 	for name, text := range c.Requests {
@@ -84,7 +84,8 @@ func (c *Choices) ReplicaRequests() corev1.ResourceList {
 	return requests
 }
 
-// DescribeQuota describes the scarcest resource: how much one replica needs, and the quota of each of the model's flavors.
+// DescribeQuota describes the queue's scarcest resource for the model: how much of it one replica needs, and the quota
+// in each of the model's flavors. used is quota that does not count as available.
 func (c *Choices) DescribeQuota(used kueueflavors.Usage) string {
 	requests, assigned := c.ReplicaRequests(), c.Hardware.Assigned
 	replicas := func(name corev1.ResourceName) int {
@@ -153,18 +154,18 @@ func (c *Choices) noteQuota() {
 	}
 }
 
-// These are rough figures for the time until a Pod is Ready.
+// These constants are rough figures for estimating how long a Pod takes to become Ready.
 const (
 	// podsReadyTimeout is the default of Kueue's waitForPodsReady.timeout.
 	podsReadyTimeout = 30 * time.Minute
 	// startupOverhead covers the image pull, and the engine's compilation and warm-up.
 	startupOverhead = 10 * time.Minute
-	// The rates are in bytes per second.
+	// downloadRate and loadRate are the assumed speeds of downloading and loading the weights, in bytes per second.
 	downloadRate, loadRate = 100e6, 400e6
 )
 
-// noteSlowStartup warns that Kueue may evict the Pods before they are Ready. A download to a claim does not count, because it
-// finishes before the Pods are created.
+// noteSlowStartup warns if Kueue may evict the Pods before they become Ready. A download to a PersistentVolumeClaim
+// does not count toward the time, because it finishes before the Pods are created.
 func (c *Choices) noteSlowStartup() {
 	at := func(rate float64) time.Duration { return time.Duration(c.Model.FileBytes/rate) * time.Second }
 	cached := startupOverhead + at(loadRate)

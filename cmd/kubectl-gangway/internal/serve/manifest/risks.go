@@ -33,7 +33,7 @@ func (c *Choices) targets(cluster Cluster) (all []target) {
 	selects, terms := labels.SelectorFromSet(c.NodeSelector()), c.NodeAffinity()
 	for i := range cluster.Nodes {
 		t := target{node: &cluster.Nodes[i], devices: byNode[cluster.Nodes[i].Name]}
-		if errors.Is(err, dra.ErrNoClass) { // The user may not read the class.
+		if errors.Is(err, dra.ErrNoClass) { // The user may not read the DeviceClass, so use the pool's devices.
 			t.devices = p.Devices(t.node.Name)
 		}
 		units := t.node.Status.Allocatable[p.Resource]

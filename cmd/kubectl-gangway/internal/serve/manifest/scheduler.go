@@ -25,16 +25,18 @@ func (c *Choices) chooseScheduler(cluster Cluster) {
 	c.chooseGang(cluster)
 }
 
-// volcanoCanSchedule reports whether Volcano is known to allocate the Pods' GPUs.
+// volcanoCanSchedule reports whether Volcano can be relied on to allocate the Pods' GPUs.
 func (c *Choices) volcanoCanSchedule(cluster Cluster) bool {
 	if !c.Layout.Pool.UsesDRA() || cluster.VolcanoIgnoresClaims == "" {
 		return true
 	}
-	// In case of doubt, an existing model that uses Volcano with DRA keeps it, because another scheduler would drop its gangs.
+	// If the problem is not certain, an existing model that uses Volcano with DRA keeps Volcano, because switching the
+	// scheduler would drop its gang scheduling.
 	return !cluster.IsVolcanoCertain && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == podmeta.SchedulerVolcano
 }
 
-// chooseGang decides how the Pods of a multi-node replica start together without Volcano.
+// chooseGang enables Kubernetes' own gang scheduling for a multi-node replica that uses the default scheduler. If Kueue
+// admits the Pods, or the cluster lacks that API, it adds a note about how the Pods are scheduled instead.
 func (c *Choices) chooseGang(cluster Cluster) {
 	switch pods := c.Layout.Nodes; {
 	case pods <= 1 || c.Scheduler != corev1.DefaultSchedulerName:

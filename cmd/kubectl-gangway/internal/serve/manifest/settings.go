@@ -17,17 +17,18 @@ import (
 
 const (
 	sequencesFlag = "--max-num-seqs"
-	// maxGiB is more than any node has, so a larger number was probably meant as bytes.
+	// maxGiB is the upper limit for flags whose value is in GiB. It exceeds any node's memory, so a larger number was
+	// probably meant as bytes.
 	maxGiB = 1 << 20
 )
 
-// settingsReader reads the user's flags of the engine, and collects what is wrong with them.
+// settingsReader reads values from the user's engine flags, and collects an error for each invalid value.
 type settingsReader struct {
 	*engine.Server
 	errs []error
 }
 
-// readSettings returns what the user's flags of the engine say about memory.
+// readSettings returns the settings in the user's engine flags that affect the memory estimate.
 func (c *Choices) readSettings() (sizing.Settings, error) {
 	r := &settingsReader{Server: c.written}
 	read := r.sglang
@@ -50,7 +51,7 @@ func (r *settingsReader) vllm() sizing.Settings {
 	contextParts := max(r.count(engine.VLLMContextSizeFlag, "-pcp"), 1)
 	return sizing.Settings{
 		Tensor: r.count("--tensor-parallel-size", "-tp"), Pipeline: r.count("--pipeline-parallel-size", "-pp"),
-		// For the memory, the ranks of a prompt's parts are like data-parallel ones.
+		// Prefill context-parallel ranks use memory in the same way as data-parallel ranks.
 		Data:        max(r.count(engine.VLLMDataSizeFlag, "-dp"), 1) * contextParts,
 		CacheParts:  r.count("--decode-context-parallel-size", "-dcp"),
 		Share:       r.share("--gpu-memory-utilization", "--device-memory-utilization"),
@@ -64,7 +65,7 @@ func (r *settingsReader) vllm() sizing.Settings {
 
 func (r *settingsReader) hostCacheBytes() float64 {
 	if r.text(offloadBackendFlag) == "lmcache" {
-		return 0 // A separate server keeps that cache.
+		return 0 // A separate LMCache server holds that cache.
 	}
 	const rule = "a number of GiB without a unit, such as 200, or put --kv-offload=auto before --"
 	return r.number(0, maxGiB, rule, engine.VLLMOffloadFlag) * sizing.GiB
@@ -78,7 +79,7 @@ func (r *settingsReader) sglang() sizing.Settings {
 		Precision: model.Precision{State: r.numberBytes("--mamba-ssm-dtype")},
 		Sequences: r.count("--max-running-requests"),
 	}
-	// The ranks of data-parallel attention are among the tensor-parallel ones.
+	// SGLang's tensor-parallel size includes the ranks of data-parallel attention.
 	ranks := r.count("--attn-dp-size", "--attention-data-parallel-size")
 	if r.Has("--enable-dp-attention") {
 		ranks, s.Data = cmp.Or(ranks, s.Data), 0
@@ -89,7 +90,8 @@ func (r *settingsReader) sglang() sizing.Settings {
 	return s
 }
 
-// text returns "" also for a value with a variable, which only the Pod knows.
+// text returns the value of a flag, given its alternative names. It returns "" if the flag is absent, or if the value
+// refers to a variable, which is expanded only in the Pod.
 func (r *settingsReader) text(names ...string) string {
 	if value, _ := r.Value(names...); engine.IsReadable(value) {
 		return value
@@ -97,7 +99,8 @@ func (r *settingsReader) text(names ...string) string {
 	return ""
 }
 
-// number returns 0 if there is no such flag, or if its value is wrong.
+// number returns the value of a numeric flag, or 0 if the flag is absent. If the value is invalid or outside [least,
+// most], it returns 0 and records an error, in which rule describes the valid values.
 func (r *settingsReader) number(least, most float64, rule string, names ...string) float64 {
 	value := r.text(names...)
 	if value == "" {
@@ -115,7 +118,7 @@ func (r *settingsReader) count(names ...string) int {
 	return int(r.number(1, 1<<30, "a whole number of at least 1", names...))
 }
 
-// gibibytes returns the bytes of a flag that counts in GiB.
+// gibibytes reads a flag whose value is in GiB, and returns the value in bytes.
 func (r *settingsReader) gibibytes(name string) float64 {
 	return r.number(0, maxGiB, "a number of GiB, such as 10", name) * sizing.GiB
 }
@@ -124,7 +127,8 @@ func (r *settingsReader) share(names ...string) float64 {
 	return r.number(math.SmallestNonzeroFloat64, 1, "a fraction of the GPU's memory above 0 and up to 1, such as 0.9", names...)
 }
 
-// numberBytes returns the size of a number of the type that a flag names, or 0 if the flag leaves the choice to the engine.
+// bytesPerValue returns the size in bytes of one value of the data type that a flag names. It returns 0 if the flag
+// leaves the choice to the engine.
 func (r *settingsReader) numberBytes(flag string) float64 {
 	value := r.text(flag)
 	switch bits := bitsOf(value); {
@@ -133,7 +137,7 @@ func (r *settingsReader) numberBytes(flag string) float64 {
 	case value == "half", strings.HasSuffix(value, "16"):
 		return 2
 	case bits == 8 && strings.Contains(value, "_ds_mla"), bits == 8 && strings.Contains(value, "per_token"):
-		return 1.15 // These have scales among the numbers.
+		return 1.15 // These formats store scale factors along with the values.
 	case bits == 4:
 		return 0.625
 	default:
@@ -143,7 +147,8 @@ func (r *settingsReader) numberBytes(flag string) float64 {
 
 var eightBits, fourBits = regexp.MustCompile(`fp8|int8|w8a|k8`), regexp.MustCompile(`fp4|int4|[34]bit|k3v|bitsandbytes`)
 
-// bitsOf returns the bits of a number in a quantized format, or 0 if the name does not show them.
+// bitsOf returns the bits per value of a quantized format, 8 or 4, based on the format's name. It returns 0 if the name
+// does not reveal the size.
 func bitsOf(format string) int {
 	switch {
 	case eightBits.MatchString(format):
@@ -154,7 +159,7 @@ func bitsOf(format string) int {
 	return 0
 }
 
-// parseNumber also reads vLLM's units, in which 32k is 32,000 and 32K is 32,768.
+// parseNumber parses a number with an optional unit suffix, as vLLM does: 32k is 32,000, and 32K is 32,768.
 func parseNumber(text string) (float64, error) {
 	digits := strings.TrimRight(strings.TrimSpace(text), "kKmMgGtT")
 	units := map[string]float64{"": 1, "k": 1e3, "K": 1 << 10, "m": 1e6, "M": 1 << 20, "g": 1e9, "G": 1 << 30, "t": 1e12, "T": 1 << 40}
@@ -166,7 +171,8 @@ func parseNumber(text string) (float64, error) {
 	return n * unit, err
 }
 
-// addKernelNeeds replaces the Model with one that also needs the kernels for the user's flags.
+// addKernelNeeds replaces c.Model with a copy that also requires the GPU kernels for the user's --dtype and
+// --quantization flags.
 func (c *Choices) addKernelNeeds() {
 	m, r := *c.Model, settingsReader{Server: c.written}
 	if r.text("--dtype") == "bfloat16" {

@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// chooseSharing adapts the other choices to a model that takes turns on its GPUs.
+// chooseSharing adapts the choices to model swapping if --share-gpus is set. It returns an error if the Gateway cannot
+// scale a model up from zero.
 func (c *Choices) chooseSharing() error {
 	if !c.ShareGPUs {
 		return nil
@@ -25,7 +26,8 @@ func (c *Choices) chooseSharing() error {
 			"set its proxy parameter to gangway, or remove --share-gpus",
 			g.Namespace, g.Name)
 	}
-	// No model gives way to the further replica of a rollout, and a model whose rollout waits for GPUs does not give way either.
+	// Disable the surge: other models do not yield their GPUs to a rollout's extra replica, and a model whose rollout
+	// is waiting for GPUs does not yield its own GPUs either.
 	c.HasSurge = false
 	if c.downloadsIntoPods() {
 		c.note("unless the weights are cached on the nodes or on a claim, the model downloads %s at every cold start while requests wait; "+

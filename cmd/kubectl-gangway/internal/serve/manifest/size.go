@@ -17,16 +17,18 @@ import (
 )
 
 const (
-	// agentContext is the least with which coding agents work well.
+	// agentContext is the smallest context window, in tokens, with which coding agents work well.
 	agentContext = 32768
-	// cpuCacheVariable has the GiB of vLLM's cache on the CPU. It overrides the engine's flag.
+	// cpuCacheVariable is the environment variable that sets the size of vLLM's KV cache on the CPU, in GiB. It
+	// overrides the engine's flag.
 	cpuCacheVariable = "VLLM_CPU_KVCACHE_SPACE"
 
 	vllmLacksPipeline   = "vLLM does not support pipeline parallelism for it"
 	sglangLacksPipeline = "SGLang does not support pipeline parallelism with speculative decoding"
 )
 
-// chooseSize lets the user's flags of the engine enter the estimate.
+// chooseSize estimates the model's memory needs, and chooses its GPUs or CPU resources. The estimate takes the user's
+// engine flags into account.
 func (c *Choices) chooseSize(cluster Cluster) (err error) {
 	c.addKernelNeeds()
 	c.noteArchitecture()
@@ -52,7 +54,8 @@ func (c *Choices) chooseSize(cluster Cluster) (err error) {
 	return c.chooseGPUs(cluster, size)
 }
 
-// pipelineRefusal returns why the engine cannot run the model as a pipeline, or "".
+// pipelineRefusal returns the reason why the engine cannot use pipeline parallelism for the model, or "" if there is
+// none.
 func (c *Choices) pipelineRefusal() string {
 	switch {
 	case c.Model.Shape.Support.LacksPipeline && c.runsKnownCode():
@@ -87,7 +90,8 @@ func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Constraints) error {
 	return nil
 }
 
-// chooseLayout takes a pipeline for an architecture that vLLM does not list only as the last resort, and with a note.
+// chooseLayout chooses the GPU layout. For an architecture that vLLM does not list, it uses pipeline parallelism only
+// as a last resort, and adds a note.
 func (c *Choices) chooseLayout(cluster Cluster, size sizing.Constraints) (sizing.Layout, error) {
 	m := c.Model
 	if m.Shape.Support.IsListed || m.Architecture == "" || !c.isVLLM() {
@@ -104,7 +108,8 @@ func (c *Choices) chooseLayout(cluster Cluster, size sizing.Constraints) (sizing
 	return c.chooseNodes(cluster, size)
 }
 
-// explainEstimate has a note for what the estimate does not know, and one for what has no room.
+// explainEstimate adds notes about the parts of the memory estimate that are guesses, and about what does not fit into
+// the GPUs' memory.
 func (c *Choices) explainEstimate(size sizing.Constraints) {
 	m, l, wanted := c.Model, c.Layout, size.Settings.Sequences
 	if m.Shape.IsGuess {
@@ -155,7 +160,8 @@ func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Constraints) error 
 	return nil
 }
 
-// context returns the number of tokens that the user has fixed, or 0.
+// context returns the context window that the user has set, in tokens, or 0. The engine's own flag takes precedence
+// over --context-length.
 func (c *Choices) context() int {
 	if tokens, err := parseNumber(c.writtenValue(c.contextFlag())); err == nil && tokens >= 1 && tokens <= 1<<30 {
 		return int(tokens)

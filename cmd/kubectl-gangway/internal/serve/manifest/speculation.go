@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	// usualDraftTokens is assumed if nothing states the number of speculative tokens.
+	// usualDraftTokens is the number of speculative tokens that is assumed if neither the flags nor the draft model
+	// specify one.
 	usualDraftTokens = 3
 	batchFlag        = "--max-num-batched-tokens"
 	// longerContextVariable lets SGLang run a model, including a draft model, beyond its stated context window.
@@ -30,7 +31,7 @@ func (w *Options) IsModelItself(draft string, m *model.Model) bool {
 
 // speculation returns the user's flags for speculative decoding, with the method that the engine will use.
 func (c *Choices) speculation() engine.Draft {
-	flags, _ := c.written.Draft() // The command has already returned this error.
+	flags, _ := c.written.Draft() // The command has already failed if this returns an error.
 	switch d := c.Model.Draft; {
 	case c.IsModelItself(flags.Model, c.Model) && (flags.Method == engine.MethodEAGLE || flags.MethodName == "" && c.isVLLM()):
 		flags.Method = engine.MethodMTP
@@ -38,12 +39,13 @@ func (c *Choices) speculation() engine.Draft {
 	case c.isVLLM():
 		flags.Method = vllmDetectedMethod(d)
 	default:
-		flags.Method = d.Method // addDraftMethod passes it to SGLang.
+		flags.Method = d.Method // addDraftMethod passes this method to SGLang.
 	}
 	return flags
 }
 
-// vllmDetectedMethod returns the method that vLLM uses without a flag. It recognizes EAGLE heads only by their repository's name.
+// vllmDetectedMethod returns the speculative decoding method that vLLM infers for a draft model if no flag sets one.
+// vLLM recognizes EAGLE heads only by their repository name.
 func vllmDetectedMethod(d *model.Draft) engine.DraftMethod {
 	if d.Method == engine.MethodDFlash || d.Method == engine.MethodDSpark || d.Method == engine.MethodMTP {
 		return d.Method
@@ -60,7 +62,8 @@ func vllmDetectedMethod(d *model.Draft) engine.DraftMethod {
 	return engine.MethodDraftModel
 }
 
-// chooseSpeculation checks the flags for speculative decoding, and replaces the Model with a copy that has their Speculation.
+// chooseSpeculation validates the flags for speculative decoding. If they enable it, c.Model is replaced with a copy
+// whose Speculation field reflects them.
 func (c *Choices) chooseSpeculation(settings sizing.Settings) error {
 	flags := c.speculation()
 	if flags.Model == "" && flags.MethodName == "" && (!flags.HasTokens || !c.isVLLM()) {
@@ -95,8 +98,8 @@ func (c *Choices) defaultDraftTokens(flags engine.Draft) int {
 	return cmp.Or(ofMethod, cmp.Or(int(steps), usualDraftTokens)+1) // SGLang also counts the token that the model has sampled.
 }
 
-// refuse returns an error for a problem that makes the pinned engine exit. With another image, or with weights or settings that
-// serve has not read, the outcome is not certain, so refuse only adds a note.
+// rejectOrNote returns an error for a problem that makes the pinned engine version exit. With another image, or with
+// weights or settings that serve has not read, the outcome is not certain, so it only adds a note.
 func (c *Choices) refuse(problem, fix string) error {
 	isPinned := c.runsKnownCode() || !c.isVLLM() && (c.Image == "" || images.Find(c.Image) == images.SGLang)
 	if isPinned && !c.Source.IsOwn() && !c.written.HasConfigFile() && !c.written.Has("--hf-overrides", "--hf-config-path", "--json-model-override-args") {
@@ -106,13 +109,14 @@ func (c *Choices) refuse(problem, fix string) error {
 	return nil
 }
 
-// doubt adds a note for a problem that will probably make the engine exit.
+// noteLikelyFailure adds a note for a problem that will probably make the engine exit.
 func (c *Choices) doubt(problem, fix string) {
 	c.note("the model will probably not start: %s; %s", problem, fix)
 }
 
-// noteMissingDraftFlags returns no error, because a configuration file or the model's own directory can supply what is missing.
-// Earlier releases also accepted such commands, and running one again must still find its model unchanged.
+// noteMissingDraftFlags adds notes about incomplete or contradictory speculative decoding flags. They are not errors,
+// because a configuration file or the model's own directory can supply what is missing. Earlier releases also accepted
+// such commands, and repeating one must still leave its model unchanged.
 func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
 	m := c.Model
 	hasDefaultTokens := flags.Method == engine.MethodDSpark || flags.Method == engine.MethodOther
@@ -125,7 +129,7 @@ func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
 			c.doubt(fmt.Sprintf("the method %s needs a draft model, but the flags name none", flags.MethodName), "add one that was trained for "+m.Model)
 		}
 	case engine.MethodMTP:
-		// vLLM assumes MTP layers for these types without reading their number.
+		// For the excluded model types, vLLM assumes that MTP layers exist without reading their count.
 		if m.Draft == nil && (flags.Model == "" || c.IsModelItself(flags.Model, m)) && m.Shape.IsKnown() && m.Shape.MTPLayers == 0 &&
 			!m.IsOfType("mimo_v2*", "longcat*", "step*", "minimax_m3*", "dots3*") {
 			c.doubt("the configuration of "+m.Model+" lists no layers for multi-token prediction (MTP)",
@@ -165,7 +169,8 @@ func (c *Choices) checkDraftFlags(flags engine.Draft, settings sizing.Settings) 
 	return nil
 }
 
-// speculationRefusesPipeline follows check_pipeline_parallel_compat in SGLang.
+// speculationRefusesPipeline reports whether speculative decoding rules out pipeline parallelism, which happens only
+// with SGLang. It mirrors SGLang's check_pipeline_parallel_compat.
 func (c *Choices) speculationRefusesPipeline() bool {
 	isExempt := c.writtenValue(engine.SGLangModeFlag) == string(engine.Prefill) || c.hasEnv("SGLANG_ENABLE_PP_SPEC")
 	return !c.isVLLM() && c.speculation().Method != "" && !isExempt
@@ -180,13 +185,13 @@ func (c *Choices) addDraftMethod() {
 
 // stepLimit returns the argument that lets vLLM combine LoRA adapters with speculative decoding, or "" if none is needed.
 func (c *Choices) stepLimit() string {
-	// The smallest default batch size is assumed, because vLLM also uses it on some large GPUs, such as the A100. With any of vLLM's
-	// defaults, a batch holds 8 tokens per request.
+	// Assume the smallest of vLLM's default batch sizes, because vLLM also uses it on some large GPUs, such as the
+	// A100. With any of vLLM's defaults, a batch holds 8 tokens per request.
 	const smallestBatch, tokensOfRequest = 2048, 8
 	if c.Model.Speculation.Tokens == 0 || !c.hasAdapters() {
 		return ""
 	}
-	settings, _ := c.readSettings() // chooseSize has already returned this error.
+	settings, _ := c.readSettings() // chooseSize has already failed if this returns an error.
 	each, batch := c.Model.Speculation.Tokens+1, cmp.Or(settings.BatchTokens, smallestBatch)
 	sequences := cmp.Or(settings.Sequences, c.sequences, c.Layout.DefaultSequences())
 	usesDefaults := settings.Sequences+settings.BatchTokens+c.sequences == 0

@@ -10,12 +10,13 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
 )
 
-// EndpointVariable has the URL of an S3 server that is not Amazon's.
+// EndpointVariable is the environment variable that holds the URL of an S3-compatible server other than Amazon's.
 const EndpointVariable = "AWS_ENDPOINT_URL"
 
-// skipProxyForBucket reports whether the engine does without the proxy. The engines' streamer for S3, as of version 0.17.1,
-// sends all HTTPS to HTTPS_PROXY whatever NO_PROXY says, so it reads a bucket in the cluster directly only without that variable.
-// The streamer also passes the proxy's password on without decoding it.
+// skipProxyForBucket reports whether the engine must run without the proxy to reach its S3 bucket, and adds notes about
+// conflicts between the two. As of version 0.17.1, the engines' model streamer sends all HTTPS traffic to HTTPS_PROXY
+// and ignores NO_PROXY, so it reads an in-cluster bucket directly only if that variable is unset. The streamer also
+// passes the proxy's password on without decoding its escapes.
 func (c *Choices) skipProxyForBucket(engineCallsHub bool) bool {
 	endpoint, err := url.Parse(cmp.Or(c.envValue(EndpointVariable), c.Network.BucketEndpoint))
 	if c.Source.Scheme != weightsurl.S3 || err != nil || endpoint.Scheme == "http" {
@@ -42,10 +43,11 @@ func (c *Choices) skipProxyForBucket(engineCallsHub bool) bool {
 	return false
 }
 
-// bypassesProxy reports whether a server is in the cluster, or in the user's NO_PROXY.
+// bypassesProxy reports whether traffic to a server should bypass the proxy, because the server is inside the cluster
+// or matches the user's NO_PROXY.
 func (c *Choices) bypassesProxy(server *url.URL) bool {
 	if !strings.ContainsAny(server.Hostname(), ".:") {
-		return server.Host != "" // A Service of the namespace.
+		return server.Host != "" // A name without dots is a Service in the namespace.
 	}
 	direct := []string{inCluster, "." + c.Namespace, c.envValue("NO_PROXY"), c.envValue("no_proxy")}
 	config := httpproxy.Config{HTTPSProxy: c.Network.Proxy, NoProxy: strings.Join(direct, ",")}

@@ -11,14 +11,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// runsKnownCode reports whether the model runs with the code that the pinned vLLM has for its architecture.
+// runsPinnedVLLM reports whether the model runs on the pinned vLLM version, with vLLM's own implementation of the
+// model's architecture. Only then does serve know which features are supported.
 func (c *Choices) runsKnownCode() bool {
 	isPinned := c.Image == "" || strings.HasSuffix(c.Image, ":v"+model.VLLMVersion())
 	isReplaced := c.writtenValue("--model-impl") == "transformers" || strings.Contains(c.writtenValue("--hf-overrides"), "architectures")
 	return c.isVLLM() && isPinned && !isReplaced
 }
 
-// noteArchitecture is no refusal, because vLLM can run many models through their code in Transformers.
+// noteArchitecture adds a note if vLLM does not list the model's architecture. That is not an error, because vLLM can
+// run many models through their Transformers implementation.
 func (c *Choices) noteArchitecture() {
 	architecture, support, version := c.Model.Architecture, c.Model.Shape.Support, model.VLLMVersion()
 	switch {
@@ -36,7 +38,8 @@ func (c *Choices) noteArchitecture() {
 	}
 }
 
-// adaptToFormat is no refusal, because an image can have a plugin for a format, as for bitsandbytes.
+// adaptToFormat adds the flag that enables a deprecated quantization format, or a note if vLLM does not support the
+// format. That is not an error, because an image can include a plugin for a format, as for bitsandbytes.
 func (c *Choices) adaptToFormat() {
 	r := settingsReader{Server: c.written}
 	format := cmp.Or(r.text("--quantization", "-q"), c.Model.Format)
@@ -54,7 +57,8 @@ func (c *Choices) adaptToFormat() {
 	}
 }
 
-// checkParallelSizes refuses the user's sizes with which the engine is known to exit.
+// checkParallelSizes returns an error if the engine is known to exit with the tensor-parallel or pipeline-parallel size
+// in the user's flags. It adds a note if that is only likely.
 func (c *Choices) checkParallelSizes(s sizing.Settings) error {
 	m, written := c.Model, words.Printable(c.written.Layout().Sizes.String())
 	switch {
@@ -76,7 +80,8 @@ func (c *Choices) checkParallelSizes(s sizing.Settings) error {
 	return nil
 }
 
-// tensorSizes lists the sizes that fit the model and a node, as in "1, 2 or 4".
+// tensorSizes lists the tensor-parallel sizes that divide the model evenly, up to the 8 GPUs of a node, as in "1, 2 or
+// 4".
 func tensorSizes(m *model.Model) string {
 	var sizes []string
 	for size := 1; size <= 8; size++ {

@@ -10,8 +10,9 @@ import (
 
 const tablesFlag = "--engram-config"
 
-// placeTables returns how many bytes of the model's tables of n-grams stay off the GPUs, and how many take ordinary memory. If their
-// size or the engine's code is not known, they count in both places.
+// placeTables returns how many bytes of the model's n-gram tables stay off the GPUs, and how many are kept in host
+// memory. If their size is a guess or the vLLM version is unknown, offloaded tables are still counted against GPU
+// memory too.
 func (c *Choices) placeTables() (offGPUs, onHost float64) {
 	tables, settings := c.Model.Tables, c.written.Object(tablesFlag)
 	if !tables.IsGuess && c.runsKnownCode() {
@@ -26,7 +27,8 @@ func (c *Choices) placeTables() (offGPUs, onHost float64) {
 	return 0, 0
 }
 
-// isOn reads a switch in one of vLLM's objects, where "False" and 0 also mean false.
+// isOn reads a boolean from one of vLLM's JSON flag values, where "False" and 0 also mean false. It returns byDefault
+// if the value is absent or invalid.
 func isOn(value any, byDefault bool) bool {
 	on, err := strconv.ParseBool(fmt.Sprint(value))
 	if err != nil {
@@ -35,7 +37,8 @@ func isOn(value any, byDefault bool) bool {
 	return on
 }
 
-// reserveTables returns the GiB of ordinary memory that the fullest Pod needs for tables of that size, and notes them.
+// reserveTables returns the host memory, in GiB, that a Pod needs at most for n-gram tables of the given size, and adds
+// a note about it.
 func (c *Choices) reserveTables(bytes float64) int {
 	if bytes == 0 {
 		return 0
@@ -50,8 +53,8 @@ func (c *Choices) reserveTables(bytes float64) int {
 	return gib
 }
 
-// copiesOfTables returns how much of the tables the fullest Pod has. The tensor-parallel GPUs divide them, and one stage of a
-// pipeline can have all of them.
+// copiesOfTables returns the largest number of copies of the n-gram tables that one Pod holds, which can be a fraction.
+// The tensor-parallel GPUs divide a copy among them, and a single pipeline stage can hold all of the tables.
 func (c *Choices) copiesOfTables() float64 {
 	l, settings := c.Layout, c.written.Object(tablesFlag)
 	groups := float64(c.GPUsOfPod()) / float64(l.Tensor)

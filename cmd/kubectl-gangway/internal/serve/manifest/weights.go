@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 )
 
-// costlyDownload is the size from which users should know what a download into each Pod costs.
+// costlyDownload is the size of the weights, in bytes, above which serve warns about downloading them into each Pod or
+// onto a node's boot disk.
 const costlyDownload = 20e9
 
 func (c *Choices) chooseWeights(cluster Cluster) error {
@@ -19,7 +20,7 @@ func (c *Choices) chooseWeights(cluster Cluster) error {
 	return nil
 }
 
-// DownloadSecret returns the name of the Secret with which the weights are downloaded from the hub, or "".
+// DownloadSecret returns the name of the Secret that is used to download the weights from the Hugging Face Hub, or "".
 func (c *Choices) DownloadSecret() string {
 	if c.Source.IsOwn() {
 		return ""

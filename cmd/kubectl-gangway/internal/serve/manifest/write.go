@@ -19,7 +19,7 @@ var files embed.FS
 
 var templates = template.Must(template.New("").Funcs(template.FuncMap{"q": scalar, "comment": comment, "indent": indent}).ParseFS(files, "*.tmpl"))
 
-// YAML returns the manifest. It is both what --dry-run prints and what is applied.
+// YAML returns the ModelServing's manifest. The same text is printed by --dry-run and applied to the cluster.
 func (c *Choices) YAML() ([]byte, error) { return c.write("modelserving.tmpl") }
 
 // ClaimTemplateYAML returns the manifest of the ResourceClaimTemplate, or nil if the Pods do not use DRA.
@@ -38,16 +38,17 @@ func (c *Choices) write(file string) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// Workers returns the number of Pods of a replica beside its entry.
+// Workers returns the number of worker Pods in a replica, which excludes the entry Pod.
 func (c *Choices) Workers() int { return c.Layout.Nodes - 1 }
 
-// GPUsOfPod returns what each Pod requests.
+// GPUsOfPod returns the number of GPUs that each Pod requests.
 func (c *Choices) GPUsOfPod() int { return c.Layout.GPUs / c.Layout.Nodes }
 
-// plain matches the texts that need no quotes, also within brackets.
+// plain matches strings whose characters need no quoting in YAML, even inside brackets or braces.
 var plain = regexp.MustCompile(`^(--)?[\w/][-\w./=@]*(:[-\w./=@]+)*$`)
 
-// scalar returns a value as a YAML string. Go's escapes are a subset of YAML's.
+// scalar formats a value as a YAML string, quoting it if necessary. It can use Go's quoting, because Go's escapes are a
+// subset of YAML's.
 func scalar(value any) string {
 	text := fmt.Sprint(value)
 	var parsed any
@@ -57,7 +58,7 @@ func scalar(value any) string {
 	return strconv.QuoteToASCII(text)
 }
 
-// indent returns the lines of a block scalar.
+// indent indents each line of text by width spaces, for use in a YAML block scalar.
 func indent(width int, text string) string {
 	prefix := strings.Repeat(" ", width)
 	return prefix + strings.ReplaceAll(text, "\n", "\n"+prefix)
@@ -65,7 +66,8 @@ func indent(width int, text string) string {
 
 const commentWidth = 120
 
-// comment returns indented lines of comment. No character of the text can end them.
+// comment formats text as an indented YAML comment, wrapped at commentWidth. Line breaks and unprintable characters are
+// replaced, so the text cannot break out of the comment.
 func comment(indent int, text string) string {
 	prefix := strings.Repeat(" ", indent) + "#"
 	lines := []string{prefix}
