@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// ModelServing returns the errors and warnings of Gangway's webhook for a new ModelServing or, if old is not nil, an
-// update. The Pod templates are not checked, because the rules for them are those of the API server.
+// ModelServing returns the errors and warnings that Gangway's validating webhook would report for a new ModelServing
+// or, if old is not nil, for an update. It does not check the Pod templates, because only the API server has the rules
+// for them.
 func ModelServing(ms, old *workloadv1alpha1.ModelServing, observed route.Input, volcano bool) (field.ErrorList, []validating.Warning) {
 	state := clusterState(observed)
 	if state.Volcano = validating.Absent; volcano {
@@ -25,7 +26,8 @@ func ModelServing(ms, old *workloadv1alpha1.ModelServing, observed route.Input, 
 	return withoutUnknownFallback(validating.ModelServingUpdate(ms, old, state))
 }
 
-// VLLMService is ModelServing for VLLMServices.
+// VLLMService returns the errors and warnings that Gangway's validating webhook would report for a new VLLMService or,
+// if old is not nil, for an update.
 func VLLMService(v, old *aiinfrav1alpha1.VLLMService, observed route.Input) (field.ErrorList, []validating.Warning) {
 	if old == nil {
 		return withoutUnknownFallback(validating.VLLMService(v, clusterState(observed)))
@@ -33,7 +35,8 @@ func VLLMService(v, old *aiinfrav1alpha1.VLLMService, observed route.Input) (fie
 	return withoutUnknownFallback(validating.VLLMServiceUpdate(v, old, clusterState(observed)))
 }
 
-// withoutUnknownFallback drops a warning that may be wrong: the HTTPRoutes of users, which can have the name, are not observed.
+// withoutUnknownFallback drops the warning about an unknown fallback model, which may be wrong here: a user's own
+// HTTPRoute can serve that model name, and the plugin does not read those HTTPRoutes.
 func withoutUnknownFallback(errs field.ErrorList, warnings []validating.Warning) (field.ErrorList, []validating.Warning) {
 	return errs, slices.DeleteFunc(warnings, func(w validating.Warning) bool { return w.Rule == "fallback-unknown" })
 }
@@ -43,14 +46,16 @@ const installedClass = "gangway"
 
 func clusterState(observed route.Input) validating.ClusterState {
 	state := validating.ClusterState{GatewayAPI: validating.Present, NamespaceLabels: observed.NamespaceLabels, Claims: observed.Claims}
-	// A Gateway that was not found may exist: files are incomplete, and users may not read all Gateways. The forecast then
-	// gets an assumed Gateway without a name, which says nothing about the real one.
+	// A Gateway that was not found may still exist, because manifest files can be incomplete and users may not be
+	// allowed to read every Gateway. The preview then assumes a Gateway without a name, which says nothing about the
+	// real Gateway.
 	if observed.Gateway == nil || observed.Gateway.Name == "" {
 		state.GatewayHidden = true
 		return state
 	}
 	state.Gateway, state.ControllerName = observed.Gateway, observed.ControllerName
-	// The GatewayClass is rarely among a team's manifests, and many users may not read it.
+	// The controller is inferred from the class name, because the GatewayClass is rarely among a team's manifests and
+	// many users are not allowed to read it.
 	if state.ControllerName == "" && observed.Gateway.Spec.GatewayClassName == installedClass {
 		state.ControllerName = names.GatewayController
 	}

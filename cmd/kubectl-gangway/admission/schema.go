@@ -1,6 +1,6 @@
-// Package admission does without a cluster what the API server does with a ModelServing or VLLMService before it stores
-// it: it removes unknown fields, adds defaults, and checks the schema and the CEL rules of the CRD. It uses the code of
-// the API server.
+// Package admission reproduces, without a cluster, what the API server does to a ModelServing or VLLMService before
+// storing it: it removes unknown fields, applies defaults, and checks the CRD's schema and CEL rules. It uses the API
+// server's own code for these steps, and can also run the checks of Gangway's validating webhook.
 package admission
 
 import (
@@ -28,7 +28,7 @@ import (
 	"github.com/gangway-serving/gangway/config"
 )
 
-// Schemas are the schemas of Gangway's kinds.
+// Schemas holds the CRD schema of each Gangway kind, prepared for defaulting and validation.
 type Schemas map[schema.GroupVersionKind]*kindSchema
 
 type kindSchema struct {
@@ -37,7 +37,7 @@ type kindSchema struct {
 	rules      *cel.Validator
 }
 
-// NewSchemas returns the schemas of Gangway's CRDs.
+// NewSchemas builds the schemas from the Gangway CRDs that are embedded in this program.
 func NewSchemas() (Schemas, error) {
 	crds, err := config.CRDs()
 	if err != nil {
@@ -76,8 +76,8 @@ func newKindSchema(v1 *apiextensionsv1.JSONSchemaProps) (*kindSchema, error) {
 	return &kindSchema{structural, validator, cel.NewValidator(structural, true, celconfig.PerCallLimit)}, nil
 }
 
-// Default removes unknown fields from an object, adds the defaults, and returns the paths of the unknown fields. It does
-// not change objects of other kinds.
+// Default removes unknown fields from obj, applies the schema's defaults, and returns the paths of the removed fields.
+// It does not change an object whose kind has no schema in s.
 func (s Schemas) Default(obj *unstructured.Unstructured) (unknown []string, err error) {
 	k := s[obj.GroupVersionKind()]
 	if k == nil {
@@ -98,7 +98,8 @@ func (s Schemas) Default(obj *unstructured.Unstructured) (unknown []string, err 
 	return unknown, nil
 }
 
-// Validate checks a new object or, if old is not nil, an update.
+// Validate checks obj against the schema and the CEL rules of its CRD, as a new object or, if old is not nil, as an
+// update.
 func (s Schemas) Validate(ctx context.Context, obj, old *unstructured.Unstructured) field.ErrorList {
 	k := s[obj.GroupVersionKind()]
 	if k == nil {
@@ -111,7 +112,7 @@ func (s Schemas) Validate(ctx context.Context, obj, old *unstructured.Unstructur
 		errs = append(errs, schemavalidation.ValidateCustomResource(nil, obj.Object, k.validator)...)
 		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, k.structural, obj.Object)...)
 	} else {
-		// Errors in parts that the update does not change are accepted.
+		// Errors in fields that the update does not change are tolerated (validation ratcheting).
 		unchanged := common.NewCorrelatedObject(obj.Object, old.Object, &model.Structural{Structural: k.structural})
 		oldContent, options = old.Object, append(options, cel.WithRatcheting(unchanged))
 		errs = append(errs, schemavalidation.ValidateCustomResourceUpdate(nil, obj.Object, old.Object, k.validator, schemavalidation.WithRatcheting(unchanged))...)
@@ -126,7 +127,8 @@ func (s Schemas) Validate(ctx context.Context, obj, old *unstructured.Unstructur
 	return append(errs, broken...)
 }
 
-// blocksRules reports whether the API server skips the CEL rules after an error, because they rely on the object's shape and size.
+// blocksRules reports whether err makes the API server skip the CEL rules, which rely on the object having a valid
+// shape and size.
 func blocksRules(err *field.Error) bool {
 	return slices.Contains([]field.ErrorType{
 		field.ErrorTypeNotSupported, field.ErrorTypeRequired, field.ErrorTypeTooLong, field.ErrorTypeTooMany, field.ErrorTypeTypeInvalid,

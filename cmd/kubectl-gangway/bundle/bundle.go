@@ -19,8 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/bundle/redact"
 )
 
-// bundle is the content of the file. Objects and Events are collected first, because they show which values are secrets.
-// Logs are read while the file is written, one at a time.
+// bundle is the content of a support bundle. Objects and Events are collected first, because they reveal which values
+// are secrets and must be redacted. Logs are read one at a time while the archive is written.
 type bundle struct {
 	client   client.Client
 	pods     kubernetes.Interface
@@ -28,11 +28,11 @@ type bundle struct {
 	redactor *redact.Redactor
 	files    []file
 	logs     []containerLog
-	// unreadable is what could not be read, with the reason. shortened is what is not complete.
+	// unreadable lists what could not be read, each with the reason. shortened lists what is included only in part.
 	unreadable, shortened []string
 }
 
-// file has a text or objects.
+// file is a file in the archive. It contains either plain text or objects, which are written as YAML.
 type file struct {
 	name    string
 	text    string
@@ -45,7 +45,8 @@ func newBundle(c client.Client, pods kubernetes.Interface, now clock.PassiveCloc
 
 func (b *bundle) add(name, text string) { b.files = append(b.files, file{name: name, text: text}) }
 
-// addObjects adds a file with objects, sorted by name.
+// addObjects adds a file that contains the objects, redacted and sorted by namespace and name. It adds nothing if there
+// are no objects.
 func (b *bundle) addObjects(name string, objects []unstructured.Unstructured) {
 	if len(objects) == 0 {
 		return
@@ -63,14 +64,15 @@ func (b *bundle) addObjects(name string, objects []unstructured.Unstructured) {
 	b.files = append(b.files, file{name: name, objects: objects})
 }
 
-// maxObjects is the number of objects in a file.
+// maxObjects is the maximum number of objects in one file of the bundle.
 const maxObjects = 500
 
 func (b *bundle) addUnreadable(what string, err error) {
 	b.unreadable = append(b.unreadable, what+": "+strings.Join(strings.Fields(err.Error()), " "))
 }
 
-// writeTo writes the archive and returns its size. All files are in one folder.
+// writeTo writes the bundle to out as a .tar.gz archive with all files under folder, and returns the compressed size in
+// bytes.
 func (b *bundle) writeTo(ctx context.Context, out io.Writer, folder string) (int64, error) {
 	counter := &countingWriter{Writer: out}
 	compressed := gzip.NewWriter(counter)
@@ -112,7 +114,7 @@ func (b *bundle) writeTo(ctx context.Context, out io.Writer, folder string) (int
 	return counter.size, ctx.Err()
 }
 
-// marshal returns the objects as YAML documents.
+// marshal returns the objects as YAML documents, with secrets redacted.
 func (b *bundle) marshal(objects []unstructured.Unstructured) (string, error) {
 	var out strings.Builder
 	for i := range objects {

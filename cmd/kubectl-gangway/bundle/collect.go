@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// kind is a kind of which the bundle contains objects.
+// kind is a Kubernetes kind that the bundle collects, together with the base name of the file that stores its objects.
 type kind struct {
 	schema.GroupVersionKind
 	file string
@@ -40,7 +40,8 @@ func (k kind) plural() string {
 	return k.Kind + "s"
 }
 
-// owned are the kinds of objects that Gangway or Kueue creates for a model, in the order of their owners.
+// owned lists the kinds of objects that Gangway or Kueue creates for a model. Owners come before their dependents, so
+// that a single pass can follow the owner references.
 var owned = []kind{
 	kindOf("apps", "v1", "ControllerRevision", "controllerrevisions"),
 	kindOf("apps", "v1", "Deployment", "deployments"),
@@ -55,7 +56,7 @@ var owned = []kind{
 	kindOf("monitoring.coreos.com", "v1", "ServiceMonitor", "servicemonitors"),
 }
 
-// related are the kinds in the namespace that limit or change a model.
+// related lists the namespaced kinds that can limit or affect a model, although the model does not own them.
 var related = []kind{
 	kindOf("", "v1", "ResourceQuota", "resourcequotas"),
 	kindOf("", "v1", "LimitRange", "limitranges"),
@@ -66,13 +67,14 @@ var related = []kind{
 	kindOf("gateway.networking.k8s.io", "v1", "Gateway", "gateways"),
 }
 
-// clusterKinds are those outside of namespaces.
+// clusterKinds lists the cluster-scoped kinds that are collected for every model.
 var clusterKinds = []kind{
 	kindOf("scheduling.volcano.sh", "v1beta1", "Queue", "queues"),
 	kindOf("", "v1", "Node", "nodes"),
 }
 
-// feature is an optional part of a cluster. Its cluster-scoped objects matter only if the namespace has some of its namespaced ones.
+// feature lists the kinds that belong to an optional cluster feature, such as DRA or Kueue. The feature's
+// cluster-scoped objects matter only if the model's namespace contains some of its namespaced objects.
 type feature struct{ namespaced, clusterScoped []kind }
 
 var features = []feature{
@@ -98,8 +100,8 @@ var features = []feature{
 	},
 }
 
-// list returns the objects of a kind. Kinds that the cluster does not have are ignored, and errors are reported in the
-// bundle.
+// list returns the objects of kind k. A kind that is not installed in the cluster is ignored, and any other error is
+// recorded in the bundle.
 func (b *bundle) list(ctx context.Context, k kind, opts ...client.ListOption) []unstructured.Unstructured {
 	all := &unstructured.UnstructuredList{}
 	all.SetGroupVersionKind(k.GroupVersion().WithKind(k.Kind + "List"))
@@ -110,10 +112,11 @@ func (b *bundle) list(ctx context.Context, k kind, opts ...client.ListOption) []
 	return all.Items
 }
 
-// collectModel adds a ModelServing or VLLMService, its objects, and what can have an influence on them.
+// collectModel adds a ModelServing or VLLMService to the bundle, along with the objects that it owns, the objects that
+// can affect them, and their Events and logs.
 func (b *bundle) collectModel(ctx context.Context, obj client.Object) {
 	namespace := client.InNamespace(obj.GetNamespace())
-	own := &unstructured.Unstructured{} // with the fields that the types of this program do not have
+	own := &unstructured.Unstructured{} // Unstructured keeps the fields that this program's Go types lack.
 	gvk, err := b.client.GroupVersionKindFor(obj)
 	if err == nil {
 		own.SetGroupVersionKind(gvk)
@@ -163,7 +166,7 @@ func (b *bundle) collectModel(ctx context.Context, obj client.Object) {
 	})
 }
 
-// collectFeature adds the objects of a feature if the namespace uses it.
+// collectFeature adds the objects of an optional cluster feature to the bundle if the namespace uses that feature.
 func (b *bundle) collectFeature(ctx context.Context, f feature, namespace client.InNamespace) {
 	isUsed := false
 	for _, k := range f.namespaced {
@@ -179,7 +182,7 @@ func (b *bundle) collectFeature(ctx context.Context, f feature, namespace client
 	}
 }
 
-// addEvents adds the Events of a namespace for which keep is true, oldest first.
+// addEvents adds a file with the namespace's Events for which keep returns true, oldest first.
 func (b *bundle) addEvents(ctx context.Context, name, namespace string, keep func(*corev1.Event) bool) {
 	var events corev1.EventList
 	if err := b.client.List(ctx, &events, client.InNamespace(namespace)); err != nil {
@@ -192,6 +195,6 @@ func (b *bundle) addEvents(ctx context.Context, name, namespace string, keep fun
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\tx%d\t%s\n",
 			e.Time.UTC().Format(time.RFC3339), e.Type, e.Object, e.Reason, e.Count, strings.Join(strings.Fields(e.Message), " "))
 	}
-	_ = table.Flush() // A strings.Builder returns no errors.
+	_ = table.Flush() // Writing to a strings.Builder cannot fail.
 	b.add(name, out.String())
 }

@@ -1,4 +1,5 @@
-// Package bundle implements kubectl gangway debug: it writes what is needed to analyze a problem into one file.
+// Package bundle implements kubectl gangway debug, which writes a support bundle: a single archive with the objects,
+// Events and logs that are needed to analyze a problem.
 package bundle
 
 import (
@@ -26,7 +27,7 @@ const example = `  # Collect data about a model and the Gangway installation
   # Collect data about the installation only
   kubectl gangway debug`
 
-// reports are the commands whose output is in the bundle, by the name of the file.
+// reports lists the commands whose output is included in the bundle, each with the name of its file.
 var reports = []struct {
 	name    string
 	command func(*cli.Options) *cobra.Command
@@ -35,7 +36,7 @@ var reports = []struct {
 	{"why.txt", why.NewCommand},
 }
 
-// NewCommand returns the command.
+// NewCommand returns the kubectl gangway debug command.
 func NewCommand(o *cli.Options) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
@@ -97,7 +98,8 @@ func run(ctx context.Context, o *cli.Options, file string, args []string) error 
 	return nil
 }
 
-// create creates the file. It never replaces one: two bundles of the same model show what has changed.
+// create creates the output file. If file is empty, it uses name.tar.gz, with a number added if that name is taken. It
+// never overwrites a file, because comparing two bundles of the same model shows what has changed.
 func create(file, name string) (*os.File, error) {
 	const mode = os.O_CREATE | os.O_EXCL | os.O_WRONLY
 	if file != "" {
@@ -119,7 +121,7 @@ func create(file, name string) (*os.File, error) {
 	}
 }
 
-// runReports adds the output of other commands about the same object.
+// runReports runs kubectl gangway status and why for the model that args names, and adds their output to the bundle.
 func (b *bundle) runReports(ctx context.Context, o *cli.Options, args []string) {
 	for _, report := range reports {
 		var out strings.Builder
@@ -156,5 +158,5 @@ func (b *bundle) summarize(out io.Writer, file string, size int64) {
 	fmt.Fprintf(out, "\nThe bundle contains specs, Events, and logs. Review them before you share it: tar -xzf %s\n", file)
 }
 
-// maxLines is the number of lines of a section that the command prints.
+// maxLines limits how many lines the command prints for each section of its summary.
 const maxLines = 10

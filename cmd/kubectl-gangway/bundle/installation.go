@@ -17,13 +17,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-// installationLabels select the objects of Gangway.
+// installationLabels select the objects of the Gangway installation.
 var installationLabels = client.MatchingLabels{"app.kubernetes.io/name": "gangway"}
 
-// defaultNamespace is that of the installation if the user may not search for it.
+// defaultNamespace is the namespace in which Gangway is assumed to be installed if its Deployments are not found, for
+// example because the user is not allowed to list them.
 const defaultNamespace = "gangway-system"
 
-// installation are the kinds of which Gangway's installation has objects. The first one shows its namespace.
+// installation lists the kinds of objects that make up a Gangway installation. Deployment must come first, because it
+// is used to find the installation's namespace.
 var installation = []kind{
 	kindOf("apps", "v1", "Deployment", "deployments"),
 	kindOf("", "v1", "Pod", "pods"),
@@ -31,13 +33,14 @@ var installation = []kind{
 	kindOf("coordination.k8s.io", "v1", "Lease", "leases"),
 }
 
-// webhookConfigurations decide whether the API server calls Gangway.
+// webhookConfigurations lists the kinds that determine whether the API server calls Gangway's webhooks.
 var webhookConfigurations = []kind{
 	kindOf("admissionregistration.k8s.io", "v1", "ValidatingWebhookConfiguration", "validatingwebhookconfigurations"),
 	kindOf("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "mutatingwebhookconfigurations"),
 }
 
-// collectInstallation adds the objects, Events and logs of Gangway, and versions.
+// collectInstallation adds the objects, Events and logs of the Gangway installation to the bundle, along with the
+// component versions.
 func (b *bundle) collectInstallation(ctx context.Context) {
 	namespaces := map[string]bool{}
 	for _, d := range b.list(ctx, installation[0], installationLabels) {
@@ -84,8 +87,9 @@ func imagesOf(workloads []unstructured.Unstructured) []string {
 	return slices.Sorted(maps.Keys(found))
 }
 
-// versions returns the versions of what Gangway works with. CRDs show them in labels or annotations, and Volcano only in
-// the image of its scheduler.
+// versions returns the text of versions.txt: the versions of Gangway and of the components that it works with. The
+// Gateway API and cert-manager record their versions in the labels or annotations of their CRDs, whereas Volcano's
+// version appears only in its scheduler's image.
 func (b *bundle) versions(ctx context.Context, images []string) string {
 	var out strings.Builder
 	line := func(name, version string) { fmt.Fprintf(&out, "%-16s %s\n", name+":", version) }
@@ -109,7 +113,8 @@ func (b *bundle) versions(ctx context.Context, images []string) string {
 	return out.String()
 }
 
-// crdVersion returns the version of the project that a CRD belongs to.
+// crdVersion returns the version of the project that the named CRD belongs to, or a phrase such as "not installed" if
+// it cannot find a version.
 func (b *bundle) crdVersion(ctx context.Context, name string) string {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})

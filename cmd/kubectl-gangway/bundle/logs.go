@@ -17,14 +17,14 @@ import (
 )
 
 const (
-	// maxLogLines and maxLogSize limit each log. The last lines are kept.
+	// maxLogLines and maxLogSize (in bytes) limit each container log in the bundle. The last lines are kept.
 	maxLogLines = 5000
 	maxLogSize  = 1 << 20
-	// maxLogs is the number of Pods of a model whose logs are read.
+	// maxLogs is the maximum number of Pods whose logs are read, for the model and again for the installation.
 	maxLogs = 50
 )
 
-// containerLog is the log of a container, or of the one that ran before it.
+// containerLog identifies a log to collect: the log of a container or, if previous is true, of its previous instance.
 type containerLog struct {
 	folder, namespace, pod, container string
 	previous                          bool
@@ -38,7 +38,8 @@ func (l containerLog) name() string {
 	return name + ".log"
 }
 
-// addLogs adds the logs of Pods: first of those that are not Ready, and of those with restarts.
+// addLogs selects the container logs of the given Pods for the bundle. Pods that are not Ready come first, followed by
+// Pods that have restarted. The logs are read later, by writeLogs.
 func (b *bundle) addLogs(folder string, objects []unstructured.Unstructured) {
 	pods := make([]corev1.Pod, 0, len(objects))
 	for i := range objects {
@@ -71,7 +72,7 @@ func (b *bundle) addLogs(folder string, objects []unstructured.Unstructured) {
 	}
 }
 
-// rank sorts Pods by how much their logs probably say.
+// rank returns a sort key that is lower for Pods whose logs are more likely to explain a problem.
 func rank(pod *corev1.Pod) int {
 	switch {
 	case !state.IsReady(pod):
@@ -83,7 +84,7 @@ func rank(pod *corev1.Pod) int {
 	}
 }
 
-// writeLogs reads and writes one log after the other.
+// writeLogs reads the selected logs one at a time and passes each to write.
 func (b *bundle) writeLogs(ctx context.Context, write func(name, text string) error) error {
 	for _, l := range b.logs {
 		text, shortened, err := b.read(ctx, l)
@@ -115,7 +116,8 @@ func (b *bundle) read(ctx context.Context, l containerLog) (text string, shorten
 	return readEnd(stream, maxLogSize)
 }
 
-// readEnd reads a stream and returns its last complete lines. A part of a line could contain a part of a secret.
+// readEnd reads the whole stream and returns at most its last limit bytes. If it truncates the text, it also drops the
+// first line, because a partial line could contain part of a secret.
 func readEnd(stream io.Reader, limit int) (text string, shortened bool, err error) {
 	var end []byte
 	buffer := make([]byte, 64<<10)

@@ -1,6 +1,6 @@
-// Package change has the commands that show the revisions of a model and change it: history, diff, undo, restart, pause,
-// resume and scale. Each change is one that kubectl patch or kubectl delete could make, so the webhooks and the
-// permissions of the cluster apply to it.
+// Package change implements the commands that show a model's revisions and change the model: history, diff, undo,
+// restart, pause, resume and scale. Every change is one that kubectl patch or kubectl delete could make, so the
+// cluster's webhooks and permissions apply to it.
 package change
 
 import (
@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 )
 
-// NewCommands returns the commands of this package.
+// NewCommands returns the history, diff, undo, restart, pause, resume and scale commands.
 func NewCommands(o *cli.Options) []*cobra.Command {
 	return []*cobra.Command{newHistory(o), newDiff(o), newUndo(o), newRestart(o), newPause(o), newResume(o), newScale(o)}
 }

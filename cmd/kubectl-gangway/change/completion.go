@@ -13,7 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// completeFromModel completes a value with something of the ModelServing that the first argument names.
+// completeFromModel returns a shell completion function that reads the ModelServing named by the command's first
+// argument, and offers the values that list returns for it.
 func completeFromModel(o *cli.Options, list func(context.Context, client.Client, *workloadv1alpha1.ModelServing) ([]string, error)) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 		if len(args) == 0 {
@@ -39,7 +40,8 @@ func completeRoles(o *cli.Options) cobra.CompletionFunc {
 	})
 }
 
-// completeGroups reads the ordinals from the Pods, because a replacement ServingGroup gets a new ordinal.
+// completeGroups returns a shell completion function for ServingGroup ordinals. It reads the ordinals from the Pods,
+// because a replacement ServingGroup gets a new ordinal.
 func completeGroups(o *cli.Options) cobra.CompletionFunc {
 	return completeFromModel(o, func(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
 		pods, err := readPods(ctx, c, ms)

@@ -13,10 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// maxValueLength is the length up to which values are part of a change.
+// maxValueLength is the maximum combined length of the old and the new value that the description of a change shows.
+// Longer values are left out.
 const maxValueLength = 100
 
-// describeChanges returns the differences between two templates in words. Equal changes of several roles are one.
+// describeChanges describes the differences between two templates in short phrases. A change that was made to several
+// roles is listed once, with the names of those roles.
 func describeChanges(from, to revision.Template) []string {
 	c := &changes{places: map[string][]string{}}
 	if from.SchedulerName != to.SchedulerName {
@@ -36,7 +38,8 @@ func describeChanges(from, to revision.Template) []string {
 			c.add("role "+from.Roles[i].Name+" removed", "")
 		}
 	}
-	// The order matters even among other changes, because the first role receives requests by default.
+	// A change of order is reported even if there are other changes, because the first role receives requests by
+	// default.
 	if isReordered(roleNames(from.Roles), roleNames(to.Roles)) {
 		c.add("role order", "")
 	}
@@ -67,7 +70,8 @@ func isReordered(from, to []string) bool {
 	return !slices.Equal(common(from, to), common(to, from))
 }
 
-// changes maps each change to the places where it was made.
+// changes collects the descriptions of template changes, in order. For each description, it records the roles, or the
+// parts of roles, in which the change was made.
 type changes struct {
 	texts  []string
 	places map[string][]string
@@ -142,7 +146,7 @@ func compareTemplates(from, to *workloadv1alpha1.PodTemplateSpec) []string {
 	}
 	all := describeFields("", a, b)
 	if len(to.Spec.Containers) == 1 {
-		// Without other containers, its name is not needed.
+		// The container's name is left out if the Pod has only one container.
 		only := "containers[" + to.Spec.Containers[0].Name + "]."
 		for i := range all {
 			all[i] = strings.TrimPrefix(all[i], only)
@@ -151,8 +155,8 @@ func compareTemplates(from, to *workloadv1alpha1.PodTemplateSpec) []string {
 	return all
 }
 
-// describeFields returns the differences of two JSON values, each as a short path and the values. Of a structure that
-// exists only on one side, it describes the fields.
+// describeFields describes each difference between two JSON values with a short path and the old and new values. If an
+// object that is not a list item exists on only one side, its fields are described individually.
 func describeFields(path string, from, to any) []string {
 	var all []string
 	for _, c := range fields.Compare(path, from, to) {

@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// envExternalDiff names the program that compares files, as for kubectl diff.
+// envExternalDiff is the environment variable that selects an external diff program, as it does for kubectl diff.
 const envExternalDiff = "KUBECTL_EXTERNAL_DIFF"
 
 const diffLong = `Show the differences between two revisions of a ModelServing.
@@ -114,7 +114,7 @@ type diffSide struct {
 
 func (s diffSide) title() string { return fmt.Sprintf("revision %d (%s)", s.Revision, s.Name) }
 
-// pair returns the revisions to compare; 0 selects the default.
+// pair returns the two revisions to compare, given their numbers. A number of 0 selects the default for that side.
 func (h *history) pair(from, to int64) (a, b *appsv1.ControllerRevision, err error) {
 	b = h.update
 	if to != 0 {
@@ -152,7 +152,8 @@ func (h *history) byName(name string) *appsv1.ControllerRevision {
 	return nil
 }
 
-// externalDiff runs a program with two directories that contain one file each, as kubectl diff does.
+// externalDiff runs an external diff program on two temporary directories that each contain one revision's file, as
+// kubectl diff does.
 func externalDiff(ctx context.Context, o *cli.Options, program []string, file string, sides [2]diffSide) error {
 	root, err := os.MkdirTemp("", "kubectl-gangway-diff-")
 	if err != nil {

@@ -21,36 +21,36 @@ import (
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
-// Revision is a template that a ModelServing has or had.
+// Revision describes a current or earlier template of a ModelServing in the output of kubectl gangway history.
 type Revision struct {
 	// Number increases with each rollout. A rollback gives the earlier revision a new number.
 	Number int64 `json:"revision"`
-	// Name of the ControllerRevision.
+	// Name is the name of the ControllerRevision that stores the template.
 	Name string `json:"name"`
 	// Created is when the revision was first used.
 	Created metav1.Time `json:"created"`
-	// Current: the ServingGroups that are not updated yet have this revision.
+	// Current is true if this is the current revision, which runs in the ServingGroups that are not updated yet.
 	Current bool `json:"current"`
-	// Update: the spec has this revision.
+	// Update is true if this is the update revision, which matches the spec.
 	Update bool `json:"update"`
-	// ServingGroups and Pods that have the revision now.
+	// ServingGroups and Pods are the numbers of ServingGroups and Pods that run this revision.
 	ServingGroups int `json:"servingGroups"`
 	Pods          int `json:"pods"`
-	// Commit is that of its weights, once they are downloaded.
+	// Commit is the repository commit of the revision's model weights. It is set once the weights have been downloaded.
 	Commit string `json:"commit,omitempty"`
-	// Changes compared with the revision before, in words.
+	// Changes describes, in short phrases, how the revision differs from the preceding revision.
 	Changes []string `json:"changes"`
 }
 
-// history is the stored revisions of a ModelServing in the order of their numbers.
+// history holds the stored revisions of a ModelServing, sorted by revision number.
 type history struct {
 	ms        *workloadv1alpha1.ModelServing
 	revisions []*appsv1.ControllerRevision
-	// update is the revision of the spec; nil if Gangway has not stored it yet.
+	// update is the revision that matches the spec, or nil if Gangway has not stored it yet.
 	update *appsv1.ControllerRevision
 }
 
-// readHistory reads the ModelServing that an argument names, and its revisions.
+// readHistory reads the ModelServing named by a command-line argument, along with its revisions.
 func readHistory(ctx context.Context, o *cli.Options, c client.Client, argument string) (*history, error) {
 	ms, err := o.GetModelServing(ctx, c, argument)
 	if err != nil {
@@ -108,8 +108,8 @@ func (h *history) errNoRevisions() error {
 	return fmt.Errorf("ModelServing %q has no revisions: Gangway has not processed it yet; see kubectl gangway why %s", h.ms.Name, cli.ModelServing.Argument(h.ms.Name))
 }
 
-// previous returns the latest revision that is not the one of the spec; nil for none. For a held rollout it prefers the
-// version that works, because the revisions in between may have failed too.
+// previous returns the latest revision other than the update revision, or nil if there is none. If the rollout is held,
+// it prefers the last revision that is known to work, because the revisions in between may have failed too.
 func (h *history) previous() (latest *appsv1.ControllerRevision) {
 	isHeld := meta.IsStatusConditionTrue(h.ms.Status.Conditions, workloadv1alpha1.ConditionRolloutStalled)
 	for _, r := range slices.Backward(h.revisions) {
@@ -124,8 +124,9 @@ func (h *history) previous() (latest *appsv1.ControllerRevision) {
 	return latest
 }
 
-// hasFallbackTemplates reports whether a revision has the templates with which the model recovers. The fallback of one role
-// can be older than the last edit of another role, so roles are compared by their templates.
+// hasFallbackTemplates reports whether r contains the fallback templates, which are the templates that the model
+// recovers with. With RoleRollingUpdate, roles are compared by their templates, because one role's fallback revision
+// can be older than the last edit of another role.
 func (h *history) hasFallbackTemplates(r *appsv1.ControllerRevision) bool {
 	if !rollout.IsRoleRollingUpdate(&h.ms.Spec) {
 		return r.Name == h.ms.Status.FallbackRevision
@@ -135,7 +136,7 @@ func (h *history) hasFallbackTemplates(r *appsv1.ControllerRevision) bool {
 	})
 }
 
-// roleHash returns the hash of a role's template in the revision with a name, or "" if that revision cannot be read.
+// roleHash returns the hash of a role's template in the named revision, or "" if that revision cannot be read.
 func (h *history) roleHash(name, role string) string {
 	for _, r := range h.revisions {
 		if r.Name == name {
@@ -146,7 +147,8 @@ func (h *history) roleHash(name, role string) string {
 	return ""
 }
 
-// describe returns the revisions with the Pods that have them.
+// describe returns a summary of each revision, including how many of the given Pods run it and how it differs from the
+// preceding revision.
 func (h *history) describe(pods []corev1.Pod) []Revision {
 	use := h.countPods(pods)
 	all := make([]Revision, 0, len(h.revisions))
@@ -172,14 +174,15 @@ func (h *history) describe(pods []corev1.Pod) []Revision {
 	return all
 }
 
-// revisionUsers is what has a revision.
+// revisionUsers records the ServingGroups and the number of Pods that run a revision.
 type revisionUsers struct {
 	groups map[string]bool
 	pods   int
 }
 
-// countPods returns the use of each ControllerRevision by name. With RoleRollingUpdate, a Pod also has the revision of
-// the spec if the template of its role is the same there: the rollout does not replace it.
+// countPods returns the ServingGroups and Pods that run each ControllerRevision, keyed by the revision's name. With
+// RoleRollingUpdate, a Pod counts toward the update revision if its role's template is the same in that revision,
+// because the rollout does not replace such a Pod.
 func (h *history) countPods(pods []corev1.Pod) map[string]*revisionUsers {
 	all := map[string]*revisionUsers{}
 	for _, r := range h.revisions {
@@ -187,7 +190,7 @@ func (h *history) countPods(pods []corev1.Pod) map[string]*revisionUsers {
 	}
 	var updated map[string]string
 	if h.update != nil && rollout.IsRoleRollingUpdate(&h.ms.Spec) {
-		// Without a valid template, Pods count only by their revision.
+		// If the template cannot be decoded, Pods are counted by their revision label only.
 		template, _ := revision.Decode(h.update)
 		updated = template.RoleHashes
 	}

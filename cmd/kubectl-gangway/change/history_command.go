@@ -61,7 +61,7 @@ To see every change in each revision, use -o wide.`,
 	return cmd
 }
 
-// print prints all revisions.
+// print prints all revisions in the given output format.
 func (h *history) print(ctx context.Context, o *cli.Options, c client.Client, output string) error {
 	if output == "name" {
 		for _, r := range h.revisions {
@@ -84,7 +84,7 @@ func (h *history) print(ctx context.Context, o *cli.Options, c client.Client, ou
 	return nil
 }
 
-// printRevision prints the template of a revision.
+// printRevision prints the template of the revision with the given number, by default as YAML.
 func (h *history) printRevision(o *cli.Options, number int64, output string) error {
 	r, err := h.find(number)
 	if err != nil {
@@ -97,7 +97,7 @@ func (h *history) printRevision(o *cli.Options, number int64, output string) err
 	return cli.Encode(o.Out, cmp.Or(output, "yaml"), m)
 }
 
-// shownChanges is the number of changes of a revision without -o wide.
+// shownChanges limits how many changes are listed for each revision, unless -o wide is set.
 const shownChanges = 3
 
 func printRevisions(out io.Writer, now clock.PassiveClock, revisions []Revision, wide bool) {
@@ -121,7 +121,8 @@ func printRevisions(out io.Writer, now clock.PassiveClock, revisions []Revision,
 	table.Write(out, 0)
 }
 
-// completeRevisions completes the value of a flag with the revisions of the ModelServing in the first argument.
+// completeRevisions returns a shell completion function that offers the revision numbers of the ModelServing named by
+// the first argument.
 func completeRevisions(o *cli.Options) cobra.CompletionFunc {
 	return completeFromModel(o, func(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
 		h, err := readRevisions(ctx, c, ms)

@@ -33,8 +33,8 @@ start a new rollout. Scaling and failure recovery continue.`,
 	})
 }
 
-// describePause warns that a scale-down can remove a canary. It warns even if no canary exists yet, because the rollout may
-// just have made room for the canary.
+// describePause returns the message that follows a pause. During a rollout, it warns that a scale-down can remove a
+// canary. It warns even if no canary exists yet, because the rollout may have just freed capacity for the canary.
 func describePause(ms *workloadv1alpha1.ModelServing) string {
 	text := "Pods are not updated until you run kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
 	if ms.Status.CurrentRevision != ms.Status.UpdateRevision && ms.Status.NameSplit == nil {
@@ -62,7 +62,8 @@ func newResume(o *cli.Options) *cobra.Command {
 	})
 }
 
-// describeHold says why a rollout is held and how to continue it, or returns "" if it is not held. Resuming does not end a hold.
+// describeHold explains why a rollout is held because of failing requests, and how to continue it. It returns "" if
+// there is no such hold. Resuming a rollout does not end a hold.
 func describeHold(ms *workloadv1alpha1.ModelServing) string {
 	for _, judged := range ms.Status.JudgedRevisions {
 		switch {
@@ -80,8 +81,9 @@ func describeHold(ms *workloadv1alpha1.ModelServing) string {
 	return ""
 }
 
-// ifInManifest returns overwritten if the object's manifest has the field paused. Otherwise, applying the manifest does not
-// change that field. Client-side apply stores its manifest in an annotation, and other tools show up as the field's manager.
+// ifInManifest returns the warning that reapplying the manifest overwrites the change, if the object's manifest sets
+// spec.rolloutStrategy.paused. Otherwise it returns "", because applying the manifest does not change that field.
+// Client-side apply stores its manifest in an annotation, and other tools appear as the field's manager.
 func ifInManifest(obj *unstructured.Unstructured) string {
 	has := func(raw []byte, path string) bool {
 		var object map[string]any

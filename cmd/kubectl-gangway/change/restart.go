@@ -44,10 +44,10 @@ const restartExample = `  # Restart all ServingGroups with a rolling update
   # Restart the Deployment of a VLLMService
   kubectl gangway restart vllm/qwen-demo`
 
-// restart has the flags of the command.
+// restart holds the flags of kubectl gangway restart.
 type restart struct {
 	*writer
-	// group is -1 for all ServingGroups, and role "" for all roles.
+	// group and role select what to restart. A group of -1 means all ServingGroups, and an empty role means all roles.
 	group int
 	role  string
 }
@@ -107,7 +107,7 @@ func (r *restart) run(ctx context.Context, argument string) error {
 	return nil
 }
 
-// annotate sets the annotation in the Pod templates of the roles to restart.
+// annotate sets the restart annotation in the Pod templates of the selected roles, which starts a rolling update.
 func (r *restart) annotate(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
 	if rollout.IsPaused(&ms.Spec) {
 		return outcome{}, fmt.Errorf("its rollouts are paused, so nothing would restart: run kubectl gangway resume %s first", cli.ModelServing.Argument(ms.Name))
@@ -136,10 +136,12 @@ func (r *restart) annotate(ms *workloadv1alpha1.ModelServing, obj *unstructured.
 	return outcome{done: done, reapplied: "will remove the restart annotation, which restarts the Pods again; server-side apply keeps the annotation"}, nil
 }
 
-// now returns the value of the annotation. It has fractions of a second, so that two restarts always differ.
+// now returns the current time as the value of the restart annotation. It includes fractions of a second, so that two
+// restarts within the same second get different values.
 func (r *restart) now() string { return r.Clock.Now().Format(time.RFC3339Nano) }
 
-// restartDeployment restarts the Pods of a VLLMService. Gangway keeps the annotations of the Deployment's Pod template.
+// restartDeployment restarts the Pods of a VLLMService, normally by annotating the Pod template of its Deployment. That
+// works because Gangway preserves the annotations of that template.
 func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aiinfrav1alpha1.VLLMService) error {
 	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: names.Deployment(v.Name)}}
 	err := c.Get(ctx, client.ObjectKeyFromObject(d), d)
@@ -154,7 +156,8 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 	}
 	annotated, path := client.Object(d), []string{"spec", "template", "metadata", "annotations", podmeta.AnnotationRestartedAt}
 	result := outcome{done: "restarted"}
-	// Gangway would reset the Deployment's annotation to the value in the spec.
+	// If the spec sets the restart annotation, it is changed there, because Gangway would reset the Deployment's
+	// annotation to the value in the spec.
 	if _, isInSpec := v.Spec.PodAnnotations[podmeta.AnnotationRestartedAt]; isInSpec {
 		annotated, path = v, []string{"spec", "podAnnotations", podmeta.AnnotationRestartedAt}
 		result.reapplied = "will reset the restart annotation, which restarts the Pods again"
@@ -177,22 +180,25 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 	})
 }
 
-// canJoinQueue reports whether the manager would move a restarted Deployment into the model's Kueue queue. A Deployment with a queue
-// label of its own is left to the manager, because Kueue's webhook maintains its template.
+// canJoinQueue reports whether the manager would move a restarted Deployment into the model's Kueue queue. It returns
+// false for a Deployment that already has a queue label. That case is left to the manager, because Kueue's webhook
+// maintains the template of such a Deployment.
 func canJoinQueue(v *aiinfrav1alpha1.VLLMService, d *appsv1.Deployment) bool {
 	c := meta.FindStatusCondition(v.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady)
 	queue, _ := kueue.SubmissionOf(v)
 	return c != nil && c.Reason == workloadv1alpha1.ReasonOutsideQueue && queue != "" && kueue.QueueOf(d) == ""
 }
 
-// joinQueue adds the model's queue to the update of its Deployment. If the manager added it after the restart, the Deployment would
-// first start a Pod outside the quota.
+// joinQueue adds the model's Kueue queue to the Pod template in update, which is the Deployment that is being
+// restarted. If the manager added the queue only after the restart, the Deployment would first start a Pod outside the
+// quota.
 func joinQueue(update *unstructured.Unstructured, v *aiinfrav1alpha1.VLLMService) error {
 	var d appsv1.Deployment
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(update.Object, &d); err != nil {
 		return fmt.Errorf("decode the Deployment: %w", err)
 	}
-	// Only the changed fields are written back, because the conversion drops the fields of newer Kubernetes versions.
+	// Only the changed fields are written back, because converting to the Go type drops any fields that newer
+	// Kubernetes versions have added.
 	t := &d.Spec.Template
 	queue, priorityClass := kueue.SubmissionOf(v)
 	kueue.Submit(&t.ObjectMeta, &t.Spec, queue, priorityClass)

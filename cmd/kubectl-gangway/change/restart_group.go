@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// restartGroup deletes Pods of one ServingGroup. The recovery policy replaces them.
+// restartGroup restarts one ServingGroup, or one of its roles, by deleting Pods. Gangway then replaces the Pods
+// according to the recovery policy.
 func (r *restart) restartGroup(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) error {
 	group := names.Group(ms.Name, r.group)
 	labels := client.MatchingLabels{names.LabelModelServing: ms.Name, names.LabelGroup: group}
@@ -37,7 +38,7 @@ func (r *restart) restartGroup(ctx context.Context, c client.Client, ms *workloa
 	}
 	for _, pod := range podsToDelete(ms.Spec.RecoveryPolicy, pods) {
 		err := c.Delete(ctx, &pod, append(options, client.Preconditions{UID: &pod.UID})...)
-		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) { // It may have been replaced already.
+		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) { // The Pod may already have been replaced.
 			return fmt.Errorf("delete Pod %q: %w", pod.Name, err)
 		}
 	}
@@ -53,8 +54,8 @@ func (r *restart) restartGroup(ctx context.Context, c client.Client, ms *workloa
 	return r.print(ms, outcome{done: "restarted " + what, next: next})
 }
 
-// podsToDelete returns the Pods whose deletion makes the recovery policy replace all of the Pods, with as few recoveries
-// as possible: each is an Event and counts for the back-off.
+// podsToDelete returns the smallest set of Pods whose deletion makes the recovery policy replace all of the given Pods.
+// It minimizes the number of recoveries, because each recovery produces an Event and counts toward the back-off.
 func podsToDelete(policy workloadv1alpha1.RecoveryPolicy, pods []corev1.Pod) []corev1.Pod {
 	unit := func(pod *corev1.Pod) string { return pod.Labels[names.LabelRoleID] }
 	switch policy {

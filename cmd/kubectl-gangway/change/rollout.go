@@ -24,16 +24,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// outdatedGroups counts the ServingGroups that exist and have another template than the spec. In the middle of a rollout,
-// and under a partition, that is not all of them.
+// outdatedGroups counts the existing ServingGroups whose template differs from the spec. In the middle of a rollout, or
+// with a partition, only some of the groups are outdated.
 type outdatedGroups struct {
-	// replaced are those that the rollout replaces, and protected those that the partition keeps from it.
+	// replaced counts the groups that the rollout replaces, and protected counts the groups that the partition excludes
+	// from the rollout.
 	replaced, protected int
-	// surplus groups are only deleted, such as the groups that an earlier rollout has added.
+	// surplus counts the groups that are deleted without a replacement, such as the surge groups of an earlier rollout.
 	surplus int
 }
 
-// withRollout returns an edit of the template whose outcome says what the rollout does.
+// withRollout wraps an edit of the template, so that its outcome also describes the rollout that the edit causes.
 func (w *writer) withRollout(ctx context.Context, c client.Client, change editModelServing, describe describer) edit {
 	return func(obj *unstructured.Unstructured) (outcome, error) {
 		before := obj.DeepCopy()
@@ -46,7 +47,8 @@ func (w *writer) withRollout(ctx context.Context, c client.Client, change editMo
 			return outcome{}, err
 		}
 		var groups *outdatedGroups
-		// Whoever may change a model can do so without the permission to read its Pods.
+		// An error is ignored, because a user who is allowed to change a model does not need permission to read its
+		// Pods.
 		if s, err := readPodsAndRevisions(ctx, c, changed); err == nil {
 			groups = new(countOutdated(s, w.Clock.Now()))
 		}
@@ -80,7 +82,7 @@ func readPods(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelSe
 	return slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return !metav1.IsControlledBy(&pod, ms) }), nil
 }
 
-// countOutdated asks the planner.
+// countOutdated uses the planner to count the outdated ServingGroups, classified by what the rollout will do with them.
 func countOutdated(s state.Snapshot, now time.Time) (groups outdatedGroups) {
 	isPartition := func(w action.Wait) bool { return w.Reason == action.WaitPartition && w.RoleID == "" }
 	for _, g := range plan.Explain(s, now).Groups {
@@ -97,13 +99,15 @@ func countOutdated(s state.Snapshot, now time.Time) (groups outdatedGroups) {
 	return groups
 }
 
-// describer says what the changed template of ms does to its Pods. groups is nil if they could not be read.
+// describer returns a phrase that tells the user how the changed template of ms affects its Pods. groups is nil if the
+// Pods or revisions could not be read.
 type describer func(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string
 
-// describeRollout is the describer for a rollback.
+// describeRollout describes the rollout that follows a rollback.
 func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
 	if strategy := ms.Spec.RolloutStrategy; strategy != nil && strategy.UpdateMethod == workloadv1alpha1.UpdateInPlace {
-		// The planner decides this for each replica when its turn comes, because it also depends on the state of the Pods.
+		// The message says "if possible" because an in-place update also depends on the state of the Pods, so the
+		// planner decides only when the rollout reaches each replica.
 		return describeSteps(ms, groups, func(what string) string { return "Gangway updates " + what + " in place if possible" })
 	}
 	return describeSteps(ms, groups, replaces)
@@ -111,7 +115,8 @@ func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 
 func replaces(what string) string { return "Gangway replaces " + what }
 
-// describeSteps names the number of ServingGroups, and the limits of the rollout. updates says what happens to its argument.
+// describeSteps describes how many ServingGroups the rollout updates, and within which limits. updates turns a subject,
+// such as "2 ServingGroups", into a phrase that says what Gangway does to it.
 func describeSteps(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, updates func(what string) string) string {
 	replicas := int(ptr.Deref(ms.Spec.Replicas, 1))
 	limits, err := rollout.GroupLimits(&ms.Spec, replicas)
@@ -149,7 +154,8 @@ func describeSteps(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, up
 	}
 }
 
-// describeRestart also names a wait for the weights. A rollback cannot do that, because it may change them.
+// describeRestart describes the rollout that follows a restart, including a wait for the model weights. describeRollout
+// cannot report that wait, because a rollback may change the weights.
 func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
 	if meta.IsStatusConditionFalse(ms.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
 		return "Pods are not restarted until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)

@@ -32,7 +32,7 @@ To change the number of ServingGroups, use kubectl scale ms/NAME --replicas=N.`,
 				cmd.CommandPath())
 		},
 	}
-	cmd.FParseErrWhitelist.UnknownFlags = true // The error says which command has the flag --replicas.
+	cmd.FParseErrWhitelist.UnknownFlags = true // Accept --replicas here, so that the user gets the error that names the right command.
 	cmd.AddCommand(newScaleRole(o))
 	return cmd
 }
@@ -80,14 +80,15 @@ Rollout limits do not apply to scaling.`,
 	return cmd
 }
 
-// checkNoAdapter returns an error if a RoleScalingAdapter scales a role, because a change would have no effect.
+// checkNoAdapter returns an error if a RoleScalingAdapter scales the role, because changing the role's replicas in the
+// spec would then have no effect.
 func checkNoAdapter(ctx context.Context, o *cli.Options, ms *workloadv1alpha1.ModelServing, role string) error {
 	c, err := o.Client()
 	if err != nil {
 		return err
 	}
 	all, err := scalingadapters.Of(ctx, c, client.ObjectKeyFromObject(ms))
-	if err != nil && !apierrors.IsForbidden(err) { // Without the permission, the user still gets the warning of the webhook.
+	if err != nil && !apierrors.IsForbidden(err) { // A user who cannot list adapters still gets the webhook's warning.
 		return err
 	}
 	for _, d := range rolescaling.Compute(ms, all) {
@@ -98,7 +99,8 @@ func checkNoAdapter(ctx context.Context, o *cli.Options, ms *workloadv1alpha1.Mo
 	return nil
 }
 
-// scaleRole sets the replicas of a role. expected is the number that it must have; nil for any.
+// scaleRole sets the number of replicas of the named role in obj. If expected is not nil, it fails unless the role
+// currently has that many replicas.
 func scaleRole(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, name string, replicas int32, expected *int32) (outcome, error) {
 	if err := checkRole(ms, name); err != nil {
 		return outcome{}, err
@@ -125,7 +127,8 @@ func scaleRole(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured
 	return outcome{}, nil
 }
 
-// checkRole returns an error that names the roles if a ModelServing does not have a role.
+// checkRole returns an error if the ModelServing has no role with the given name. The error suggests the existing
+// roles.
 func checkRole(ms *workloadv1alpha1.ModelServing, name string) error {
 	var all []string
 	for i := range ms.Spec.Template.Roles {

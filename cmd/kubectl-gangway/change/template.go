@@ -12,30 +12,31 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// template is the part of a ModelServing's spec that a revision stores, as JSON values. The types of this program could
-// lack a field that a newer Gangway has stored.
+// template is the part of a ModelServing's spec that a revision stores. It uses untyped JSON values, because this
+// program's Go types could lack a field that a newer Gangway has stored.
 type template struct {
 	SchedulerName string           `json:"schedulerName,omitempty"`
 	Roles         []map[string]any `json:"roles"`
 	Weights       map[string]any   `json:"weights,omitempty"`
-	// Source is nil unless the plugin vllm or sglang has completed the roles.
+	// Source holds the roles as the user wrote them. It is nil unless the vllm or sglang engine plugin has expanded the
+	// roles.
 	Source *source `json:"source,omitempty"`
 }
 
-// source is an engineplugin.Source whose roles are JSON values.
+// source mirrors engineplugin.Source, the input of an engine plugin, but keeps the roles as untyped JSON values.
 type source struct {
 	Plugins []workloadv1alpha1.PluginSpec `json:"plugins"`
 	Roles   []map[string]any              `json:"roles"`
 	Route   engine.Route                  `json:"route"`
 }
 
-// readTemplate returns the template of a revision.
+// readTemplate decodes the template that a ControllerRevision stores.
 func readTemplate(r *appsv1.ControllerRevision) (template, error) {
 	var t template
 	if err := json.Unmarshal(r.Data.Raw, &t); err == nil && len(t.Roles) > 0 {
 		return t, nil
 	}
-	decoded, err := revision.Decode(r) // It also reads the revisions of Kthena.
+	decoded, err := revision.Decode(r) // Decode also understands Kthena's revision format.
 	if err != nil {
 		return t, err
 	}
@@ -51,7 +52,7 @@ func readTemplate(r *appsv1.ControllerRevision) (template, error) {
 	return t, nil
 }
 
-// manifest returns the template of a revision as the part of a manifest.
+// manifest returns the template of a revision as a fragment of a ModelServing manifest.
 func manifest(r *appsv1.ControllerRevision) (map[string]any, error) {
 	t, err := readTemplate(r)
 	if err != nil {

@@ -81,7 +81,8 @@ func (w *writer) undo(ctx context.Context, argument string, number int64) error 
 	case target == nil:
 		return fmt.Errorf("ModelServing %q has no earlier revision; to revert an edit that did not change its Pods, apply the earlier manifest", h.ms.Name)
 	}
-	// The warnings describe changes, so they are printed only for the attempt that succeeds.
+	// The warnings describe changes that were made, and the edit can be retried, so only the warnings of the successful
+	// attempt are printed.
 	var warnings strings.Builder
 	toTarget := func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
 		warnings.Reset()
@@ -99,9 +100,9 @@ func (w *writer) undo(ctx context.Context, argument string, number int64) error 
 	return nil
 }
 
-// rollback returns one ModelServing to the revision target.
+// rollback holds the inputs for rolling back one ModelServing to the target revision.
 type rollback struct {
-	// ms is the model before the undo.
+	// ms is the ModelServing before the rollback.
 	ms        *workloadv1alpha1.ModelServing
 	revisions []*appsv1.ControllerRevision
 	target    *appsv1.ControllerRevision
@@ -110,8 +111,8 @@ type rollback struct {
 	warnings io.Writer
 }
 
-// apply restores the target's template in obj, and then the other fields that this template needs. It writes a warning for each of
-// those fields.
+// apply restores the target revision's template in obj, and then the other fields that this template needs. It writes a
+// warning for each of those fields.
 func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 	before := obj.DeepCopy()
 	result, err := rollBack(r.ms, obj, r.target)
@@ -140,7 +141,8 @@ func (r rollback) apply(obj *unstructured.Unstructured) (outcome, error) {
 	return result, nil
 }
 
-// warnAboutAdapters names the RoleScalingAdapters whose role the rollback removes. Their autoscalers stop having an effect.
+// warnAboutAdapters writes a warning for each RoleScalingAdapter whose role the rollback removes, because the
+// autoscaler that uses such an adapter no longer has any effect.
 func (r rollback) warnAboutAdapters(ctx context.Context, c client.Client, obj *unstructured.Unstructured) error {
 	restored, err := decodeModelServing(obj)
 	if err != nil {
@@ -161,7 +163,7 @@ func (r rollback) warnAboutAdapters(ctx context.Context, c client.Client, obj *u
 	return nil
 }
 
-// rollBack applies the template of a revision to obj. ms is the same object.
+// rollBack applies the template of the target revision to obj. ms is the same object, decoded into its Go type.
 func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, target *appsv1.ControllerRevision) (outcome, error) {
 	stored, err := readTemplate(target)
 	if err != nil {
@@ -197,11 +199,13 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 				role["replicas"] = int64(n)
 			}
 		case hasEnginePlugin:
-			// Equal hashes do not show that the roles were written alike, and a missing workerTemplate has a meaning.
+			// With an engine plugin, the role is always restored: equal hashes do not prove that the user wrote the
+			// roles the same way, and the absence of a workerTemplate is significant.
 			delete(role, "workerTemplate")
 			fallthrough
 		case current[name] != decoded.RoleHashes[name]:
-			// The stored template has no defaults. A role with the same hash keeps those of the manifest.
+			// The stored template omits defaults. A role whose hash is unchanged is left alone, so that it keeps the
+			// manifest's defaults.
 			delete(role, "workerReplicas")
 			maps.Copy(role, runtime.DeepCopyJSON(old))
 		}
@@ -210,7 +214,8 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 	if err := unstructured.SetNestedSlice(obj.Object, roles, "spec", "template", "roles"); err != nil {
 		return outcome{}, err
 	}
-	// An empty name selects the default scheduler, whereas the API server would replace a missing one with volcano.
+	// The field is set even if it is empty. An empty name selects the default scheduler, whereas the API server would
+	// default a missing name to volcano.
 	if err := setSpecField(obj, "schedulerName", stored.SchedulerName); err != nil {
 		return outcome{}, err
 	}
@@ -224,8 +229,9 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 	return outcome{done: fmt.Sprintf("rolled back to revision %d", target.Revision), reapplied: overwritten}, nil
 }
 
-// removeFromGang removes the roles that a template lacks from minRoleReplicas, because admission rejects them. It does not leave
-// an empty map, which would mean that the gang requires no Pods.
+// removeFromGang deletes the entries of gangPolicy.minRoleReplicas whose roles are not in template t, because admission
+// rejects such entries. If that empties the map, it removes the field, because an empty map would mean that the gang
+// requires no Pods.
 func removeFromGang(obj *unstructured.Unstructured, t revision.Template) {
 	required, _ := valueAt(obj.Object, "spec.template.gangPolicy.minRoleReplicas").(map[string]any)
 	hadRoles := len(required) > 0
@@ -235,7 +241,8 @@ func removeFromGang(obj *unstructured.Unstructured, t revision.Template) {
 	}
 }
 
-// restorePlugins sets the plugins of a revision, if they differ. It keeps the unknown ones, which no revision stores.
+// restorePlugins sets spec.plugins to the plugins that a revision stored, if they differ. It keeps any unknown plugins
+// in the spec, because revisions do not store them.
 func restorePlugins(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, stored []workloadv1alpha1.PluginSpec) error {
 	if equality.Semantic.DeepEqual(slices.Concat(plugins.Engines(ms.Spec.Plugins), plugins.Effective(ms.Spec.Plugins)), stored) {
 		return nil
@@ -249,7 +256,7 @@ func restorePlugins(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstruc
 
 var errNoRoles = errors.New("spec.template.roles is not a list of roles")
 
-// rolesOf returns the roles of a ModelServing. A change of them changes obj.
+// rolesOf returns the roles of an unstructured ModelServing. The maps are not copies, so modifying them modifies obj.
 func rolesOf(obj *unstructured.Unstructured) ([]map[string]any, error) {
 	value, _, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "template", "roles")
 	list, ok := value.([]any)

@@ -13,8 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// inferSettings guesses the dependent fields for a revision without a undosettings.Record, such as one that an earlier release created.
-// An upgrade does not add records, not even to the revision that is running. restored is obj with its Go type.
+// inferSettings guesses the fields that depend on the template, for a target revision that has no undosettings.Record,
+// such as a revision that an earlier Gangway release created. An upgrade does not add records, not even to the running
+// revision. restored is obj decoded into its Go type.
 func (r rollback) inferSettings(obj *unstructured.Unstructured, restored *workloadv1alpha1.ModelServing) (warnings []string, err error) {
 	removed := roleSet(r.ms).Difference(roleSet(restored))
 	for _, path := range []string{"rolloutStrategy.roleCoordination", "rolloutStrategy.evictionStrategy"} {
@@ -39,8 +40,8 @@ func (r rollback) inferSettings(obj *unstructured.Unstructured, restored *worklo
 	return nil, setRequestRoles(obj, engine.RouteOf(r.ms), *route)
 }
 
-// guessRequestRoles directs the gatewayRef to roles of the restored template when the earlier choice is unknown. It returns a
-// warning unless the choice is obvious.
+// guessRequestRoles points the gatewayRef at roles of the restored template when it is unknown which roles received the
+// target revision's requests. It returns a warning unless the choice is obvious.
 func (r rollback) guessRequestRoles(obj *unstructured.Unstructured, restored *workloadv1alpha1.ModelServing) (warnings []string, err error) {
 	roles, now := roleSet(restored), engine.RouteOf(r.ms)
 	fits := roles.Has(engine.RequestRole(r.ms)) && !isRejected(restored, "spec.gatewayRef.prefillDecode")
@@ -48,7 +49,8 @@ func (r rollback) guessRequestRoles(obj *unstructured.Unstructured, restored *wo
 		return nil, nil
 	}
 	guess := now
-	// An edit that removed a router or a prefill role also removed the field that selected it.
+	// An edit that removed a router or a prefill role also removed the gatewayRef field that selected it, so the
+	// current gatewayRef cannot be relied on.
 	if !fits || now.Role == "" && now.Protocol == "" && !roleSet(r.ms).IsSuperset(roles) {
 		guess, err = conventionalRoute(restored)
 	}
@@ -66,7 +68,8 @@ func (r rollback) guessRequestRoles(obj *unstructured.Unstructured, restored *wo
 		"if that is wrong, set spec.gatewayRef.role or spec.gatewayRef.prefillDecode", r.target.Revision, engine.RequestRole(guessed))}, nil
 }
 
-// conventionalRoute chooses the roles for requests by their names: a router, a pair for prefill and decode, or else the default.
+// conventionalRoute chooses the roles that receive requests by their names. It prefers a router role, then a pair of
+// prefill and decode roles, and otherwise returns the default route.
 func conventionalRoute(ms *workloadv1alpha1.ModelServing) (engine.Route, error) {
 	roles := ms.Spec.Template.Roles
 	find := func(task string) int {
@@ -86,7 +89,8 @@ func conventionalRoute(ms *workloadv1alpha1.ModelServing) (engine.Route, error) 
 	return engine.Route{Protocol: string(server.Engine.Protocol), PrefillRole: roles[prefill].Name, DecodeRole: roles[decode].Name}, nil
 }
 
-// setRequestRoles changes gatewayRef.role and gatewayRef.prefillDecode where two routes differ.
+// setRequestRoles updates gatewayRef.role and gatewayRef.prefillDecode in obj from one route to another. It leaves
+// prefillDecode unchanged if both routes use the same protocol and pair of roles.
 func setRequestRoles(obj *unstructured.Unstructured, from, to engine.Route) error {
 	var role, pair any
 	if to.Role != "" {

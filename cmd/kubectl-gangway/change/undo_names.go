@@ -16,18 +16,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// versions are those between which an undo decides.
+// versions holds the three versions of a model that a rollback compares to decide which model names and port the
+// gatewayRef needs: the version before the rollback, the target revision, and the result so far.
 type versions struct {
-	// ms has the target's template and settings, but still the newer model names. route is its route, and restored its version.
+	// ms is the model with the target revision's template and settings, but still with the newer model names. route and
+	// restored are the route and the version of ms.
 	ms       *workloadv1alpha1.ModelServing
 	route    engine.Route
 	restored version
-	// newer is the version before the undo.
+	// newer is the version before the rollback.
 	newer version
-	// earlier is the target. earlierRoute is what a plugin has derived its flags from, or nil.
+	// earlier is the version of the target revision. earlierRoute is the route from which an engine plugin derived that
+	// revision's flags, or nil if it has no engine plugin.
 	earlier      version
 	earlierRoute *engine.Route
-	// recorded is the gatewayRef that the target was last used with, or nil if it had none or did not record it.
+	// recorded is the gatewayRef that the target revision was last used with, or nil if the revision had none or did
+	// not record it.
 	recorded *workloadv1alpha1.GatewayReference
 }
 
@@ -38,13 +42,15 @@ func aliasesOf(ms *workloadv1alpha1.ModelServing) []string {
 	return ptr.Deref(ms.Spec.GatewayRef.Aliases, nil)
 }
 
-// hasOtherFlags reports whether a plugin would give the restored template other flags than the target has.
+// hasOtherFlags reports whether an engine plugin would derive different flags for the restored template than the target
+// revision has, because the route has changed since.
 func (v versions) hasOtherFlags() bool {
 	return v.earlierRoute != nil && !equality.Semantic.DeepEqual(*v.earlierRoute, v.route) &&
 		!maps.Equal(v.restored.template.RoleHashes, v.earlier.template.RoleHashes)
 }
 
-// losesName reports whether a name of today's gatewayRef would fail after the undo, or be answered by other weights.
+// losesName reports whether, after the rollback, requests for a model name in the current gatewayRef would fail or be
+// served by different weights.
 func (v versions) losesName() bool {
 	isLost := func(name string) bool {
 		return v.isNewAdapter(name) || v.restored.names.Lacks(name, v.newer.names) && !v.newer.names.Lacks(name)
@@ -52,8 +58,8 @@ func (v versions) losesName() bool {
 	return slices.ContainsFunc(v.route.Models, isLost) || v.portOf(v.restored) != v.route.Port
 }
 
-// isNewerModel reports whether a name stands for the newer model itself. A router does not list its names, so a name that the
-// earlier engine refuses also counts.
+// isNewerModel reports whether name refers to the base model of the newer version, as opposed to a LoRA adapter. A
+// router does not list the names that it serves, so in that case a name that the earlier engine rejects also counts.
 func (v versions) isNewerModel(name string) bool {
 	return slices.Contains(v.newer.names.Base, name) || len(v.newer.names.Base) == 0 && v.earlier.names.Refuses(name) && !v.newer.names.Lacks(name)
 }
@@ -63,7 +69,9 @@ func (v versions) isNewAdapter(name string) bool {
 	return name == newName || slices.Contains(v.newer.names.Adapters, name) && v.earlier.names.Lacks(name, v.newer.names)
 }
 
-// renamedAdapter returns empty names unless the first of today's models has replaced one adapter in the flags of the target.
+// renamedAdapter detects a LoRA adapter that was renamed since the target revision, and returns its old and new names.
+// Both are empty unless exactly one of the target's adapters is gone and the first name in gatewayRef.models is a new
+// adapter.
 func (v versions) renamedAdapter() (from, to string) {
 	replaced := slices.DeleteFunc(slices.Clone(v.earlier.names.Adapters), v.newer.names.Lists)
 	added := slices.DeleteFunc(slices.Clone(v.newer.names.Adapters), v.earlier.names.Lists)
@@ -73,15 +81,17 @@ func (v versions) renamedAdapter() (from, to string) {
 	return replaced[0], v.route.Models[0]
 }
 
-// portOf returns the gatewayRef.port that reaches a version; 0 for none.
+// portOf returns the value of gatewayRef.port that reaches the given version's server, or 0 if the field should not be
+// set.
 func (v versions) portOf(other version) int32 {
 	if v.route.Port == 0 || v.recorded != nil {
-		return v.route.Port // The default fits every version, and a recorded port is already restored.
+		return v.route.Port // The default port works for every version, and a recorded port has already been restored.
 	}
 	return other.server.RequestPort(v.route.Port, v.newer.server)
 }
 
-// earlierFields returns the fields of the gatewayRef that must change for the target, as JSON values. nil removes one.
+// earlierFields returns the gatewayRef fields that must change to fit the target revision, as JSON values. A nil value
+// means that the field must be removed.
 func (v versions) earlierFields(observed state.Snapshot) (map[string]any, error) {
 	models, aliases, err := v.earlierNames(observed)
 	if err != nil {
@@ -115,10 +125,12 @@ func (v versions) earlierFields(observed state.Snapshot) (map[string]any, error)
 	return fields, nil
 }
 
-// earlierNames returns the models that the target knows, and aliases that also have the newer names of the model itself.
+// earlierNames returns gatewayRef.models and gatewayRef.aliases for the target revision. The models are names that the
+// target's engine knows. The aliases also include the newer names of the base model, so that clients can keep using
+// them.
 func (v versions) earlierNames(observed state.Snapshot) (models, aliases []string, err error) {
 	if len(v.route.Models) == 0 {
-		// If the edit removed the names, the plugin needs them again.
+		// If the edit that is being undone removed the model names, the engine plugin needs them back.
 		return ptr.Deref(v.earlierRoute, engine.Route{}).Models, ptr.Deref(ptr.Deref(v.recorded, workloadv1alpha1.GatewayReference{}).Aliases, nil), nil
 	}
 	routedAliases := modelinfo.RoutedAliases(observed.Route.HTTPRoute, v.ms.UID)
@@ -129,7 +141,7 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 			formerAliases = append(formerAliases, name)
 		case v.isNewAdapter(name) && mayBeAnswered(name, observed.Pods):
 			return nil, nil, fmt.Errorf("that revision does not have the adapter %q; to stop serving the adapter, remove it from gatewayRef.models first", name)
-		case v.isNewAdapter(name): // It has never started, and goes with its revision.
+		case v.isNewAdapter(name): // The adapter never started serving, so it is dropped with its revision.
 		case v.isNewerModel(name) && len(v.earlier.names.Base) > 0 && !v.earlier.names.Lists(name):
 			renamed = append(renamed, name)
 		default:
@@ -141,7 +153,7 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 			models = append(models, name)
 		}
 	}
-	// An alias stands for the first of the models.
+	// An alias resolves to the first name in models, so that name must be the base model.
 	if len(models) == 0 || len(renamed) > 0 && !slices.Contains(v.earlier.names.Base, models[0]) {
 		return nil, nil, errors.New("that revision has different adapters; apply the earlier manifest instead")
 	}
@@ -149,11 +161,12 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 	return models, slices.DeleteFunc(slices.Concat(aliasesOf(v.ms), renamed, formerAliases), isModel), nil
 }
 
-// earlierModels returns the names of the target that belong into gatewayRef.models, in their order. An adapter that the user
-// has withdrawn since does not come back.
+// earlierModels returns the target revision's model names that belong in gatewayRef.models, in order. It does not bring
+// back a LoRA adapter that the user has since removed from the gatewayRef.
 func (v versions) earlierModels(staying []string) []string {
 	base := v.earlier.names.Base
-	// The route forgets the earlier name of an adapter with its last Pod, although the user has not withdrawn the adapter.
+	// The earlier name of a renamed adapter disappears from the route with the last Pod that served it, even though the
+	// user has not removed the adapter, so that name is still wanted.
 	renamed, _ := v.renamedAdapter()
 	isWanted := func(name string) bool {
 		isRouted := slices.Contains(v.route.Models, name) || v.ms.Status.Host != nil && slices.Contains(v.ms.Status.Host.Models, name)
@@ -162,7 +175,8 @@ func (v versions) earlierModels(staying []string) []string {
 	if v.earlierRoute != nil && len(v.earlierRoute.Models) > 0 {
 		return slices.DeleteFunc(slices.Clone(v.earlierRoute.Models), func(name string) bool { return !isWanted(name) && !slices.Contains(base, name) })
 	}
-	// Without a plugin, a revision does not store its gatewayRef. The route still has the names that its Pods were asked for.
+	// Without an engine plugin, a revision does not store its gatewayRef. However, the route still lists the names
+	// under which the revision's Pods received requests.
 	known := slices.DeleteFunc(slices.Concat(base, v.earlier.names.Adapters), func(name string) bool { return !isWanted(name) })
 	switch first := v.route.Models[0]; {
 	case slices.Contains(staying, first):
@@ -174,7 +188,8 @@ func (v versions) earlierModels(staying []string) []string {
 	}
 }
 
-// mayBeAnswered is false if a model has Pods, and none that is Ready has a name.
+// mayBeServed reports whether the model may currently be serving the given name. It returns false only if the model has
+// Pods and no Ready Pod lists that name in its flags.
 func mayBeAnswered(name string, pods []*corev1.Pod) bool {
 	answers := func(p *corev1.Pod) bool { return state.IsReady(p) && engine.Read(&p.Spec).Names().Lists(name) }
 	return len(pods) == 0 || slices.ContainsFunc(pods, answers)

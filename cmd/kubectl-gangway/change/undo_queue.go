@@ -10,8 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// restoreQueue restores the labels and annotations that select a queue, if the current ones do not fit the template that obj has
-// received from the target. Otherwise, the model stays in the queue that the user chose last.
+// restoreQueue restores the labels and annotations that select a scheduling queue, if the current ones do not fit the
+// target revision's template, which obj already contains. Otherwise, the model stays in the queue that the user chose
+// last.
 func (r rollback) restoreQueue(obj *unstructured.Unstructured) error {
 	restored, err := decodeModelServing(obj)
 	if err != nil {
@@ -26,7 +27,7 @@ func (r rollback) restoreQueue(obj *unstructured.Unstructured) error {
 	}
 	for _, key := range undosettings.QueueKeys {
 		if record == nil && key.Name == podmeta.AnnotationQueue {
-			continue // Without a record, only Kueue's labels are known to be wrong.
+			continue // Without a record, only Kueue's labels are known to be wrong, so Volcano's queue stays.
 		}
 		unstructured.RemoveNestedField(obj.Object, key.Path()...)
 		if record == nil || record.Queue[key.Name] == "" {
@@ -39,7 +40,8 @@ func (r rollback) restoreQueue(obj *unstructured.Unstructured) error {
 	return nil
 }
 
-// isRejectedWithKueue reports whether an update breaks one of admission's rules for models in a Kueue queue.
+// isRejectedWithKueue reports whether updating old to ms violates one of the admission rules for models in a Kueue
+// queue.
 func isRejectedWithKueue(ms, old *workloadv1alpha1.ModelServing) bool {
 	countErrors := func(isEnabled bool) int {
 		errs, _ := validating.ModelServingUpdate(ms, old, validating.ClusterState{Kueue: &kueue.ForAdmission{Enabled: isEnabled}})

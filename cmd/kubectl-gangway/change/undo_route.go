@@ -28,11 +28,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Clients depend on the model names in the gatewayRef, so undo keeps them if it can. It cannot if the earlier engine would reject
-// a name. Nor can it if a plugin would derive other flags from the names, and so replace working Pods or leave nothing to undo.
+// Clients depend on the model names in the gatewayRef, so a rollback keeps the current names if possible. That is not
+// possible if the earlier engine would reject one of them. It is also not possible if an engine plugin would derive
+// different flags from the current names, which would either replace working Pods or leave nothing to undo.
 
-// observer returns the function for rollback.observe. That function returns an empty snapshot if the user may not read the model's
-// objects, because the permission to change a model must be enough to undo the change.
+// observer returns the function that a rollback uses to read a model's Pods and route. That function returns an empty
+// snapshot if the user is not allowed to read those objects, because permission to change a model must be enough to
+// undo the change.
 func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	return func(ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 		discovery, err := w.Config.ToDiscoveryClient()
@@ -51,16 +53,18 @@ func (w *writer) observer(ctx context.Context, c client.Client) func(*workloadv1
 	}
 }
 
-// restoreNames sets the model names that the target needs in the gatewayRef of obj. For a target without a undosettings.Record, it also
-// infers the port. templateOnly is the model with the target's template, but without any other restored field. The result continues
-// the message "rolled back to revision N" with what still differs from the target, or is empty.
+// restoreNames sets the model names that the target revision needs in the gatewayRef of obj. If the target has no
+// undosettings.Record, it also infers the port. templateOnly is the model with the target's template but without any
+// other restored field. The returned text is appended to the message "rolled back to revision N" to say what still
+// differs from the target, and is empty if nothing does.
 func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly version) (exception string, err error) {
 	versions, err := r.readVersions(obj)
 	if err != nil {
 		return "", err
 	}
 	if r.ms.Spec.GatewayRef == nil && versions.ms.Spec.GatewayRef != nil {
-		// The restored gatewayRef already has the names of the target, but another model can have taken them.
+		// The restored gatewayRef already contains the target's model names, but another model may have taken them
+		// since.
 		return "", r.refusal(r.checkNamesAreFree(versions.ms))
 	}
 	losesName, hasOtherFlags := versions.losesName(), versions.hasOtherFlags()
@@ -71,11 +75,12 @@ func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly vers
 	if err != nil {
 		return "", err
 	}
-	// After a rename through a plugin, the template of the target changes nothing by itself.
+	// If the edit only renamed the model, and an engine plugin derives the flags from the name, restoring the target's
+	// template alone changes nothing.
 	differsOnlyInRoute := maps.Equal(templateOnly.template.RoleHashes, versions.newer.template.RoleHashes)
 	needsSameFlags := r.isInUse(versions.earlier, observed.Pods) || differsOnlyInRoute
 	if !losesName && !needsSameFlags && !isRejected(versions.ms, pathModels) {
-		// All Pods are replaced anyway, and the new Pods know today's names.
+		// All Pods are replaced anyway, and the new Pods serve the current model names.
 		return ", except for the flags derived from spec.gatewayRef, which was " + asJSON(versions.earlierRoute), nil
 	}
 	if versions.ms.Spec.GatewayRef == nil {
@@ -92,7 +97,7 @@ func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly vers
 	return "", nil
 }
 
-// refusal wraps the reason why the rollback is refused. It returns nil for nil.
+// rejection returns the error that rejects the rollback because of obstacle, or nil if obstacle is nil.
 func (r rollback) refusal(obstacle error) error {
 	if obstacle == nil {
 		return nil
@@ -104,13 +109,15 @@ const pathModels = "spec.gatewayRef.models"
 
 var errOtherFlags = errors.New("its Pods have flags derived from a gatewayRef that undo cannot restore; apply the earlier manifest instead")
 
-// isRejected reports whether admission finds an error in a field of a model.
+// isRejected reports whether Gangway's validating webhook would reject ms because of the field at path or a field below
+// it.
 func isRejected(ms *workloadv1alpha1.ModelServing, path string) bool {
 	errs, _ := admission.ModelServing(ms, nil, route.Input{}, true)
 	return slices.ContainsFunc(errs, func(err *field.Error) bool { return strings.HasPrefix(err.Field, path) })
 }
 
-// version is a model with one template.
+// version describes a model with one particular template: the template, the server that receives requests, and the
+// model names that this server accepts.
 type version struct {
 	template revision.Template
 	server   *engine.Server
@@ -123,7 +130,7 @@ func versionOf(ms *workloadv1alpha1.ModelServing, t revision.Template) version {
 	return version{t, server, server.Names()}
 }
 
-// resolve returns the version that the manager gives a spec.
+// resolve returns the version of the revision that the manager would select or create for the spec of ms.
 func (r rollback) resolve(ms *workloadv1alpha1.ModelServing) (version, error) {
 	update, _, _, err := revision.Resolve(ms, r.revisions)
 	if err != nil {
@@ -133,7 +140,8 @@ func (r rollback) resolve(ms *workloadv1alpha1.ModelServing) (version, error) {
 	return versionOf(ms, t), err
 }
 
-// resolveEdited is resolve for a changed object, which no manager has seen yet.
+// resolveEdited decodes obj, a ModelServing with edits that the manager has not seen yet, and returns it with the
+// version that the manager would select or create for it.
 func (r rollback) resolveEdited(obj *unstructured.Unstructured) (*workloadv1alpha1.ModelServing, version, error) {
 	ms, err := decodeModelServing(obj)
 	if err != nil {
@@ -165,8 +173,9 @@ func (r rollback) readVersions(obj *unstructured.Unstructured) (v versions, err 
 	return v, err
 }
 
-// derivedFrom returns the route from which an engine plugin last derived the target's flags, or nil if the target has no such
-// plugin. The revision's data has only the first route, and an edit that changed no flags can have replaced it since.
+// derivedFrom returns the route from which an engine plugin last derived the target revision's flags, or nil if the
+// target has no engine plugin. It prefers the revision's annotation, because the revision's data contains only the
+// original route, which a later edit may have replaced without changing any flags.
 func (r rollback) derivedFrom() (*engine.Route, error) {
 	stored, err := readTemplate(r.target)
 	if err != nil || stored.Source == nil {
@@ -179,7 +188,8 @@ func (r rollback) derivedFrom() (*engine.Route, error) {
 	return &last.Route, nil
 }
 
-// isInUse reports whether the target has Pods that another revision would replace, or gets some when the model grows or wakes.
+// isInUse reports whether the target revision has Pods that a different revision would replace, or would get Pods when
+// the model scales up or is activated from zero.
 func (r rollback) isInUse(earlier version, pods []*corev1.Pod) bool {
 	hasIt := func(p *corev1.Pod) bool {
 		return p.Labels[names.LabelRevision] == earlier.template.Hash && p.DeletionTimestamp == nil
@@ -188,7 +198,8 @@ func (r rollback) isInUse(earlier version, pods []*corev1.Pod) bool {
 	return isCurrent || slices.ContainsFunc(pods, hasIt)
 }
 
-// setFields changes the gatewayRef of obj, unless requests would fail or working Pods be replaced nevertheless.
+// setFields sets the given gatewayRef fields in obj. It returns an error if, even with those values, requests would
+// fail or working Pods would be replaced.
 func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]any, needsSameFlags bool) error {
 	for name, value := range fields {
 		if err := setSpecField(obj, "gatewayRef."+name, value); err != nil {
@@ -216,11 +227,13 @@ func (r rollback) checkNamesAreFree(restored *workloadv1alpha1.ModelServing) err
 	return findObstacle(restored, r.ms, observed.Route)
 }
 
-// findObstacle asks admission whether the Gateway would serve the names of a restored gatewayRef.
+// findObstacle runs the admission checks on the restored gatewayRef, and returns an error if the Gateway would not
+// serve its model names or new aliases.
 func findObstacle(restored, before *workloadv1alpha1.ModelServing, observed route.Input) error {
 	isNewAlias := func(name string) bool { return !slices.Contains(aliasesOf(before), name) }
 	gainsAlias := before.Spec.GatewayRef != nil && slices.ContainsFunc(aliasesOf(restored), isNewAlias)
-	// Only the names that the undo brings back count, since it makes no other conflict worse. One of them can be a shared alias now.
+	// Only conflicts over the names that the rollback brings back matter, because it does not make any other conflict
+	// worse. Such a name may have become a shared alias since.
 	var regained []string
 	for i, name := range engine.RouteOf(restored).Models {
 		if !slices.Contains(engine.RouteOf(before).Models, name) {

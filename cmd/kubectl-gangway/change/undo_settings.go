@@ -22,10 +22,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
-// dependentFields are the fields outside a revision that refer to its template. A rollback restores such a field if isStale
-// reports that the current value belongs to the newer template. Otherwise, the user's latest choice stays.
+// dependentFields lists the spec fields that are not stored in a revision's template but refer to it. A rollback
+// restores such a field if isStale reports that the current value belongs to the newer template. Otherwise, it keeps
+// the user's latest value.
 //
-// TestUndoDecidesOnEveryField fails until a new API field is either listed here or declared independent of the template.
+// TestUndoDecidesOnEveryField fails until a new API field is either listed here or declared independent of the
+// template.
 var dependentFields = []struct {
 	path    string
 	isStale func(c *comparison, path string) bool
@@ -34,7 +36,8 @@ var dependentFields = []struct {
 	{"gatewayRef.role", (*comparison).hasOtherRequestRoles},
 	{"gatewayRef.prefillDecode", (*comparison).hasOtherRequestRoles},
 	{"gatewayRef.port", func(c *comparison, _ string) bool { return c.hadGatewayRef() }},
-	// A gang does not require the roles that it omits, and the default scheduler forms gangs only if gangPolicy is set.
+	// The gang policy depends on the roles, because a gang does not require the roles that the policy omits. It also
+	// depends on the scheduler, because the default scheduler forms gangs only if gangPolicy is set.
 	{"template.gangPolicy", func(c *comparison, _ string) bool { return c.changedRoles.Len() > 0 || c.hasOtherScheduler() }},
 	{"template.networkTopology", func(c *comparison, _ string) bool {
 		return c.changedRoles.Len() > 0 || c.hasOtherScheduler() || c.hasOtherWorkers()
@@ -46,28 +49,32 @@ var dependentFields = []struct {
 	{"weights.jobPod", func(c *comparison, path string) bool { return c.wasRemovedWithWeights(path) || c.jobLosesVolume() }},
 }
 
-// roleLimits are the fields that a role gets back if the rollback adds the role again or scales it up from zero.
+// roleLimits lists the rollout limits of a role. They are restored if the rollback adds the role back or scales it up
+// from zero.
 var roleLimits = []string{"maxUnavailable", "maxSurge", "partition"}
 
-// accessFields are the fields of the gatewayRef that decide who can reach the model. Clients and access policies depend on them,
-// so a rollback does not change them. It reports that the earlier Pods now run with other values.
+// accessFields lists the gatewayRef fields that determine who can reach the model. Clients and access policies depend
+// on them, so a rollback does not change them. Instead, it warns if the target revision ran with different values.
 var accessFields = []string{"name", "namespace", "sectionName", "host", "allowedNamespaces", "paths", "transferParams", "cors"}
 
-// comparison contains the model before a rollback, and the settings that the target revision recorded.
+// comparison holds the model before a rollback and the settings that the target revision recorded, to decide which
+// settings the rollback must restore.
 type comparison struct {
-	// now is the model before the rollback, and restored has the template of the target.
+	// now is the model before the rollback, and restored is the same model with the target revision's template.
 	now, restored *workloadv1alpha1.ModelServing
-	// earlier has the target's settings. nowValues and earlierValues are the two specs as JSON values.
+	// earlier holds the settings that the target revision recorded. nowValues and earlierValues are the current spec
+	// and the recorded spec as JSON values.
 	earlier                  *workloadv1alpha1.ModelServing
 	nowValues, earlierValues map[string]any
 	// changedRoles are the roles that the rollback adds or removes.
 	changedRoles sets.Set[string]
-	// lastEditAddedGatewayRef is true if the edit that is undone also added the gatewayRef, so the rollback removes it.
+	// lastEditAddedGatewayRef is true if the edit that is being undone also added the gatewayRef, in which case the
+	// rollback removes the gatewayRef.
 	lastEditAddedGatewayRef bool
 }
 
-// restoreSettings restores the dependent fields of obj, which already has the target's template. It returns warnings about the
-// values that it kept or guessed.
+// restoreSettings restores the dependentFields in obj, which already contains the target revision's template. It
+// returns warnings about the values that it kept or guessed.
 func (r rollback) restoreSettings(obj *unstructured.Unstructured) (warnings []string, err error) {
 	restored, err := decodeModelServing(obj)
 	if err != nil {
@@ -104,7 +111,8 @@ func (r rollback) restoreSettings(obj *unstructured.Unstructured) (warnings []st
 }
 
 func (r rollback) compare(obj *unstructured.Unstructured, restored *workloadv1alpha1.ModelServing, record *undosettings.Record) (*comparison, error) {
-	// The record is also read without Go types, because a newer manager can have stored fields that this program lacks.
+	// The record is also decoded as untyped JSON, because a newer manager may have stored fields that this program's Go
+	// types lack.
 	var untyped struct {
 		Spec map[string]any `json:"spec"`
 	}
@@ -120,8 +128,8 @@ func (r rollback) compare(obj *unstructured.Unstructured, restored *workloadv1al
 	}, err
 }
 
-// undoesEditWithGatewayRef reports whether the rollback reverts only one template edit, and that edit came with a gatewayRef.
-// If the user published the model in another edit, removing the gatewayRef would be an outage that nobody asked for.
+// undoesEditWithGatewayRef reports whether the rollback reverts exactly one template edit, and that edit came with a
+// gatewayRef. If the user added the gatewayRef in a separate edit, removing it would cause an unintended outage.
 func (r rollback) undoesEditWithGatewayRef() bool {
 	update, isNew, _, err := revision.Resolve(r.ms, r.revisions)
 	isBetween := func(rev *appsv1.ControllerRevision) bool {
@@ -136,8 +144,9 @@ func (r rollback) undoesEditWithGatewayRef() bool {
 
 func (c *comparison) hadGatewayRef() bool { return c.earlier.Spec.GatewayRef != nil }
 
-// hasOtherRequestRoles reports whether the target's requests went to other roles, or used another protocol between prefill and
-// decode. It ignores minPromptBytes, which only tunes the same pair of roles.
+// hasOtherRequestRoles reports whether the target revision sent requests to different roles than the current spec, or
+// used a different protocol between prefill and decode. It ignores minPromptBytes, which only tunes the same pair of
+// roles.
 func (c *comparison) hasOtherRequestRoles(string) bool {
 	now, earlier := engine.RouteOf(c.now), engine.RouteOf(c.earlier)
 	now.Models, now.Port = earlier.Models, earlier.Port
@@ -166,14 +175,15 @@ func namesAny(value any, names sets.Set[string]) bool {
 	return slices.ContainsFunc(names.UnsortedList(), func(name string) bool { return strings.Contains(text, asJSON(name)) })
 }
 
-// wasRemovedWithWeights reports whether an edit that replaced the weights also removed a download setting. A setting that has a
-// newer value stays, because the earlier Secret or image might no longer exist.
+// wasRemovedWithWeights reports whether the edit that replaced the weights also removed the download setting at path. A
+// setting that has a newer value is kept, because the earlier Secret or image might no longer exist.
 func (c *comparison) wasRemovedWithWeights(path string) bool {
 	now, restored := revision.TemplateOf(c.now).Weights, revision.TemplateOf(c.restored).Weights
 	return restored != nil && !equality.Semantic.DeepEqual(now, restored) && valueAt(c.nowValues, path) == nil
 }
 
-// jobLosesVolume reports whether an init container of the download Job mounts a volume that only the newer template has.
+// jobLosesVolume reports whether an init container of the download Job mounts a volume that exists only in the newer
+// template.
 func (c *comparison) jobLosesVolume() bool {
 	weights := c.restored.Spec.Weights
 	if weights == nil || weights.JobPod == nil {
@@ -185,7 +195,8 @@ func (c *comparison) jobLosesVolume() bool {
 	})
 }
 
-// restoreRoles restores the fields of each role that are not part of its template.
+// restoreRoles restores the per-role fields that are not part of the role's template: the rollout limits, and the
+// replica count of a role that an edit replaced by scaling it to zero.
 func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[string]int32) error {
 	roles, err := rolesOf(obj)
 	if err != nil {
@@ -205,7 +216,8 @@ func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[s
 			count = replicas[name]
 			role["replicas"] = int64(count)
 		}
-		// Without RoleRollingUpdate, the earlier limits had no effect, and admission did not check them.
+		// The earlier limits are restored only if the target used RoleRollingUpdate. Otherwise they had no effect, and
+		// admission did not validate them.
 		j := slices.IndexFunc(earlierRoles, func(earlier map[string]any) bool { return earlier["name"] == name })
 		if (c.changedRoles.Has(name) || isScaledUp) && j >= 0 {
 			for _, field := range roleLimits {
@@ -215,7 +227,8 @@ func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[s
 				}
 			}
 		}
-		// The role can have been scaled down since the restored gang policy was in use.
+		// The gang's minimum is capped, because the role may have been scaled down since the restored gang policy was
+		// in use.
 		required, _ := valueAt(obj.Object, "spec.template.gangPolicy.minRoleReplicas").(map[string]any)
 		if minimum, _ := required[name].(int64); minimum > int64(count) {
 			required[name] = int64(count)
@@ -231,7 +244,8 @@ func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[s
 	return err
 }
 
-// describeAccess returns a warning if the kept gatewayRef exposes the target's Pods differently than before.
+// describeAccess returns a warning if the current gatewayRef, which the rollback keeps, exposes the target revision's
+// Pods differently than when that revision last ran.
 func (c *comparison) describeAccess(number int64) []string {
 	earlier := map[string]any{}
 	for _, field := range accessFields {
@@ -245,7 +259,8 @@ func (c *comparison) describeAccess(number int64) []string {
 	return []string{fmt.Sprintf("undo does not change who can reach the model, but revision %d ran with other values in spec.gatewayRef: %s", number, asJSON(earlier))}
 }
 
-// describeSettings returns a warning for each field outside the revision that a rollback has changed.
+// describeSettings returns a warning for each field that a rollback has changed although it is not part of the
+// revision's template.
 func describeSettings(before, after *unstructured.Unstructured, number int64) (warnings []string) {
 	lastDescribed := "" // The warning about a field also covers the fields below it.
 	for _, field := range dependentFields {
@@ -253,14 +268,14 @@ func describeSettings(before, after *unstructured.Unstructured, number int64) (w
 		was, is := valueAt(before.Object, path), valueAt(after.Object, path)
 		switch {
 		case fields.Equal(was, is), strings.HasPrefix(path, lastDescribed+"."):
-		case path == "spec.gatewayRef" && was != nil && is != nil: // Its fields have their own entries.
+		case path == "spec.gatewayRef" && was != nil && is != nil: // The gatewayRef's fields have their own entries.
 		case strings.HasPrefix(path, "spec.weights.") && valueAt(after.Object, "spec.weights") == nil:
 		default:
 			lastDescribed = path
 			warnings = append(warnings, describeRestored(path, was, is, number))
 		}
 	}
-	// Both objects were decoded as ModelServings, so they have roles.
+	// Errors are ignored because both objects were decoded as ModelServings, so they have roles.
 	rolesBefore, _ := rolesOf(before)
 	rolesAfter, _ := rolesOf(after)
 	for _, is := range rolesAfter {
@@ -272,7 +287,8 @@ func describeSettings(before, after *unstructured.Unstructured, number int64) (w
 	return warnings
 }
 
-// describeRestored returns the warning for one field. A nil value means that the field is not set.
+// describeRestored returns the warning that a rollback has changed or removed the field at path. A nil value means that
+// the field is not set.
 func describeRestored(path string, was, is any, number int64) string {
 	if is == nil {
 		return fmt.Sprintf("for revision %d, undo removes %s, which was %s", number, path, asJSON(was))

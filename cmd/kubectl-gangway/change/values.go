@@ -35,7 +35,8 @@ func decodeModelServing(obj *unstructured.Unstructured) (*workloadv1alpha1.Model
 	return ms, nil
 }
 
-// asJSON encodes a value that was decoded from JSON, which cannot fail.
+// asJSON returns value as JSON text. The value must be of a type for which encoding cannot fail, such as a value that
+// was decoded from JSON.
 func asJSON(value any) string {
 	text, _ := json.Marshal(value) //nolint:errchkjson // See above.
 	return string(text)

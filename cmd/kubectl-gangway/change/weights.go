@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// restoreWeights sets the weights of a revision, if they differ. It keeps what no revision stores: jobPod and, with a
-// claim, the Secret and the image of the download.
+// restoreWeights sets spec.weights to the weights that a revision stored, if they differ. It keeps the fields that
+// revisions do not store: jobPod and, if the weights are on a PersistentVolumeClaim, the download's Secret and image.
 func restoreWeights(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, stored *workloadv1alpha1.WeightsSpec) error {
 	if equality.Semantic.DeepEqual(revision.TemplateOf(ms).Weights, stored) {
 		return nil
@@ -64,7 +64,8 @@ func (c *changes) compareWeights(from, to *workloadv1alpha1.WeightsSpec) {
 	}
 }
 
-// additionalOnlyIn lists the entries of weights.additional that another spec does not have in the same form.
+// additionalOnlyIn returns a comma-separated list of the entries in spec.Additional that have no identical entry in
+// other.
 func additionalOnlyIn(spec, other *workloadv1alpha1.WeightsSpec) string {
 	var entries []string
 	for _, a := range spec.Additional {

@@ -27,10 +27,11 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gitops"
 )
 
-// fieldManager owns the fields that the commands change.
+// fieldManager is the name under which the API server records the plugin's changes in managedFields.
 const fieldManager = "kubectl-gangway"
 
-// writer has the flags of the commands that change an object.
+// writer changes an object and prints the result. It holds the output and dry-run flags that the mutating commands
+// share.
 type writer struct {
 	*cli.Options
 	printFlags *genericclioptions.PrintFlags
@@ -40,7 +41,7 @@ type writer struct {
 func newWriter(o *cli.Options, cmd *cobra.Command) *writer {
 	w := &writer{Options: o, printFlags: genericclioptions.NewPrintFlags("").WithTypeSetter(clientgoscheme.Scheme)}
 	w.printFlags.AddFlags(cmd)
-	cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = f.Name != "output" }) // The details of templates, as in kubectl.
+	cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = f.Name != "output" }) // Hide the flags that fine-tune output templates, as kubectl does.
 	w.dryRun = "none"
 	cli.AddChoiceFlag(cmd, &w.dryRun, "dry-run", "", `With "server", validate the change on the API server without saving it. With "none", save the change.`,
 		"none", "server")
@@ -48,7 +49,7 @@ func newWriter(o *cli.Options, cmd *cobra.Command) *writer {
 	return w
 }
 
-// connect checks the flags and returns a client.
+// connect validates the output flags and returns a Kubernetes client.
 func (w *writer) connect() (client.Client, error) {
 	if _, err := w.printFlags.ToPrinter(); err != nil {
 		return nil, err
@@ -56,19 +57,21 @@ func (w *writer) connect() (client.Client, error) {
 	return w.Client()
 }
 
-// outcome is what a command did.
+// outcome describes the result of a change, for the message that the command prints.
 type outcome struct {
-	// done is the change in one or two words, as kubectl prints it.
+	// done names the change in a few words, such as "scaled", in the style of kubectl's output.
 	done string
-	// next is what Gangway does next; "" for nothing.
+	// next describes what Gangway does next. It is empty if there is nothing to report.
 	next string
-	// reapplied is what happens to the change when the manifest of the object is applied again; "" for nothing.
+	// reapplied warns about what happens to the change when the object's manifest is applied again. It is empty if
+	// there is nothing to warn about.
 	reapplied string
 }
 
 const overwritten = "will overwrite this change with the manifest; change the manifest too"
 
-// print prints the object in the format of the flags. By default, that is one line with its name and the outcome.
+// print prints the object in the format that the output flags select. The default is one line with the object's name
+// and the outcome.
 func (w *writer) print(obj runtime.Object, result outcome) error {
 	text := result.done
 	if w.dryRun == "server" {
@@ -85,12 +88,13 @@ func (w *writer) print(obj runtime.Object, result outcome) error {
 	return printer.PrintObj(obj, w.Out)
 }
 
-// edit changes the spec of an object, and sometimes its metadata. Without a change, the outcome says why there is nothing to do.
+// edit is a function that modifies an object's spec, and sometimes its metadata. If it changes nothing, the outcome
+// says why there is nothing to do.
 type edit func(obj *unstructured.Unstructured) (outcome, error)
 
-// change reads an object, edits it and writes it back. If another client changes the spec in the meantime, the
-// API server rejects the write, and change starts again. The object has no Go type, so that fields which this program
-// does not know are kept.
+// change reads an object, applies edit to it, writes it back, and prints the outcome. If another client changes the
+// spec in the meantime, the API server rejects the write and change starts again. The object is unstructured, so that
+// fields which this program does not know are preserved.
 func (w *writer) change(ctx context.Context, c client.Client, existing client.Object, edit edit) error {
 	gvk, err := c.GroupVersionKindFor(existing)
 	if err != nil {
@@ -126,7 +130,8 @@ func (w *writer) change(ctx context.Context, c client.Client, existing client.Ob
 // write saves obj, which is an edited copy of before. It returns errSpecChanged if the spec has changed since before was read. It does
 // not compare the resourceVersion, because during a rollout the status changes faster than admission responds.
 func write(ctx context.Context, c client.Client, before, obj *unstructured.Unstructured, options *client.PatchOptions) error {
-	// The generation does not cover labels and annotations, so only the edited ones are sent.
+	// The generation check does not protect labels and annotations from concurrent changes, so only the edited ones are
+	// sent.
 	metadataOf := func(o *unstructured.Unstructured) []byte {
 		return []byte(asJSON(map[string]any{"metadata": o.Object["metadata"]}))
 	}
@@ -144,7 +149,8 @@ func write(ctx context.Context, c client.Client, before, obj *unstructured.Unstr
 		return fmt.Errorf("encode the patch: %w", err)
 	}
 	err = c.Patch(ctx, obj, client.RawPatch(types.JSONPatchType, patch), options)
-	// A failed test has no reason of its own.
+	// The API server has no distinct error reason for a failed JSON Patch test operation, so the object is read again
+	// to see whether it has changed.
 	if apierrors.IsInvalid(err) && c.Get(ctx, client.ObjectKeyFromObject(obj), obj) == nil &&
 		(obj.GetUID() != uid || obj.GetGeneration() != generation) {
 		return errSpecChanged
@@ -154,10 +160,11 @@ func write(ctx context.Context, c client.Client, before, obj *unstructured.Unstr
 
 var errSpecChanged = errors.New("another client keeps changing its spec, so nothing was changed: try again")
 
-// editModelServing is an edit that also gets the object with its Go type.
+// editModelServing is an edit that also receives the object decoded as a ModelServing.
 type editModelServing func(*workloadv1alpha1.ModelServing, *unstructured.Unstructured) (outcome, error)
 
-// changeModelServing is change for the ModelServing that an argument names.
+// changeModelServing applies edit to the ModelServing named by a command-line argument, saves the result, and prints
+// the outcome.
 func (w *writer) changeModelServing(ctx context.Context, argument string, edit editModelServing) error {
 	c, err := w.connect()
 	if err != nil {
@@ -178,12 +185,12 @@ func (e editModelServing) untyped(obj *unstructured.Unstructured) (outcome, erro
 	return e(ms, obj)
 }
 
-// appliedBy returns the tool that applies an object from a manifest; "" for none.
+// appliedBy returns the name of the tool that applies obj from a manifest, or "" if there is none.
 func appliedBy(obj *unstructured.Unstructured) string {
 	return cmp.Or(gitops.Tool(obj), gitops.Applier(obj))
 }
 
-// unknownField matches the error of the API server for a field that its schema does not have.
+// unknownField matches the error that the API server returns for a field that is not in its schema.
 var unknownField = regexp.MustCompile(`unknown field "([^"]+)"`)
 
 func explainUnknownField(kind string, err error) error {

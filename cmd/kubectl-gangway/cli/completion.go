@@ -14,18 +14,20 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// CompletionProgram is the name under which kubectl runs the plugin to complete its arguments.
+// CompletionProgram is the executable name under which kubectl runs the plugin to get shell completions.
 const CompletionProgram = "kubectl_complete-gangway"
 
-// completionTimeout is how long the shell waits at most for the API server.
+// completionTimeout limits how long shell completion waits for the API server.
 const completionTimeout = 5 * time.Second
 
-// CompletionArguments returns the arguments with which cobra completes the arguments of the plugin.
+// CompletionArguments turns the arguments of a completion request from kubectl into a call of cobra's hidden completion
+// command.
 func CompletionArguments(args []string) []string {
 	return append([]string{cobra.ShellCompRequestCmd}, args...)
 }
 
-// CompleteNames completes the first argument of a command, which names an object of one of the kinds.
+// CompleteNames returns a shell completion function for a command whose first argument names an object of one of the
+// accepted kinds.
 func (o *Options) CompleteNames(accepted ...Kind) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {
@@ -37,7 +39,8 @@ func (o *Options) CompleteNames(accepted ...Kind) cobra.CompletionFunc {
 	}
 }
 
-// Complete returns the choices that list reads from the cluster. Without a connection there are none.
+// Complete returns the shell completion choices that list reads from the cluster. It returns no choices if the cluster
+// cannot be reached or list fails.
 func (o *Options) Complete(cmd *cobra.Command, list func(ctx context.Context, c client.Client, namespace string) ([]string, error)) ([]string, cobra.ShellCompDirective) {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTimeout)
 	defer cancel()
@@ -56,7 +59,8 @@ func (o *Options) Complete(cmd *cobra.Command, list func(ctx context.Context, c 
 	return choices, cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeArgument returns the arguments that start with toComplete: ms/NAME, or NAME for the first kind.
+// completeArgument returns the object arguments that start with toComplete. They have the form ms/NAME, or just NAME
+// for the first accepted kind.
 func completeArgument(ctx context.Context, c client.Client, namespace, toComplete string, accepted []Kind) ([]string, error) {
 	var choices []string
 	for i, kind := range accepted {
@@ -84,7 +88,7 @@ func completeArgument(ctx context.Context, c client.Client, namespace, toComplet
 	return choices, nil
 }
 
-// listNames returns the names of the objects of a kind. It does not read the objects themselves.
+// listNames returns the names of the objects of a kind in a namespace. It reads only their metadata.
 func listNames(ctx context.Context, c client.Client, kind Kind, namespace string) ([]string, error) {
 	gvk, err := c.GroupVersionKindFor(kind.list())
 	if err != nil {
@@ -102,7 +106,7 @@ func listNames(ctx context.Context, c client.Client, kind Kind, namespace string
 	return all, nil
 }
 
-// completeFlags completes the values of kubectl's flags that name something in the kubeconfig or in the cluster.
+// completeFlags registers shell completion for kubectl's --namespace, --context, --cluster and --user flags.
 func (o *Options) completeFlags(cmd *cobra.Command) {
 	CompleteFlag(cmd, "namespace", func(cmd *cobra.Command, _ []string, toComplete string) ([]string, cobra.ShellCompDirective) {
 		return o.Complete(cmd, func(ctx context.Context, c client.Client, _ string) ([]string, error) {

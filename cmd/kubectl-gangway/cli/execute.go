@@ -9,14 +9,16 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// ExitCode is returned as an error by a command that succeeded with another exit code than 0. Nothing is printed.
+// ExitCode is the error that a command returns to exit with a nonzero code although it succeeded. No error message is
+// printed.
 type ExitCode int
 
 func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 
-// Execute runs a command with its arguments and returns its exit code. It prints an error on one line to stderr.
+// Execute runs cmd with the given arguments and returns the process exit code. If the command fails, Execute prints the
+// error to stderr on one line.
 func Execute(ctx context.Context, cmd *cobra.Command, args []string, stderr io.Writer) int {
-	cmd.SetArgs(append([]string{}, args...)) // for nil, cobra uses os.Args
+	cmd.SetArgs(append([]string{}, args...)) // The slice must not be nil, or cobra uses os.Args.
 	cmd.SetFlagErrorFunc(flagError)
 	called, err := cmd.ExecuteContextC(ctx)
 	var code ExitCode
@@ -33,10 +35,12 @@ func Execute(ctx context.Context, cmd *cobra.Command, args []string, stderr io.W
 	return 1
 }
 
-// annotationErrorCode is set on commands for which the exit code 1 is a result.
+// annotationErrorCode is the cobra annotation that holds a command's exit code for errors. It is set on commands that
+// use exit code 1 to report a result.
 const annotationErrorCode = "gangway.dev/exit-code-of-errors"
 
-// ErrorsExitWith2 makes errors of a command return the exit code 2, because it returns 1 for a difference, as diff does.
+// ErrorsExitWith2 makes cmd exit with code 2 on an error. Use it for commands that, like diff, exit with code 1 to
+// report a difference.
 func ErrorsExitWith2(cmd *cobra.Command) *cobra.Command {
 	if cmd.Annotations == nil {
 		cmd.Annotations = map[string]string{}

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Arguments returns a check that names what is missing or too much on the command line. names are the arguments in the
-// usage line; the first ones are required.
+// Arguments returns a validator for positional arguments whose error names the missing or unexpected argument. names
+// lists the arguments as they appear in the usage line, and required is how many of them must be present.
 func Arguments(required int, names ...string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch {
@@ -22,18 +22,18 @@ func Arguments(required int, names ...string) cobra.PositionalArgs {
 	}
 }
 
-// AddOutputFlag adds the flag --output for the formats that a command supports.
+// AddOutputFlag adds an --output (-o) flag that accepts the given formats.
 func AddOutputFlag(cmd *cobra.Command, output *string, formats ...string) {
 	AddChoiceFlag(cmd, output, "output", "o", fmt.Sprintf("Output format. One of: (%s).", strings.Join(formats, ", ")), formats...)
 }
 
-// AddChoiceFlag adds a flag that accepts and completes only some values.
+// AddChoiceFlag adds a string flag that accepts only the given choices, and offers them in shell completion.
 func AddChoiceFlag(cmd *cobra.Command, value *string, name, shorthand, usage string, choices ...string) {
 	cmd.Flags().VarP(&choice{value, choices}, name, shorthand, usage)
 	CompleteFlag(cmd, name, cobra.FixedCompletions(choices, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// choice is the value of a flag that accepts only some values.
+// choice is a pflag.Value that accepts only a fixed set of strings.
 type choice struct {
 	value   *string
 	choices []string
@@ -51,9 +51,10 @@ func (c *choice) Set(value string) error {
 	return nil
 }
 
-// CompleteFlag registers the completion of the values of a flag.
+// CompleteFlag registers a shell completion function for a flag's values. It panics if the flag does not exist or
+// already has one.
 func CompleteFlag(cmd *cobra.Command, flag string, choices cobra.CompletionFunc) {
 	if err := cmd.RegisterFlagCompletionFunc(flag, choices); err != nil {
-		panic(err) // The flag does not exist.
+		panic(err) // This is a programming error, such as a flag that does not exist.
 	}
 }

@@ -23,7 +23,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// message returns the message of an error on one line, with a solution for the errors that every command can have.
+// message formats err as a single line. For the errors that any command can encounter (a missing API, permission or
+// connection), it also suggests a fix.
 func message(err error) string {
 	for _, explain := range []func(error) string{missingAPI, missingPermission, noConnection} {
 		if m := explain(err); m != "" {
@@ -33,7 +34,7 @@ func message(err error) string {
 	return strings.Join(strings.Fields(err.Error()), " ")
 }
 
-// missingAPI explains that the cluster does not serve Gangway's APIs.
+// missingAPI returns an explanation if err means that the cluster does not serve Gangway's APIs, and "" otherwise.
 func missingAPI(err error) string {
 	if kind := (*meta.NoKindMatchError)(nil); errors.As(err, &kind) &&
 		(kind.GroupKind.Group == workloadv1alpha1.GroupName || kind.GroupKind.Group == aiinfrav1alpha1.GroupName) {
@@ -45,13 +46,14 @@ func missingAPI(err error) string {
 	return ""
 }
 
-// isMissingAPI reports whether the API server does not serve the API of a request. Without a cached list of the APIs, the
-// client does not send such a request.
+// isMissingAPI reports whether a request failed because the API server does not serve its API. This happens only with a
+// stale discovery cache, because the client does not send such a request otherwise.
 func isMissingAPI(err error) bool {
 	return apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
 }
 
-// missingPermission names the permission that the user needs, and a ClusterRole of Kubernetes that contains it.
+// missingPermission returns an explanation if err is an RBAC denial, and "" otherwise. The explanation names the
+// permission that the user needs and a built-in ClusterRole that grants it.
 func missingPermission(err error) string {
 	denial, isDenied := forbidden.ParseDenial(err.Error())
 	if !apierrors.IsForbidden(err) || !isDenied {
@@ -60,14 +62,14 @@ func missingPermission(err error) string {
 	role := "edit"
 	switch denial.Verb {
 	case "get", "list", "watch":
-		if !denial.IsAboutSecrets { // The role view cannot read them.
+		if !denial.IsAboutSecrets { // The view ClusterRole cannot read Secrets.
 			role = "view"
 		}
 	}
 	return fmt.Sprintf("%s; the ClusterRole %q grants this permission", denial.Message, role)
 }
 
-// noConnection explains that no API server answers.
+// noConnection returns an explanation if err means that the API server could not be reached, and "" otherwise.
 func noConnection(err error) string {
 	var request *url.Error
 	if !errors.As(err, &request) {
@@ -91,8 +93,8 @@ func noConnection(err error) string {
 		strings.TrimPrefix(cause.Error(), "connect: "))
 }
 
-// NoteMissing prints which kinds of objects the user may not read, and what follows from it. missing are the messages of
-// the API server.
+// NoteMissing prints a note that lists the kinds of objects that the user is not allowed to read, and the effect on the
+// output. missing contains the API server's error messages.
 func (o *Options) NoteMissing(missing []string, effect string) {
 	if len(missing) == 0 {
 		return
@@ -100,7 +102,8 @@ func (o *Options) NoteMissing(missing []string, effect string) {
 	fmt.Fprintf(o.ErrOut, "note: %s because you do not have permission to read %s\n", effect, Shorten(forbidden.Kinds(missing), 5))
 }
 
-// Shorten joins names and counts those after the first n.
+// Shorten joins names with commas. If there are more than n+1 names, it lists the first n and counts the others, as in
+// "a, b and 3 more".
 func Shorten(names []string, n int) string {
 	if len(names) <= n+1 {
 		return strings.Join(names, ", ")
@@ -108,7 +111,8 @@ func Shorten(names []string, n int) string {
 	return words.Abridge(names, n)
 }
 
-// flagError returns an error that names the flag that the user probably meant, or the values that it accepts.
+// flagError improves a flag parsing error by naming the flag that the user probably meant, or the values that the flag
+// accepts.
 func flagError(cmd *cobra.Command, err error) error {
 	if unknown := (*pflag.NotExistError)(nil); errors.As(err, &unknown) && unknown.GetSpecifiedShortnames() == "" {
 		var flags []string
@@ -133,7 +137,8 @@ func flagError(cmd *cobra.Command, err error) error {
 	return fmt.Errorf("%w; see %s --help", err, cmd.CommandPath())
 }
 
-// unknownCommand returns cobra's error for an unknown subcommand with the one that the user probably meant.
+// unknownCommand replaces cobra's error for an unknown subcommand with an error that suggests the command that the user
+// probably meant. It returns other errors unchanged.
 func unknownCommand(root *cobra.Command, err error) error {
 	var name string
 	if _, scanErr := fmt.Sscanf(err.Error(), "unknown command %q for", &name); scanErr != nil {
@@ -148,11 +153,11 @@ func unknownCommand(root *cobra.Command, err error) error {
 	return fmt.Errorf("unknown command %q; %s", name, Suggest(name, commands))
 }
 
-// maxSuggestions is the number of names in an error.
+// maxSuggestions is the maximum number of existing names that an error message lists.
 const maxSuggestions = 15
 
-// Suggest returns the end of an error about an unknown name: the name that the user probably meant, or some of those that
-// exist.
+// Suggest returns a hint to append to an error about an unknown name. The hint gives the name that the user probably
+// meant or, if no name is similar, lists some of the existing names.
 func Suggest(name string, existing []string) string {
 	if best, ok := suggest.Name(name, existing); ok {
 		return fmt.Sprintf("did you mean %q?", best)

@@ -16,17 +16,18 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Kind is one of the kinds that the commands accept as an argument.
+// Kind is a Kubernetes kind whose objects the commands accept as an argument.
 type Kind struct {
-	// Name is the kind in messages, such as ModelServing.
+	// Name is the kind's name as it appears in messages, such as ModelServing.
 	Name string
-	// aliases are its resource names in arguments. The first one is used in output.
+	// aliases are the resource names that select the kind in an argument, such as ms. The first alias is used in
+	// output.
 	aliases []string
 	object  func() client.Object
 	list    func() client.ObjectList
 }
 
-// The kinds that the commands accept.
+// ModelServing and VLLMService are the kinds that the commands accept.
 var (
 	ModelServing = Kind{
 		Name: workloadv1alpha1.ModelServingKind, aliases: []string{"ms", "modelserving", "modelservings"},
@@ -40,17 +41,17 @@ var (
 	}
 )
 
-// Argument returns the object as an argument of the commands, such as ms/sample.
+// Argument returns the command-line argument that refers to the named object, such as ms/sample.
 func (k Kind) Argument(name string) string { return k.aliases[0] + "/" + name }
 
-// Parse returns the kind and the name in an argument: ms/NAME, vllm/NAME, or NAME for the first of the kinds that the
-// command accepts.
+// Parse returns the kind and the object name in a command-line argument such as ms/NAME or vllm/NAME. A bare NAME
+// refers to the first accepted kind.
 func Parse(argument string, accepted ...Kind) (Kind, string, error) {
 	resource, name, found := strings.Cut(argument, "/")
 	if !found {
 		resource, name = accepted[0].aliases[0], argument
 	}
-	resource, _, _ = strings.Cut(strings.ToLower(resource), ".") // modelservings.workload.serving.volcano.sh
+	resource, _, _ = strings.Cut(strings.ToLower(resource), ".") // Drop the API group, as in modelservings.workload.serving.volcano.sh.
 	for _, k := range accepted {
 		if slices.Contains(k.aliases, resource) && name != "" && !strings.Contains(name, "/") {
 			return k, name, nil
@@ -63,7 +64,8 @@ func Parse(argument string, accepted ...Kind) (Kind, string, error) {
 	return Kind{}, "", fmt.Errorf("%q is not a valid object name for this command: use %s", argument, strings.Join(want, " or "))
 }
 
-// Get reads the object that an argument names from the namespace of the flags. See Parse for the argument.
+// Get reads the object named by a command-line argument, in the namespace that --namespace or the kubeconfig selects.
+// See Parse for the argument's format.
 func (o *Options) Get(ctx context.Context, c client.Client, argument string, accepted ...Kind) (client.Object, error) {
 	kind, name, err := Parse(argument, accepted...)
 	if err != nil {
@@ -84,7 +86,7 @@ func (o *Options) Get(ctx context.Context, c client.Client, argument string, acc
 	return obj, nil
 }
 
-// GetModelServing is Get for commands that accept only ModelServings.
+// GetModelServing reads the ModelServing named by a command-line argument. It rejects arguments that name another kind.
 func (o *Options) GetModelServing(ctx context.Context, c client.Client, argument string) (*workloadv1alpha1.ModelServing, error) {
 	obj, err := o.Get(ctx, c, argument, ModelServing)
 	if err != nil {
@@ -93,21 +95,21 @@ func (o *Options) GetModelServing(ctx context.Context, c client.Client, argument
 	return obj.(*workloadv1alpha1.ModelServing), nil
 }
 
-// notFoundError is the error of Get for an object that does not exist.
+// notFoundError is the error that Get returns for an object that does not exist.
 type notFoundError struct{ error }
 
-// IsNotFound reports whether Get has returned the error because the object does not exist.
+// IsNotFound reports whether err is the error that Options.Get returns for an object that does not exist.
 func IsNotFound(err error) bool {
 	var target notFoundError
 	return errors.As(err, &target)
 }
 
-// notFound returns an error that names the object that the user probably meant: one with a similar name in the
-// namespace, or one with the same name in another namespace.
+// notFound returns the error for a missing object. If it can, it points to the object that the user probably meant: an
+// object with the same name in another namespace, or with a similar name in this namespace.
 func notFound(ctx context.Context, c client.Client, kind Kind, namespace, name string) error {
 	message := fmt.Sprintf("there is no %s %q in namespace %q", kind.Name, name, namespace)
 	list := kind.list()
-	// Users who may not list all namespaces get the names of their own.
+	// If the user cannot list objects across all namespaces, the suggestions come from the given namespace only.
 	if err := c.List(ctx, list); err != nil {
 		if err := c.List(ctx, list, client.InNamespace(namespace)); err != nil {
 			return errors.New(message)

@@ -1,4 +1,5 @@
-// Package cli has what all commands of kubectl gangway share: flags, clients, arguments, errors and colors.
+// Package cli provides what all kubectl gangway commands share: flags, Kubernetes clients, argument parsing, shell
+// completion, error messages, tables and colors.
 package cli
 
 import (
@@ -20,15 +21,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-// Options are the streams, the clock and the flags for the cluster that all commands have.
+// Options holds what every command needs: the I/O streams, the cluster connection flags and a clock.
 type Options struct {
 	genericiooptions.IOStreams
-	// Config has kubectl's flags, such as --context and --namespace.
+	// Config holds kubectl's standard connection flags, such as --context and --namespace.
 	Config *genericclioptions.ConfigFlags
 	Clock  clock.PassiveClock
 }
 
-// dialer connects to the API server. The default timeout of 30 s is too long for a user who waits.
+// dialer connects to the API server with a short timeout. The default of 30 seconds is too long for an interactive
+// command.
 var dialer = &net.Dialer{Timeout: 5 * time.Second, KeepAlive: 30 * time.Second}
 
 // NewOptions returns options that read the user's kubeconfig.
@@ -36,7 +38,7 @@ func NewOptions(streams genericiooptions.IOStreams) *Options {
 	warnings := rest.NewWarningWriter(streams.ErrOut, rest.WarningWriterOptions{Deduplicate: true, Color: printers.AllowsColorOutput(streams.ErrOut)})
 	config := genericclioptions.NewConfigFlags(true).WithWrapConfigFn(func(cfg *rest.Config) *rest.Config {
 		cfg.UserAgent = "kubectl-gangway/" + command.BuildVersion().Module
-		cfg.QPS = -1 // The API server's Priority and Fairness applies.
+		cfg.QPS = -1 // No client-side rate limit, because API Priority and Fairness applies.
 		cfg.WarningHandler = warnings
 		cfg.Dial = dialer.DialContext
 		return cfg
@@ -44,10 +46,11 @@ func NewOptions(streams genericiooptions.IOStreams) *Options {
 	return &Options{IOStreams: streams, Config: config, Clock: clock.RealClock{}}
 }
 
-// shownFlags are those of kubectl's flags that the help of each command contains. kubectl options prints all.
+// shownFlags lists the kubectl connection flags that appear in each command's help. The others are hidden, and kubectl
+// options prints them all.
 var shownFlags = []string{"namespace", "context", "kubeconfig"}
 
-// AddFlags adds kubectl's flags to a command and its subcommands.
+// AddFlags adds kubectl's standard connection flags to cmd and its subcommands.
 func (o *Options) AddFlags(cmd *cobra.Command) {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	o.Config.AddFlags(flags)
@@ -56,7 +59,8 @@ func (o *Options) AddFlags(cmd *cobra.Command) {
 	o.completeFlags(cmd)
 }
 
-// Client returns a client for all types that Gangway reads or writes. It does not connect to the API server.
+// Client returns a Kubernetes client for all types that Gangway reads or writes. Creating the client does not contact
+// the API server.
 func (o *Options) Client() (client.WithWatch, error) {
 	cfg, err := o.Config.ToRESTConfig()
 	if err != nil {
@@ -73,7 +77,7 @@ func (o *Options) Client() (client.WithWatch, error) {
 	return client.NewWithWatch(cfg, client.Options{Scheme: scheme, Mapper: mapper})
 }
 
-// Namespace returns the namespace of the flag --namespace, or else that of the kubeconfig's context.
+// Namespace returns the value of --namespace or, if that flag is not set, the namespace of the kubeconfig context.
 func (o *Options) Namespace() (string, error) {
 	namespace, _, err := o.Config.ToRawKubeConfigLoader().Namespace()
 	if err != nil {

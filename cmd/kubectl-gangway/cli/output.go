@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Encode writes a value as json or yaml.
+// Encode writes value as YAML if format is "yaml", and as indented JSON otherwise.
 func Encode(w io.Writer, format string, value any) error {
 	if format == "yaml" {
 		b, err := yaml.Marshal(value)

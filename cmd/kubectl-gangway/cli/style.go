@@ -7,11 +7,12 @@ import (
 	"golang.org/x/term"
 )
 
-// Styles colors text for a terminal. The zero value returns all text unchanged. Colors have a length, so align the cells
-// of a table before you color them.
+// Styles colors text for a terminal. The zero value returns all text unchanged. Color codes add to a string's length,
+// so align the cells of a table before you color them.
 type Styles struct{ enabled bool }
 
-// Style returns the styles for Out: it has colors if it is a terminal that supports them, and NO_COLOR is not set.
+// Style returns the styles for o.Out. Colors are enabled if o.Out is a terminal that supports them and NO_COLOR is not
+// set.
 func (o *Options) Style() Styles {
 	return Styles{enabled: IsTerminal(o.Out) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"}
 }
@@ -22,19 +23,19 @@ func IsTerminal(stream any) bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// Good is for what is as it should be.
+// Good colors text green, to show that something is in the desired state.
 func (s Styles) Good(text string) string { return s.paint(text, color.FgGreen) }
 
-// Bad is for what requires an action.
+// Bad colors text red, to show that something requires action.
 func (s Styles) Bad(text string) string { return s.paint(text, color.FgRed) }
 
-// Warn is for what is temporary, or may require an action.
+// Warn colors text yellow, to show that something is temporary or may require action.
 func (s Styles) Warn(text string) string { return s.paint(text, color.FgYellow) }
 
-// Dim is for details.
+// Dim renders text faintly, which suits secondary details.
 func (s Styles) Dim(text string) string { return s.paint(text, color.Faint) }
 
-// Bold is for headings and names.
+// Bold renders text in bold, which suits headings and names.
 func (s Styles) Bold(text string) string { return s.paint(text, color.Bold) }
 
 func (s Styles) paint(text string, attribute color.Attribute) string {
@@ -42,6 +43,6 @@ func (s Styles) paint(text string, attribute color.Attribute) string {
 		return text
 	}
 	c := color.New(attribute)
-	c.EnableColor() // The package decides from stdout otherwise.
+	c.EnableColor() // Otherwise the color package decides based on os.Stdout.
 	return c.Sprint(text)
 }

@@ -6,13 +6,13 @@ import (
 	"strings"
 )
 
-// Cell is a text with its color; nil for none.
+// Cell is the text of a table cell, with a function that colors it. Paint is nil for plain text.
 type Cell struct {
 	Text  string
 	Paint func(string) string
 }
 
-// Cells returns cells without colors.
+// Cells returns an uncolored cell for each text.
 func Cells(texts ...string) []Cell {
 	cells := make([]Cell, len(texts))
 	for i := range texts {
@@ -21,14 +21,15 @@ func Cells(texts ...string) []Cell {
 	return cells
 }
 
-// Table aligns its columns. The first row is the heading. Colors do not count as characters. Columns without values are
-// omitted.
+// Table is a list of rows that are printed in aligned columns. The first row is the header. Color codes do not count
+// toward a column's width, and columns without any values are omitted.
 type Table [][]Cell
 
-// Add adds a row.
+// Add appends a row to the table.
 func (t *Table) Add(row ...Cell) { *t = append(*t, row) }
 
-// Write prints the table, unless it has only a heading. Unless width is 0, it shortens lines to that number of characters.
+// Write prints the table, unless it contains only the header. If width is not 0, lines are truncated to that many
+// characters.
 func (t Table) Write(w io.Writer, width int) {
 	if len(t) == 1 {
 		return

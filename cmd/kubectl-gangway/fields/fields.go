@@ -1,4 +1,4 @@
-// Package fields compares API objects field by field.
+// Package fields compares API objects field by field, so that commands can show users exactly what has changed.
 package fields
 
 import (
@@ -11,14 +11,15 @@ import (
 
 // Change is a field that differs between two versions of an object.
 type Change struct {
-	// Field is the path of the field. Items of lists have their name as index, as in spec.template.roles[decode].replicas.
+	// Field is the path of the field. List items are indexed by their name, as in spec.template.roles[decode].replicas.
 	Field string `json:"field"`
-	// From and To are the values; nil if the field is not set.
+	// From and To are the old and new values. A value is nil if the field is not set in that version.
 	From any `json:"from"`
 	To   any `json:"to"`
 }
 
-// Compare returns the smallest fields that differ between two JSON values. path is the path of the values.
+// Compare returns the differences between two JSON values, each at the deepest field that it can identify. path is the
+// path of the two values, and prefixes each Change.Field.
 func Compare(path string, from, to any) []Change {
 	if Equal(from, to) {
 		return nil
@@ -39,15 +40,15 @@ func Compare(path string, from, to any) []Change {
 	return all
 }
 
-// Equal reports whether two values have the same JSON.
+// Equal reports whether two values have the same JSON encoding.
 func Equal(a, b any) bool {
 	x, errX := json.Marshal(a)
 	y, errY := json.Marshal(b)
 	return errX == nil && errY == nil && bytes.Equal(x, y)
 }
 
-// children returns the fields of a structure, or the items of a list by their name, each with its part of the path. It
-// returns nil for other values.
+// children returns the fields of a JSON object, or the items of a list, keyed by their path segment, such as .spec or
+// [decode]. It returns nil for other values, and for lists whose items do not have unique names.
 func children(value any) map[string]any {
 	all := map[string]any{}
 	switch v := value.(type) {
@@ -67,7 +68,7 @@ func children(value any) map[string]any {
 			}
 			key := fmt.Sprintf("[%v]", fields["name"])
 			if _, exists := all[key]; exists {
-				return nil // For example, a volume can be mounted several times.
+				return nil // Names can repeat, for example if a volume is mounted several times.
 			}
 			all[key] = item
 		}

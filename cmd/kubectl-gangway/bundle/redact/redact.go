@@ -1,12 +1,12 @@
-// Package redact removes passwords, tokens and keys from objects and logs.
+// Package redact removes passwords, tokens and keys from objects and logs, so that a support bundle can be shared.
 //
-// It finds them in two ways. First, by their names: environment variables, arguments, headers, labels and annotations
-// with names such as HF_TOKEN or --api-key. All values that it finds in this way are then removed wherever they occur,
-// for example from logs and from the templates in ControllerRevisions. Second, by their format: some kinds of tokens,
-// private keys, and passwords in URLs.
+// It finds secrets in two ways. The first is by name: environment variables, arguments, headers, labels and annotations
+// with names such as HF_TOKEN or --api-key. Values that are found by name are then removed wherever else they occur,
+// for example in logs and in the templates of ControllerRevisions. The second is by format, which covers some kinds of
+// tokens, private keys, and passwords in URLs.
 //
-// All objects must be collected before the first text is cleaned. No rule finds a secret that has neither a telling name
-// nor a known format, so users must look at the result before they share it.
+// All objects must be passed to the Redactor before the first text is redacted. A secret that has neither a
+// recognizable name nor a known format is not found, so users must review the result before they share it.
 package redact
 
 import (
@@ -23,24 +23,26 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Placeholder replaces what was removed.
+// Placeholder is the text that replaces a redacted secret.
 const Placeholder = "REDACTED"
 
-// minLength is the length from which a value is also removed from other places. Shorter ones, such as "1" or "true",
-// occur in too many.
+// minLength is the minimum length of a secret that is also removed wherever else it occurs. Shorter values, such as "1"
+// or "true", occur in too many unrelated places.
 const minLength = 6
 
-// Redactor removes secrets.
+// Redactor removes secrets from objects and text. It remembers the values that it finds by name, so that it can also
+// remove them from everything that it processes later.
 type Redactor struct {
 	values   map[string]bool
 	replacer *strings.Replacer
 	removed  map[string]int
 }
 
-// New returns a Redactor that knows no secrets.
+// New returns a Redactor that has not seen any secrets yet.
 func New() *Redactor { return &Redactor{values: map[string]bool{}, removed: map[string]int{}} }
 
-// Removed returns what was removed by its name, with the number of places, sorted.
+// Removed returns a sorted list that describes what was redacted, such as "the value of HF_TOKEN", with a count for
+// each entry that was found more than once.
 func (r *Redactor) Removed() []string {
 	var out []string
 	for _, what := range slices.Sorted(maps.Keys(r.removed)) {
@@ -53,8 +55,8 @@ func (r *Redactor) Removed() []string {
 	return out
 }
 
-// Object removes the secrets of an object that have a telling name, and remembers their values. It also removes fields
-// that repeat the object.
+// Object redacts the secrets that it recognizes in obj, and remembers the values that it finds by name. It also removes
+// the managed fields and the last-applied annotation, which duplicate the object.
 func (r *Redactor) Object(obj *unstructured.Unstructured) {
 	obj.SetManagedFields(nil)
 	annotations := obj.GetAnnotations()
@@ -66,11 +68,11 @@ func (r *Redactor) Object(obj *unstructured.Unstructured) {
 	obj.Object = r.find(obj.Object).(map[string]any)
 }
 
-// find removes the secrets of a value that have a telling name.
+// find recursively redacts the secrets that it recognizes in a decoded JSON value, and returns the redacted value.
 func (r *Redactor) find(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
-		// An environment variable or an HTTP header.
+		// A map with a name and a value is an environment variable or an HTTP header.
 		if name, ok := v["name"].(string); ok {
 			if secret, ok := v["value"].(string); ok && isSecret(name, secret) {
 				v["value"] = r.remove("the value of "+name, secret)
@@ -96,7 +98,8 @@ func (r *Redactor) find(value any) any {
 	return value
 }
 
-// flagOf returns the value in an argument, and the flag that it belongs to, or "" for none.
+// flagOf returns the value in arguments[i] and the command-line flag that the value belongs to. The flag is "" if there
+// is none.
 func flagOf(arguments []any, i int) (flag, value string) {
 	value, _ = arguments[i].(string)
 	if strings.HasPrefix(value, "--") {
@@ -120,7 +123,8 @@ func flagOf(arguments []any, i int) (flag, value string) {
 	return "", ""
 }
 
-// removeList is remove for a value that can have several secrets, as that of llama.cpp's --api-key.
+// removeList is like remove, but for a value that can be a comma-separated list of secrets, such as the value of
+// llama.cpp's --api-key.
 func (r *Redactor) removeList(what, secrets string) string {
 	for secret := range strings.SplitSeq(secrets, ",") {
 		r.remember(secret)
@@ -141,7 +145,7 @@ func (r *Redactor) findInMetadata(item any) {
 		} else if json.Unmarshal([]byte(value), &embedded) == nil {
 			// A ControllerRevision stores an earlier spec in an annotation, whose environment variables might not appear anywhere
 			// else. The annotation keeps its formatting unless it contains a secret.
-			before, _ := json.Marshal(embedded) // It was decoded from JSON.
+			before, _ := json.Marshal(embedded) // Marshal cannot fail on a value that was decoded from JSON.
 			if after, _ := json.Marshal(r.find(embedded)); !bytes.Equal(before, after) {
 				entries[key] = string(after)
 			}
@@ -149,7 +153,8 @@ func (r *Redactor) findInMetadata(item any) {
 	}
 }
 
-// remove remembers a secret and returns its replacement.
+// remove counts one redaction under the description what, remembers the secret, and returns the placeholder that
+// replaces it.
 func (r *Redactor) remove(what, secret string) string {
 	r.removed[what]++
 	r.remember(secret)
@@ -164,7 +169,8 @@ func (r *Redactor) remember(secret string) {
 	}
 }
 
-// Text removes all known secrets from a text, and what looks like a secret.
+// Text returns text without the secrets that the Redactor has seen so far, and without anything else that looks like a
+// secret.
 func (r *Redactor) Text(text string) string {
 	if r.replacer == nil {
 		r.replacer = newReplacer(r.values)
@@ -172,7 +178,7 @@ func (r *Redactor) Text(text string) string {
 	return r.findInText(r.replacer.Replace(text))
 }
 
-// Value is Text for all strings in an object.
+// Value applies Text to every string in a decoded JSON value. It modifies maps and slices in place.
 func (r *Redactor) Value(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -189,7 +195,8 @@ func (r *Redactor) Value(value any) any {
 	return value
 }
 
-// newReplacer replaces all values, also where they are encoded. Longer values are first, because they can contain others.
+// newReplacer returns a replacer that substitutes Placeholder for each value, including its base64-encoded and escaped
+// forms. Longer values are matched first, because they can contain shorter values.
 func newReplacer(values map[string]bool) *strings.Replacer {
 	var encoded []string
 	for value := range values {

@@ -7,13 +7,13 @@ import (
 	"unicode"
 )
 
-// secretWords are the words in the names of secrets.
+// secretWords are the words that mark a variable, flag or field as a secret when they appear in its name.
 var secretWords = map[string]bool{
 	"token": true, "password": true, "passwd": true, "pwd": true, "passphrase": true, "secret": true, "credential": true,
 	"credentials": true, "key": true, "apikey": true, "authorization": true, "cookie": true,
 }
 
-// isSecret reports whether a value with that name is a secret.
+// isSecret reports whether value should be redacted, given the name of the variable, flag or field that holds it.
 func isSecret(name, value string) bool {
 	if value == "" || value == Placeholder || strings.HasPrefix(value, "$(") {
 		return false
@@ -36,7 +36,7 @@ func isNumber(value string) bool {
 	return err == nil
 }
 
-// words returns the words of a name in lower case: HF_TOKEN, --api-key and accessToken have two.
+// words splits a name into lowercase words. For example, HF_TOKEN, --api-key and accessToken each consist of two words.
 func words(name string) []string {
 	var spaced strings.Builder
 	wasLower := false
@@ -50,20 +50,22 @@ func words(name string) []string {
 	return strings.FieldsFunc(spaced.String(), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) })
 }
 
-// value matches the value of an assignment or a flag.
+// value is a regular expression that matches the quoted or unquoted value of an assignment or a flag.
 const value = `("(?:[^"\\]|\\.)*"|'[^']*'|[^\s,;&"'\\})\]]+)`
 
-// assignments match a name, what is between, and the value. They are on one line, because the next line of YAML is
-// another field. Arbitrary text contains many words before a colon, so "key" alone is no name there.
+// assignments match secrets that are assigned to a name in free text. Each pattern captures the name, the separator and
+// the value. These must be on one line, because in YAML the next line is another field. A bare "key" before a colon
+// does not count as a name, because arbitrary text contains many words before colons.
 var assignments = []*regexp.Regexp{
-	// token=..., "api_key": "...", --password ...
+	// Matches token=..., "api_key": "..." and, in the next pattern, --password ...
 	regexp.MustCompile(`(?i)([\w.-]*(?:token|passw(?:or)?d|passphrase|secret|credentials?|api[_-]?key|access[_-]?key|private[_-]?key|cookie)(?:[_.-][\w.-]*)?)(\\?["']?[ \t]*[=:][ \t]*\[?(?:\\["'])?)` + value),
 	regexp.MustCompile(`(?i)(--?[\w.-]*(?:token|passw(?:or)?d|passphrase|secret|credentials?|key)(?:[_.-][\w.-]*)?)([ \t]+)` + value),
-	// LICENSE_KEY=...
+	// Matches uppercase variables such as LICENSE_KEY=...
 	regexp.MustCompile(`\b([A-Z0-9_]*KEY)(=)` + value),
 }
 
-// formats match secrets without a name. The first group is kept.
+// formats match secrets that are recognized by their format instead of a name. The text of each pattern's first capture
+// group is kept.
 var formats = []struct {
 	what    string
 	pattern *regexp.Regexp
@@ -78,7 +80,8 @@ var formats = []struct {
 	{"a private key", regexp.MustCompile(`(?s)()-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)`)},
 }
 
-// findInText removes what looks like a secret from a text.
+// findInText redacts everything in text that has the format of a secret or is assigned to a name that suggests a
+// secret.
 func (r *Redactor) findInText(text string) string {
 	for _, f := range formats {
 		text = f.pattern.ReplaceAllStringFunc(text, func(match string) string {
@@ -103,7 +106,7 @@ func (r *Redactor) findInText(text string) string {
 	return text
 }
 
-// isScheme reports whether a value is the first word of an HTTP authorization, whose second word is the secret.
+// isScheme reports whether value is an HTTP authentication scheme. The scheme is not a secret; the word after it is.
 func isScheme(value string) bool {
 	return strings.EqualFold(value, "bearer") || strings.EqualFold(value, "basic")
 }

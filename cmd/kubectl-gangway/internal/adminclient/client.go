@@ -1,4 +1,5 @@
-// Package adminclient is the client of the admin API of the control plane, for the commands gateway, top and usage, and the console.
+// Package adminclient is a client for the control plane's admin API. The gateway, top and usage commands and the
+// console use it.
 package adminclient
 
 import (
@@ -27,14 +28,15 @@ import (
 
 const service = "gangway-gateway"
 
-// Connection says how the admin API is reached. By default, the API server forwards the requests, and the token is that of a
-// ServiceAccount: many users have only a client certificate, and the token of the others is too powerful to be passed on.
+// Connection holds the flags that determine how to reach the admin API. By default, the API server proxies the
+// requests, and they carry a ServiceAccount token instead of the user's credentials: many users have only a client
+// certificate, and a user's own token is too powerful to pass on.
 type Connection struct {
 	namespace              string
 	url, caFile, tokenFile string
 }
 
-// AddFlags adds those that set the Connection.
+// AddFlags adds the flags that configure the connection, such as --admin-url.
 func (c *Connection) AddFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&c.namespace, "gangway-namespace", "", "Namespace of the control plane. Default: the namespace of the Service "+service+".")
 	flags.StringVar(&c.url, "admin-url", "", "Connect to the admin API at this URL instead of through the API server, for example after kubectl port-forward.")
@@ -48,17 +50,18 @@ type Client struct {
 	clock      clock.PassiveClock
 	core       typedcorev1.CoreV1Interface
 	rest       rest.Interface
-	// prefix is the path of the API on the server.
+	// prefix is the URL path under which the API server proxies the admin API. It is empty with --admin-url.
 	prefix string
-	// fileToken takes the place of all other tokens, unless it is empty.
+	// fileToken is the token from --admin-token-file. If it is not empty, it is used instead of any ServiceAccount
+	// token.
 	fileToken string
 
 	mu sync.Mutex
-	// tokens are by the namespace and the name of their ServiceAccount.
+	// tokens caches the issued tokens, keyed by the namespace and name of their ServiceAccount.
 	tokens map[[2]string]token
 }
 
-// Connect finds the control plane. It requests no token yet.
+// Connect locates the control plane and returns a client for its admin API. It does not request a token yet.
 func (c Connection) Connect(ctx context.Context, o *cli.Options) (*Client, error) {
 	cfg, err := o.Config.ToRESTConfig()
 	if err != nil {
@@ -124,7 +127,8 @@ func findNamespace(ctx context.Context, core typedcorev1.CoreV1Interface) (strin
 	}
 }
 
-// get decodes the response to a request. The client library waits and repeats it after status 429.
+// get sends a GET request to the admin API and decodes the JSON response into into. After status 429, client-go waits
+// and retries the request.
 func (c *Client) get(ctx context.Context, token, path string, values url.Values, explained []string, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
@@ -148,10 +152,10 @@ func (c *Client) get(ctx context.Context, token, path string, values url.Values,
 	case json.Unmarshal(body, &refusal) == nil && refusal.Error != "":
 		return &refusalError{status, refusal.Error}
 	case c.connection.url != "":
-		// Wrapped, it would be reported as an error of the API server.
+		// The error is not wrapped, because it would then be reported as a failure to reach the API server.
 		return fmt.Errorf("the admin API is not responding: %s; check --admin-url and --admin-ca-file", err.Error())
 	case status == http.StatusForbidden && path == adminapi.UsagePath:
-		// The Role for the other commands would allow it too, but also shows all Gateways.
+		// The viewer Role would grant this permission too, but it is not suggested because it also shows all Gateways.
 		return fmt.Errorf("you do not have permission to reach the admin API; "+
 			"an administrator can grant it with kubectl -n %s create role NAME --verb=get --resource=services/proxy --resource-name=https:%s:admin, "+
 			"and a RoleBinding", c.connection.namespace, service)
@@ -165,7 +169,7 @@ func (c *Client) get(ctx context.Context, token, path string, values url.Values,
 	}
 }
 
-// refusalError is an error that the admin API itself has sent.
+// apiError is an error response from the admin API itself, as opposed to an error from the API server that proxies it.
 type refusalError struct {
 	status  int
 	message string
@@ -173,7 +177,8 @@ type refusalError struct {
 
 func (e *refusalError) Error() string { return e.message }
 
-// List returns the items of all pages. explained are the headers of a request to explain.
+// List reads all pages of an admin API collection and returns their items. explained contains the headers of a request
+// that the admin API is asked to explain, if any.
 func List[T any](ctx context.Context, c *Client, path string, values url.Values, explained ...string) ([]T, error) {
 	token, err := c.viewerToken(ctx)
 	if err != nil {

@@ -14,9 +14,11 @@ import (
 )
 
 const (
-	// viewer is the ServiceAccount whose tokens the plugin uses, and the Role that allows this.
+	// viewer is the name of the ServiceAccount whose tokens the plugin uses, and of the Role that lets a user request
+	// those tokens.
 	viewer = "gangway-gateway-viewer"
-	// tokenLifetime is the shortest that the API server allows. A token is used for half of it.
+	// tokenLifetime is the shortest token lifetime that the API server allows. A token is reused for half of its
+	// lifetime.
 	tokenLifetime = 10 * time.Minute
 )
 
@@ -25,7 +27,7 @@ type token struct {
 	issued time.Time
 }
 
-// viewerToken returns a token that sees all Gateways.
+// viewerToken returns a token for the viewer ServiceAccount, which can read the state of all Gateways.
 func (c *Client) viewerToken(ctx context.Context) (string, error) {
 	text, err := c.tokenOf(ctx, c.connection.namespace, viewer)
 	switch {
@@ -43,14 +45,16 @@ func (c *Client) forbidden() error {
 		"If Gangway is in another namespace, set --gangway-namespace", c.connection.namespace, viewer)
 }
 
-// tokenOf returns a token of a ServiceAccount that is valid only for the admin API.
+// tokenOf returns a token for a ServiceAccount that is valid only for the admin API, and caches it. With
+// --admin-token-file, it returns the file's token instead.
 func (c *Client) tokenOf(ctx context.Context, namespace, account string) (string, error) {
 	if c.fileToken != "" {
 		return c.fileToken, nil
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	// Without the monotonic reading, the time for which a laptop has slept counts too.
+	// Round(0) strips the monotonic clock reading, so that the time for which a laptop was suspended counts toward a
+	// token's age.
 	key, now := [2]string{namespace, account}, c.clock.Now().Round(0)
 	if known, exists := c.tokens[key]; exists && now.Sub(known.issued) < tokenLifetime/2 {
 		return known.text, nil
@@ -65,7 +69,8 @@ func (c *Client) tokenOf(ctx context.Context, namespace, account string) (string
 	return request.Status.Token, nil
 }
 
-// forget drops a token that was refused. Its ServiceAccount may have been created anew.
+// forget removes a rejected token from the cache. Its ServiceAccount may have been recreated, in which case a new token
+// will work.
 func (c *Client) forget(text string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -22,10 +22,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// The usage of a Gateway is read with a token of the ServiceAccount of its data planes. So it is the owner of its namespace who
-// says who may read it, and the Role for the other commands, which shows all Gateways, gives no access.
+// A Gateway's usage is read with a token for the ServiceAccount of its proxy Pods. The owner of the Gateway's namespace
+// therefore controls who can read it. The viewer Role, which lets the other commands see all Gateways, does not grant
+// access to usage.
 
-// GatewayUsage is the usage of a Gateway in a period.
+// GatewayUsage is the usage that one Gateway recorded between the dates From and To.
 type GatewayUsage struct {
 	Gateway string `json:"gateway"`
 	From    string `json:"from"`
@@ -33,11 +34,12 @@ type GatewayUsage struct {
 	adminapi.Usage
 }
 
-// Accounts has the names of the ServiceAccounts of data planes, by NAMESPACE/NAME of their Gateway. With --admin-token-file,
-// they are empty.
+// Accounts maps each Gateway's NAMESPACE/NAME to the name of the ServiceAccount of its proxy Pods. With
+// --admin-token-file, the ServiceAccount names are empty.
 type Accounts map[string]string
 
-// FindGateways returns those that the flags select. name can be empty.
+// FindGateways returns the Gateways that name, allNamespaces and the --namespace flag select. name is NAME or
+// NAMESPACE/NAME, or empty to match any Gateway.
 func (c *Client) FindGateways(ctx context.Context, o *cli.Options, name string, allNamespaces bool) (Accounts, error) {
 	namespace := *o.Config.Namespace
 	if own, _, hasNamespace := strings.Cut(name, "/"); hasNamespace {
@@ -91,7 +93,7 @@ func (c *Client) gatewaysIn(ctx context.Context, namespace string) (Accounts, er
 	if err != nil {
 		return nil, err
 	}
-	// While a Gateway changes its class, it has two, and the newer one counts.
+	// While a Gateway is changing its class, it has two ServiceAccounts. Sorting by age makes the newer one win.
 	slices.SortFunc(all.Items, func(a, b corev1.ServiceAccount) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	for i := range all.Items {
 		found[all.Items[i].Namespace+"/"+all.Items[i].Labels[names.LabelGateway]] = all.Items[i].Name
@@ -99,7 +101,8 @@ func (c *Client) gatewaysIn(ctx context.Context, namespace string) (Accounts, er
 	return found, nil
 }
 
-// ReadUsage returns the usage of the Gateways that answer, sorted, and the errors of the others.
+// ReadUsage returns the usage of each Gateway that could be read, sorted by Gateway, along with the joined errors of
+// the other Gateways.
 func (c *Client) ReadUsage(ctx context.Context, gateways Accounts, q spending.Query) (all []GatewayUsage, _ error) {
 	var failures []error
 	for _, q.Gateway = range slices.Sorted(maps.Keys(gateways)) {
@@ -143,14 +146,14 @@ func (c *Client) readGateway(ctx context.Context, account string, q spending.Que
 	return usage, nil
 }
 
-// partsOf divides a query by day into one query for each day if a day can have many rows, because a data plane limits the rows
-// of one answer.
+// partsOf splits a query that is grouped by day into one query per day if a single day can have many rows, because a
+// proxy Pod limits the number of rows in a response.
 func partsOf(q spending.Query) (parts []spending.Query) {
 	hasLargeDays := q.ByUser || q.ByClient && q.ByModel
 	if !q.ByDay || !hasLargeDays {
 		return []spending.Query{q}
 	}
-	days, _ := q.Days() // The query was validated.
+	days, _ := q.Days() // The query has already been validated.
 	for _, day := range days {
 		q.From, q.To = day.Format(time.DateOnly), day.Format(time.DateOnly)
 		parts = append(parts, q)

@@ -15,10 +15,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// adminAPI asks the control plane what the commands top and usage ask it.
+// adminAPI makes the same requests to the control plane's admin API as the top and usage commands.
 type adminAPI struct {
 	options *cli.Options
-	// clients has one client, as soon as the cluster has a control plane.
+	// clients caches a single client, which is created once the cluster has a control plane.
 	clients *ttlcache.Cache[struct{}, *adminclient.Client]
 }
 
@@ -38,7 +38,7 @@ func (a adminAPI) measure(ctx context.Context, window time.Duration) ([]adminapi
 	return adminclient.List[adminapi.Traffic](ctx, c, "/v1/top", url.Values{"window": {window.String()}, "namespace": {*a.options.Config.Namespace}})
 }
 
-// load returns the backends of the model NAMESPACE/NAME, with the load of their servers.
+// load returns the backends of a model, given as NAMESPACE/NAME, including the load on each of their servers.
 func (a adminAPI) load(ctx context.Context, model string) ([]adminapi.Backend, error) {
 	c, err := a.client(ctx)
 	if err != nil {
@@ -47,7 +47,8 @@ func (a adminAPI) load(ctx context.Context, model string) ([]adminapi.Backend, e
 	return adminclient.List[adminapi.Backend](ctx, c, "/v1/backends", url.Values{"load": {model}})
 }
 
-// usage returns that of the month with a first day. It fails only if no Gateway answers.
+// usage returns the usage totals by day, client and model for the month that starts at the given time. If only some
+// Gateways can be read, it reports the others in Sums.Failures instead of failing.
 func (a adminAPI) usage(ctx context.Context, month time.Time) (sums page.Sums, _ error) {
 	c, err := a.client(ctx)
 	if err != nil {
@@ -71,19 +72,20 @@ func (a adminAPI) usage(ctx context.Context, month time.Time) (sums page.Sums, _
 	return sums, nil
 }
 
-// gatewayMonth is NAMESPACE/NAME of a Gateway, and the first day of a month.
+// gatewayMonth is the cache key for per-user usage: a Gateway's NAMESPACE/NAME and the first day of a month.
 type gatewayMonth struct {
 	gateway string
 	month   time.Time
 }
 
-// users returns Sums that have only ByClient, with a row for each user.
+// users returns the per-user usage of a Gateway in a month. The rows, one for each user, are in Sums.ByClient, and the
+// other groupings are empty.
 func (a adminAPI) users(ctx context.Context, of gatewayMonth) (sums page.Sums, _ error) {
 	c, err := a.client(ctx)
 	if err != nil {
 		return sums, err
 	}
-	gateways, err := c.FindGateways(ctx, a.options, "", false) // The URL must not lead beyond --namespace.
+	gateways, err := c.FindGateways(ctx, a.options, "", false) // The URL must not select a Gateway outside --namespace.
 	if err != nil {
 		return sums, err
 	}

@@ -20,14 +20,14 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 )
 
-// cluster is what the kubeconfig gives access to.
+// cluster holds the clients for the cluster that the kubeconfig selects.
 type cluster struct {
 	config    *rest.Config
 	client    client.WithWatch
 	discovery discovery.DiscoveryInterface
 	core      corev1client.CoreV1Interface
 	logs      diagnosis.Logs
-	// context and namespace are those of the kubeconfig, or of the flags.
+	// context and namespace come from the flags or, by default, from the kubeconfig.
 	context, namespace string
 }
 
@@ -46,7 +46,8 @@ func connect(o *cli.Options) (c cluster, err error) {
 		return c, err
 	}
 	var errs [5]error
-	// Unlike the client of the other commands, this one finds a CRD that is installed later.
+	// Unlike the client that the other commands use, this client discovers CRDs that are installed while the console
+	// runs.
 	c.client, errs[0] = client.NewWithWatch(c.config, client.Options{Scheme: scheme})
 	c.discovery, errs[1] = discovery.NewDiscoveryClientForConfig(c.config)
 	c.logs, errs[2] = diagnosis.NewLogs(o)
@@ -55,7 +56,7 @@ func connect(o *cli.Options) (c cluster, err error) {
 	return c, cmp.Or(errs[:]...)
 }
 
-// ping asks for the smallest thing that needs valid credentials.
+// ping checks the connection to the API server with the cheapest request that requires valid credentials.
 func (c cluster) ping(ctx context.Context) error {
 	return c.discovery.RESTClient().Get().AbsPath("/api").MaxRetries(0).Do(ctx).Error()
 }

@@ -24,14 +24,14 @@ with each model. The console is read-only, uses the permissions in your kubeconf
 The console shows all namespaces if you have permission to list their models, and otherwise only your own namespace.
 The command prints a URL that includes the access token for the console.`
 
-// flags are those of the command.
+// flags holds the flags of kubectl gangway console.
 type flags struct {
 	connection adminclient.Connection
 	port       int
 	noBrowser  bool
 }
 
-// NewCommand returns the command.
+// NewCommand returns the kubectl gangway console command.
 func NewCommand(o *cli.Options) *cobra.Command {
 	var f flags
 	cmd := &cobra.Command{
@@ -76,7 +76,7 @@ func (f *flags) run(ctx context.Context, o *cli.Options) error {
 	fmt.Fprintln(o.ErrOut, "The console runs until you press Ctrl-C. Anyone on this machine who has this URL can see what you see:")
 	fmt.Fprintln(o.Out, g.URL())
 	if !f.noBrowser {
-		go openBrowser(g.OneTimeURL(), o.ErrOut) // Some browsers return only when they are closed.
+		go openBrowser(g.OneTimeURL(), o.ErrOut) // Some browser commands block until the browser is closed.
 	}
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return err

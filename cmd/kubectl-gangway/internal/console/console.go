@@ -1,17 +1,21 @@
-// Package console implements kubectl gangway console. This file is its table of contents.
+// Package console implements kubectl gangway console, a local web UI for monitoring models and chatting with them. This
+// file connects its parts.
 //
-// The page has no logic of its own: it shows the values of the commands status, why, gpus, top and usage. A tab asks for its view
-// once a second, and the view is made from what is in memory. So the cluster is asked no more for ten tabs than for one.
+// The web page has no logic of its own: it shows the same values as the status, why, gpus, top and usage commands. Each
+// browser tab requests its view once a second, and the view is built from data in memory, so ten tabs put no more load
+// on the cluster than one.
 //
-//	watchcache      the objects of the cluster, from watches, and whether these are current
-//	traffichistory  the traffic of the last minutes
+// The subpackages are:
+//
+//	watchcache      the cluster's objects, kept current by watches, and outage detection
+//	traffichistory  the traffic of the last few minutes
 //	ttlcache        all other responses, cached for a few seconds
-//	modellist       the models, and what status and why say of them, with modeldetails
-//	podlog          the log of a Pod, without its secrets
-//	page            the HTML, with plot, topology and snippets
-//	chat            the connection to a model, through a tunnel
-//	markdown        the HTML of the model's responses
-//	localauth       who may use the console
+//	modellist       the models and their status and diagnosis, along with modeldetails
+//	podlog          Pod logs, with secrets masked
+//	page            the HTML, including plots, the Pod topology and code snippets
+//	chat            the connection to a model, through a port-forward tunnel
+//	markdown        the conversion of a model's responses to HTML
+//	localauth       access control for the console
 package console
 
 import (
@@ -34,7 +38,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 )
 
-// start begins the watches and the measurements, which end with ctx, and returns the views. It fails if there is nothing to show.
+// start begins the watches and traffic measurements, which run until ctx is canceled, and returns the handler that
+// serves the console's views. It fails if the models cannot be listed, because there would be nothing to show.
 func start(ctx context.Context, o *cli.Options, connection adminclient.Connection) (http.Handler, error) {
 	c, err := connect(o)
 	if err != nil {
@@ -51,7 +56,8 @@ func start(ctx context.Context, o *cli.Options, connection adminclient.Connectio
 
 	inspections := modellist.NewInspector(ctx, objects.Source(observe.Cluster(c.client, c.discovery)), c.logs, pulse.Now)
 	relay := chat.Relay{Cluster: c.config.Host, Reader: objects, Dial: c.dial}
-	// The commands on the page name the context, because the user may have chosen another since the start.
+	// The commands that the page suggests name the kubeconfig context explicitly, because the user may have switched
+	// contexts since the console started.
 	commands := shell.Cluster{Kubeconfig: *o.Config.KubeConfig, Context: c.context}
 	frame := framer{lister: lister, pulse: pulse, context: cmp.Or(c.context, c.config.Host), commands: commands}
 
@@ -69,7 +75,8 @@ func start(ctx context.Context, o *cli.Options, connection adminclient.Connectio
 	return mux, nil
 }
 
-// protect lets anyone on this machine have the script and the style sheet, and only the holder of the token the views.
+// protect adds authentication to the views. Anyone on this machine can fetch the static scripts and style sheets, but
+// the views require the token.
 func protect(g *localauth.Authenticator, views http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /static/", page.Static)

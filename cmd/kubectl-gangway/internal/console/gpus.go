@@ -15,7 +15,7 @@ import (
 
 const censusAge = time.Second
 
-// gpusView shows what kubectl gangway gpus shows in a namespace.
+// gpusView returns the view that shows the same GPU allocation as kubectl gangway gpus does for the namespace.
 func gpusView(ctx context.Context, objects client.Reader, namespace string) view {
 	censuses := ttlcache.New(ctx, func(ctx context.Context, namespace string) (allocation.Report, error) {
 		return gpus.Read(ctx, objects, namespace)

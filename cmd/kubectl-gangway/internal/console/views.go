@@ -24,26 +24,31 @@ import (
 )
 
 const (
-	// patience is how long a view waits for what is not in memory. What comes later is in the view of the next second.
+	// viewTimeout is how long a view waits for data that is not in memory yet. Data that arrives later appears in the
+	// next refresh, a second later.
 	patience = 600 * time.Millisecond
 
-	// How old each kind of answer may be.
+	// These are the maximum ages of cached data: the inspection of the model that is open, the inspections of listed
+	// models, server load, monthly usage, and per-user usage.
 	shownModelAge  = 400 * time.Millisecond
 	listedModelAge = 5 * time.Second
 	loadAge        = 2 * time.Second
 	usageAge       = 10 * time.Second
 	usersAge       = 30 * time.Second
 
-	// maxInspected is the number of models in the list that get the words of why. The others have those of their status.
+	// maxInspected is the maximum number of models in the list that show a diagnosis from kubectl gangway why. The
+	// other models show the message from their status.
 	maxInspected = 10
-	// maxQuestions leaves the updates two of the six connections that a browser has for all tabs.
+	// maxChatRequests limits concurrent chat requests. A browser opens at most six connections to the console across
+	// all tabs, and this limit leaves two of them for page updates.
 	maxQuestions = 4
 )
 
-// view gathers the values for a request.
+// view gathers the data that one page of the console shows for a request.
 type view func(*http.Request, page.Frame) page.View
 
-// framer adds what all views show.
+// framer wraps each view in the page frame, which holds the data that all pages share, such as the model list and the
+// state of the cluster connection.
 type framer struct {
 	lister   modellist.Lister
 	pulse    *watchcache.Heartbeat
@@ -53,7 +58,7 @@ type framer struct {
 
 func (f framer) serve(v view) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		listing, err := f.lister.List(r.Context()) // Without the models there is nothing to show, so this has all the time.
+		listing, err := f.lister.List(r.Context()) // viewTimeout does not apply, because there is nothing to show without the models.
 		frame := page.Frame{
 			Listing: listing, Context: f.context, Kubectl: f.commands.Kubectl,
 			Now: f.pulse.Now(), Outage: f.pulse.Outage(), Token: localauth.TokenForPage(r),
@@ -78,7 +83,8 @@ func modelsView(inspections *ttlcache.Cache[modelinfo.ID, modellist.Inspection],
 		var mu sync.Mutex
 		var all sync.WaitGroup
 		for i, m := range page.Matching(frame.Models, v.Filter) {
-			// The first one is inspected in any state, because its findings say whether Gangway runs.
+			// The first model is inspected even if it is healthy, because its findings show whether Gangway itself is
+			// running.
 			if i == maxInspected || i > 0 && m.Phase.Tone > modellist.Changing {
 				break
 			}
@@ -170,14 +176,15 @@ func chatView(relay chat.Relay) view {
 		v.Target, v.Err = chat.TargetOf(m)
 		if v.Err == nil {
 			v.Recipient = relay.Recipient(v.Target)
-			// Without it, the view lacks one snippet. A question gets the error.
+			// The error is ignored: without the Service, the view only lacks the port-forward snippet, and sending a
+			// chat message reports the error.
 			v.Service, _, _ = chat.FindService(r.Context(), relay.Reader, v.Target)
 		}
 		return v.View(frame)
 	}
 }
 
-// ask passes a question of the chat to its model.
+// chatHandler returns the handler that relays a chat request from the browser to the model in the URL path.
 func ask(lister modellist.Lister, relay chat.Relay) http.Handler {
 	running := make(chan struct{}, maxQuestions)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -20,11 +20,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// overdueAfter allows for a change of the control plane's leader, and for a user's clock that is a little fast.
+// overdueAfter is how late a scheduled change of replicas can be before the autoscaler is reported as overdue. It
+// allows for a leader change in the control plane, and for a user's clock that runs slightly fast.
 const overdueAfter = time.Minute
 
-// addAutoscalers explains why a model and its roles have their numbers of replicas. Only the control plane has the load, so
-// this repeats the status of the ModelAutoscalers.
+// addAutoscalers adds findings that explain the replica counts of the model and its roles. Only the control plane knows
+// the load, so the findings repeat the status of the ModelAutoscalers.
 func (a *Result) addAutoscalers(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := m.View().ID
 	all, err := modelautoscalers.Read(ctx, c, model.Namespace)
@@ -46,7 +47,8 @@ func (a *Result) addAutoscalers(ctx context.Context, c client.Reader, m evidence
 	return err
 }
 
-// isNamedAfter reports whether a name is MODEL or MODEL-ROLE. Nothing else tells to which model a missing adapter has belonged.
+// isNamedAfter reports whether name is the model's name or has the form MODEL-ROLE. The name is the only hint of which
+// model a missing RoleScalingAdapter belonged to.
 func isNamedAfter(name string, m evidence.Model) bool {
 	model := m.View().ID.Name
 	hasName := func(role workloadv1alpha1.Role) bool { return name == model+"-"+role.Name }
@@ -76,7 +78,7 @@ func autoscalerFinding(a *gangwayv1alpha1.ModelAutoscaler, role string, now time
 		}
 	}
 	if change, err := time.Parse(time.RFC3339, schedule.NextChange); err == nil && now.Sub(change) > overdueAfter {
-		// The rest of the status is just as old, and would mislead.
+		// The other details are dropped, because the rest of the status is equally stale and would mislead.
 		f.State = "is overdue"
 		f.Why = []string{"a schedule should have started or ended at " + schedule.NextChange + ", but the autoscaler has not acted"}
 		f.Advice = "check that the control plane, gangway-gateway, is running, and read its log"
@@ -84,12 +86,14 @@ func autoscalerFinding(a *gangwayv1alpha1.ModelAutoscaler, role string, now time
 	return f
 }
 
-// holderScalers returns a lookup that reads the scalers of each model once.
+// holderScalers returns a function that looks up the autoscalers of a model that holds GPUs. The function caches the
+// result for each model.
 func holderScalers(ctx context.Context, c client.Reader) capacity.ScalerLookup {
 	known := map[modelinfo.ID]map[string]capacity.Scaler{}
 	return func(holder modelinfo.ID) map[string]capacity.Scaler {
 		if holder.IsModel() && known[holder] == nil {
-			// A user often may not read the holder's namespace. The advice then names only the holder.
+			// The error is ignored because users often cannot read the other model's namespace. The advice then names
+			// only that model.
 			known[holder], _ = modelautoscalers.ReadScalers(ctx, c, holder)
 		}
 		return known[holder]

@@ -19,8 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// readDevices reads the DRA devices for a model with GPUs, because only ResourceSlices show that such a device has failed, or that
-// a node has moved from the device plugin to DRA.
+// readDevices adds the DRA devices to m if the model uses GPUs, because only ResourceSlices show that such a device has
+// failed, or that a node has moved from the device plugin to DRA.
 func readDevices(ctx context.Context, c client.Reader, m *evidence.Model) error {
 	pods := evidence.Pods(m)
 	i := slices.IndexFunc(pods, podstate.UsesClaims)
@@ -64,7 +64,8 @@ func (a *Result) addDeletedTemplates(ctx context.Context, c client.Reader, m evi
 	return nil
 }
 
-// templatesOfScheduledPods leaves out the templates of unscheduled Pods, because the findings about those Pods already cover them.
+// templatesOfScheduledPods returns the names of the ResourceClaimTemplates that the model's scheduled Pods use. It
+// leaves out templates that an unscheduled Pod also uses, because the findings about that Pod already cover them.
 func templatesOfScheduledPods(m evidence.Model) sets.Set[string] {
 	scheduled, unscheduled := sets.New[string](), sets.New[string]()
 	for _, pod := range evidence.Pods(&m) {

@@ -1,5 +1,6 @@
-// Package diagnosis says why a model is as it is, for kubectl gangway why and the console. To the answer of the package
-// plan/explain, it adds what the planner does not know: logs, the Gateway, policies and autoscalers.
+// Package diagnosis explains why a model is in its current state, for kubectl gangway why and the console. It starts
+// from the explanation of package plan/explain, and adds what the planner does not know about: container logs, the
+// Gateway, policies and autoscalers.
 package diagnosis
 
 import (
@@ -18,14 +19,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// Result is the diagnosis of a model.
+// Result is the diagnosis of a model or of one of its Pods.
 type Result struct {
 	explain.Answer
-	// Missing is what the user may not read, in the words of the API server. The answer may be incomplete without it.
+	// Missing contains the API server's error messages for the objects that the user is not allowed to read. If there
+	// are any, the diagnosis may be incomplete.
 	Missing []string `json:"missing,omitempty"`
 }
 
-// Of returns the diagnosis of a model. CompleteExits comes first.
+// Of returns the diagnosis of a model. Call CompleteExits on m first, so that the diagnosis can use the logs of exited
+// containers.
 func Of(ctx context.Context, c client.Reader, m evidence.Model) (Result, error) {
 	if err := readRoom(ctx, c, &m); err != nil {
 		return Result{}, err
@@ -47,7 +50,8 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Result, error) 
 	return a, nil
 }
 
-// OfPod returns the diagnosis of a Pod of a model. known is false if nothing is known of such a Pod.
+// OfPod returns the diagnosis of one of the model's Pods. known is false if there is no information about a Pod with
+// that name.
 func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (a Result, known bool, err error) {
 	if err := readRoom(ctx, c, &m); err != nil {
 		return a, false, err
@@ -61,7 +65,8 @@ func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (
 	return a, known, nil
 }
 
-// readRoom reads the nodes and their Pods only for a model that waits for nodes or a quota, because a large cluster has many.
+// readCapacity adds the cluster's capacity to m. It reads the nodes and their Pods only if the model is waiting for
+// nodes or for quota, because a large cluster has many of them.
 func readRoom(ctx context.Context, c client.Reader, m *evidence.Model) error {
 	model := m.View()
 	lacksNodes := slices.ContainsFunc(evidence.Pods(m), func(pod *corev1.Pod) bool { return pod.Spec.NodeName == "" })

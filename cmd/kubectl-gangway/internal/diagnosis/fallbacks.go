@@ -17,12 +17,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// isOnHost reports whether a model has claimed a host, and is not being deleted.
+// isOnHost reports whether a model has claimed a hostname on a Gateway and is not being deleted.
 func isOnHost(m modelinfo.View) bool {
 	return m.GatewayRef != nil && m.Host != nil && m.Object.GetDeletionTimestamp() == nil
 }
 
-// addStandIns says who gets the requests of a model that has no available replica.
+// addAlternateModels adds a finding for a model without available replicas that names the models that can receive its
+// requests instead: the models that share an alias with it, and its fallback model.
 func (a *Result) addStandIns(ctx context.Context, c client.Reader, m evidence.Model) error {
 	own := m.View()
 	if own.Available > 0 || !isOnHost(own) {
@@ -33,7 +34,7 @@ func (a *Result) addStandIns(ctx context.Context, c client.Reader, m evidence.Mo
 	if !hasWeight && !fallsBack {
 		return nil
 	}
-	// A user who may not list the other models still learns the name of the fallback.
+	// A user who is not allowed to list the other models still sees the name of the fallback model.
 	all, _, err := modelstatus.List(ctx, c, own.ID.Namespace)
 	if err := unlessUnreadable("the models in the namespace", err); err != nil {
 		return err
@@ -70,7 +71,8 @@ func describeFallback(own modelinfo.View, others []modelinfo.View) string {
 	return text
 }
 
-// describeHolders lists the models that hold a name, each with whether it can answer. It is empty if there are none.
+// describeHolders lists the models that serve the given model name, each with its availability. It returns "" if there
+// are none.
 func describeHolders(models []modelinfo.View, name string) string {
 	var holders []string
 	for _, m := range models {

@@ -10,10 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// maxNames is the number of names in the heading of a finding. The json output has all of them.
+// maxNames limits the object names that a finding lists, for example in its heading. The JSON output includes all of
+// the heading's names.
 const maxNames = 5
 
-// Heading names the objects of a finding.
+// Heading returns the heading of a finding: its subject, followed by the names of the affected objects.
 func Heading(f explain.Finding) string {
 	if len(f.Names) == 0 {
 		return f.Subject
@@ -21,7 +22,7 @@ func Heading(f explain.Finding) string {
 	return f.Subject + " " + cli.Shorten(f.Names, maxNames)
 }
 
-// Step returns what Gangway does next as a sentence.
+// Step formats the next step that Gangway will take as a sentence, including when it happens or what it waits for.
 func Step(s explain.Step, now time.Time) string {
 	switch {
 	case s.At != nil:

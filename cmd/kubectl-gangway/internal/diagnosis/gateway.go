@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// addGatewayProblems adds the conditions of the model's Gateway that can make requests fail although the model is Ready.
+// addGatewayProblems adds a finding for each condition of the model's Gateway that can make requests fail even though
+// the model is Ready.
 func (a *Result) addGatewayProblems(m evidence.Model) {
 	var gateway *gatewayv1.Gateway
 	if m.ModelServing != nil {

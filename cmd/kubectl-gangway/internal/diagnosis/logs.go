@@ -16,25 +16,27 @@ import (
 )
 
 const (
-	// logLines reach from the exit of vLLM back to the error of a worker.
+	// logLines is how many lines are read from the end of a log. It is enough to reach back from vLLM's exit to the
+	// worker error that caused it.
 	logLines = 500
-	// logTime limits the reading of all logs, which come from nodes that may be lost.
+	// logTimeout limits the total time spent reading logs, because they come from nodes that may be unreachable.
 	logTime = 3 * time.Second
 )
 
-// Exit names the end of one run of a container.
+// Exit identifies one termination of a container.
 type Exit struct {
 	Namespace, Pod, Container string
-	// IsPrevious says that the container has been restarted since, or waits for that.
+	// IsPrevious is true if the container has since been restarted, or is waiting to restart.
 	IsPrevious bool
-	// Finished tells the runs apart, in seconds since 1970.
+	// Finished is the time of the exit in Unix seconds. It distinguishes the runs of the same container.
 	Finished int64
 }
 
-// Logs returns the end of the log before an exit, or "" if that does not show the cause.
+// Logs is a function that returns the last lines that a container logged before an exit, or "" if they do not show the
+// cause.
 type Logs func(context.Context, Exit) (string, error)
 
-// NewLogs returns Logs that ask the API server.
+// NewLogs returns a Logs function that reads container logs from the API server.
 func NewLogs(o *cli.Options) (Logs, error) {
 	config, err := o.Config.ToRESTConfig()
 	if err != nil {
@@ -55,8 +57,9 @@ func NewLogs(o *cli.Options) (Logs, error) {
 	}, nil
 }
 
-// CompleteExits finds in the logs of containers why they have exited, where their status does not say it. The kubelet
-// copies only the last 2 KiB of a log, and nothing for exit code 0 or for a Pod from before Gangway 0.3.0.
+// CompleteExits reads the logs of exited containers whose status does not show why they exited, and stores each log in
+// m as the termination message. The status is often insufficient because the kubelet copies only the last 2 KiB of a
+// log, and copies nothing for exit code 0 or for a Pod created before Gangway 0.3.0.
 func CompleteExits(ctx context.Context, logs Logs, m *evidence.Model) {
 	ctx, cancel := context.WithTimeout(ctx, logTime)
 	defer cancel()
@@ -73,7 +76,7 @@ func CompleteExits(ctx context.Context, logs Logs, m *evidence.Model) {
 				m.Missing = append(m.Missing, err.Error())
 				return
 			case log != "":
-				pods[i] = pods[i].DeepCopy() // The Pod may belong to a cache.
+				pods[i] = pods[i].DeepCopy() // The Pod may be shared with a cache.
 				exitlog.Last(&containersOf(pods[i])[j]).Message = log
 			}
 		}

@@ -21,7 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// addPolicies names the policies that a user may take to be in force for the model, but that are not.
+// addPolicies adds a finding for each policy that a user may expect to be in effect for the model, but that is not or
+// has a broken reference.
 func (a *Result) addPolicies(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := routeInputOf(m)
 	namespaces := []string{model.Owner.Namespace}
@@ -30,13 +31,13 @@ func (a *Result) addPolicies(ctx context.Context, c client.Reader, m evidence.Mo
 	}
 	for _, kind := range policies.Kinds {
 		if kind.Name == gangwayv1alpha1.AIServiceKind {
-			continue // It has no targets.
+			continue // An AIService has no targets.
 		}
 		for _, namespace := range namespaces {
 			list := kind.NewList()
 			switch err := c.List(ctx, list, client.InNamespace(namespace)); {
 			case apierrors.IsForbidden(err), modelautoscalers.IsAbsent(err):
-				continue // RouteReady still names a policy that closes the model.
+				continue // The RouteReady condition still names a policy that blocks the model.
 			case err != nil:
 				return fmt.Errorf("list %s: %w", kind.CRD, err)
 			}
@@ -51,7 +52,8 @@ func routeInputOf(m evidence.Model) route.Input {
 	return in
 }
 
-// nameFrom returns the name of an object, with its namespace unless the reader is in the same.
+// nameFrom returns an object's name as seen from the given namespace: NAME if the object is in that namespace, and
+// NAMESPACE/NAME otherwise.
 func nameFrom(namespace string, o metav1.Object) string {
 	if o.GetNamespace() == namespace {
 		return o.GetName()
@@ -59,7 +61,8 @@ func nameFrom(namespace string, o metav1.Object) string {
 	return o.GetNamespace() + "/" + o.GetName()
 }
 
-// addPoliciesOfKind gets the policies of one namespace.
+// addPoliciesOfKind adds findings for the policies that do not apply to the model as intended. all contains the
+// policies of one kind in one namespace.
 func (a *Result) addPoliciesOfKind(kind string, all []metav1.Object, model route.Input) {
 	backend := policies.BackendTargets(modelinfo.NewID(model.Owner.Kind, model.Owner.Namespace, model.Owner.Name))
 	inForce := policies.InForce(all, backend...)
@@ -75,11 +78,11 @@ func (a *Result) addPoliciesOfKind(kind string, all []metav1.Object, model route
 		mayBeMistyped := isLocal && problem != nil && problem.Reason == string(gatewayv1.PolicyReasonTargetNotFound)
 		switch {
 		case isForBackend && p != inForce:
-			// The status does not show that the policy of a Service takes the place of that of its model.
+			// A policy's status does not show that a policy on the Service overrides a policy on the Service's model.
 			f.State, f.Advice = "has no effect on this model", "merge the two policies, or delete one"
 			f.Why = []string{fmt.Sprintf("%s %s takes precedence, and only one can apply to a model", kind, inForce.GetName())}
 			a.Findings = append(slices.DeleteFunc(a.Findings, isSamePolicy), f)
-		case problem == nil, slices.ContainsFunc(a.Findings, hasProblem): // The finding on its queue can have it.
+		case problem == nil, slices.ContainsFunc(a.Findings, hasProblem): // The finding about its queue may already say so.
 		case isForBackend, mayBeMistyped, isOnRoute(p, model):
 			f.State, f.Why = stateOf(p, problem), []string{problem.Message}
 			a.Findings = append(a.Findings, f)
@@ -91,7 +94,8 @@ func hasAnyTarget(policy metav1.Object, targets ...policies.Target) bool {
 	return slices.ContainsFunc(policies.TargetsOf(policy), func(t policies.Target) bool { return slices.Contains(targets, t) })
 }
 
-// isOnRoute reports whether a policy names the HTTPRoute of a model or its Gateway. Any section counts, as it may be mistyped.
+// isOnRoute reports whether a policy targets the model's HTTPRoute or its Gateway. Any sectionName counts, because it
+// may be mistyped.
 func isOnRoute(policy metav1.Object, model route.Input) bool {
 	if model.Ref == nil {
 		return false
@@ -100,7 +104,8 @@ func isOnRoute(policy metav1.Object, model route.Input) bool {
 		policies.NamesPartOf(policy, policies.NewLevel("Gateway", model.Ref.Namespace, model.Ref.Name, ""))
 }
 
-// problemOf returns the condition of a policy that is False and matters most, or nil.
+// problemOf returns the policy's most important False condition, Accepted before ResolvedRefs, or nil if neither is
+// False.
 func problemOf(policy metav1.Object) *metav1.Condition {
 	_, fields := policies.Read(policy)
 	for _, t := range []gatewayv1.PolicyConditionType{gatewayv1.PolicyConditionAccepted, gatewayv1.BackendTLSPolicyConditionResolvedRefs} {

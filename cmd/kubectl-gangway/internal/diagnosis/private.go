@@ -24,10 +24,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// reference names a backend.
+// reference identifies an object that an HTTPRoute can use as a backend.
 type reference struct{ kind, namespace, name string }
 
-// addUncoveredRoutes names the HTTPRoutes that lead to a private model past its allowedClients.
+// addUncoveredRoutes adds a finding for each HTTPRoute that leads to a private model but bypasses the allowedClients of
+// the model's TokenPolicy.
 func (a *Result) addUncoveredRoutes(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := routeInputOf(m)
 	if model.Ref == nil {
@@ -83,7 +84,8 @@ func describeUncovered(r *gatewayv1.HTTPRoute, p *gangwayv1alpha1.TokenPolicy, n
 	}
 }
 
-// listRoutes returns the HTTPRoutes of all namespaces, or of one if the user may read no more.
+// listRoutes returns the HTTPRoutes in all namespaces, or only in the given namespace if the user is not allowed to
+// list them all.
 func (a *Result) listRoutes(ctx context.Context, c client.Reader, namespace string) ([]gatewayv1.HTTPRoute, error) {
 	var list gatewayv1.HTTPRouteList
 	err := c.List(ctx, &list)
@@ -94,7 +96,8 @@ func (a *Result) listRoutes(ctx context.Context, c client.Reader, namespace stri
 	return list.Items, unlessUnreadable("HTTPRoutes", err)
 }
 
-// unlessUnreadable returns the error of a read, or nil if the cluster lacks the kind or the user may not read it.
+// unlessUnreadable wraps the error from reading what. It returns nil instead if the cluster does not have that kind or
+// the user is not allowed to read it.
 func unlessUnreadable(what string, err error) error {
 	if err == nil || apierrors.IsForbidden(err) || modelautoscalers.IsAbsent(err) {
 		return nil
@@ -102,7 +105,8 @@ func unlessUnreadable(what string, err error) error {
 	return fmt.Errorf("read %s: %w", what, err)
 }
 
-// waysTo returns the levels that requests pass from each parent of a route to each of some of its rules.
+// pathsTo returns one path for each combination of a parent of the route and one of the named rules. A path lists the
+// levels at which policies can attach, from the Gateway to the rule, that a request passes through.
 func waysTo(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute, rules ...string) (ways [][]policies.Level, _ error) {
 	for _, ref := range r.Spec.ParentRefs {
 		parent := policies.LevelOfParent(ref, r.Namespace)
@@ -117,7 +121,8 @@ func waysTo(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute, rules 
 	return ways, nil
 }
 
-// gatewayOf returns an empty name for a ListenerSet that the user cannot read.
+// gatewayOf returns the Gateway behind a route's parent, which is either the Gateway itself or a ListenerSet. It
+// returns an empty key for any other parent, and for a ListenerSet that the user cannot read.
 func gatewayOf(ctx context.Context, c client.Reader, parent policies.Level) (client.ObjectKey, error) {
 	if parent.Kind == "Gateway" {
 		return parent.NamespacedName, nil
@@ -132,8 +137,8 @@ func gatewayOf(ctx context.Context, c client.Reader, parent policies.Level) (cli
 	return policies.GatewayOf(&set), nil
 }
 
-// privatePoliciesOn returns the policies with allowedClients on any of the ways. A policy that loses a conflict counts too,
-// because it closes its target.
+// privatePoliciesOn returns the TokenPolicies with allowedClients that target a level on any of the request paths. A
+// policy that loses a conflict is included, because it then blocks access to its target.
 func privatePoliciesOn(ctx context.Context, c client.Reader, ways [][]policies.Level) (private []gangwayv1alpha1.TokenPolicy, _ error) {
 	levels, namespaces := slices.Concat(ways...), sets.New[string]()
 	for _, level := range levels {
@@ -153,7 +158,8 @@ func privatePoliciesOn(ctx context.Context, c client.Reader, ways [][]policies.L
 	}), nil
 }
 
-// backendsOf returns a model, its own Services, and other Services that select its Pods.
+// backendsOf returns the backends through which a route can reach a model: the model itself, its own Services, and any
+// other Services that select its Pods.
 func backendsOf(ctx context.Context, c client.Reader, model route.Owner, pods []*corev1.Pod) (sets.Set[reference], error) {
 	backends := sets.New(reference{model.Kind, model.Namespace, model.Name}, reference{"Service", model.Namespace, names.Service(model.Name)})
 	var list corev1.ServiceList
@@ -170,7 +176,8 @@ func backendsOf(ctx context.Context, c client.Reader, model route.Owner, pods []
 	return backends, unlessUnreadable("Services", err)
 }
 
-// rulesTo returns the name, or "", of each rule that sends requests or their copies to one of the backends.
+// rulesTo returns the names of the route's rules that forward or mirror requests to one of the backends. An unnamed
+// rule is returned as "".
 func rulesTo(r *gatewayv1.HTTPRoute, backends sets.Set[reference]) (rules []string) {
 	isOfModel := func(ref gatewayv1.BackendObjectReference) bool {
 		return backends.Has(reference{string(ptr.Deref(ref.Kind, "Service")), namespaceOf(ref.Namespace, r), string(ref.Name)})
@@ -187,7 +194,8 @@ func rulesTo(r *gatewayv1.HTTPRoute, backends sets.Set[reference]) (rules []stri
 	return rules
 }
 
-// keepTo reports whether the guards admit only allowed clients on each of the ways.
+// admitOnly reports whether every request path is covered by an access policy that admits only clients from the allowed
+// list.
 func keepTo(allowed []string, guards []gangwayv1alpha1.TokenPolicy, ways [][]policies.Level) bool {
 	for _, levels := range ways {
 		covers := func(p gangwayv1alpha1.TokenPolicy) bool {

@@ -18,12 +18,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// addQueues explains why the requests for a healthy model can wait.
+// addQueues adds a finding for each BackendLBPolicy that queues the model's requests, which explains why requests to a
+// healthy model can wait.
 func (a *Result) addQueues(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := m.View().ID
 	var policies gangwayv1alpha1.BackendLBPolicyList
 	switch err := c.List(ctx, &policies, client.InNamespace(model.Namespace)); {
-	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The state of the model does not depend on them.
+	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The model's state does not depend on these policies.
 		return nil
 	case err != nil:
 		return fmt.Errorf("list BackendLBPolicies: %w", err)
@@ -39,7 +40,8 @@ func (a *Result) addQueues(ctx context.Context, c client.Reader, m evidence.Mode
 	return nil
 }
 
-// slotsOf returns what the status says of the size of the servers. That is the same for all Gateways.
+// slotsOf returns the message of the policy's Slots condition, which describes how many requests the servers can run at
+// once. The message is the same for all Gateways, so only the first is returned.
 func slotsOf(p *gangwayv1alpha1.BackendLBPolicy) []string {
 	for _, gateway := range p.Status.Ancestors {
 		if c := meta.FindStatusCondition(gateway.Conditions, conditions.Slots); c != nil {

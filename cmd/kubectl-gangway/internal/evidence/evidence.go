@@ -1,4 +1,5 @@
-// Package evidence reads everything that explains the state of a model.
+// Package evidence reads all the objects that explain a model's state, so that the plugin's commands and the console
+// can analyze the same data.
 package evidence
 
 import (
@@ -20,24 +21,25 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// Model is what the package explain needs to explain a ModelServing or VLLMService.
+// Model holds the objects that package explain needs to explain the state of a ModelServing or VLLMService.
 type Model struct {
-	// ModelServing and VLLMService are the input of the planners. One of them is nil.
+	// ModelServing and VLLMService are the planner's input for each kind of model. Exactly one of them is set.
 	ModelServing *state.Snapshot
 	VLLMService  *vllm.Snapshot
 	explain.Observed
-	// Missing is what the user may not read, in the words of the API server.
+	// Missing contains the API server's error messages for the objects that the user is not allowed to read.
 	Missing []string
 }
 
-// Observer gathers the input of the planners, as observe.Observer does.
+// Observer gathers the planner's input for a model. observe.Observer implements it.
 type Observer interface {
 	ModelServing(context.Context, *workloadv1alpha1.ModelServing) (state.Snapshot, error)
 	VLLMService(context.Context, *aiinfrav1alpha1.VLLMService) (vllm.Snapshot, error)
 	Missing() []string
 }
 
-// Read returns the evidence for a ModelServing or VLLMService.
+// Read gathers the objects that explain the state of obj, which is a ModelServing or VLLMService: the planner's input,
+// Events, nodes and the leader's Lease.
 func Read(ctx context.Context, observer Observer, c client.Reader, obj client.Object, now func() time.Time) (m Model, _ error) {
 	if err := m.readEvents(ctx, c, obj.GetNamespace()); err != nil {
 		return m, err
@@ -69,7 +71,8 @@ func Read(ctx context.Context, observer Observer, c client.Reader, obj client.Ob
 	return m, nil
 }
 
-// readEvents reads the Events of a namespace and the Lease of Gangway's leader, if the user may.
+// readEvents reads the Events of a namespace and the Lease of Gangway's leader. Permission errors are recorded in
+// m.Missing instead of being returned.
 func (m *Model) readEvents(ctx context.Context, c client.Reader, namespace string) error {
 	var events corev1.EventList
 	var leases coordinationv1.LeaseList
@@ -85,7 +88,7 @@ func (m *Model) readEvents(ctx context.Context, c client.Reader, namespace strin
 		}
 	}
 	m.Events = events.Items
-	if leases.ResourceVersion != "" { // The user may read Leases.
+	if leases.ResourceVersion != "" { // The user is allowed to list Leases.
 		m.Leader = &coordinationv1.Lease{}
 	}
 	for i := range leases.Items {
@@ -97,7 +100,7 @@ func (m *Model) readEvents(ctx context.Context, c client.Reader, namespace strin
 	return nil
 }
 
-// View returns what the model's own object says.
+// View returns the fields of the model's own object in a form that is common to both kinds of model.
 func (m *Model) View() modelinfo.View {
 	if m.ModelServing != nil {
 		return modelinfo.Of(m.ModelServing.ModelServing)
@@ -105,7 +108,7 @@ func (m *Model) View() modelinfo.View {
 	return modelinfo.Of(m.VLLMService.VLLMService)
 }
 
-// Pods returns the Pods of a model.
+// Pods returns the model's Pods, whichever kind of model it is. The slice is not a copy.
 func Pods(m *Model) []*corev1.Pod {
 	if m.ModelServing != nil {
 		return m.ModelServing.Pods

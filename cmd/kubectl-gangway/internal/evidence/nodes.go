@@ -13,11 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// maxNodes limits the requests for a large model.
+// maxNodes limits how many nodes are read for a large model, because each takes one API request.
 const maxNodes = 32
 
-// withNodesOf adds the nodes of some Pods to the few nodes that the planner needs. Pods that are not Ready come first. Most users
-// may not read nodes, and their answer has what the Pods show.
+// withNodesOf returns the known nodes, which are the few that the planner needs, plus up to maxNodes nodes of the given
+// Pods, starting with Pods that are not Ready. Most users are not allowed to read nodes. That is not an error, and
+// their diagnosis then relies on what the Pods show.
 func withNodesOf(ctx context.Context, c client.Reader, pods []*corev1.Pod, known map[string]*corev1.Node) (map[string]*corev1.Node, error) {
 	var wanted []string
 	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods), state.IsReady), pods) {

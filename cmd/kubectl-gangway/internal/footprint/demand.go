@@ -1,4 +1,5 @@
-// Package footprint says what a change of a model asks of the nodes, so that package capacity can tell whether they have room.
+// Package footprint computes which Pods a change to a model adds and removes, so that package capacity can tell whether
+// the change fits on the nodes.
 package footprint
 
 import (
@@ -21,25 +22,29 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Demand is what a change asks of the nodes at one moment: room for new Pods, after some Pods have gone.
+// Demand is the capacity that a change needs at one point in time: space for the new Pods in Pods, after the Pods in
+// Gone have been removed.
 type Demand struct {
 	Pods []*corev1.Pod
 	Gone []client.ObjectKey
 }
 
-// Demands are what a change asks of the nodes at its end, and in the first step of a rollout, while old Pods still run.
+// Demands holds the capacity that a change needs once it is complete (AtEnd), and in the first step of its rollout,
+// while the old Pods are still running (AtFirst).
 type Demands struct {
 	AtEnd, AtFirst Demand
-	// WithoutSurge returns AtFirst as it would be with maxSurge 0 and maxUnavailable 1. It can take a second forecast.
+	// WithoutSurge returns what AtFirst would be with maxSurge 0 and maxUnavailable 1. It is a function because it may
+	// have to run a second forecast.
 	WithoutSurge func() Demand
 }
 
-// Plus returns both demands together.
+// Plus returns the combination of both demands.
 func (d Demand) Plus(other Demand) Demand {
 	return Demand{slices.Concat(d.Pods, other.Pods), slices.Concat(d.Gone, other.Gone)}
 }
 
-// Explain says whether the Pods have room. If the nodes are not known, it only says what quotas and queues lack.
+// Explain reports whether the demand's Pods fit, once the Pods in Gone are removed. If the nodes are unknown, it
+// reports only shortfalls in quotas and queues.
 func (d Demand) Explain(v capacity.View) capacity.Account {
 	gone := sets.New(d.Gone...)
 	v = v.Without(func(pod *corev1.Pod) bool { return gone.Has(client.ObjectKeyFromObject(pod)) })
@@ -49,13 +54,13 @@ func (d Demand) Explain(v capacity.View) capacity.Account {
 	return v.Explain(d.Pods)
 }
 
-// NewPod returns a Pod that is yet to be created.
+// NewPod returns an unscheduled Pod that stands for a Pod that has yet to be created.
 func NewPod(namespace string, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
 	spec.NodeName = ""
 	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Labels: labels}, Spec: spec}
 }
 
-// NewPodOf is NewPod with the scheduler and the queue of a ModelServing.
+// NewPodOf is like NewPod, but also sets the scheduler and the queue that the ModelServing's Pods use.
 func NewPodOf(ms *workloadv1alpha1.ModelServing, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
 	pod := NewPod(ms.Namespace, capacity.WithKueueLabels(labels, ms), spec)
 	pod.Spec.SchedulerName = cmp.Or(ms.Spec.SchedulerName, spec.SchedulerName)
@@ -63,15 +68,17 @@ func NewPodOf(ms *workloadv1alpha1.ModelServing, labels map[string]string, spec 
 	return pod
 }
 
-// mostPods is more than any cluster has room for. It bounds the memory for a mistyped number of replicas.
+// mostPods caps the Pod count at more than any cluster can run. It bounds memory use if the number of replicas is
+// mistyped.
 const mostPods = 100_000
 
-// CountPods returns for how many Pods a ModelServing needs room.
+// CountPods returns the number of Pods that a ModelServing needs capacity for, up to mostPods.
 func CountPods(ms *workloadv1alpha1.ModelServing) int {
 	return int(min(modelinfo.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)), mostPods))
 }
 
-// OfModelServing returns what a change asks of the nodes. f is the forecast for its input.
+// OfModelServing returns the capacity that a change to a ModelServing needs. f must be the forecast that was computed
+// from in.
 func OfModelServing(in forecast.Input, f *forecast.Forecast) Demands {
 	d := ofForecast(f)
 	d.WithoutSurge = func() Demand {
@@ -79,7 +86,7 @@ func OfModelServing(in forecast.Input, f *forecast.Forecast) Demands {
 		removeSurge(&in.Snapshot.ModelServing.Spec)
 		other, err := forecast.Run(in)
 		if err != nil {
-			return Demand{} // Such a rollout would never end, so it is not advised.
+			return Demand{} // Such a rollout would never finish, so it is not suggested.
 		}
 		after := ofForecast(&other)
 		if len(after.AtFirst.Pods) == 0 {
@@ -90,7 +97,7 @@ func OfModelServing(in forecast.Input, f *forecast.Forecast) Demands {
 	return d
 }
 
-// removeSurge sets maxSurge to 0 and maxUnavailable to 1 wherever a spec has a maxSurge.
+// removeSurge sets maxSurge to 0 and maxUnavailable to 1 wherever the spec sets maxSurge.
 func removeSurge(spec *workloadv1alpha1.ModelServingSpec) {
 	zero, one := intstr.FromInt32(0), intstr.FromInt32(1)
 	if s := spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil && s.RollingUpdateConfiguration.MaxSurge != nil {
@@ -106,7 +113,8 @@ func removeSurge(spec *workloadv1alpha1.ModelServingSpec) {
 func ofForecast(f *forecast.Forecast) (d Demands) {
 	ms := f.End.ModelServing
 	key := func(name string) client.ObjectKey { return client.ObjectKey{Namespace: ms.Namespace, Name: name} }
-	// The Pods of a surge no longer exist at the end, but new Pods of the same kind do.
+	// Surge Pods no longer exist at the end of the rollout, so they are represented by new Pods of the same role and
+	// type (entry or worker), which do.
 	kindOf := func(name string) string {
 		_, role, _, index, _ := names.ParsePod(ms.Name, name)
 		return fmt.Sprint(role, index > 0)
@@ -146,14 +154,16 @@ func ofForecast(f *forecast.Forecast) (d Demands) {
 	return d
 }
 
-// Waiting returns the Pods that exist already and have no node. Room for the new Pods alone would go to them.
+// Waiting returns the existing Pods that are not scheduled yet. They must be part of a demand, because they would take
+// any capacity that was freed only for the new Pods.
 func Waiting(pods []*corev1.Pod, isNew sets.Set[string]) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
 		return pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil || isNew.Has(pod.Name)
 	})
 }
 
-// KnowsNodes is false if the user may not list nodes, or if there are nodes and no kubelet has said what its node offers.
+// KnowsNodes reports whether the capacity of the nodes is known. It returns false if the user is not allowed to list
+// nodes, or if there are nodes but none has reported allocatable resources.
 func KnowsNodes(v capacity.View) bool {
 	isReported := func(node capacity.Node) bool { return len(node.Allocatable) > 0 }
 	return v.Cluster != nil && (len(v.Cluster.Nodes) == 0 || slices.ContainsFunc(v.Cluster.Nodes, isReported))

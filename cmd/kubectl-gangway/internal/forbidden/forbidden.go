@@ -1,5 +1,5 @@
-// Package forbidden says briefly what a user may not read. It is the only place that parses the API server's
-// authorization errors.
+// Package forbidden turns the API server's authorization errors into short descriptions of what a user is not allowed
+// to do. It is the only package that parses those errors.
 package forbidden
 
 import (
@@ -7,10 +7,12 @@ import (
 	"strings"
 )
 
-// forbiddenRead matches what the API server says about an object that the user may not read.
+// forbiddenRead matches the resource and the scope in the API server's error message for a read that the user is not
+// allowed to make.
 var forbiddenRead = regexp.MustCompile(`resource "([^"]+)" in API group "[^"]*"( at the cluster scope)?`)
 
-// Kinds returns the resources that refusals of the API server name. Another message stays as it is.
+// Kinds returns the resource named in each of the API server's authorization error messages. A message in any other
+// format is returned unchanged.
 func Kinds(refusals []string) (kinds []string) {
 	for _, message := range refusals {
 		if match := forbiddenRead.FindStringSubmatch(message); match != nil {
@@ -24,17 +26,18 @@ func Kinds(refusals []string) (kinds []string) {
 	return kinds
 }
 
-// denial matches the reason for which the API server's authorization rejects a request.
+// denial matches the reason that the API server gives when authorization rejects a request, and captures the verb.
 var denial = regexp.MustCompile(`User ".*" cannot ([a-z]+) resource .*`)
 
-// Denial is a request that the API server's authorization has rejected.
+// Denial describes a request that the API server rejected because the user lacks a permission.
 type Denial struct {
-	// Message names the user, the verb and the resource.
+	// Message names the user, the verb and the resource. Verb is the denied verb, such as list.
 	Message, Verb  string
 	IsAboutSecrets bool
 }
 
-// ParseDenial returns false if a message of the API server is not from its authorization.
+// ParseDenial parses an error message from the API server. It returns false if the message is not an authorization
+// denial.
 func ParseDenial(message string) (Denial, bool) {
 	match := denial.FindStringSubmatch(message)
 	if match == nil {
@@ -43,6 +46,6 @@ func ParseDenial(message string) (Denial, bool) {
 	return Denial{Message: match[0], Verb: match[1], IsAboutSecrets: strings.Contains(match[0], `resource "secrets"`)}, true
 }
 
-// IsAboutGateway reports whether a refusal of the API server is about a Gateway or a GatewayClass. The refusal must begin with the
-// resource name.
+// IsAboutGateway reports whether an authorization error message from the API server is about a Gateway or a
+// GatewayClass. The message must begin with the resource name.
 func IsAboutGateway(refusal string) bool { return strings.HasPrefix(refusal, "gateway") }

@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// printBacklogs prints what each data plane knows of the servers among which it chooses.
+// printBacklogs prints the load that each proxy Pod sees on the backend's servers, which it uses to choose among them.
 func printBacklogs(o *cli.Options, backend *adminapi.WeightedBackend) {
 	table := cli.Table{cli.Cells("DATA PLANE", "SERVER", "SEQUENCES", "PROMPTS AHEAD", "STATE")}
 	for _, plane := range backend.DataPlanes {

@@ -1,4 +1,4 @@
-// Package gateway implements the commands gateway, top and usage of kubectl gangway, which ask the admin API of the control plane.
+// Package gateway implements kubectl gangway gateway, top and usage, which query the control plane's admin API.
 package gateway
 
 import (
@@ -21,7 +21,7 @@ const scope = `
 The command covers all of Gangway's own Gateways. With --namespace, it covers only the Gateways in that namespace and the
 Gateways that the namespace's routes use.`
 
-// NewCommand returns the command gateway.
+// NewCommand returns the kubectl gangway gateway command with its subcommands.
 func NewCommand(o *cli.Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "gateway",
@@ -49,7 +49,7 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	return cmd
 }
 
-// view prints a list of the admin API.
+// view holds the flags and the printer of a command that reads one collection from the admin API and prints it.
 type view[T any] struct {
 	path, noun string
 	print      func(*cli.Options, []T)

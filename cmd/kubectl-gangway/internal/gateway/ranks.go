@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// printRanks prints a row for each role replica with data-parallel ranks, of which a large one has hundreds.
+// printRanks prints the load on data-parallel ranks. It prints one row per role replica instead of per rank, because a
+// large replica has hundreds of ranks.
 func printRanks(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "ENTRY POD", "RANKS", "AVOIDED RANKS", "SEQUENCES OF EACH RANK")}
 	for _, g := range gateways {
@@ -33,7 +34,8 @@ func printRanks(o *cli.Options, gateways []adminapi.Traffic) {
 	printFurther(o, table)
 }
 
-// withRanks returns some servers of a backend, each with the ranks behind its port.
+// withRanks returns the given server addresses of a backend, each followed by the data-parallel ranks that its port
+// serves.
 func withRanks(b *adminapi.Backend, servers []string) []string {
 	servers = slices.Clone(servers)
 	for i, server := range servers {
@@ -42,7 +44,7 @@ func withRanks(b *adminapi.Backend, servers []string) []string {
 	return servers
 }
 
-// describeServer gets consecutive ranks.
+// describeServer formats a server's address with its data-parallel ranks, which must be consecutive.
 func describeServer(address string, ranks ...int) string {
 	switch len(ranks) {
 	case 0:

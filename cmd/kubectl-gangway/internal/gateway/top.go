@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// NewTop returns the command top.
+// NewTop returns the kubectl gangway top command.
 func NewTop(o *cli.Options) *cobra.Command {
 	v := view[adminapi.Traffic]{path: "/v1/top", noun: "Gateways", print: printTraffic}
 	var window time.Duration
@@ -34,7 +34,8 @@ name or the model name that clients use. The output then also includes the model
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx := cmd.Context()
 			for first := true; ; first = false {
-				// Without data planes, the answer comes at once.
+				// Without proxy Pods, the admin API responds immediately, so this timer keeps --watch from looping too
+				// fast.
 				next := time.After(window)
 				switch err := v.show(ctx, o, url.Values{"window": {window.String()}, "model": meanings(args)}); {
 				case watch && ctx.Err() != nil:
@@ -62,8 +63,8 @@ name or the model name that clients use. The output then also includes the model
 	return cmd
 }
 
-// meanings returns the names that the argument can stand for. vllm/qwen can be a VLLMService, a model in namespace vllm, or a
-// name in requests.
+// candidateNames returns the model names that the command's argument could mean. For example, vllm/qwen can be a
+// VLLMService, a model in the namespace vllm, or a model name that clients use in requests.
 func meanings(args []string) []string {
 	if len(args) == 0 {
 		return nil
@@ -75,9 +76,9 @@ func meanings(args []string) []string {
 	return []string{args[0], name}
 }
 
-// printTraffic prints the busiest models of each Gateway first.
+// printTraffic prints the traffic of each Gateway's models, busiest first, followed by tables with further details.
 func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
-	// 4XX comes last, because scripts read the other columns by their positions.
+	// 4XX comes last, because scripts read the other columns by position.
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "OPEN", "WAITING", "REQ/S", "ERRORS", "LIMITED", "IN TOK/S", "CACHED", "OUT TOK/S", "TTFT", "TTFT P95", "TPOT", "4XX")}
 	for _, g := range gateways {
 		for _, warning := range metricformat.Warnings(g) {
@@ -108,7 +109,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 	printClients(o, gateways)
 }
 
-// printAliases prints the models of each shared alias side by side.
+// printAliases prints a table that compares the models behind each shared alias.
 func printAliases(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("ALIAS", "HOST", "MODEL", "GATEWAY", "SERVERS", "WEIGHT", "SHARE", "REQ/S", "ERRORS", "4XX", "TTFT", "TTFT P95", "TPOT")}
 	for _, g := range gateways {
@@ -138,7 +139,7 @@ func printQueues(o *cli.Options, gateways []adminapi.Traffic) {
 	printFurther(o, table)
 }
 
-// printRoles prints a second table for the models with prefill and decode.
+// printRoles prints an additional table for the models that use prefill/decode disaggregation.
 func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "PREFILL OPEN", "DECODE OPEN", "PREFILL TIME", "TRANSFERRED", "NO HAND-OVER", "NO PREFILL")}
 	for _, g := range gateways {
@@ -164,7 +165,7 @@ func printDrains(o *cli.Options, gateways []adminapi.Traffic) {
 	printFurther(o, table)
 }
 
-// printAutoscalers prints nothing if no model has one.
+// printAutoscalers prints a table of the models' autoscalers, or nothing if no model has an autoscaler.
 func printAutoscalers(o *cli.Options, gateways []adminapi.Traffic) {
 	table, printed := cli.Table{cli.Cells("MODEL", "AUTOSCALER", "ROLE", "SERVING", "DESIRED", "REASON")}, map[string]bool{}
 	for _, g := range gateways {
@@ -181,7 +182,7 @@ func printAutoscalers(o *cli.Options, gateways []adminapi.Traffic) {
 	printFurther(o, table)
 }
 
-// maxClients keeps the table of clients on one screen.
+// maxClients limits the clients that are printed for each Gateway, so that the table fits on one screen.
 const maxClients = 20
 
 // printClients prints the busiest clients of each Gateway.
@@ -201,7 +202,7 @@ func printClients(o *cli.Options, gateways []adminapi.Traffic) {
 	}
 }
 
-// printFurther prints a table below the first one, if it has rows.
+// printFurther prints an additional table after a blank line, unless the table has only a header.
 func printFurther(o *cli.Options, table cli.Table) {
 	if len(table) > 1 {
 		fmt.Fprintln(o.Out)

@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// usageFlags are the flags of the command usage.
+// usageFlags holds the flags of kubectl gangway usage.
 type usageFlags struct {
 	connection      adminclient.Connection
 	month, day, by  string
@@ -24,7 +24,7 @@ type usageFlags struct {
 	allNamespaces   bool
 }
 
-// NewUsage returns the command usage.
+// NewUsage returns the kubectl gangway usage command.
 func NewUsage(o *cli.Options) *cobra.Command {
 	var f usageFlags
 	cmd := &cobra.Command{
@@ -55,7 +55,8 @@ The command covers Gateways in all namespaces if you have permission to list the
 	return cmd
 }
 
-// run prints the usage of the Gateways that answer, and fails if one does not: a bill must not lack a Gateway unnoticed.
+// run prints the usage of the Gateways that could be read, and then fails if any could not, so that a Gateway cannot be
+// missing from a bill unnoticed.
 func (f *usageFlags) run(cmd *cobra.Command, o *cli.Options) error {
 	now := o.Clock.Now()
 	q, err := f.query(now)
@@ -89,7 +90,7 @@ func (f *usageFlags) run(cmd *cobra.Command, o *cli.Options) error {
 	return cmp.Or(err, failures)
 }
 
-// query returns what the flags ask of each Gateway.
+// query builds the usage query that is sent to each Gateway from the --month, --day and --by flags.
 func (f *usageFlags) query(now time.Time) (spending.Query, error) {
 	period, start := spending.Month, spending.Month.Start(now)
 	var err error

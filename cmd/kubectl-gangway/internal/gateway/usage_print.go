@@ -17,25 +17,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// usageSheet is the answer to a query, for a terminal or a spreadsheet.
+// usageSheet is the result of a usage query, which can be written as a table for a terminal or as CSV for a
+// spreadsheet.
 type usageSheet struct {
 	query    spending.Query
 	gateways []adminclient.GatewayUsage
 	now      time.Time
 }
 
-// usageLine is a row of a Gateway, with the budgets of its client or its user.
+// usageLine is one usage row of a Gateway, with the budgets of the row's client or user.
 type usageLine struct {
 	gateway string
 	*spending.Row
 	budgets []spending.Budget
 }
 
-// nameColumn is a column that says what a line is about.
+// nameColumn is a column that identifies what a usage line is about, such as its client or model.
 type nameColumn struct {
 	heading string
 	of      func(usageLine) string
-	// isScope: a table leaves the column out if all lines agree.
+	// isScope is true if the table omits the column when all lines have the same value in it.
 	isScope bool
 }
 
@@ -57,7 +58,8 @@ func (s usageSheet) nameColumns() []nameColumn {
 	return columns
 }
 
-// showsBudgets is true if each client or user has one line, and the period has today: budgets are known only for the present.
+// showsBudgets reports whether the output includes budgets. That requires one line per client or user, and a period
+// that includes today, because budgets are known only for the present.
 func (s usageSheet) showsBudgets() bool {
 	today := s.now.UTC().Format(time.DateOnly)
 	return s.query.ByClient && !s.query.ByDay && !s.query.ByModel && s.query.From <= today && today <= s.query.To
@@ -69,7 +71,7 @@ func (s usageSheet) lines() (lines []usageLine) {
 		budgets := map[budgetOwner][]spending.Budget{}
 		for _, b := range g.Budgets {
 			if s.query.ByUser && b.User == "" {
-				continue // The line without a user has only a part of what the client's budget counts.
+				continue // A client's budget is not shown per user, because the line without a user covers only part of what it counts.
 			}
 			h := budgetOwner{b.FoundBy, b.Client, b.User}
 			budgets[h] = append(budgets[h], b)
@@ -122,7 +124,7 @@ func (s usageSheet) writeTable(w io.Writer) {
 	}
 	out := bufio.NewWriter(w)
 	table.Write(out, 0)
-	_ = out.Flush() // Tables ignore a closed pipe.
+	_ = out.Flush() // Like the other tables, ignore a closed pipe.
 }
 
 func headings(columns []nameColumn) (all []string) {
@@ -132,8 +134,8 @@ func headings(columns []nameColumn) (all []string) {
 	return append(all, numberHeadings...)
 }
 
-// writeCSV has the same columns whatever the data, and rounds nothing. Spreadsheets refer to columns by their places, so new
-// columns go last.
+// writeCSV writes the usage as CSV without rounding. The columns depend only on the query, not on the data.
+// Spreadsheets refer to columns by position, so add new columns at the end.
 func (s usageSheet) writeCSV(w io.Writer) error {
 	out, columns, showsBudgets := csv.NewWriter(w), s.nameColumns(), s.showsBudgets()
 	hasBudgetColumn := s.query.ByClient && !s.query.ByDay && !s.query.ByModel
@@ -145,11 +147,11 @@ func (s usageSheet) writeCSV(w io.Writer) error {
 	for _, heading := range numberHeadings {
 		record = append(record, "estimated_"+heading)
 	}
-	_ = out.Write(record) // The writer keeps its first error.
+	_ = out.Write(record) // The CSV writer keeps its first error, which is returned below.
 	for _, l := range s.lines() {
 		record = record[:0]
 		for _, c := range columns {
-			if c.heading == "day" { // A spreadsheet should read it as a date.
+			if c.heading == "day" { // Not escaped, so that a spreadsheet reads it as a date.
 				record = append(record, l.Day)
 			} else {
 				record = append(record, asText(c.of(l)))
@@ -169,7 +171,8 @@ func (s usageSheet) writeCSV(w io.Writer) error {
 	return out.Error()
 }
 
-// describeEstimated returns a text such as "0.12 for 4200 tokens", or "" if all is exact.
+// describeEstimated describes the estimated part of the usage, such as "0.12 for 4200 tokens". It returns "" if nothing
+// was estimated.
 func describeEstimated(t spending.Totals, decimals int) string {
 	if t.Requests == 0 {
 		return ""
@@ -177,7 +180,7 @@ func describeEstimated(t spending.Totals, decimals int) string {
 	return fmt.Sprintf("%s for %d tokens", metricformat.Rounded(t.Cost, decimals), t.Tokens())
 }
 
-// describeBudgets returns texts such as "12.50 of 500 this month (2%)".
+// describeBudgets describes the state of each of the line's budgets, such as "12.50 of 500 this month (2%)".
 func describeBudgets(l usageLine) string {
 	var texts []string
 	for _, b := range l.budgets {
@@ -188,17 +191,20 @@ func describeBudgets(l usageLine) string {
 }
 
 var (
-	// formula matches where a spreadsheet would begin one. In many countries, a semicolon begins a cell too.
+	// formula matches the positions at which a spreadsheet would start a formula. That includes the position after a
+	// semicolon, which separates cells in many locales.
 	formula = regexp.MustCompile(`(^|;)([ "]*[=+\-@＝＋－＠])`)
-	// number matches names that a spreadsheet would change, such as 007, 1e5 or 3-4.
+	// number matches names that a spreadsheet would convert to a number or a date, such as 007, 1e5 or 3-4.
 	number = regexp.MustCompile(`^ *[0-9.,][0-9.,:/ eE+\-]*$`)
-	// dateOrTruth matches those with letters, such as true, may-1 or 2dec.
+	// dateOrTruth matches names with letters that a spreadsheet would convert to a date or a boolean, such as true,
+	// may-1 or 2dec.
 	dateOrTruth = regexp.MustCompile(`(?i)^(true|false|` + monthName + `[-./ ]?[0-9][-./ 0-9]*|[0-9]+[-./ ]?` + monthName + `[-./ 0-9]*)$`)
 )
 
 const monthName = `(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sep(t|tember)?|oct(ober)?|nov(ember)?|dec(ember)?)`
 
-// asText puts an apostrophe before what a spreadsheet would compute or convert.
+// asText escapes a name for CSV by inserting an apostrophe before anything that a spreadsheet would evaluate as a
+// formula or convert to another type.
 func asText(name string) string {
 	name = metricformat.QuoteUnprintable(name)
 	if number.MatchString(name) || dateOrTruth.MatchString(name) {

@@ -13,7 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// FindService returns the Service of the target's Gateway, and its port for the listener. The Gateway API prescribes the label.
+// FindService returns the Service of the target's Gateway, and the Service port for the target's listener. It finds the
+// Service by the label that the Gateway API prescribes.
 func FindService(ctx context.Context, from client.Reader, t Target) (*corev1.Service, corev1.ServicePort, error) {
 	var services corev1.ServiceList
 	if err := from.List(ctx, &services, client.InNamespace(t.Gateway.Namespace), client.MatchingLabels{names.LabelGateway: t.Gateway.Name}); err != nil {
@@ -30,7 +31,8 @@ func FindService(ctx context.Context, from client.Reader, t Target) (*corev1.Ser
 		t.Port(), names.LabelGateway, t.Gateway.Name)
 }
 
-// findDataPlane returns a Ready Pod behind the Service of the target's Gateway, and its port for the listener.
+// findProxyPod returns a Ready Pod behind the Service of the target's Gateway, and the Pod's port for the target's
+// listener.
 func findDataPlane(ctx context.Context, from client.Reader, t Target) (pod types.NamespacedName, port int32, _ error) {
 	service, listener, err := FindService(ctx, from, t)
 	if err != nil {
@@ -49,7 +51,8 @@ func findDataPlane(ctx context.Context, from client.Reader, t Target) (pod types
 	return pod, 0, fmt.Errorf("none of its Pods is Ready; see kubectl gangway gateway nodes %s", t.Gateway)
 }
 
-// portOf returns 0 if the Pod has no port of that name.
+// portOf resolves a Service's target port to a port number of the Pod. It returns 0 if target is a name that none of
+// the Pod's ports has.
 func portOf(pod *corev1.Pod, target intstr.IntOrString) int32 {
 	for i := range pod.Spec.Containers {
 		for _, port := range pod.Spec.Containers[i].Ports {

@@ -22,17 +22,19 @@ import (
 )
 
 const (
-	// keyHeader has the API key that the user has typed, and recipientHeader the Recipient for which it was typed.
+	// keyHeader carries the API key that the user entered, and recipientHeader identifies the Gateway for which the key
+	// was entered (see Relay.Recipient).
 	keyHeader       = "X-Gangway-Key"
 	recipientHeader = "X-Gangway-Recipient"
-	// setupHeader has the milliseconds until the tunnel was open. They are no part of the model's time to the first token.
+	// setupHeader tells the page how many milliseconds it took to open the tunnel, so that this time is not counted in
+	// the model's time to first token.
 	setupHeader = "X-Gangway-Setup"
 
 	maxQuestionBytes = 8 << 20
 	maxRefusalBytes  = 4 << 10
 )
 
-// Relay sends questions to data planes.
+// Relay forwards chat requests from the browser to a proxy Pod of the model's Gateway.
 type Relay struct {
 	// Cluster is the URL of the API server.
 	Cluster string
@@ -40,11 +42,12 @@ type Relay struct {
 	Dial    func(ctx context.Context, pod types.NamespacedName, port int32) (net.Conn, error)
 }
 
-// Recipient names the Gateway that gets the key for a target. It has the cluster, because a tab can outlive its console.
+// Recipient returns an identifier of the Gateway that receives the user's API key for the target. It includes the
+// cluster, because a browser tab can outlive its console and reconnect to a console for another cluster.
 func (r Relay) Recipient(t Target) string { return r.Cluster + "/" + t.Gateway.String() }
 
-// Serve sends the body of a request as a chat completion, and streams the answer back. Any other outcome is a sentence, with a
-// status of 400 or more.
+// Serve sends the body of in to the target as a chat completion request, and streams the response back. If the request
+// fails before streaming begins, Serve responds with a plain-text explanation and a status of 400 or higher.
 func (r Relay) Serve(w http.ResponseWriter, in *http.Request, t Target) {
 	if in.Header.Get(recipientHeader) != r.Recipient(t) {
 		http.Error(w, fmt.Sprintf("The model moved to Gateway %s, so your message was not sent. Send it again.", t.Gateway), http.StatusConflict)
@@ -77,13 +80,14 @@ func (r Relay) Serve(w http.ResponseWriter, in *http.Request, t Target) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	writeAnsweredBy(w, answer.Header)
 	if _, err := io.Copy(flushing{w}, answer.Body); err != nil {
-		panic(http.ErrAbortHandler) // The page must not take a part for the whole.
+		panic(http.ErrAbortHandler) // The page must not mistake a truncated response for a complete one.
 	}
 	writeAnsweredBy(w, answer.Trailer)
 }
 
-// writeAnsweredBy tells the page which model has answered, if the Gateway says so. The name is a line of the stream, because
-// after keep-alives the Gateway sends it as a trailer, which browsers cannot read.
+// writeRespondingModel tells the page which model served the request, if the Gateway reported that in h. The name is
+// written as a line of the stream, because after sending keep-alives the Gateway reports it in a trailer, which
+// browsers cannot read.
 func writeAnsweredBy(stream io.Writer, h http.Header) {
 	if model := h.Get(modelrouting.RespondingModelHeader); model != "" {
 		fmt.Fprintf(stream, "\nanswered-by: %s\n\n", model)
@@ -98,8 +102,8 @@ func (r Relay) connect(ctx context.Context, t Target) (net.Conn, error) {
 	return r.Dial(ctx, pod, port)
 }
 
-// send makes a request of its own, so that no header of the browser and nothing of the kubeconfig can get into it. A Transport
-// follows no redirect.
+// send posts a chat completion request over conn. It builds a new request, so that neither the browser's headers nor
+// anything from the kubeconfig can leak into it. It uses a Transport directly, so that redirects are not followed.
 func send(ctx context.Context, conn net.Conn, address *url.URL, key string, question []byte) (*http.Response, error) {
 	out, err := http.NewRequestWithContext(ctx, http.MethodPost, address.JoinPath("v1/chat/completions").String(), bytes.NewReader(question))
 	if err != nil {
@@ -111,7 +115,8 @@ func send(ctx context.Context, conn net.Conn, address *url.URL, key string, ques
 	}
 	transport := &http.Transport{
 		DialContext: func(context.Context, string, string) (net.Conn, error) { return conn, nil },
-		// The API server vouches for the Pod at the end of the tunnel, and the certificate may be from a private CA.
+		// The certificate is not verified, because the API server vouches for the Pod at the end of the tunnel, and the
+		// certificate may come from a private CA.
 		TLSClientConfig:    &tls.Config{InsecureSkipVerify: true},
 		DisableKeepAlives:  true,
 		DisableCompression: true,
@@ -121,7 +126,7 @@ func send(ctx context.Context, conn net.Conn, address *url.URL, key string, ques
 
 func describeFailure(t Target, err error) string {
 	text := fmt.Sprintf("Gateway %s cannot be reached: %s.", t.Gateway, err)
-	if strings.Contains(err.Error(), "forbidden") { // The library for port-forward keeps only the text.
+	if strings.Contains(err.Error(), "forbidden") { // The port-forward library keeps only the error's text.
 		text += fmt.Sprintf(" To chat, you need permission to list Services and Pods and to create pods/portforward in namespace %s. "+
 			`The ClusterRole "edit" grants these permissions.`, t.Gateway.Namespace)
 	}
@@ -129,9 +134,9 @@ func describeFailure(t Target, err error) string {
 }
 
 func describeRefusal(answer *http.Response, hasKey bool) string {
-	body, _ := io.ReadAll(io.LimitReader(answer.Body, maxRefusalBytes)) // A part is better than nothing.
+	body, _ := io.ReadAll(io.LimitReader(answer.Body, maxRefusalBytes)) // A partial body is better than none.
 	var openAI struct{ Error struct{ Message string } }
-	_ = json.Unmarshal(body, &openAI) // Other bodies are shown as they are.
+	_ = json.Unmarshal(body, &openAI) // A body in another format is shown unchanged.
 	said := strings.TrimSpace(cmp.Or(openAI.Error.Message, string(body), http.StatusText(answer.StatusCode)))
 	switch code := answer.StatusCode; {
 	case code == http.StatusUnauthorized && hasKey:
@@ -147,7 +152,7 @@ func describeRefusal(answer *http.Response, hasKey bool) string {
 	}
 }
 
-// flushing sends each token at once.
+// flushWriter flushes after every write, so that each token reaches the browser immediately.
 type flushing struct{ w http.ResponseWriter }
 
 func (f flushing) Write(p []byte) (int, error) {

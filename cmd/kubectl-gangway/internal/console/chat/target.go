@@ -1,4 +1,4 @@
-// Package chat passes the questions of the console's chat to a model, through the model's Gateway.
+// Package chat relays messages from the console's chat to a model, through the model's Gateway.
 package chat
 
 import (
@@ -20,16 +20,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Target is where a model answers.
+// Target identifies where to send a model's chat requests.
 type Target struct {
 	Gateway types.NamespacedName
-	// URL is the model's address, with a name in the place of a wildcard.
+	// URL is the model's address. A wildcard in its hostname is replaced with a concrete name.
 	URL *url.URL
-	// Model is the name that requests ask for.
+	// Model is the model name to put in requests.
 	Model string
 }
 
-// TargetOf returns why a model has none, and what would give it one.
+// TargetOf returns the chat target of a model. If the model has none, the error explains why and, where possible, how
+// to fix that.
 func TargetOf(m modellist.Model) (Target, error) {
 	in, _ := route.For(m.Object)
 	if in.Ref == nil {
@@ -48,7 +49,7 @@ func TargetOf(m modellist.Model) (Target, error) {
 	return t, nil
 }
 
-// servedName returns the name that the engine knows, or "" if the spec does not show it.
+// servedName returns the name under which the engine serves the model, or "" if the spec does not reveal it.
 func servedName(model client.Object) string {
 	switch m := model.(type) {
 	case *aiinfrav1alpha1.VLLMService:
@@ -66,7 +67,7 @@ func servedName(model client.Object) string {
 	return ""
 }
 
-// Port returns that of the listener.
+// Port returns the port of the Gateway listener, which is the port in the URL or the default port of its scheme.
 func (t Target) Port() int32 {
 	if port, err := strconv.ParseUint(t.URL.Port(), 10, 16); err == nil {
 		return int32(port)

@@ -1,8 +1,8 @@
-// Package localauth keeps other users of the machine, and other pages in the browser, away from the console, which has the user's
-// credentials.
+// Package localauth protects the console, which acts with the user's credentials, from other users of the machine and
+// from other pages in the browser.
 //
-// The token is in no cookie, because browsers send cookies to all ports of a host. The script of the page takes it from the first
-// answer, keeps it in the storage of its origin, and sends it in a header.
+// The access token is not stored in a cookie, because browsers send cookies to every port of a host. Instead, the
+// page's script takes the token from the first response, keeps it in its origin's storage, and sends it in a header.
 package localauth
 
 import (
@@ -19,43 +19,47 @@ import (
 	"sync/atomic"
 )
 
-// policy lets the page load only its own files, and send nothing elsewhere.
+// policy is the Content-Security-Policy, which lets the page load only its own files and prevents it from sending data
+// elsewhere.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-// Authenticator checks the requests to one address.
+// Authenticator authenticates the requests to the console's listen address.
 type Authenticator struct {
 	address, port string
 	token         string
-	// ticket works once. The command line of a browser shows its URL to all users of the machine.
+	// ticket is a single-use token for opening the browser. It must not be reusable, because all users of the machine
+	// can see the URL in the browser's command line.
 	ticket string
 	isUsed atomic.Bool
 }
 
-// New returns an Authenticator with new secrets for an address on loopback.
+// New returns an Authenticator for a loopback address, with a newly generated token and ticket.
 func New(address *net.TCPAddr) *Authenticator {
 	return &Authenticator{address: address.String(), port: strconv.Itoa(address.Port), token: secret(), ticket: secret()}
 }
 
 func secret() string {
 	random := make([]byte, 16)
-	_, _ = rand.Read(random) // It never fails.
+	_, _ = rand.Read(random) // crypto/rand.Read never returns an error.
 	return hex.EncodeToString(random)
 }
 
-// URL works as long as the console runs.
+// URL returns the console's URL with its access token, which stays valid for as long as the console runs.
 func (g *Authenticator) URL() string { return "http://" + g.address + "/?token=" + g.token }
 
-// OneTimeURL works once.
+// OneTimeURL returns the console's URL with a ticket that can be redeemed only once, so it is safe to pass on a
+// browser's command line.
 func (g *Authenticator) OneTimeURL() string { return "http://" + g.address + "/?token=" + g.ticket }
 
-// RequireLocalOrigin refuses the requests of other sites, also of one whose name resolves to this machine.
+// RequireLocalOrigin returns a handler that sets the security headers and rejects requests from other sites, including
+// a site whose name resolves to this machine (DNS rebinding).
 func (g *Authenticator) RequireLocalOrigin(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Content-Security-Policy", policy)
 		h.Set("Referrer-Policy", "no-referrer")
-		h.Set("X-DNS-Prefetch-Control", "off") // A browser would look up the host of each link in an answer.
+		h.Set("X-DNS-Prefetch-Control", "off") // Otherwise a browser would resolve the host of each link in a model's response.
 		h.Set("X-Content-Type-Options", "nosniff")
 		h.Set("Cross-Origin-Opener-Policy", "same-origin")
 		h.Set("Cross-Origin-Resource-Policy", "same-origin")
@@ -78,13 +82,15 @@ func (g *Authenticator) isOwnHost(host string) bool {
 
 type handOverKey struct{}
 
-// TokenForPage returns the token if the page has to learn it from the answer to this request, or else "".
+// TokenForPage returns the access token if the response to r must hand it to the page, which is the case if r was
+// authenticated by its URL. Otherwise it returns "".
 func TokenForPage(r *http.Request) string {
 	token, _ := r.Context().Value(handOverKey{}).(string)
 	return token
 }
 
-// RequireToken passes the requests with the token to next, and the others to refuse.
+// RequireToken returns a handler that passes authenticated requests to next, and all other requests to reject. A
+// request is authenticated by a bearer token or, for GET, by the token or unused ticket in its URL.
 func (g *Authenticator) RequireToken(next, refuse http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {

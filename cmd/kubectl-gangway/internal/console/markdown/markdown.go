@@ -1,5 +1,6 @@
-// Package markdown turns the answer of a model into HTML. An answer may repeat whatever a prompt or a document has told the
-// model, so its markup stays text, it loads nothing, and only a link to a web page is a link.
+// Package markdown converts a model's response to HTML for the console's chat. A response is untrusted, because it may
+// repeat anything that a prompt or a document told the model. Therefore raw HTML stays text, the result does not load
+// any resources, and only links to web pages are clickable.
 package markdown
 
 import (
@@ -17,15 +18,18 @@ import (
 )
 
 const (
-	// maxBytes are about 60,000 tokens. The chat shows a longer answer as plain text.
+	// maxBytes is the size of the largest response that is converted, about 60,000 tokens. The chat shows a longer
+	// response as plain text.
 	maxBytes = 256 << 10
-	// maxCells limits tables. Each short row is filled up, so a model that repeats itself could ask for billions of cells.
+	// maxCells limits the total number of table cells in a response. Short rows are padded with empty cells, so a model
+	// that repeats itself could otherwise produce billions of cells.
 	maxCells = 1 << 20
 )
 
-// converter is built at its first use, so that the other commands of the plugin do not pay for it.
+// converter returns the Markdown converter. It is built on first use, so that it does not slow down the startup of the
+// plugin's other commands.
 var converter = sync.OnceValue(func() goldmark.Markdown {
-	// These are the parsers of CommonMark without those for HTML, whose text so remains.
+	// These are the CommonMark parsers without the HTML parsers, so raw HTML is treated as plain text.
 	withoutHTML := parser.NewParser(
 		parser.WithBlockParsers(
 			util.Prioritized(parser.NewSetextHeadingParser(), 100),
@@ -48,13 +52,14 @@ var converter = sync.OnceValue(func() goldmark.Markdown {
 	)
 	return goldmark.New(
 		goldmark.WithParser(withoutHTML),
-		// The policy of the page forbids the attribute style.
+		// Cells are aligned with the align attribute, because the page's Content-Security-Policy forbids the style
+		// attribute.
 		goldmark.WithExtensions(extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), extension.Strikethrough),
 		goldmark.WithRendererOptions(html.WithHardWraps(), renderer.WithNodeRenderers(util.Prioritized(inChat{}, 0))),
 	)
 })
 
-// Serve answers a request whose body is Markdown with its HTML.
+// Serve converts the Markdown in the request body to HTML and writes it as the response.
 func Serve(w http.ResponseWriter, r *http.Request) {
 	source, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBytes))
 	if err != nil || mostCells(source) > maxCells {
@@ -62,10 +67,10 @@ func Serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_ = converter().Convert(source, w) // It fails only if the tab is gone.
+	_ = converter().Convert(source, w) // Convert fails only if the browser has disconnected.
 }
 
-// mostCells returns an upper limit for the cells in all tables of a text.
+// mostCells returns an upper bound on the total number of table cells in the Markdown source.
 func mostCells(source []byte) (cells int) {
 	columns := 0
 	for line := range bytes.Lines(source) {

@@ -12,7 +12,7 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// inChat renders the nodes whose usual HTML does not suit the chat.
+// inChat is a goldmark node renderer that overrides the nodes whose default HTML does not suit the chat.
 type inChat struct{}
 
 func (inChat) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
@@ -25,7 +25,8 @@ func (inChat) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(tableast.KindTable, renderTable)
 }
 
-// renderLink leaves the label as text, and puts the address behind it. So a label cannot hide where a link leads.
+// renderLink renders a link's label as plain text, followed by its address, so that a label cannot hide where the link
+// leads.
 func renderLink(w util.BufWriter, source []byte, node ast.Node, isEntering bool) (ast.WalkStatus, error) {
 	address := node.(*ast.Link).Destination
 	label, isPlain := node.FirstChild().(*ast.Text)
@@ -41,7 +42,7 @@ func renderLink(w util.BufWriter, source []byte, node ast.Node, isEntering bool)
 	return ast.WalkContinue, nil
 }
 
-// renderImage shows an image as a link, which loads nothing.
+// renderImage renders an image as a link to its address, so that the browser does not load the image.
 func renderImage(w util.BufWriter, _ []byte, node ast.Node, isEntering bool) (ast.WalkStatus, error) {
 	if isEntering {
 		fmt.Fprint(w, "Image: ")
@@ -58,7 +59,7 @@ func renderAutoLink(w util.BufWriter, source []byte, node ast.Node, isEntering b
 	case isWebPage(address):
 		writeAddress(w, address)
 	default:
-		fmt.Fprintf(w, "&lt;%s&gt;", util.EscapeHTML(address)) // It can be a tag, such as <xsl:template>.
+		fmt.Fprintf(w, "&lt;%s&gt;", util.EscapeHTML(address)) // The address may really be a tag, such as <xsl:template>.
 	}
 	return ast.WalkContinue, nil
 }
@@ -77,13 +78,14 @@ func writeAddress(w io.Writer, address []byte) {
 	fmt.Fprintf(w, `<a href="%[1]s" target="_blank" rel="noopener noreferrer">%[1]s</a>`, util.EscapeHTML(util.URLEscape(address, true)))
 }
 
-// isWebPage is false for an address with a user, because https://bank.example@other.example looks like a page of the bank.
+// isWebPage reports whether address is an HTTP or HTTPS URL. It returns false for a URL with user information, because
+// https://bank.example@other.example looks like the bank's page.
 func isWebPage(address []byte) bool {
 	u, err := url.Parse(string(address))
 	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil
 }
 
-// renderCode gives code the button that all code of the console has.
+// renderCode renders a code block with a Copy button, like every other code block in the console.
 func renderCode(w util.BufWriter, source []byte, node ast.Node, isEntering bool) (ast.WalkStatus, error) {
 	if isEntering {
 		fmt.Fprintf(w, `<div class="code"><pre><code>%s</code></pre><button type="button" class="copy" data-own>Copy</button></div>`,
@@ -92,7 +94,7 @@ func renderCode(w util.BufWriter, source []byte, node ast.Node, isEntering bool)
 	return ast.WalkContinue, nil
 }
 
-// renderHeading puts the headings of an answer below those of the page.
+// renderHeading demotes the headings in a model's response, so that they rank below the page's own headings.
 func renderHeading(w util.BufWriter, _ []byte, node ast.Node, isEntering bool) (ast.WalkStatus, error) {
 	const levelsOfPage, lastLevel = 2, 6
 	level := min(node.(*ast.Heading).Level+levelsOfPage, lastLevel)
@@ -104,7 +106,7 @@ func renderHeading(w util.BufWriter, _ []byte, node ast.Node, isEntering bool) (
 	return ast.WalkContinue, nil
 }
 
-// renderTable lets a wide table scroll, also with the keyboard.
+// renderTable wraps a table in a focusable element, so that a wide table can be scrolled, including with the keyboard.
 func renderTable(w util.BufWriter, _ []byte, _ ast.Node, isEntering bool) (ast.WalkStatus, error) {
 	if isEntering {
 		fmt.Fprint(w, `<div class="table" tabindex="0"><table>`)

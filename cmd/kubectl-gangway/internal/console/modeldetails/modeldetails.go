@@ -1,5 +1,5 @@
-// Package modeldetails says what a model is: its weights, and the engine, image, flags and GPUs of each role. It describes the
-// Pods that the spec asks for, with all that Gangway adds to them, and shows no secret.
+// Package modeldetails describes a model for the console: its weights, and each role's engine, image, flags and GPUs.
+// It describes the Pods that the spec asks for, including everything that Gangway adds to them, and masks secrets.
 package modeldetails
 
 import (
@@ -19,25 +19,27 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// Model is the description of a ModelServing or VLLMService.
+// Model describes the weights and servers of a ModelServing or VLLMService.
 type Model struct {
-	// Weights is nil without spec.weights. Each server then names its own.
+	// Weights is nil if spec.weights is not set. In that case, each Server names its own weights.
 	Weights *Weights
 	Servers []Server
 }
 
-// Weights are those that Gangway downloads.
+// Weights describes model weights that Gangway downloads.
 type Weights struct {
 	Model, Revision string
-	// Commit is empty until the download has found it, and if the Revision is the commit.
+	// Commit is the commit that Revision resolved to. It is empty until the download has resolved it, and also if
+	// Revision is itself the commit.
 	Commit string
-	// Location says where the files are, such as "on claim models".
+	// Location says where the files are stored, such as "on claim models".
 	Location string
-	// Additional repositories are in the same place.
+	// Additional lists further repositories, which are stored in the same location.
 	Additional []Weights
 }
 
-// OfModelServing describes the revision that new Pods get. That revision can have the defaults of an earlier Gangway.
+// OfModelServing describes the revision that a ModelServing's new Pods get. That revision may contain the defaults of
+// an earlier Gangway release.
 func OfModelServing(s *state.Snapshot) Model {
 	ms, template := s.ModelServing, templateOf(s)
 	out := Model{Weights: weightsOf(ms.Spec.Weights, "", ms.Status.Weights)}
@@ -59,10 +61,12 @@ func templateOf(s *state.Snapshot) revision.Template {
 			return template
 		}
 	}
-	return revision.TemplateOf(s.ModelServing) // The status reports a revision that cannot be read.
+	return revision.TemplateOf(s.ModelServing) // The model's status already reports an unreadable revision.
 }
 
-// OfVLLMService describes the Deployment if that follows the spec, because it can have the defaults of an earlier Gangway.
+// OfVLLMService describes a VLLMService. It uses the existing Deployment if that is up to date with the spec, because
+// the Deployment may contain the defaults of an earlier Gangway release. Otherwise it uses the Deployment that the spec
+// would produce.
 func OfVLLMService(s *vllm.Snapshot) Model {
 	v, deployment := s.VLLMService, s.Deployment
 	isBehind := v.Status.ObservedGeneration != v.Generation || meta.IsStatusConditionFalse(v.Status.Conditions, workloadv1alpha1.ConditionWeightsReady)
@@ -74,7 +78,8 @@ func OfVLLMService(s *vllm.Snapshot) Model {
 	return out
 }
 
-// readVLLM needs no sign of the engine, because a VLLMService always runs vLLM, as its only container.
+// readVLLM reads the server in a VLLMService's Pod. It skips engine detection, because a VLLMService always runs vLLM
+// as its only container.
 func readVLLM(pod *corev1.PodSpec) *engine.Server {
 	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, 0, engine.RoleContext{})
 }
@@ -98,7 +103,7 @@ func weightsOf(spec *workloadv1alpha1.WeightsSpec, defaultModel string, download
 	case spec.HostPath != "":
 		w.Location = fmt.Sprintf("in %s on each node", spec.HostPath)
 	}
-	// The first download is that of the spec, once Gangway has processed the spec.
+	// The first download in the status belongs to the current spec, but only once Gangway has processed that spec.
 	if len(downloads) > 0 && downloads[0].Model == w.Model && downloads[0].Revision == w.Revision && downloads[0].Commit != w.Revision {
 		w.Commit = downloads[0].Commit
 	}

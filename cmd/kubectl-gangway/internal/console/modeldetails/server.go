@@ -17,18 +17,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// Server is what the entry Pods or the workers of a role run, or the Pods of a VLLMService.
+// Server describes the program that runs in a role's entry Pods, in a role's worker Pods, or in the Pods of a
+// VLLMService.
 type Server struct {
-	// Role is empty for a VLLMService.
+	// Role is the name of the role. It is empty for a VLLMService.
 	Role     string
 	IsWorker bool
-	// Pods is their number in one ServingGroup, or in the VLLMService.
+	// Pods is the number of Pods that run this server in one ServingGroup, or in the VLLMService.
 	Pods int
-	// Engine is empty for a program that Gangway does not know, and Weights if the command line does not name them.
+	// Engine is empty if Gangway does not recognize the program. Weights is empty if the command line does not name the
+	// weights, or if Model.Weights describes them.
 	Engine, Image, Weights string
-	// GPUs are those of one Pod, such as "8 nvidia.com/gpu".
+	// GPUs lists the GPUs that each Pod requests, such as "8 nvidia.com/gpu".
 	GPUs []string
-	// Arguments has each flag with its values. With IsCommand, they are the whole command, because no engine was found in it.
+	// Arguments contains one entry per flag, with the flag's values. If IsCommand is true, no engine was found in the
+	// command, and Arguments contains the whole command.
 	Arguments [][]string
 	IsCommand bool
 }
@@ -49,7 +52,8 @@ func serverOf(s *engine.Server, pods int) Server {
 	return out
 }
 
-// weightsOfServer returns the model of the command line with its revision, or with the volume that has it.
+// weightsOfServer returns the model that the server's command line names, along with its revision or the volume that
+// stores it.
 func weightsOfServer(s *engine.Server) string {
 	written, identity := s.WrittenModel(), s.Weights()
 	switch {
@@ -62,7 +66,8 @@ func weightsOfServer(s *engine.Server) string {
 	}
 }
 
-// argumentsOf prefers the words as they are written, because $(WORKER_INDEX) says more than that its value is unknown.
+// argumentsOf returns the server's arguments. It prefers them as written in the Pod spec, because a reference such as
+// $(WORKER_INDEX) is more informative than a placeholder for an unknown value.
 func argumentsOf(s *engine.Server) []string {
 	written, read := slices.Concat(s.Container().Command, s.Container().Args), s.Arguments().Words
 	switch {

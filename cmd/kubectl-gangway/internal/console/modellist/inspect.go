@@ -25,34 +25,36 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// maxEvents fit on a screen.
+// maxEvents limits the Events that are shown for a model to a number that fits on one screen.
 const maxEvents = 10
 
-// Inspection is what the commands say of a model after they have read all of its objects.
+// Inspection holds what the status and why commands report about a model after reading all of its objects.
 type Inspection struct {
 	// Phase is the phase that the model had when it was inspected.
 	Phase  Phase
 	Status modelstatus.Model
 	Why    diagnosis.Result
-	// Events are the latest Events about the model and its parts, the newest first.
+	// Events are the latest Events about the model and its components, newest first.
 	Events []explain.Entry
-	// Weights is the condition WeightsReady, or nil.
+	// Weights is the model's WeightsReady condition, or nil if it has none.
 	Weights *metav1.Condition
-	// Pods are by their name.
+	// Pods holds further details about the model's Pods, keyed by Pod name.
 	Pods map[string]Pod
-	// PodsWithLogs are the Pods of the model and of its downloads. They belong to a watch, and must not be changed.
+	// PodsWithLogs are the model's Pods and the Pods of its download Jobs. They are shared with the watch cache and
+	// must not be modified.
 	PodsWithLogs []*corev1.Pod
 	Description  modeldetails.Model
 }
 
-// Pod is what Status does not say of a Pod.
+// Pod holds the details of a Pod that Inspection.Status does not include.
 type Pod struct {
 	IP string
-	// IsEarlier says that a rollout has yet to replace it.
+	// IsEarlier is true if the Pod runs an earlier revision and a rollout has yet to replace it.
 	IsEarlier bool
 }
 
-// NewInspector returns the inspections of models. now is the time that the objects of the source are from.
+// NewInspector returns a cache that inspects models on demand. now returns the time at which the source's objects were
+// last known to be current.
 func NewInspector(ctx context.Context, source observe.Source, logs diagnosis.Logs, now func() time.Time) *ttlcache.Cache[modelinfo.ID, Inspection] {
 	knownLogs := ttlcache.New(ctx, logs)
 	return ttlcache.New(ctx, func(ctx context.Context, id modelinfo.ID) (Inspection, error) {
@@ -73,7 +75,8 @@ func NewInspector(ctx context.Context, source observe.Source, logs diagnosis.Log
 	})
 }
 
-// Inspect judges the evidence. It reads only policies, autoscalers and ReplicaSets.
+// Inspect builds an Inspection by analyzing the objects that were observed for a model. The only additional objects
+// that it reads are policies, autoscalers and ReplicaSets.
 func Inspect(ctx context.Context, from client.Reader, observed evidence.Model) (Inspection, error) {
 	why, err := diagnosis.Of(ctx, from, observed)
 	out := Inspection{Status: modelstatus.Of(observed), Why: why, Pods: map[string]Pod{}}
@@ -114,7 +117,8 @@ func withDownloads(pods []*corev1.Pod, download weightsjob.Observed) []*corev1.P
 	return pods
 }
 
-// currentTemplate returns the hash on the Pods that the Deployment of a VLLMService rolls out, or "" if that cannot be read.
+// currentTemplate returns the pod-template-hash of the newest ReplicaSet of a VLLMService's Deployment, or "" if it
+// cannot be read.
 func currentTemplate(ctx context.Context, from client.Reader, service client.Object) (hash string) {
 	var sets appsv1.ReplicaSetList
 	if from.List(ctx, &sets, client.InNamespace(service.GetNamespace()), client.MatchingLabels{names.LabelVLLMService: service.GetName()}) != nil {
@@ -134,7 +138,8 @@ func eventsOf(m *modelstatus.Model, all []corev1.Event) []explain.Entry {
 	var add func([]modelstatus.Part)
 	add = func(parts []modelstatus.Part) {
 		for _, p := range parts {
-			// Volcano warns of each PodGroup before it schedules it.
+			// The Events of a healthy PodGroup are hidden, because Volcano emits a warning for every PodGroup before
+			// scheduling it.
 			objects[[2]string{p.Kind, p.Name}] = p.Kind != "PodGroup" || !p.Healthy
 			add(p.Parts)
 		}

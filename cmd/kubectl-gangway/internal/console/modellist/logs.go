@@ -10,15 +10,18 @@ import (
 )
 
 const (
-	// logAge is how often the log before the same exit of a container is read.
+	// logAge is how long the log that precedes a container's exit is cached before it is read again.
 	logAge = 10 * time.Minute
-	// maxLogs is how many logs an inspection of a model reads. When thousands of Pods crash, the first logs have the cause.
+	// maxLogs is the maximum number of logs that one inspection of a model reads. When thousands of Pods crash, the
+	// first logs already show the cause.
 	maxLogs = 20
-	// logPatience keeps a lost node from delaying each inspection. A log that comes later is in the next one.
+	// logTimeout limits how long an inspection waits for logs, so that an unreachable node does not delay every
+	// inspection. A log that arrives later appears in the next inspection.
 	logPatience = 300 * time.Millisecond
 )
 
-// completeExits is diagnosis.CompleteExits for a model that is inspected again and again.
+// completeExits adds the logs of exited containers to m with diagnosis.CompleteExits. Because the console inspects a
+// model repeatedly, it caches the logs and limits their number and the time spent waiting for them.
 func completeExits(ctx context.Context, logs *ttlcache.Cache[diagnosis.Exit, string], m *evidence.Model) {
 	ctx, cancel := context.WithTimeout(ctx, logPatience)
 	defer cancel()

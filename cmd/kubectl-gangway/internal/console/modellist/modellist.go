@@ -1,4 +1,5 @@
-// Package modellist has the models that a user can see, with what kubectl gangway status and why say of them.
+// Package modellist lists the models that the console's user can see, along with what kubectl gangway status and why
+// report about them.
 package modellist
 
 import (
@@ -25,21 +26,23 @@ func newObject(id modelinfo.ID) client.Object {
 	return &workloadv1alpha1.ModelServing{}
 }
 
-// Model is what a model's own object says. Reading it needs no Pod.
+// Model is the summary of a model that can be derived from its own object, without reading any Pods.
 type Model struct {
 	modelstatus.Model
 	ID     modelinfo.ID
 	Object client.Object
 	Phase  Phase
-	// GPUsOfReplica are the GPUs that the spec requests for one ServingGroup or Pod.
+	// GPUsOfReplica is the number of GPUs that the spec requests for one replica: a ServingGroup, or a Pod of a
+	// VLLMService.
 	GPUsOfReplica int64
-	// ExtraGPUs belong to Pods beyond the spec, such as the surge of a rollout.
+	// ExtraGPUs is the number of GPUs of Pods beyond the spec's replicas, such as a rollout's surge Pods.
 	ExtraGPUs int64
-	// Meter is its name in the traffic of Gateways; empty if that belongs to a model of the other kind.
+	// Meter is the name under which Gateways report the model's traffic. It is empty if that name refers to a model of
+	// the other kind with the same namespace and name.
 	Meter string
 }
 
-// NewModel takes a ModelServing or VLLMService.
+// NewModel returns the summary of obj, which must be a ModelServing or a VLLMService.
 func NewModel(obj client.Object) Model { return newModel(obj, nil) }
 
 func newModel(obj client.Object, dra *capacity.DRA) Model {
@@ -52,7 +55,7 @@ func newModel(obj client.Object, dra *capacity.DRA) Model {
 	return m
 }
 
-// GPUs returns how many GPUs the model requests now.
+// GPUs returns the total number of GPUs that the model currently requests.
 func (m Model) GPUs() int64 {
 	if m.Phase.Tone == Resting {
 		return 0
@@ -60,17 +63,18 @@ func (m Model) GPUs() int64 {
 	return m.GPUsOfReplica*int64(m.Replicas) + m.ExtraGPUs
 }
 
-// Listing has the models with problems first.
+// Listing is the list of models that the user can see, sorted so that models with problems come first.
 type Listing struct {
 	Models []Model
-	// Namespace is empty for all. IsNarrowed says that the user has asked for all, but may not list them.
+	// Namespace is the namespace that was listed, or empty for all namespaces. IsNarrowed is true if the user asked for
+	// all namespaces but is not allowed to list them.
 	Namespace  string
 	IsNarrowed bool
-	// Missing is what the user may not read, in the words of the API server.
+	// Missing contains the API server's error messages for the kinds that the user is not allowed to read.
 	Missing []string
 }
 
-// Find returns false for a model that does not exist.
+// Find returns the model with the given ID, or false if the listing does not contain it.
 func (l Listing) Find(id modelinfo.ID) (Model, bool) {
 	i := slices.IndexFunc(l.Models, func(m Model) bool { return m.ID == id })
 	if i < 0 {
@@ -79,15 +83,15 @@ func (l Listing) Find(id modelinfo.ID) (Model, bool) {
 	return l.Models[i], true
 }
 
-// Lister lists the models of a namespace, or of all for "".
+// Lister lists the models in Namespace, or in all namespaces if Namespace is empty.
 type Lister struct {
 	Reader    client.Reader
 	Namespace string
-	// Fallback is the namespace for a user who may not list all.
+	// Fallback is the namespace to list if the user is not allowed to list all namespaces.
 	Fallback string
 }
 
-// List returns the models as they are now.
+// List returns the current models, sorted so that models with problems come first.
 func (l Lister) List(ctx context.Context) (Listing, error) {
 	out := Listing{Namespace: l.Namespace}
 	objects, missing, err := modelstatus.List(ctx, l.Reader, l.Namespace)
@@ -113,8 +117,9 @@ func (l Lister) List(ctx context.Context) (Listing, error) {
 	return out, nil
 }
 
-// separateNamesakes handles a ModelServing and a VLLMService of one name. Traffic has no kind, but only one of the two can own
-// the route of that name, and so have an address.
+// separateNamesakes decides which model gets the traffic if a ModelServing and a VLLMService have the same namespace
+// and name. Traffic reports do not include the kind, but only one of the two can own the route with that name and
+// therefore have an address. It clears Meter on a model without an address.
 func separateNamesakes(models []Model) {
 	count := map[string]int{}
 	for i := range models {

@@ -15,33 +15,35 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 )
 
-// Tone says how much attention a model needs, the most first.
+// Tone classifies how much attention a model needs. Lower values need more attention.
 type Tone int
 
-// The tones.
+// These are the tones, from most to least urgent.
 const (
-	// Failing: it may not end without a user.
+	// Failing means that the model has a problem that may persist until a user intervenes.
 	Failing Tone = iota
-	// Changing: it usually ends by itself.
+	// Changing means that the model is in a transition that usually completes by itself.
 	Changing
 	Serving
-	// Resting: the model has no Pods, and is meant to have none.
+	// Resting means that the model intentionally has no Pods, because it is scaled to zero or stopped.
 	Resting
 )
 
 func (t Tone) String() string { return [...]string{"failing", "changing", "serving", "resting"}[t] }
 
-// Phase is the state of a model for a glance.
+// Phase is a summary of a model's state that can be read at a glance.
 type Phase struct {
 	Tone Tone
-	// Word is the reason of the condition Ready in a word or two, and Message its message.
+	// Word is a label of one or two words for the state, usually derived from the reason of the Ready condition.
+	// Message is the accompanying explanation.
 	Word, Message  string
 	IsScaledToZero bool
 	// IsUpdating is true if Word and Message describe a rollout.
 	IsUpdating bool
 }
 
-// passing are the reasons of a whole model that end by themselves. modelstatus.IsTransient has the reasons of its parts.
+// transientReasons lists the model-level condition reasons that resolve by themselves. modelstatus.IsTransient covers
+// the reasons of a model's components.
 var passing = []string{
 	workloadv1alpha1.ReasonRollingUpdate, workloadv1alpha1.ReasonRolloutPaused, workloadv1alpha1.ReasonWaitingForGatewayController,
 	aiinfrav1alpha1.ReasonReplicasNotReady, aiinfrav1alpha1.ReasonDeploymentProgressing,
@@ -75,7 +77,7 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 	}
 }
 
-// plainer has words for the reasons that do not speak for themselves.
+// reasonLabels maps the condition reasons that are not self-explanatory to plainer labels.
 var plainer = map[string]string{
 	workloadv1alpha1.ReasonWeightsPending:              "Downloading",
 	workloadv1alpha1.ReasonGroupsCreating:              "Starting",
@@ -89,10 +91,11 @@ var plainer = map[string]string{
 	aiinfrav1alpha1.ReasonDeploymentProgressing:        "Updating",
 }
 
-// wordStart finds the capital that begins a word, also after an abbreviation.
+// wordStart matches the start of each word but the first in a CamelCase name, including a word that follows an
+// abbreviation.
 var wordStart = regexp.MustCompile(`\B[A-Z][a-z]`)
 
-// HumanizeReason returns a reason as people write, such as "Image pull failed" for ImagePullFailed.
+// HumanizeReason converts a condition reason to plain words, such as "Image pull failed" for ImagePullFailed.
 func HumanizeReason(reason string) string {
 	return cmp.Or(plainer[reason], wordStart.ReplaceAllStringFunc(reason, func(start string) string { return " " + strings.ToLower(start) }))
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// aliasCard has the models of a shared alias side by side.
+// aliasCard compares the traffic of the models that share an alias, side by side.
 type aliasCard struct {
 	adminapi.SharedAlias
 	Gateway, Note string
@@ -19,11 +19,11 @@ type aliasCard struct {
 
 type aliasRow struct {
 	metricformat.Compared
-	// ID is nil for a model that the user may not list.
+	// ID is nil if the user is not allowed to list the model.
 	ID *modelinfo.ID
 }
 
-// aliasCards returns a card for each alias that one of the shown models shares.
+// aliasCards returns a card for each shared alias that includes at least one of the shown models.
 func aliasCards(r traffichistory.Reading, frame Frame, shown ...modellist.Model) (cards []aliasCard) {
 	isShown := func(model string) bool { return findMeasured(model, shown) != nil }
 	for _, g := range r.Gateways {
@@ -41,7 +41,7 @@ func aliasCards(r traffichistory.Reading, frame Frame, shown ...modellist.Model)
 	return cards
 }
 
-// findMeasured finds a model by its name in the traffic, or returns nil.
+// findMeasured returns the ID of the model whose traffic is reported under name, or nil if there is none.
 func findMeasured(name string, models []modellist.Model) *modelinfo.ID {
 	for i := range models {
 		if models[i].Meter == name {

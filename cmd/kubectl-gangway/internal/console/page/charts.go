@@ -14,16 +14,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// sparkSpan is the time that a small plot covers.
+// sparkSpan is the time span that a sparkline covers.
 const sparkSpan = 2 * time.Minute
 
-// quantity is something of a model's traffic that can be shown over time.
+// quantity is a metric of a model's traffic that can be plotted over time.
 type quantity struct {
 	label string
-	// of returns NaN if nothing was measured.
+	// of extracts the metric from a traffic sample. It returns NaN if nothing was measured.
 	of     func(*adminapi.Model) float64
 	format func(float64) string
-	// minTop is the least upper edge of its plots.
+	// minTop is the smallest value that the top of the plot's vertical axis can have.
 	minTop float64
 }
 
@@ -36,15 +36,16 @@ var (
 	cacheHits       = quantity{"of input", func(m *adminapi.Model) float64 { return m.CachedTokensPerSecond / m.InputTokensPerSecond }, percent, 1}
 )
 
-// reportsNoHits is true for a model whose cache never hits, and also for an engine that lacks the flag to report its hits.
-// The Gateway's counts cannot tell the two apart, so a bare 0% would mislead.
+// reportsNoHits reports whether the model receives input tokens but none are counted as cached. That happens if the
+// prefix cache never hits, but also if the engine lacks the flag to report its hits. The Gateway's counts cannot tell
+// the two cases apart, so showing a bare 0% would be misleading.
 func reportsNoHits(m *adminapi.Model) bool {
 	return m.InputTokensPerSecond > 0 && m.CachedTokensPerSecond == 0
 }
 
 func seconds(s float64) string {
 	if s < 0.1 {
-		s = math.Round(1000*s) / 1000 // A glance needs no fractions of a millisecond.
+		s = math.Round(1000*s) / 1000 // Fractions of a millisecond are too detailed for an overview.
 	}
 	return metricformat.Seconds(s)
 }
@@ -60,7 +61,7 @@ func ofFirstToken(pick func(*adminapi.Latency) float64) func(*adminapi.Model) fl
 	}
 }
 
-// replicasOf returns the quantities of a ModelAutoscaler.
+// replicasOf returns the metrics for the serving and desired replica counts of the named ModelAutoscaler.
 func replicasOf(autoscaler string) (serving, desired quantity) {
 	of := func(pick func(adminapi.Autoscaler) int) func(*adminapi.Model) float64 {
 		return func(m *adminapi.Model) float64 {
@@ -75,10 +76,10 @@ func replicasOf(autoscaler string) (serving, desired quantity) {
 		quantity{"desired", of(func(a adminapi.Autoscaler) int { return a.Desired }), whole, 2}
 }
 
-// timeline is the traffic of a model, or of several together.
+// timeline is the traffic history of one model, or of several models combined.
 type timeline struct {
 	history []traffichistory.Sample
-	// in returns nil for a sample without it.
+	// in extracts the timeline's traffic from a sample. It returns nil if the sample does not contain any.
 	in func(traffichistory.Sample) *adminapi.Model
 }
 
@@ -86,7 +87,8 @@ func timelineOf(r traffichistory.Reading, m modellist.Model) timeline {
 	return timeline{r.History, func(s traffichistory.Sample) *adminapi.Model { return s.Models[m.Meter] }}
 }
 
-// latest returns nil if the last measurement has nothing.
+// latest returns the traffic in the most recent sample, or nil if there is no sample or it does not contain this
+// traffic.
 func (t timeline) latest() *adminapi.Model {
 	if len(t.history) == 0 {
 		return nil
@@ -94,11 +96,11 @@ func (t timeline) latest() *adminapi.Model {
 	return t.in(t.history[len(t.history)-1])
 }
 
-// chart has the curves of some quantities, and their latest values.
+// chart holds the curves of one or more traffic metrics, and their latest values.
 type chart struct {
 	Title, Note string
 	Series      []series
-	// Top and Middle label the vertical axis, and Span the horizontal one.
+	// Top and Middle are the labels of the vertical axis, and Span is the label of the horizontal axis.
 	Top, Middle, Span string
 }
 
@@ -107,10 +109,11 @@ type series struct {
 	Label, Value string
 }
 
-// Value is the latest one of the first series.
+// Value returns the latest value of the chart's first series.
 func (c chart) Value() string { return c.Series[0].Value }
 
-// chart covers at most a span. It is always filled: a console that has just started shows a shorter time.
+// chart plots the quantities over at most the given span. If less history is available, as in a console that has just
+// started, the time axis is shortened so that the curves fill the chart.
 func (t timeline) chart(title string, span time.Duration, quantities ...quantity) chart {
 	c := chart{Title: title}
 	var from, to time.Time
@@ -137,7 +140,7 @@ func (t timeline) chart(title string, span time.Duration, quantities ...quantity
 	for i, q := range quantities {
 		s := series{curve: p.Curves[i], Label: q.label, Value: none}
 		if i > 0 && !slices.ContainsFunc(points[i], func(p plotPoint) bool { return p.Value > 0 }) {
-			s.curve = curve{} // A second line along the axis would look like a warning.
+			s.curve = curve{} // A secondary line that stays at zero is hidden, because it would look like a warning.
 		}
 		if last := len(history) - 1; last >= 0 && !math.IsNaN(points[i][last].Value) {
 			s.Value = q.format(points[i][last].Value)
@@ -147,10 +150,10 @@ func (t timeline) chart(title string, span time.Duration, quantities ...quantity
 	return c
 }
 
-// trafficGaps says what the figures of traffic lack.
+// trafficGaps returns notes that explain why the traffic data is missing or out of date.
 func trafficGaps(r traffichistory.Reading, frame Frame) (gaps []string) {
 	switch {
-	case frame.Outage != nil: // The frame says it.
+	case frame.Outage != nil: // The page frame already reports the outage.
 	case r.Err != nil && len(r.History) > 0:
 		gaps = append(gaps, fmt.Sprintf("Traffic was last updated at %s: %s", clock(r.Latest().Time), r.Err))
 	case r.Err != nil:

@@ -12,18 +12,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Chat is the view of the chat with a model. static/chat.js has the conversation.
+// Chat holds the data for the page on which the user chats with a model. The conversation itself is managed by
+// static/chat.js.
 type Chat struct {
 	modellist.Model
-	// Err is why there is no Target.
+	// Target is where chat requests are sent. If the model has no target, Err explains why.
 	Target chat.Target
 	Err    error
-	// Recipient is the Gateway that gets the key, and Service that of its data planes, if it is known.
+	// Recipient identifies the Gateway that receives the user's API key. Service is the Service of that Gateway's proxy
+	// Pods, or nil if it is unknown.
 	Recipient string
 	Service   *corev1.Service
 }
 
-// DefaultChatModel returns the model that is the likeliest to answer at once.
+// DefaultChatModel returns the model that is most likely to respond immediately. It returns false if there are no
+// models.
 func DefaultChatModel(models []modellist.Model) (_ modellist.Model, exists bool) {
 	for _, suits := range []func(modellist.Model) bool{
 		func(m modellist.Model) bool { return m.Address != "" && m.Available > 0 },
@@ -37,7 +40,7 @@ func DefaultChatModel(models []modellist.Model) (_ modellist.Model, exists bool)
 	return modellist.Model{}, false
 }
 
-// View arranges the values.
+// View returns the chat page, with the list of models to choose from and example client code.
 func (v Chat) View(frame Frame) View {
 	out := struct {
 		Chat

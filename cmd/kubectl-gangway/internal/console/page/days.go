@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// dayChart has a column for each day of a month.
+// dayChart is a bar chart with one column for each day of a month.
 type dayChart struct {
 	Title, Top, Middle string
 	Columns            []column
@@ -16,21 +16,23 @@ type dayChart struct {
 
 type column struct {
 	Day int
-	// Title has the exact value, and Height is a length for an SVG.
+	// Title is the tooltip text with the exact value, and Height is the column's height as an SVG percentage.
 	Title, Height string
 }
 
-// IsLabelled picks the days that the axis names.
+// IsLabelled reports whether the axis shows this column's day number, which it does for the first day and every fifth
+// day.
 func (c column) IsLabelled() bool { return c.Day == 1 || c.Day%5 == 0 }
 
 func tokensOf(t spending.Totals) float64 { return float64(t.Tokens()) }
 
 func costOf(t spending.Totals) float64 {
-	approximate, _ := strconv.ParseFloat(t.Cost.String(), 64) // It is a decimal number.
+	approximate, _ := strconv.ParseFloat(t.Cost.String(), 64) // A cost is always a valid decimal number.
 	return approximate
 }
 
-// dayCharts gets the totals by their date. It leaves out the cost if nothing has a price.
+// dayCharts returns the charts of cost and tokens per day, given a month's totals keyed by date. It omits a chart whose
+// values are all zero, such as the cost chart if no model has a price.
 func dayCharts(month time.Time, days map[string]spending.Totals, price func(spending.Money) string) (charts []dayChart) {
 	add := func(title string, size func(spending.Totals) float64, exact func(spending.Totals) string) {
 		top := 0.0

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// functions are those of the templates.
+// functions are the helper functions that the HTML templates can call.
 var functions = template.FuncMap{
 	"grouped":  grouped,
 	"countOf":  countOf,
@@ -26,10 +26,10 @@ var functions = template.FuncMap{
 	"words":    func(reason any) string { return modellist.HumanizeReason(fmt.Sprint(reason)) },
 }
 
-// none stands where nothing was measured.
+// none is the placeholder that is shown for a value that was not measured.
 const none = "–"
 
-// short returns a number with about three digits, such as 12.4k.
+// short formats a number with about three significant digits and a suffix, such as 12.4k.
 func short(n float64) string {
 	for _, unit := range []string{"", "k", "M", "B"} {
 		if n < 999.5 {
@@ -43,10 +43,10 @@ func short(n float64) string {
 	return fmt.Sprintf("%.0fT", n)
 }
 
-// whole is short for what has no fractions worth reading.
+// whole rounds n to an integer and formats it like short. It suits values whose fractions are not worth showing.
 func whole(n float64) string { return short(math.Round(n)) }
 
-// grouped returns a number with a comma after each third digit of its whole part.
+// grouped formats a number with commas as thousands separators.
 func grouped(number any) string {
 	text := fmt.Sprint(number)
 	digits, _, _ := strings.Cut(text, ".")
@@ -56,12 +56,12 @@ func grouped(number any) string {
 	return text
 }
 
-// countOf is words.Count with a grouped number.
+// countOf formats a count with thousands separators, followed by the noun in singular or plural, such as "1,200 GPUs".
 func countOf(n int, noun string) string {
 	return grouped(n) + " " + words.Plural(n, noun, noun+"s")
 }
 
-// percentOf returns a length for an SVG.
+// percentOf formats part/whole as a percentage of at most 100%, for use as an SVG length.
 func percentOf(part, whole float64) string {
 	if whole == 0 {
 		return "0%"
@@ -69,7 +69,7 @@ func percentOf(part, whole float64) string {
 	return fmt.Sprintf("%.2f%%", 100*min(part/whole, 1))
 }
 
-// roughPercent has no decimals, which would change with each update.
+// roughPercent formats part/whole as a percentage without decimals, which would change with every refresh.
 func roughPercent(part, whole float64) string {
 	if whole == 0 {
 		return none
@@ -79,7 +79,7 @@ func roughPercent(part, whole float64) string {
 
 func clock(t time.Time) string { return t.Local().Format(time.TimeOnly) }
 
-// sentence gives a message a capital and a full stop.
+// sentence capitalizes a message and ends it with a full stop.
 func sentence(message string) string {
 	letters := []rune(strings.TrimSuffix(message, "."))
 	if len(letters) == 0 {
@@ -89,19 +89,21 @@ func sentence(message string) string {
 	return string(letters) + "."
 }
 
-// token matches a word of a command, and the space before it. A line should not break at the hyphen of a flag.
+// token matches one word of a command, and the whitespace before it. The templates use it to keep each word together,
+// so that a line does not break at a flag's hyphen.
 var token = regexp.MustCompile(`(\s*)(\S+)`)
 
-// span is a part of a message.
+// span is a part of a message: either plain text or a kubectl command.
 type span struct {
 	Text      string
 	IsCommand bool
 }
 
-// command ends at the next punctuation that a space follows.
+// command matches a kubectl command inside a message. The command ends at the next punctuation mark that is followed by
+// a space, or at the end of the message.
 var command = regexp.MustCompile(`(kubectl .*?)(?:[,;.] |\.?$)`)
 
-// prose finds the commands in a message, so that they can stand out.
+// prose splits a message into plain text and kubectl commands, so that the page can highlight the commands.
 func prose(message string) (spans []span) {
 	end := 0
 	for _, match := range command.FindAllStringSubmatchIndex(message, -1) {

@@ -14,24 +14,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// What the view shows at most, unless the user asks for all.
+// These constants limit how many items the GPUs page shows, unless the user asks to see everything.
 const (
 	maxHolders  = 12
 	maxWaiters  = 6
 	maxNodeRows = 20
-	// maxGangPods is the number of Pods in the picture of a gang.
+	// maxGangPods is the maximum number of Pods that are drawn for a waiting gang.
 	maxGangPods = 8
 )
 
-// GPUs is the view of kubectl gangway gpus.
+// GPUs holds the data for the page that shows the same GPU allocation as kubectl gangway gpus.
 type GPUs struct {
 	Allocation allocation.Report
 	Err        error
-	// Namespace is the one that is counted for a user who may not list all Pods.
+	// Namespace is the namespace whose Pods are counted if the user is not allowed to list all Pods.
 	Namespace string
-	// ShowsAll lists each node, holder and waiter.
+	// ShowsAll is true if the page lists every node, GPU holder and waiting workload, without limits.
 	ShowsAll bool
-	// Holder is NAMESPACE/KIND/NAME. It selects the nodes on which that has GPUs.
+	// Holder, if set, limits the page to the nodes on which one workload holds GPUs. It has the form
+	// NAMESPACE/KIND/NAME.
 	Holder string
 }
 
@@ -43,7 +44,7 @@ type gpusValues struct {
 	Waiters               []waiterRow
 	MoreWaiters           int
 	IsPartial             bool
-	// Selection says how the view differs from the usual one.
+	// Selection is a sentence that says how the page differs from the default view. It is empty for the default view.
 	Selection string
 	Commands  []snippet
 }
@@ -51,15 +52,16 @@ type gpusValues struct {
 type poolCard struct {
 	allocation.Pool
 	Figures []poolFigure
-	// Bar has all GPUs of the pool.
+	// Bar is a stacked bar that shows all of the pool's GPUs. It is set only if IsDense is true.
 	Bar    []block
 	Legend []legendEntry
-	// MoreHolders is empty if the Legend has all.
+	// MoreHolders summarizes the GPU holders that the legend omits. It is empty if the legend lists them all.
 	MoreHolders string
 	Rows        []nodeRow
-	// IsDense says that the pool has many nodes, and IsJoined that a row stands for several.
+	// IsDense is true if the pool has many nodes. IsJoined is true if some rows represent several identical nodes.
 	IsDense, IsJoined bool
-	// MoreNodes have no row, and MoreFree are their free GPUs.
+	// MoreNodes is the number of nodes that are not shown in any row, and MoreFree is the number of free GPUs on those
+	// nodes.
 	MoreNodes int
 	MoreFree  int64
 }
@@ -76,12 +78,13 @@ type waiterRow struct {
 	allocation.Waiter
 	mark
 	Age string
-	// Pods have an element for each of their GPUs.
+	// Pods has one slice for each Pod that is drawn, with one element per GPU (up to maxCells) for the template to
+	// range over.
 	Pods     [][]struct{}
 	MorePods int
 }
 
-// View returns a notice until the first count is there.
+// View returns the GPUs page. It returns a notice instead while the first count is loading, or if counting failed.
 func (v GPUs) View(frame Frame) View {
 	c := v.Allocation
 	switch {
@@ -124,7 +127,8 @@ func (v GPUs) View(frame Frame) View {
 	return View{Tab: "gpus", Title: "GPUs", template: "gpus.html", values: out}
 }
 
-// gpusHeadline does not add parts of GPUs to whole ones.
+// gpusHeadline returns the page's headline, such as "3 of 16 GPUs free". It counts only whole GPUs, because parts of
+// GPUs cannot be added to them.
 func gpusHeadline(c allocation.Report) string {
 	var free, total int64
 	for _, pool := range c.Pools {

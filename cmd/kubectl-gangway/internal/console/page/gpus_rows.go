@@ -15,23 +15,26 @@ import (
 )
 
 const (
-	// colours is the number of classes hue-N in gpus.css.
+	// colours is the number of hue-N classes in gpus.css.
 	colours = 6
-	// maxCells is the most GPUs that are drawn one by one. A node can offer hundreds of shares.
+	// maxCells is the maximum number of GPUs that are drawn as individual cells. The limit is needed because a node can
+	// offer hundreds of GPU shares.
 	maxCells = 16
 )
 
-// mark is how an owner appears in all parts of the view.
+// mark is the letter, colour and link that identify a workload throughout the GPUs page.
 type mark struct {
-	// Tag tells owners apart without their colours, and where their names do not fit.
+	// Tag is a short label, such as A or B. It distinguishes workloads without relying on colour, and fits where their
+	// names do not.
 	Tag   string
 	Class string
-	// URL is that of a model which the console covers.
+	// URL links to the model's page. It is empty unless the workload is a model that the console lists.
 	URL string
 }
 
-// marksOf gives the first letters to the largest holders. A model's colour follows from its name, so that it seldom changes
-// when others come and go. The Pods of other tools are grey.
+// marksOf assigns a mark to each workload that holds or waits for GPUs. The workloads with the most GPUs get the first
+// letters. A model's colour is derived from its name, so that it rarely changes when other models come and go.
+// Workloads that are not models are grey.
 func marksOf(c allocation.Report, frame Frame) map[modelinfo.ID]mark {
 	gpus := map[modelinfo.ID]int64{}
 	for _, w := range c.Waiting {
@@ -64,7 +67,7 @@ func marksOf(c allocation.Report, frame Frame) map[modelinfo.ID]mark {
 	return marks
 }
 
-// letters counts as the columns of a spreadsheet do: A, B and later AA.
+// letters returns the label for index n in the style of spreadsheet columns: A to Z, then AA, and so on.
 func letters(n int) string {
 	last := string(rune('A' + n%26))
 	if n < 26 {
@@ -73,16 +76,18 @@ func letters(n int) string {
 	return letters(n/26-1) + last
 }
 
-// block is some GPUs side by side that have one holder, or one state.
+// block is a segment of a GPU bar: adjacent GPUs that have the same holder or the same state, such as free.
 type block struct {
 	Class, Tag, Label string
-	// Title says in words what the block shows.
+	// Title describes the block in words.
 	Title  string
 	GPUs   int64
 	IsIdle bool
-	// X and Width are lengths of an SVG, since the Content-Security-Policy allows no attribute style.
+	// X and Width are SVG lengths. The bar uses SVG attributes because the Content-Security-Policy forbids the style
+	// attribute.
 	X, Width string
-	// Cells has an element for each GPU, or none if the row has too many.
+	// Cells has one element per GPU, for drawing the GPUs individually. It is empty if the row has too many GPUs for
+	// that.
 	Cells []struct{}
 }
 
@@ -94,7 +99,7 @@ func holderBlock(h allocation.Holder, m mark) block {
 	return block{Class: m.Class, Tag: m.Tag, Label: h.Name, Title: title, GPUs: h.GPUs, IsIdle: h.IsIdle}
 }
 
-// unheldBlocks returns those for the GPUs that no known Pod holds.
+// unheldBlocks returns the blocks for the GPUs that no known Pod holds: unavailable, free or unknown.
 func unheldBlocks(c allocation.Counts) (blocks []block) {
 	add := func(class, label string, gpus int64) {
 		if gpus > 0 {
@@ -112,7 +117,8 @@ func unheldBlocks(c allocation.Counts) (blocks []block) {
 	return blocks
 }
 
-// arrange puts blocks side by side, in a row that has room for some GPUs.
+// arrange sets the position and width of the blocks, so that they lie side by side in a row whose full width represents
+// total GPUs.
 func arrange(blocks []block, room int64) []block {
 	var used int64
 	for i := range blocks {
@@ -126,7 +132,8 @@ func arrange(blocks []block, room int64) []block {
 	return blocks
 }
 
-// poolBar has a block for each holder that is large enough to be seen, and one for all others.
+// poolBar returns the bar for a whole pool. Each holder that is large enough to be visible gets its own block, and the
+// remaining holders share one block.
 func poolBar(pool allocation.Pool, marks map[modelinfo.ID]mark) []block {
 	var blocks []block
 	room := ptr.Deref(pool.Total, pool.Held)
@@ -145,14 +152,14 @@ func poolBar(pool allocation.Pool, marks map[modelinfo.ID]mark) []block {
 // nodeRow shows the GPUs of a node.
 type nodeRow struct {
 	allocation.Node
-	// Alike is the number of further nodes for which the row stands.
+	// Alike is the number of additional identical nodes that this row represents.
 	Alike  int
 	Blocks []block
-	// Words describe the blocks to those who do not see them.
+	// Words is a text alternative to the blocks, for screen readers.
 	Words string
 }
 
-// nodeRows draws the GPUs of all nodes at the same size.
+// nodeRows returns a row for each node. All rows use the same scale, so a GPU has the same width on every node.
 func nodeRows(nodes []allocation.Node, marks map[modelinfo.ID]mark) []nodeRow {
 	var room int64
 	for _, n := range nodes {
@@ -174,8 +181,8 @@ func nodeRows(nodes []allocation.Node, marks map[modelinfo.ID]mark) []nodeRow {
 	return rows
 }
 
-// joinAlike returns one row for all nodes that look the same. The rows that stand for the most nodes come first, and then
-// those with the most free GPUs.
+// joinAlike merges the rows of nodes that look the same. Rows that represent more nodes come first, and ties are
+// ordered by the most free GPUs.
 func joinAlike(rows []nodeRow) (joined []nodeRow) {
 	positions := map[string]int{}
 	for _, row := range rows {

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/ttlcache"
 )
 
-// Log is the part of a model's view that follows a Pod.
+// Log holds the data for the section of a model's page that follows a Pod's log.
 type Log struct {
 	podlog.Choice
 	podlog.Tail
@@ -22,17 +22,17 @@ type logValues struct {
 	Log
 	Notes                        []string
 	PodOptions, ContainerOptions []option
-	// Command prints all of the log.
+	// Command is the kubectl command that prints the whole log.
 	Command string
 }
 
-// option is an entry of a list that leads to another log. Query is that of its URL.
+// option is an entry in the list for selecting a Pod or container log. Query is the URL query that selects that log.
 type option struct {
 	Label, Query string
 	IsChosen     bool
 }
 
-// LogRequestOf returns the log that the query of a URL asks for.
+// LogRequestOf returns the log selection that a URL query contains.
 func LogRequestOf(query url.Values) podlog.Request {
 	return podlog.Request{Pod: query.Get("pod"), Container: query.Get("container"), IsPrevious: query.Has("previous")}
 }
@@ -48,7 +48,7 @@ func queryOf(wish podlog.Request) string {
 	return "?" + query.Encode()
 }
 
-// values returns nil for a model without Pods.
+// values returns the template values for the log section, or nil if the model has no Pods.
 func (l Log) values(frame Frame) *logValues {
 	if len(l.Pods) == 0 {
 		return nil
@@ -81,7 +81,7 @@ func (l Log) gaps() []string {
 	case errors.Is(l.Err, ttlcache.ErrPending):
 		return []string{"Loading the log."}
 	case apierrors.IsForbidden(l.Err):
-		// The refusal can also be that of a node, so its own words follow.
+		// The denial may also come from the node instead of the user's RBAC rules, so the original error is included.
 		return []string{fmt.Sprintf("You do not have permission to read this log. "+
 			`You need get access to pods/log in namespace %s, which the ClusterRole "view" grants. The API server returned: %s`, l.Namespace, l.Err)}
 	case l.Err != nil:

@@ -29,11 +29,11 @@ const (
 	maxServers  = 16
 )
 
-// Model is the view of one model.
+// Model holds the data for the page that shows one model.
 type Model struct {
 	modellist.Model
 	Traffic traffichistory.Reading
-	// After an error, Inspection and Backends are the last ones that could be read.
+	// Inspection and Backends keep the last values that could be read if InspectionErr or BackendsErr is set.
 	Inspection    modellist.Inspection
 	InspectionErr error
 	Backends      []adminapi.Backend
@@ -43,7 +43,8 @@ type Model struct {
 
 type modelValues struct {
 	modellist.Model
-	// Age is the time in its state.
+	// Age is how long the model has been in its current state. Summary and Rollout describe that state and the rollout
+	// in progress.
 	Age, Summary, Rollout string
 	Gaps                  []string
 	Findings              []finding
@@ -62,7 +63,7 @@ type modelValues struct {
 	Commands              []snippet
 }
 
-// IsFailing puts the diagnosis before all else.
+// IsFailing reports whether the model is failing, in which case the page shows the diagnosis first.
 func (v modelValues) IsFailing() bool { return v.Phase.Tone == modellist.Failing }
 
 type finding struct {
@@ -75,17 +76,18 @@ type autoscaler struct {
 	Chart chart
 }
 
-// IsMeasured is false without a Gateway that reports the autoscaler.
+// IsMeasured reports whether the chart has any data. It has none unless a Gateway reports the autoscaler's replica
+// counts.
 func (a autoscaler) IsMeasured() bool { return a.Chart.Series[0].Line != "" }
 
 type event struct {
 	explain.Entry
 	Age string
-	// Others are the further objects with the same Event.
+	// Others lists the other objects that had the same Event.
 	Others []string
 }
 
-// View arranges the values.
+// View returns the model's page, with its diagnosis, Pods, traffic, Events and log.
 func (v Model) View(frame Frame) View {
 	found, t := &v.Inspection, timelineOf(v.Traffic, v.Model)
 	out := modelValues{
@@ -138,7 +140,8 @@ func (v Model) gaps(frame Frame) (gaps []string) {
 }
 
 func findingOf(f explain.Finding, now time.Time) finding {
-	// Why is copied, because the view shortens it, and all browser tabs share the inspection that has the finding.
+	// Why is copied because the view shortens its entries, and all browser tabs share the inspection that contains the
+	// finding.
 	out := finding{Heading: diagnosis.Heading(f), State: f.State, Why: slices.Clone(f.Why), Advice: f.Advice}
 	for _, step := range f.Next {
 		out.Next = append(out.Next, diagnosis.Step(step, now))
@@ -169,7 +172,8 @@ func chartsOf(t timeline) []chart {
 	return []chart{requests, tokens, t.chart("Time to first token", traffichistory.Span, firstToken, firstTokenP95), cache}
 }
 
-// commands are what a user might do next. The console itself changes nothing.
+// commands returns kubectl commands that the user might run next. The page offers them because the console itself is
+// read-only.
 func (v Model) commands(frame Frame) (all []snippet) {
 	add := func(title, verb string, flags ...string) {
 		args := slices.Concat([]string{"gangway", verb, modelstatus.Argument(&v.Model.Model)}, flags)
@@ -185,14 +189,15 @@ func (v Model) commands(frame Frame) (all []snippet) {
 	return all
 }
 
-// download is the state of the weights, while they are not there.
+// download describes the state of a model's weights while they are not available yet.
 type download struct {
 	Message string
-	// Progress is a length for an SVG, or empty.
+	// Progress is the completed percentage as an SVG length, or empty if it is unknown.
 	Progress string
 }
 
-// progress is in the message of the condition, which is all that users may read of a download.
+// progress extracts the percentage from the message of the WeightsReady condition, which is the only information about
+// a download that users can read.
 var progress = regexp.MustCompile(`(\d+%) of [\d.]+ [MG]B`)
 
 func downloadOf(weights *metav1.Condition) *download {

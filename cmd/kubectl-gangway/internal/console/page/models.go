@@ -19,24 +19,27 @@ import (
 )
 
 const (
-	// maxRows keeps the update of each second small. The rest is a click or a search away.
+	// maxRows limits the table of models, to keep the refresh that happens every second small. The user can reach the
+	// other models with a click or a search.
 	maxRows     = 100
 	maxClients  = 8
 	maxWarnings = 5
-	// notableErrors is the share of failed requests from which the headline does not call all well.
+	// notableErrors is the fraction of failed requests above which the headline mentions the failures, even though all
+	// models are ready.
 	notableErrors = 0.01
 )
 
-// Models is the view of all models.
+// Models holds the data for the page that lists all models.
 type Models struct {
 	Traffic traffichistory.Reading
-	// Causes are the findings of why, for the first models.
+	// Causes holds the findings of kubectl gangway why for the first few models in the list.
 	Causes   map[modelinfo.ID][]explain.Finding
 	Filter   string
 	ShowsAll bool
 }
 
-// Matching returns the models in whose namespace, kind, name or state all words of a filter occur.
+// Matching returns the models that match a search filter. A model matches if every word of the filter occurs in its
+// namespace, kind, name or state, ignoring case.
 func Matching(models []modellist.Model, filter string) []modellist.Model {
 	words := strings.Fields(strings.ToLower(filter))
 	return slices.DeleteFunc(slices.Clone(models), func(m modellist.Model) bool {
@@ -49,7 +52,7 @@ type modelsValues struct {
 	Headline string
 	Tone     modellist.Tone
 	Gaps     []string
-	// Counts has the number of models for each tone that occurs.
+	// Counts holds the number of models in each tone (such as failing or ready), omitting tones without models.
 	Counts             []count
 	Total, Namespaces  int
 	GPUs, ServingGPUs  int64
@@ -70,18 +73,20 @@ type count struct {
 
 type row struct {
 	modellist.Model
-	// Why and Remedy explain a model that is not simply Ready.
+	// Why and Remedy explain the state of a model that is not simply Ready, and what to do about it or what happens
+	// next.
 	Why, Remedy, RemedyLabel            string
 	Requests, Tokens, FirstToken, Cache chart
 	Waiting                             int
 	ReportsNoHits                       bool
-	// Errors is the share of failed requests, and Refused the share with a status 4xx. Each can be empty.
+	// Errors is the percentage of requests that failed, and Refused is the percentage that were rejected with a 4xx
+	// status. Each is empty if there were no such requests.
 	Errors, Refused string
 }
 
 type clientRow struct{ Name, Model, Input, Cached, Output, Bar string }
 
-// View arranges the values.
+// View returns the page that lists the models, or a notice if there are none.
 func (v Models) View(frame Frame) View {
 	out := modelsValues{Total: len(frame.Models), Filter: v.Filter, Gaps: v.gaps(frame)}
 	if out.Total == 0 {
@@ -111,7 +116,7 @@ func (v Models) View(frame Frame) View {
 	out.Clients = clientRows(v.Traffic, func(string) bool { return true })
 	title := "Models"
 	if out.Tone == modellist.Failing {
-		title = fmt.Sprintf("(%d) Models", out.Counts[0].N) // A tab in the background shows it.
+		title = fmt.Sprintf("(%d) Models", out.Counts[0].N) // The count is visible in a background tab.
 	}
 	if f, isDown := v.stoppedOperator(); isDown {
 		title, out.Tone, out.Headline = "(!) Models", modellist.Failing, "Gangway is not running, so these states may be out of date"
@@ -120,7 +125,8 @@ func (v Models) View(frame Frame) View {
 	return View{Tab: "models", Title: title, template: "models.html", values: out}
 }
 
-// stoppedOperator returns the finding of why that no replica of the manager runs. All statuses then stay as they were.
+// stoppedOperator returns the diagnosis finding that no replica of Gangway's manager is running, if any model has it.
+// In that case, no model's status is being updated.
 func (v Models) stoppedOperator() (_ explain.Finding, found bool) {
 	for _, findings := range v.Causes {
 		for _, f := range findings {
@@ -152,7 +158,7 @@ func (v Models) gaps(frame Frame) (gaps []string) {
 	return slices.Concat(gaps, trafficGaps(v.Traffic, frame), warnings)
 }
 
-// count gets the models in the order of their tones.
+// count fills in the totals and the headline. The models must be sorted by tone.
 func (out *modelsValues) count(models []modellist.Model) {
 	labels := map[modellist.Tone]string{modellist.Failing: "failing", modellist.Changing: "changing", modellist.Serving: "ready", modellist.Resting: "scaled to zero"}
 	namespaces := map[string]bool{}
@@ -179,7 +185,7 @@ func (out *modelsValues) count(models []modellist.Model) {
 	}
 }
 
-// sumOf returns nil if a sample has none of the models.
+// sumOf returns the combined traffic of the models in a sample, or nil if the sample contains none of them.
 func sumOf(s traffichistory.Sample, models []modellist.Model) *adminapi.Model {
 	var sum adminapi.Model
 	hasAny := false
@@ -212,9 +218,10 @@ func (v Models) row(m modellist.Model, now time.Time) row {
 	if m.Phase.Tone != modellist.Serving {
 		r.Why = m.Phase.Message
 	}
-	// The first findings explain the others, but one with advice says more.
+	// The first finding usually explains the later ones, but a finding with advice is preferred because it is more
+	// useful.
 	findings := slices.DeleteFunc(slices.Clone(v.Causes[m.ID]), func(f explain.Finding) bool {
-		// That Gangway is not running stands above the table, and an autoscaler does not explain the model's state.
+		// A stopped manager is already reported above the table, and an autoscaler does not explain the model's state.
 		return isStoppedOperator(f) || f.Subject == "ModelAutoscaler"
 	})
 	if len(findings) == 0 || m.Phase.Tone > modellist.Changing {
@@ -232,7 +239,7 @@ func (v Models) row(m modellist.Model, now time.Time) row {
 	return r
 }
 
-// clientRows returns the busiest clients of some models.
+// clientRows returns a row for each of the busiest clients of the models that isShown selects.
 func clientRows(r traffichistory.Reading, isShown func(model string) bool) (rows []clientRow) {
 	var all []adminapi.Client
 	for _, g := range r.Gateways {

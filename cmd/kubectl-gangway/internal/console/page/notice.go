@@ -7,12 +7,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// notice takes the place of a view that has nothing to show.
+// notice is a short message that is displayed instead of a page that has nothing to show.
 type notice struct {
 	Title, Text string
-	// Command is what would fill the gap.
+	// Command is a command that the user can run to get something to show.
 	Command string
-	// HasLinkToModels adds a link to the models.
+	// HasLinkToModels is true if the notice links to the list of models.
 	HasLinkToModels bool
 	Gaps            []string
 }
@@ -26,7 +26,7 @@ const (
 	firstModel = "kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu"
 )
 
-// Locked answers a request without the token. It says nothing of the cluster.
+// Locked returns the page for a request that lacks the access token. It reveals nothing about the cluster.
 func Locked() View {
 	return notice{
 		Title: "This page requires an access token", Text: "Open the URL that the command printed. The console generates a new token each time it starts.",
@@ -34,12 +34,13 @@ func Locked() View {
 	}.view("", http.StatusUnauthorized)
 }
 
-// NoSuchPage answers an unknown path.
+// NoSuchPage returns the page for an unknown URL path.
 func NoSuchPage() View {
 	return notice{Title: "Page not found", HasLinkToModels: true}.view("models", http.StatusNotFound)
 }
 
-// NoSuchModel is also what remains of a model that is deleted while it is shown.
+// NoSuchModel returns the page for a model that does not exist, including a model that is deleted while its page is
+// open.
 func NoSuchModel(id modelinfo.ID) View {
 	return notice{
 		Title: fmt.Sprintf("There is no model %s/%s", id.Kind, id.Name), HasLinkToModels: true,
@@ -48,17 +49,17 @@ func NoSuchModel(id modelinfo.ID) View {
 	}.view("models", http.StatusNotFound)
 }
 
-// NoChat is the chat without any model.
+// NoChat returns the chat page for the case that there are no models.
 func NoChat() View {
 	return notice{Title: "No models to chat with", Text: serveOne, Command: firstModel}.view("chat", http.StatusOK)
 }
 
-// Invalid answers a wrong parameter.
+// Invalid returns the page for a URL with an invalid parameter.
 func Invalid(problem string) View {
 	return notice{Title: "The URL is not valid", Text: problem, HasLinkToModels: true}.view("models", http.StatusBadRequest)
 }
 
-// Unreadable says why there is no list of models.
+// Unreadable returns the page that explains why the models could not be listed.
 func Unreadable(err error) View {
 	return notice{Title: "Cannot read the models", Text: sentence(err.Error())}.view("models", http.StatusServiceUnavailable)
 }

@@ -1,6 +1,6 @@
 package page
 
-// This file turns values over time into the paths of an SVG.
+// This file converts time series into SVG paths.
 
 import (
 	"fmt"
@@ -10,32 +10,34 @@ import (
 	"time"
 )
 
-// The size of the SVG's viewBox. The page stretches it.
+// plotWidth and plotHeight are the size of the SVG's viewBox. The page stretches the plot to fit.
 const (
 	plotWidth  = 600
 	plotHeight = 100
 )
 
-// maxPlotGap is the longest time between two points that a line connects. Nothing is known of a longer one.
+// maxPlotGap is the longest interval between two points that is connected by a line. A longer interval is left blank,
+// because the values during it are unknown.
 const maxPlotGap = 15 * time.Second
 
-// plotPoint is a value at a time. NaN interrupts the line.
+// plotPoint is a value at a point in time. A NaN value interrupts the line.
 type plotPoint struct {
 	Time  time.Time
 	Value float64
 }
 
-// curve has the paths of one series: the line, and the area below it.
+// curve holds the SVG paths of one series: the line, and the area below it.
 type curve struct{ Line, Area string }
 
-// plot has curves on the same axes.
+// plot holds curves that share the same axes.
 type plot struct {
 	Curves []curve
-	// Top is the value at the upper edge. The lower one is 0.
+	// Top is the value at the top of the vertical axis, which starts at 0.
 	Top float64
 }
 
-// drawPlot plots series between two times. The upper edge is a round number, and at least minTop, so that noise looks small.
+// drawPlot plots the series between two times. The top of the vertical axis is a round number, and at least minTop so
+// that noise looks small.
 func drawPlot(from, to time.Time, minTop float64, series ...[]plotPoint) plot {
 	p := plot{Top: minTop}
 	for _, point := range slices.Concat(series...) {
@@ -54,7 +56,7 @@ func drawPlot(from, to time.Time, minTop float64, series ...[]plotPoint) plot {
 					path = fmt.Appendf(path, " %d,%d", x(point), y(point))
 				}
 			}
-			fmt.Fprintf(&line, "M%sh0", path[1:]) // With round caps, h0 makes a single point visible.
+			fmt.Fprintf(&line, "M%sh0", path[1:]) // With round line caps, h0 makes a single point visible.
 			fmt.Fprintf(&area, "M%d,%d%sV%dZ", x(run[0]), plotHeight, path, plotHeight)
 		}
 		p.Curves = append(p.Curves, curve{line.String(), area.String()})
@@ -62,7 +64,7 @@ func drawPlot(from, to time.Time, minTop float64, series ...[]plotPoint) plot {
 	return p
 }
 
-// runsOf returns the points from a time on, divided where the line is interrupted.
+// runsOf splits the points at or after from into runs that are each drawn as one unbroken line.
 func runsOf(points []plotPoint, from time.Time) (runs [][]plotPoint) {
 	isOpen := false
 	for i, point := range points {
@@ -78,7 +80,7 @@ func runsOf(points []plotPoint, from time.Time) (runs [][]plotPoint) {
 	return runs
 }
 
-// roundUp returns a round number whose half is round too, and which is at least a positive value.
+// roundUp rounds a positive value up to a round number whose half is also round, for the labels of an axis.
 func roundUp(value float64) float64 {
 	unit := math.Pow(10, math.Floor(math.Log10(value)))
 	for _, factor := range []float64{1, 2, 4, 6, 8} {

@@ -8,11 +8,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// A status quotes the cause of a problem in each condition that it affects, and in an Event, because each of these is read alone.
-// A page shows them side by side. There, a cause stands in the finding about its own object, and all other texts leave it out.
+// A model's status quotes the cause of a problem in every affected condition and in an Event, because each of them may
+// be read alone. The model's page shows them side by side, so this file removes the repetition: a cause appears in the
+// finding about the object that it concerns, and is left out of all other texts.
 
-// withoutQuotes puts an ellipsis where a text quotes one of the sentences. Gangway joins a quote to its own words with a colon or
-// a semicolon.
+// withoutQuotes replaces each quotation of one of the sentences in text with an ellipsis. It recognizes a quotation by
+// the colon or semicolon that Gangway uses to join it to the surrounding message.
 func withoutQuotes(text string, sentences []string) string {
 	for _, sentence := range sentences {
 		if sentence == "" || sentence == text || !strings.Contains(text, sentence) {
@@ -24,7 +25,8 @@ func withoutQuotes(text string, sentences []string) string {
 	return text
 }
 
-// unlessSaid returns a text, or "" if the text quotes a sentence that the page has, or is a part of such a sentence.
+// unlessSaid returns text, or "" if text quotes, or is part of, one of the sentences in said, which the page already
+// shows.
 func unlessSaid(text string, said []string) string {
 	hasText := func(sentence string) bool { return strings.Contains(sentence, text) }
 	if slices.ContainsFunc(said, hasText) || withoutQuotes(text, said) != text {
@@ -33,14 +35,14 @@ func unlessSaid(text string, said []string) string {
 	return text
 }
 
-// isSummarized reports whether the summary of an answer only shortens its findings. The summary of a model that is not Ready
-// names the first problem, and each problem has a finding.
+// isSummarized reports whether the diagnosis summary merely abbreviates the findings, and so can be omitted. The
+// summary of a model that is not Ready names the first problem, and each problem also has its own finding.
 func isSummarized(a explain.Answer) bool {
 	isProblem := func(f explain.Finding) bool { return f.Subject == "ServingGroup" || f.Subject == "Pod" }
 	return !a.Healthy && slices.ContainsFunc(a.Findings, isProblem)
 }
 
-// dropRepeats leaves each cause in one place of the view.
+// dropRepeats removes repeated text from the model's page, so that each cause of a problem appears only once.
 func (v *modelValues) dropRepeats(a explain.Answer) {
 	var said, saidByEvents []string
 	for _, f := range v.Findings {
@@ -67,7 +69,8 @@ func (v *modelValues) dropRepeats(a explain.Answer) {
 	}
 }
 
-// withEvent adds an Event to a list. Events that say the same of several objects, such as of each Pod of a gang, share an entry.
+// withEvent adds an Event to a list. Events with the same reason and message share one entry even if they concern
+// different objects, such as each Pod of a gang.
 func withEvent(events []event, e event) []event {
 	i := slices.IndexFunc(events, func(other event) bool { return other.Reason == e.Reason && other.Message == e.Message })
 	if i < 0 {

@@ -12,10 +12,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// servers is the load of each server of a model.
+// servers holds the rows of the table that shows the load on each of a model's servers.
 type servers struct {
 	Rows []server
-	// Omitted is the number of the least busy ones, which have no row.
+	// Omitted is the number of servers without a row. The least busy servers are omitted.
 	Omitted int
 	Gaps    []string
 }
@@ -26,7 +26,7 @@ type server struct {
 	IsAvoided bool
 }
 
-// serversOf adds up the load from all Gateways, and names each server by its Pod.
+// serversOf adds up each server's load across all Gateways, and labels the server with its Pod's name.
 func serversOf(backends []adminapi.Backend, err error, pods map[string]modellist.Pod) (out servers) {
 	if err != nil && !errors.Is(err, ttlcache.ErrPending) {
 		out.Gaps = []string{"Cannot read the load: " + err.Error()}
@@ -54,7 +54,7 @@ func serversOf(backends []adminapi.Backend, err error, pods map[string]modellist
 	top := max(roundUp(float64(out.Rows[0].Sequences+1)), 4)
 	out.Omitted = max(0, len(out.Rows)-maxServers)
 	out.Rows = out.Rows[:len(out.Rows)-out.Omitted]
-	// In the order of their load, the rows would jump with each update.
+	// The rows are shown by name, because rows that are sorted by load would move with every refresh.
 	slices.SortFunc(out.Rows, func(a, b server) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range out.Rows {
 		out.Rows[i].Bar = percentOf(float64(out.Rows[i].Sequences), top)

@@ -11,10 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 )
 
-// snippet is a text to copy.
+// snippet is a command or a piece of code that the page offers for copying.
 type snippet struct{ Title, Hint, Text string }
 
-// clientSnippets returns the snippets for the model with a name at an address. All take the key from the variable KEY.
+// clientSnippets returns example client code for calling the named model at the given address. Every snippet reads the
+// API key from the environment variable KEY.
 func clientSnippets(address, model string) []snippet {
 	name, base := jsonString(model), jsonString(address+"/v1")
 	return []snippet{
@@ -66,11 +67,11 @@ env_key = "KEY"`, name, base)},
 	}
 }
 
-// forwardedPort is the local end of a forwarded port.
+// forwardedPort is the local port in the port-forward snippet.
 const forwardedPort = "8080"
 
-// portForwardSnippet returns curl for a Gateway that this machine does not reach. portForward is the command that
-// forwards its listener to forwardedPort.
+// portForwardSnippet returns a curl example for a Gateway that is not directly reachable from this machine. portForward
+// is the command that forwards forwardedPort to the Gateway's listener.
 func portForwardSnippet(address, model, portForward string) snippet {
 	return snippet{
 		Title: "curl through a port-forward", Hint: "If the host has no DNS record, or the Gateway has only a ClusterIP:",
@@ -79,14 +80,14 @@ func portForwardSnippet(address, model, portForward string) snippet {
 }
 
 func curlCommand(address, model string, options ...string) string {
-	// The body has two lines in one pair of quotes, so that it fits beside the chat.
+	// The body is split over two lines within one pair of quotes, so that the snippet fits beside the chat.
 	body := strings.TrimSuffix(shell.Word(`{"model": `+jsonString(model)+`,`), "'") + "\n" + `       "messages": [{"role": "user", "content": "Hello"}]}'`
 	return strings.Join(slices.Concat([]string{"curl " + shell.Word(address+"/v1/chat/completions")}, options,
 		[]string{`-H "Authorization: Bearer $KEY"`, "-H 'Content-Type: application/json'", "-d " + body}), " \\\n  ")
 }
 
-// jsonString returns a string of JSON, which Python and TOML read too.
+// jsonString returns text as a JSON string literal, which Python and TOML also accept.
 func jsonString(text string) string {
-	out, _ := json.Marshal(text) // A string always has a JSON form.
+	out, _ := json.Marshal(text) // Marshaling a string cannot fail.
 	return string(out)
 }

@@ -14,26 +14,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// MonthLayout is the form of a month in the URL.
+// MonthLayout is the time layout of a month in the console's URLs.
 const MonthLayout = "2006-01"
 
-// maxUsageRows limits each list. kubectl gangway usage has all.
+// maxUsageRows limits each list on the usage page. kubectl gangway usage shows all rows.
 const maxUsageRows = 50
 
-// Sums are the answers of kubectl gangway usage for a month.
+// Sums holds a month's usage totals by day, client and model, as kubectl gangway usage reports them.
 type Sums struct {
 	Query                    spending.Query
 	ByDay, ByClient, ByModel []adminclient.GatewayUsage
-	// Time is when they were read, and Failures names the Gateways that they lack.
+	// Time is when the totals were read. Failures holds the errors of the Gateways that are missing from the totals.
 	Time     time.Time
 	Failures error
 }
 
-// Usage is the view of a month.
+// Usage holds the data for the page that shows one month's usage.
 type Usage struct {
-	// Month is its first day.
+	// Month is the first day of the month.
 	Month time.Time
-	// After an error, Sums are the last ones that could be read.
+	// Sums holds the month's totals. If Err is set, they are the last totals that could be read.
 	Sums Sums
 	Err  error
 }
@@ -55,9 +55,9 @@ type usageTable struct {
 }
 
 type usageRow struct {
-	// Scope tells equal names apart.
+	// Name labels the row. Scope names the Gateway and policy, to distinguish rows with the same name.
 	Name, Scope string
-	// Link leads to the users of a client.
+	// Link is the URL of the page that lists a client's users. It is empty for other rows.
 	Link string
 	spending.Totals
 	Price, Bar string
@@ -67,7 +67,7 @@ func (r usageRow) CachedShare() string { return roughPercent(float64(r.Cached), 
 func (r usageRow) ShortInput() string  { return short(float64(r.Input)) }
 func (r usageRow) ShortOutput() string { return short(float64(r.Output)) }
 
-// OutputOfRequest is the mean. It needs at least one request.
+// OutputOfRequest returns the mean number of output tokens per request. The row must have at least one request.
 func (r usageRow) OutputOfRequest() string { return whole(float64(r.Output) / float64(r.Requests)) }
 
 type budgetList struct {
@@ -81,7 +81,7 @@ type budget struct {
 	Tone             modellist.Tone
 }
 
-// View arranges the values.
+// View returns the usage page, with the month's charts, its tables of clients and models, and the current budgets.
 func (v Usage) View(frame Frame) View {
 	out := usageValues{Month: v.Month.Format("January 2006"), Previous: v.Month.AddDate(0, -1, 0).Format(MonthLayout), Gaps: v.gaps()}
 	next := v.Month.AddDate(0, 1, 0)
@@ -102,7 +102,7 @@ func (v Usage) View(frame Frame) View {
 		tableOf("Clients", "Client", v.Sums.ByClient, price, v.labelClient),
 		tableOf("Models", "Model", v.Sums.ByModel, price, func(_ string, r spending.Row) (name, link string) { return r.Model, "" }),
 	}
-	if isCurrent { // Budgets are known only for the present.
+	if isCurrent { // Budgets are known only for the current month.
 		out.Budgets = budgetsOf(v.Sums.ByClient, maxUsageRows)
 	}
 	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+v.Month.Format(MonthLayout), "--by=day,client,model", "-o", "csv")
@@ -110,14 +110,15 @@ func (v Usage) View(frame Frame) View {
 	return View{Tab: "usage", Title: "Usage", template: "usage.html", values: out}
 }
 
-// priceFormat gives all parts of a total the same decimals.
+// priceFormat returns a function that formats costs with the number of decimals that suits total, so that all parts of
+// the total look consistent.
 func priceFormat(total spending.Money) func(spending.Money) string {
 	return func(cost spending.Money) string {
 		return grouped(metricformat.Rounded(cost, metricformat.DecimalsFor(total)))
 	}
 }
 
-// labeler returns the name of a row, and a link or "".
+// labeler returns the name to show for a usage row, and the URL that the name links to, or "" for no link.
 type labeler func(gateway string, r spending.Row) (name, link string)
 
 func (v Usage) labelClient(gateway string, r spending.Row) (name, link string) {
@@ -141,7 +142,8 @@ func (v Usage) gaps() (gaps []string) {
 	return append(gaps, metricformat.UsageNotes(v.Sums.Query, v.Sums.ByClient)...)
 }
 
-// tableOf puts the most expensive first. As in the table of the command, the Gateway and the policy appear only if they differ.
+// tableOf builds a usage table with the most expensive rows first. As in the output of kubectl gangway usage, the
+// Gateway and the policy are shown only if they differ between rows.
 func tableOf(title, column string, gateways []adminclient.GatewayUsage, price func(spending.Money) string, label labeler) usageTable {
 	type located struct {
 		gateway string
@@ -179,10 +181,10 @@ func scopeOf(gateway, policy string) string {
 	return "Gateway " + gateway + ", policy " + policy
 }
 
-// nearlySpent is the part of a budget from which its bar warns.
+// nearlySpent is the fraction of a budget at which its bar turns to the warning colour.
 const nearlySpent = 0.8
 
-// budgetsOf returns the fullest budgets, up to a number.
+// budgetsOf returns up to most budgets, starting with the budget of which the largest fraction is spent.
 func budgetsOf(gateways []adminclient.GatewayUsage, most int) budgetList {
 	type located struct {
 		gateway string

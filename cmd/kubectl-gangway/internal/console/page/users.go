@@ -10,16 +10,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// UsersPath is the path of the view Users.
+// UsersPath is the URL path of the page that lists a client's users.
 const UsersPath = "/usage/users"
 
-// maxUserBudgets keeps the table of users on the first screen. The filter finds the other budgets.
+// maxUserBudgets limits the budgets that are shown, so that the table of users stays on the first screen. The user can
+// find the other budgets with the filter.
 const maxUserBudgets = 8
 
-// Client is a client in the usage of a Gateway. Gateway and Policy are NAMESPACE/NAME.
+// Client identifies an API client in a Gateway's usage data. Gateway and Policy have the form NAMESPACE/NAME.
 type Client struct{ Gateway, Policy, Name string }
 
-// ClientOf reads the parameters of a link to the users of a client.
+// ClientOf returns the client that is named in the query parameters of a link to the users page.
 func ClientOf(values url.Values) Client {
 	return Client{values.Get("gateway"), values.Get("policy"), values.Get("client")}
 }
@@ -28,11 +29,12 @@ func (c Client) usersURL(month time.Time) string {
 	return UsersPath + "?" + url.Values{"month": {month.Format(MonthLayout)}, "gateway": {c.Gateway}, "policy": {c.Policy}, "client": {c.Name}}.Encode()
 }
 
-// Users is the view of the users of one client in a month. Sums.ByClient has the users of all clients of its Gateway.
+// Users holds the data for the page that shows one client's usage in a month, by user. Sums.ByClient contains the users
+// of all clients of the client's Gateway.
 type Users struct {
 	Usage
 	Client Client
-	// Filter is a part of the names to show, in any case.
+	// Filter limits the page to users whose names contain this text, ignoring case.
 	Filter string
 }
 
@@ -45,7 +47,7 @@ type usersValues struct {
 	Commands                          []snippet
 }
 
-// View arranges the values. The total is always the whole client's.
+// View returns the users page. The total always covers the whole client, regardless of the filter.
 func (v Users) View(frame Frame) View {
 	v.Sums.ByClient = v.usersWith("")
 	out := usersValues{
@@ -62,7 +64,7 @@ func (v Users) View(frame Frame) View {
 	out.Table = tableOf("Users", "User", matching, price, func(_ string, r spending.Row) (name, link string) {
 		return metricformat.OrNone(metricformat.User(r.User)), ""
 	})
-	if v.Month.Equal(spending.Month.Start(frame.Now)) { // Budgets are known only for the present.
+	if v.Month.Equal(spending.Month.Start(frame.Now)) { // Budgets are known only for the current month.
 		out.Budgets = budgetsOf(matching, maxUserBudgets)
 	}
 	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+out.MonthInURL, "--by=client,user", "-o", "csv")
@@ -70,8 +72,8 @@ func (v Users) View(frame Frame) View {
 	return View{Tab: "usage", Title: "Users", template: "users.html", values: out}
 }
 
-// usersWith returns the rows and budgets of the client's users whose names contain a text, in any case.
-// It copies them, since all tabs share the Sums.
+// usersWith returns the usage rows and budgets of the client's users whose names contain part, ignoring case. It
+// returns copies, because all browser tabs share the Sums.
 func (v Users) usersWith(part string) (found []adminclient.GatewayUsage) {
 	part = strings.ToLower(strings.TrimSpace(part))
 	matches := func(policy, client, user string) bool {

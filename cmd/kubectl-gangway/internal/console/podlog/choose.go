@@ -14,36 +14,39 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// maxPods is the number of Pods from which a user can choose. Those with the most to tell are among them.
+// maxPods limits the Pods whose logs the user can choose from. The Pods with the most informative logs are kept.
 const maxPods = 200
 
-// Request is what a user has chosen. What is empty follows the model: from the download to the engine, and to a Pod that fails.
+// Request is the log that the user has selected. Empty fields are chosen automatically and follow the model's progress:
+// from the download to the engine, and to a failing Pod.
 type Request struct {
 	Pod, Container string
 	IsPrevious     bool
 }
 
-// Choice is the log that is shown.
+// Choice describes the log that the page shows, and the other logs that the user can select.
 type Choice struct {
 	Run
-	// HasStarted is false while the container has no log.
+	// HasStarted is true once the container has started and therefore has a log.
 	HasStarted bool
-	// Notes are sentences on the state of the run, and on a Request that cannot be met.
+	// Notes are sentences for the user about the container's state, and about a Request that could not be satisfied.
 	Notes []string
-	// Pods and Containers are the other choices, and this one. Pods is empty for a model without any.
+	// Pods and Containers list what the user can select, including the current selection. Pods is empty if the model
+	// has no Pods.
 	Pods       []string
 	Containers []Container
 
 	spec *corev1.PodSpec
 }
 
-// Container is one of the chosen Pod.
+// Container describes a container of the selected Pod.
 type Container struct {
 	Name                string
 	IsInit, HasPrevious bool
 }
 
-// Choose selects among the Pods of a model, so no Request can lead to the log of any other Pod.
+// Choose selects the log to show for a request. It selects only among the given Pods, which belong to one model, so a
+// Request cannot expose the log of any other Pod.
 func Choose(pods []*corev1.Pod, wish Request) (c Choice) {
 	if len(pods) == 0 {
 		return c
@@ -78,7 +81,7 @@ func Choose(pods []*corev1.Pod, wish Request) (c Choice) {
 	return c
 }
 
-// rankOf is lowest for the Pod whose log has the most to tell someone who waits for the model.
+// rankOf returns a sort key that is lowest for the Pod whose log is most useful to a user who is waiting for the model.
 func rankOf(pod *corev1.Pod) int {
 	hasFailed := func(c corev1.ContainerStatus) bool {
 		exit := exitlog.Last(&c)
@@ -107,7 +110,8 @@ func containersOf(pod *corev1.Pod) (all []Container) {
 	return all
 }
 
-// containerAtWork returns the init container that the Pod waits for, or else the container of the engine.
+// containerAtWork returns the name of the init container that the Pod is waiting for or, if there is none, of the
+// engine's container.
 func containerAtWork(pod *corev1.Pod) string {
 	for _, c := range pod.Spec.InitContainers {
 		status := statusOf(pod, c.Name)
@@ -124,7 +128,7 @@ func statusesOf(pod *corev1.Pod) []corev1.ContainerStatus {
 	return slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 }
 
-// statusOf returns an empty status for a container of which the node has reported nothing.
+// statusOf returns the status of the named container, or an empty status if the kubelet has not reported one.
 func statusOf(pod *corev1.Pod, container string) corev1.ContainerStatus {
 	for _, status := range statusesOf(pod) {
 		if status.Name == container {
@@ -134,7 +138,8 @@ func statusOf(pod *corev1.Pod, container string) corev1.ContainerStatus {
 	return corev1.ContainerStatus{}
 }
 
-// noteOn leaves out why a container waits or has failed, because the findings of the page say that.
+// noteOn returns a sentence about the container's state to show with its log, or "" if none is needed. It does not say
+// why a container is waiting or has failed, because the page's findings explain that.
 func noteOn(pod *corev1.Pod, c *corev1.ContainerStatus, isPrevious bool) string {
 	last := c.LastTerminationState.Terminated
 	switch {

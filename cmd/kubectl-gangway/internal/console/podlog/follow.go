@@ -1,8 +1,8 @@
-// Package podlog follows the logs of a model's Pods.
+// Package podlog follows the logs of a model's Pods for the console.
 //
-// A tab holds no stream, because a browser has only six connections for all tabs. The console holds one stream for each log that
-// some tab shows, and keeps its last lines. A tab gets them with each update of its view. The stream ends when no tab asks
-// for it any more.
+// Browser tabs do not keep log streams open, because a browser allows only six connections across all tabs. Instead,
+// the console keeps one stream for each log that some tab is showing, and stores its last lines. A tab receives those
+// lines with each refresh of its view. The stream is closed when no tab has asked for it for a while.
 package podlog
 
 import (
@@ -21,42 +21,45 @@ import (
 )
 
 const (
-	// idleTime is how long a stream outlives the last view of it. A browser may let a tab in the background ask only once
-	// a minute. With a new stream, that tab would lose its lines and its reader's place.
+	// idleTime is how long a stream stays open after its last read. A browser may let a background tab refresh only
+	// once a minute, and a new stream would make that tab lose its lines and the user's scroll position.
 	idleTime = 2 * time.Minute
-	// RetryTime is the pause after a stream has failed, or has ended before its container.
+	// RetryTime is the delay before reopening a stream that has failed, or that ended while its container was still
+	// running.
 	RetryTime = 5 * time.Second
-	// arrivalTime lets the earlier lines of a new stream arrive before they are shown.
+	// arrivalTime is how long a new stream is given to deliver the log's existing lines before they are shown.
 	arrivalTime = 100 * time.Millisecond
 )
 
-// Run is one run of a container. A restart, an exit or a new Pod of the same name gives another Run, and so a new stream.
+// Run identifies one run of a container. A restart, an exit or a new Pod with the same name results in a different Run,
+// and therefore a new log stream.
 type Run struct {
 	Namespace, Pod string
 	UID            types.UID
 	Container      string
 	Restarts       int32
-	// IsPrevious selects the run before the last restart.
+	// IsPrevious selects the run before the last restart. HasEnded is true if the run is over, so its log does not need
+	// to be followed.
 	IsPrevious, HasEnded bool
 }
 
-// Options returns those with which the API server sends the log of the run.
+// Options returns the options for requesting the run's log from the API server.
 func (r Run) Options() *corev1.PodLogOptions {
 	return &corev1.PodLogOptions{Container: r.Container, Previous: r.IsPrevious, Follow: !r.HasEnded, TailLines: new(int64(MaxLines))}
 }
 
-// Open returns the log of a run, as a stream that ends with the context.
+// Open is a function that opens the log stream of a run. The stream must end when the context is canceled.
 type Open func(context.Context, Run) (io.ReadCloser, error)
 
-// Tail is the end of a log.
+// Tail holds the last lines of a log.
 type Tail struct {
 	Lines      []Line
 	HasEarlier bool
-	// Err is why the Lines are missing or old.
+	// Err explains why Lines is empty or out of date.
 	Err error
 }
 
-// Follower has the streams of all tabs. It is safe for concurrent use.
+// Follower manages the log streams that all browser tabs share. It is safe for concurrent use.
 type Follower struct {
 	ctx  context.Context
 	open Open
@@ -67,7 +70,7 @@ type Follower struct {
 
 type stream struct {
 	idle *time.Timer
-	// answered is closed when there are lines or an error to show.
+	// ready is closed once the stream has a first result to show: lines, an empty log, or an error.
 	answered chan struct{}
 
 	mu    sync.Mutex
@@ -75,12 +78,13 @@ type stream struct {
 	err   error
 }
 
-// NewFollower returns a Follower whose streams end with ctx.
+// NewFollower returns a Follower whose streams are closed when ctx is canceled.
 func NewFollower(ctx context.Context, open Open) *Follower {
 	return &Follower{ctx: ctx, open: open, streams: map[Run]*stream{}}
 }
 
-// Read returns the end of the chosen log. If ctx ends before the first lines arrive, its error is ttlcache.ErrPending.
+// Read returns the last lines of the chosen log, with secrets masked. If ctx is done before the first lines arrive,
+// Tail.Err is ttlcache.ErrPending.
 func (f *Follower) Read(ctx context.Context, c Choice) Tail {
 	if !c.HasStarted {
 		return Tail{}
@@ -119,7 +123,8 @@ func (f *Follower) streamOf(run Run) *stream {
 	return s
 }
 
-// follow reads the whole tail again after a break, because a log cannot be continued at an exact line.
+// follow reads the run's log until it is complete or ctx is canceled. After an interruption, it reads the whole tail
+// again, because a log cannot be resumed at an exact line.
 func (s *stream) follow(ctx context.Context, open Open, run Run) {
 	for {
 		err := s.copy(ctx, open, run)
@@ -143,7 +148,7 @@ func (s *stream) copy(ctx context.Context, open Open, run Run) error {
 	}
 	defer body.Close() //nolint:errcheck // Read only.
 
-	// The lines from before a break stay until the new stream has some.
+	// The lines from before an interruption stay visible until the new stream delivers output.
 	log, silence := bufio.NewReader(body), time.AfterFunc(arrivalTime, func() { s.show(nil, nil) })
 	_, err = log.Peek(1)
 	silence.Stop()
@@ -166,7 +171,7 @@ func (s *stream) copy(ctx context.Context, open Open, run Run) error {
 	}
 }
 
-// show keeps the earlier lines if next is nil.
+// show publishes new lines and an error to readers. If next is nil, the existing lines are kept.
 func (s *stream) show(next *lines, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -10,31 +10,36 @@ import (
 )
 
 const (
-	// MaxLines and maxBytes limit what is kept of a log. The page gets all of it with each update.
+	// MaxLines and maxBytes limit how much of a log is kept, because the page receives all kept lines with every
+	// refresh.
 	MaxLines = 1000
 	maxBytes = 256 << 10
-	// maxLineBytes is enough for the line in which vLLM lists its configuration.
+	// maxLineBytes is the length at which a line is truncated. It is long enough for the line in which vLLM lists its
+	// configuration.
 	maxLineBytes = 8 << 10
 )
 
-// Line is a line of plain text.
+// Line is one line of a log, as plain text.
 type Line struct {
-	// Number stays the same while earlier lines are dropped.
+	// Number is the line's position in the stream. It does not change when earlier lines are dropped.
 	Number int
 	Text   string
 }
 
-// lines keeps the end of a log as a terminal would show it. It is safe for concurrent use.
+// lines is an io.Writer that keeps the last lines of a log as a terminal would show them. It is safe for concurrent
+// use.
 type lines struct {
 	mu sync.Mutex
-	// kept are the complete lines. Only those that someone reads are cleaned, so a log that floods costs little.
+	// kept holds the complete lines. Control characters and secrets are removed only when a line is read, so a very
+	// noisy log costs little.
 	kept    []line
 	bytes   int
 	dropped int
-	// open is the line that has not ended yet.
+	// open is the current line, which has no newline yet.
 	open  []byte
 	isCut bool
-	// hasReturned says that the next character begins the open line again, as a progress bar does.
+	// hasReturned is true after a carriage return. The next character then restarts the current line, as in a progress
+	// bar.
 	hasReturned bool
 }
 
@@ -80,8 +85,8 @@ func (l *lines) openText() string {
 	return string(l.open)
 }
 
-// read returns the lines, and whether the log may have earlier ones. It asks for a new filter each time, because a filter
-// remembers all secrets that it has seen.
+// read returns the cleaned lines, and whether the log may have earlier lines. Each call uses a new filter, because a
+// filter remembers every secret that it has seen.
 func (l *lines) read(newFilter func() secretmask.Filter) (all []Line, hasEarlier bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

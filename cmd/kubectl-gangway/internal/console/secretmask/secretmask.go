@@ -1,5 +1,5 @@
-// Package secretmask keeps the keys and tokens of a model off the page, which is often shown to others. It has the rules of kubectl
-// gangway bundle.
+// Package secretmask hides a model's keys and tokens on the console's pages, which users often show to other people. It
+// uses the same rules as the support bundle of kubectl gangway debug.
 package secretmask
 
 import (
@@ -12,10 +12,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// Filter removes secrets. It is not safe for concurrent use.
+// Filter masks secrets in text and command lines. It is not safe for concurrent use.
 type Filter struct{ *redact.Redactor }
 
-// Of returns a Filter that knows the secrets in the variables and arguments of a Pod, and so finds them in any other text.
+// Of returns a Filter that has learned the secrets in a Pod's environment variables and arguments, so that it can also
+// mask them in any other text.
 func Of(pod *corev1.PodSpec) Filter {
 	f := Filter{redact.New()}
 	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
@@ -24,11 +25,11 @@ func Of(pod *corev1.PodSpec) Filter {
 		}
 		f.Words(slices.Concat(c.Command, c.Args))
 	}
-	f.Words(engine.Read(pod).Arguments().Words) // These have the values of variables, and the flags in a script.
+	f.Words(engine.Read(pod).Arguments().Words) // These words have variables expanded, and include the flags inside a shell script.
 	return f
 }
 
-// Words returns a command line without its secrets.
+// Words returns a copy of a command line with its secrets masked.
 func (f Filter) Words(words []string) []string {
 	list := make([]any, len(words))
 	for i, word := range words {

@@ -5,10 +5,10 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 )
 
-// Look is how a square is drawn. Each has a sign of its own beside its colour.
+// Look is the state that a square in the diagram shows. Each Look has its own symbol as well as its own colour.
 type Look int
 
-// The looks, in the order of the attention that they need.
+// These are the looks, ordered from the least to the most attention that they need.
 const (
 	Ready Look = iota
 	Earlier
@@ -18,12 +18,12 @@ const (
 	Failing
 )
 
-// String returns the class in the style sheet.
+// String returns the look's CSS class.
 func (l Look) String() string {
 	return [...]string{"ready", "earlier", "leaving", "starting", "waiting", "failing"}[l]
 }
 
-// Label returns the words for a legend.
+// Label returns the text that describes the look in a legend.
 func (l Look) Label() string {
 	return [...]string{"ready", "ready, earlier revision", "stopping", "starting", "not scheduled", "failing"}[l]
 }

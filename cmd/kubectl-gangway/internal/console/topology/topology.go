@@ -1,5 +1,5 @@
-// Package topology arranges the parts of a model for the eye: a card for each ServingGroup, a row for each role, and a square for
-// each Pod. What would not fit on a screen is counted instead of drawn.
+// Package topology lays out a model's components as a diagram for the console: a card for each ServingGroup, a row for
+// each role, and a square for each Pod. Components that would not fit on a screen are counted instead of drawn.
 package topology
 
 import (
@@ -12,27 +12,31 @@ import (
 )
 
 const (
-	// maxCards is the number of ServingGroups that get a card each. Beyond it, those that look the same share one.
+	// maxCards is the maximum number of cards. If a model has more ServingGroups, groups that look the same share a
+	// card.
 	maxCards = 12
-	// maxSquares is the number of Pods that are drawn for a role.
+	// maxSquares is the maximum number of Pods that are drawn individually for a role.
 	maxSquares = 48
-	// maxOverview is the number of ServingGroups that the overview of a large model has a square for.
+	// maxOverview is the maximum number of ServingGroups for which a large model gets an overview, with one square per
+	// group.
 	maxOverview = 1000
 )
 
-// Diagram shows a model.
+// Diagram is the layout of a model's ServingGroups, roles and Pods.
 type Diagram struct {
-	// Legend counts the Pods, of which there are Total.
+	// Legend counts the Pods by their look, and Total is the number of Pods.
 	Legend []Square
 	Total  int
 	Cards  []Card
-	// Overview has a square for each ServingGroup, if they share cards.
+	// Overview has one square per ServingGroup. It is set only if the model has too many groups to give each its own
+	// card, but no more than maxOverview.
 	Overview []Square
-	// Omitted is the number of ServingGroups that no card stands for.
+	// Omitted is the number of ServingGroups that are not represented by any card.
 	Omitted int
 }
 
-// Card stands for Count ServingGroups, of which it names the first, or for a Deployment.
+// Card represents either a Deployment or Count ServingGroups that look the same. Name is the name of the first of those
+// groups.
 type Card struct {
 	Name, Revision string
 	State          modelstatus.State
@@ -41,10 +45,11 @@ type Card struct {
 	Roles          []Role
 }
 
-// Others returns the number of ServingGroups that the card does not name.
+// Others returns the number of ServingGroups that the card represents in addition to the named group.
 func (c Card) Others() int { return c.Count - 1 }
 
-// Role has the squares of each of its replicas or, if these are too many, a Tally.
+// Role is the row for one role in a card. Replicas holds the Pod squares of each role replica. If there are too many
+// Pods to draw, Tally counts them instead.
 type Role struct {
 	Name     string
 	State    modelstatus.State
@@ -52,14 +57,15 @@ type Role struct {
 	Tally    []Square
 }
 
-// Square is one object with a Title, or Count objects that look the same.
+// Square represents either one Pod or ServingGroup, which Title describes, or Count objects that look the same.
 type Square struct {
 	Look  Look
 	Title string
 	Count int
 }
 
-// Draw gets the parts of a model. isEarlier says whether a rollout has yet to replace the Pod with a name.
+// Draw lays out the diagram for a model's components. isEarlier reports whether the named Pod runs an earlier revision
+// that a rollout has yet to replace.
 func Draw(parts []modelstatus.Part, isEarlier func(pod string) bool) Diagram {
 	var p Diagram
 	var all []Square
@@ -74,7 +80,8 @@ func Draw(parts []modelstatus.Part, isEarlier func(pod string) bool) Diagram {
 	return p
 }
 
-// groupsOf gives a Deployment, and the Pods that a deleted model has left, the form of a ServingGroup.
+// groupsOf returns the components that get a card: the ServingGroups, a Deployment, and the Pods that remain of a
+// deleted model. It converts the latter two to the shape of a ServingGroup.
 func groupsOf(parts []modelstatus.Part) (groups []modelstatus.Part) {
 	asGroup := func(group modelstatus.Part, pods []modelstatus.Part) modelstatus.Part {
 		role := modelstatus.Part{Kind: "Role", Name: "Pods"}
@@ -138,7 +145,7 @@ func titleOf(pod modelstatus.Part) string {
 	return title
 }
 
-// tally counts squares by their look.
+// tally returns one Square for each Look that occurs, with the total count of the squares that have that Look.
 func tally(squares []Square) (counts []Square) {
 	byLook := map[Look]int{}
 	for _, s := range squares {
@@ -150,7 +157,7 @@ func tally(squares []Square) (counts []Square) {
 	return counts
 }
 
-// fold joins the cards that look the same, and keeps those that need the most attention.
+// fold merges the cards that look the same, and keeps the maxCards cards that need the most attention.
 func (p *Diagram) fold() {
 	var folded []Card
 	index := map[string]int{}

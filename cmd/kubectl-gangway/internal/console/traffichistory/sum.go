@@ -6,7 +6,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// ByModel returns the traffic of each model on all Gateways.
+// ByModel returns each model's traffic summed over all Gateways, keyed by the model's name.
 func ByModel(gateways []adminapi.Traffic) map[string]*adminapi.Model {
 	models := map[string]*adminapi.Model{}
 	for _, g := range gateways {
@@ -20,7 +20,8 @@ func ByModel(gateways []adminapi.Traffic) map[string]*adminapi.Model {
 	return models
 }
 
-// Sum adds up requests, tokens and the time to the first token. All else is that of a.
+// Sum adds up the requests and tokens of a and b, and combines their time to first token. All other fields are taken
+// from a.
 func Sum(a, b adminapi.Model) adminapi.Model {
 	a.TimeToFirstToken = join(a.TimeToFirstToken, b.TimeToFirstToken, a.RequestsPerSecond, b.RequestsPerSecond)
 	a.Open += b.Open
@@ -35,7 +36,8 @@ func Sum(a, b adminapi.Model) adminapi.Model {
 	return a
 }
 
-// join weighs the means. Percentiles cannot be added, so it takes the higher one, which is an upper bound.
+// join combines two latency summaries, using the weighted average of their means. Percentiles cannot be combined
+// exactly, so it takes the higher P95, which is an upper bound.
 func join(a, b *adminapi.Latency, weightA, weightB float64) *adminapi.Latency {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)

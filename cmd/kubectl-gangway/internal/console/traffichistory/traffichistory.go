@@ -1,7 +1,8 @@
-// Package traffichistory measures the traffic of models again and again, and keeps the last minutes of it for plots.
+// Package traffichistory measures the models' traffic continuously, and keeps the last few minutes for the console's
+// plots.
 //
-// Each measurement is one of kubectl gangway top. A request counts only when it ends, so a short window would make the figures
-// jump. The windows are therefore long, and overlap.
+// Each measurement is the same as the one that kubectl gangway top takes. A request is counted only when it ends, so a
+// short measurement window would make the numbers jump. The windows are therefore long, and they overlap.
 package traffichistory
 
 import (
@@ -16,37 +17,39 @@ import (
 )
 
 const (
-	// Window is the time that a measurement covers, and interval the time between two.
+	// Window is the duration that one measurement covers, and interval is the time between the starts of two
+	// measurements.
 	Window   = 10 * time.Second
 	interval = 2 * time.Second
 	// Span is how long measurements are kept.
 	Span = 5 * time.Minute
-	// failurePause is the time without measurements after one has failed.
+	// failurePause is how long measuring pauses after a measurement fails.
 	failurePause = 5 * time.Second
-	// attention is how long the measurements go on while nobody reads them.
+	// idleTimeout is how long measuring continues after the last call to Read.
 	attention = 30 * time.Minute
 )
 
-// Measure returns the traffic of all Gateways from now until the end of a window.
+// Measure is a function that measures the traffic of all Gateways for the duration of window, starting now.
 type Measure func(ctx context.Context, window time.Duration) ([]adminapi.Traffic, error)
 
-// Sample is one measurement.
+// Sample is the result of one traffic measurement.
 type Sample struct {
 	Time time.Time
-	// Models are by NAMESPACE/NAME, with their traffic on all Gateways.
+	// Models holds each model's traffic, summed over all Gateways and keyed by NAMESPACE/NAME.
 	Models map[string]*adminapi.Model
 }
 
-// Reading is what a Meter knows at one moment. It is never changed.
+// Reading is an immutable snapshot of a Meter's measurements.
 type Reading struct {
-	// History ends with the latest measurement that has succeeded, of which Gateways has the details.
+	// History holds the successful measurements, oldest first. Gateways holds the per-Gateway details of the latest
+	// measurement in History.
 	History  []Sample
 	Gateways []adminapi.Traffic
-	// Err is why there is no later one.
+	// Err is the error of the latest measurement, or nil if it succeeded.
 	Err error
 }
 
-// Latest returns the zero Sample before the first measurement.
+// Latest returns the most recent sample, or the zero Sample before the first successful measurement.
 func (r Reading) Latest() Sample {
 	if len(r.History) == 0 {
 		return Sample{}
@@ -54,14 +57,15 @@ func (r Reading) Latest() Sample {
 	return r.History[len(r.History)-1]
 }
 
-// Meter is ready for use as the zero value.
+// Meter measures traffic periodically and keeps the recent history. The zero value is ready to use.
 type Meter struct {
 	mu           sync.Mutex
 	reading      Reading
 	read, failed time.Time
 }
 
-// Read returns what is known, and keeps the Meter running.
+// Read returns the measurements so far. It also keeps the Meter active, because measuring pauses when there have been
+// no reads for a long time.
 func (m *Meter) Read() Reading {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -69,12 +73,12 @@ func (m *Meter) Read() Reading {
 	return m.reading
 }
 
-// Run measures until ctx ends.
+// Run takes overlapping measurements at a fixed interval until ctx is canceled.
 func (m *Meter) Run(ctx context.Context, measure Measure) {
 	m.Read()
 	var running sync.WaitGroup
 	defer running.Wait()
-	// After a start or a pause, the windows grow from a short one, so that the first figures come soon.
+	// After startup or a pause, the window starts short and then grows, so that the first numbers appear quickly.
 	const shortest = time.Second
 	next := shortest
 	wait.NonSlidingUntilWithContext(ctx, func(ctx context.Context) {

@@ -1,4 +1,5 @@
-// Package ttlcache lets all tabs of the console share the answers that cannot come from a watch.
+// Package ttlcache caches values for a short time, so that all browser tabs of the console share the responses that
+// cannot come from a watch.
 package ttlcache
 
 import (
@@ -9,18 +10,18 @@ import (
 )
 
 const (
-	// loadTime limits a load, which no single caller can cancel.
+	// loadTime is the timeout for loading a value. Callers share a load, so no single caller can cancel it.
 	loadTime = time.Minute
-	// retryAfter is the longest time for which an error is repeated.
+	// retryAfter is the maximum time for which an error is cached.
 	retryAfter = 5 * time.Second
-	// keep is how long a value stays after its last use.
+	// keep is how long an entry stays in the cache after its last use.
 	keep = 2 * time.Minute
 )
 
-// ErrPending says that the first value of a key is still being loaded.
+// ErrPending is returned while the first value for a key is still loading.
 var ErrPending = errors.New("it is still loading")
 
-// Cache has the latest value of each key. It is safe for concurrent use.
+// Cache loads values on demand and keeps the latest value for each key. It is safe for concurrent use.
 type Cache[K comparable, V any] struct {
 	ctx  context.Context
 	load func(context.Context, K) (V, error)
@@ -33,18 +34,19 @@ type entry[V any] struct {
 	value  V
 	err    error
 	loaded time.Time
-	// loading is closed at the end of the load that runs; nil if there is none.
+	// loading is closed when the load in progress ends. It is nil if no load is in progress.
 	loading chan struct{}
 	expiry  *time.Timer
 }
 
-// New returns a Cache whose loads end with ctx.
+// New returns a Cache that gets its values from load. Canceling ctx cancels all loads.
 func New[K comparable, V any](ctx context.Context, load func(context.Context, K) (V, error)) *Cache[K, V] {
 	return &Cache[K, V]{ctx: ctx, load: load, entries: map[K]*entry[V]{}}
 }
 
-// Get returns a value that is at most maxAge old. If ctx ends before that is loaded, it returns the one before. If the load
-// fails, it returns the last good value beside the error.
+// Get returns the value for key, and reloads it first if it is older than maxAge. If ctx is done before the load
+// finishes, Get returns the previous result, or ErrPending if there is none. If the load fails, Get returns the last
+// good value along with the error.
 func (c *Cache[K, V]) Get(ctx context.Context, key K, maxAge time.Duration) (V, error) {
 	e, loading := c.refresh(key, maxAge)
 	if loading != nil {
@@ -58,7 +60,8 @@ func (c *Cache[K, V]) Get(ctx context.Context, key K, maxAge time.Duration) (V, 
 	return e.value, e.err
 }
 
-// refresh returns the entry of a key, and what to wait for if it is too old.
+// refresh returns the entry for key. If the entry is too old, it makes sure that a load is running and also returns a
+// channel that is closed when the load ends.
 func (c *Cache[K, V]) refresh(key K, maxAge time.Duration) (e *entry[V], loading <-chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

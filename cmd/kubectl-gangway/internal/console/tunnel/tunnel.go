@@ -1,5 +1,5 @@
-// Package tunnel connects to a port of a Pod through the API server, as kubectl port-forward does. It opens no local port, which
-// every user of the machine could use.
+// Package tunnel connects to a Pod's port through the API server, as kubectl port-forward does. It does not listen on a
+// local port, because every user of the machine could connect to that port.
 package tunnel
 
 import (
@@ -20,10 +20,10 @@ import (
 	"k8s.io/streaming/pkg/httpstream"
 )
 
-// causeTime is how long the end of a connection waits for the node to say why.
+// causeTime is how long a failed read waits for the node to report why the connection ended.
 const causeTime = time.Second
 
-// Dial opens a connection. ctx limits only the opening.
+// Dial opens a connection to a port of a Pod. ctx applies only to opening the connection, not to its later use.
 func Dial(ctx context.Context, config *rest.Config, pod types.NamespacedName, port int32) (net.Conn, error) {
 	dialer, err := newDialer(config, pod)
 	if err != nil {
@@ -34,7 +34,7 @@ func Dial(ctx context.Context, config *rest.Config, pod types.NamespacedName, po
 		err  error
 	}
 	opened := make(chan result)
-	go func() { // The library takes no context.
+	go func() { // The port-forward library does not accept a context.
 		c, err := open(dialer, port)
 		select {
 		case opened <- result{c, err}:
@@ -52,7 +52,8 @@ func Dial(ctx context.Context, config *rest.Config, pod types.NamespacedName, po
 	}
 }
 
-// newDialer prefers WebSockets, because many proxies in front of API servers do not pass SPDY.
+// newDialer returns a port-forward dialer that tries WebSockets first and falls back to SPDY, because many proxies in
+// front of API servers do not support SPDY.
 func newDialer(config *rest.Config, pod types.NamespacedName) (httpstream.Dialer, error) {
 	core, err := typedcorev1.NewForConfig(config)
 	if err != nil {
@@ -89,25 +90,26 @@ func open(dialer httpstream.Dialer, port int32) (net.Conn, error) {
 	if err != nil {
 		return nil, errors.Join(err, session.Close())
 	}
-	failures.Close() // This ends only the direction to the node.
+	failures.Close() // This closes only the direction toward the node.
 	data, err := stream(corev1.StreamTypeData)
 	if err != nil {
 		return nil, errors.Join(err, session.Close())
 	}
 	c := &conn{Stream: data, session: session, cause: make(chan []byte, 1)}
 	go func() {
-		text, _ := io.ReadAll(failures) // Without a text, the error of the data remains.
+		text, _ := io.ReadAll(failures) // If no text arrives, Read keeps the data stream's error.
 		c.cause <- text
 		close(c.cause)
 	}()
 	return c, nil
 }
 
-// conn has no deadlines. The client of HTTP needs none: it closes the connection when its request is cancelled.
+// conn is a net.Conn over a port-forward stream. It ignores deadlines, which the HTTP client does not need because it
+// closes the connection when its request is canceled.
 type conn struct {
 	httpstream.Stream
 	session httpstream.Connection
-	// cause gets what the node says of a failure, such as a refused connection.
+	// cause receives the node's description of a failure, such as a refused connection.
 	cause chan []byte
 }
 

@@ -13,21 +13,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// collection has the objects of one watch. It is the store of a Reflector.
+// collection holds the objects of one watch. It is the store that a client-go Reflector keeps up to date.
 type collection struct {
 	scope scope
-	// answered is closed when the first list has succeeded or failed.
+	// listed is closed when the first list request has succeeded or failed. markListed closes it, and is safe to call
+	// repeatedly.
 	answered chan struct{}
 	answer   func()
-	// idle belongs to the Reader.
+	// idle is the timer that stops the watch once it is no longer read. The Reader manages it.
 	idle *time.Timer
 
 	mu      sync.Mutex
 	objects map[client.ObjectKey]client.Object
-	// sorted has the objects, or is nil after a change.
+	// sorted caches the objects in order of namespace and name. It is reset to nil on every change.
 	sorted  []client.Object
 	version string
-	// unreadable is why there are no objects, and interrupted why they may be old.
+	// unreadable is the error that explains why there are no objects, and interrupted is the error that explains why
+	// they may be stale.
 	unreadable, interrupted error
 }
 
@@ -38,7 +40,7 @@ func newCollection(s scope) *collection {
 }
 
 func (c *collection) await(ctx context.Context) error {
-	// An answer that is there counts also for a caller whose time is up.
+	// If the first list has already finished, its result is used even if the caller's context has expired.
 	select {
 	case <-c.answered:
 		return nil
@@ -91,13 +93,14 @@ func (c *collection) interruption() error {
 	return c.interrupted
 }
 
-// listFailed keeps the objects, unless the user may no longer see them.
+// listFailed records the error of a list request. The cached objects are kept, unless the error means that the user can
+// no longer see them.
 func (c *collection) listFailed(err error) {
 	defer c.answer()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case isRefusal(c.unreadable) && !isRefusal(err): // An outage gives the user no permission.
+	case isRefusal(c.unreadable) && !isRefusal(err): // An outage does not lift an earlier rejection.
 	case c.objects == nil || isRefusal(err):
 		c.objects, c.sorted, c.unreadable, c.interrupted = nil, nil, err, nil
 	default:
@@ -132,7 +135,7 @@ func (c *collection) Update(item any) error {
 }
 
 func (c *collection) put(obj client.Object) {
-	obj.SetManagedFields(nil) // They are half of a Pod, and nothing reads them.
+	obj.SetManagedFields(nil) // Managed fields are half of a Pod's size, and the console does not use them.
 	if c.scope.isSlim {
 		slim(obj)
 	}

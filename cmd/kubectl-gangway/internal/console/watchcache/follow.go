@@ -14,23 +14,26 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// refusalPause is the time after which a refused request is tried again. The user may have got the permission since.
+// rejectionPause is the delay before a rejected request is retried, in case the user has been granted the permission
+// since.
 const refusalPause = 15 * time.Second
 
-// reconnection is quicker than the default of 30 seconds, because someone is looking at old figures.
+// reconnection is the back-off for restarting a watch. It is faster than the default of up to 30 seconds, because a
+// user is looking at stale data in the meantime.
 var reconnection = wait.Backoff{Duration: 250 * time.Millisecond, Factor: 2, Jitter: 0.5, Steps: 4, Cap: 2 * time.Second}
 
-// isRefusal reports whether the API server works, but does not give the objects to this user.
+// isRejection reports whether err means that the API server is working but does not serve these objects to this user.
 func isRefusal(err error) bool {
 	return apierrors.IsForbidden(err) || apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
 }
 
-// listThenWatch keeps a Reflector from streaming its first list. A user who may only list would get an error for that.
+// listThenWatch prevents a Reflector from using a streaming list (WatchList) for its initial list. That request would
+// fail for a user who is allowed to list but not to watch.
 type listThenWatch struct{ *toolscache.ListWatch }
 
 func (listThenWatch) IsWatchListSemanticsUnSupported() bool { return true }
 
-// follow keeps the collection current until ctx ends.
+// follow keeps the collection up to date until ctx is canceled.
 func (c *collection) follow(ctx context.Context, from client.WithWatch) {
 	var notBefore time.Time
 	pauseIfRefused := func(err error) {

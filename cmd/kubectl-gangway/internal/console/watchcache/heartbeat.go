@@ -15,20 +15,22 @@ const (
 	pulseTimeout  = 5 * time.Second
 )
 
-// Outage is a time in which the watches get no changes.
+// Outage describes a period during which the watches do not receive changes from the API server.
 type Outage struct {
-	// Since is when they were last known to be current.
+	// Since is when the watches were last known to be up to date.
 	Since time.Time
 	Cause error
 }
 
-// Heartbeat finds outages. A watch cannot: it is as silent when the network is gone as when nothing changes.
+// Heartbeat detects outages by pinging the API server. A watch cannot detect them, because it is equally silent when
+// the network is down and when nothing changes.
 type Heartbeat struct{ outage atomic.Pointer[Outage] }
 
-// Outage returns the one that lasts, or nil.
+// Outage returns the ongoing outage, or nil if there is none.
 func (p *Heartbeat) Outage() *Outage { return p.outage.Load() }
 
-// Now returns the time of which the watches know. Compared with a later one, a Lease would seem to have expired.
+// Now returns the time that the watched data reflects: the start of an ongoing outage, or otherwise the current time.
+// If stale data were compared with a later time, a Lease would appear to have expired.
 func (p *Heartbeat) Now() time.Time {
 	if o := p.Outage(); o != nil {
 		return o.Since
@@ -36,7 +38,8 @@ func (p *Heartbeat) Now() time.Time {
 	return time.Now()
 }
 
-// Run calls ping until ctx ends. An outage lasts while that fails, or while interruption keeps returning an error.
+// Run calls ping periodically until ctx is canceled. It reports an outage for as long as ping fails, or interruption
+// returns an error on consecutive checks.
 func (p *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, interruption func() error) {
 	current, wasInterrupted := time.Now(), false
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
@@ -44,13 +47,13 @@ func (p *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, i
 		defer cancel()
 		err := ping(ctx)
 		if apierrors.IsForbidden(err) || apierrors.IsTooManyRequests(err) {
-			err = nil // These are answers.
+			err = nil // These responses show that the API server is reachable.
 		}
 		interrupted := interruption()
 		isFirstInterruption := interrupted != nil && !wasInterrupted
 		wasInterrupted = interrupted != nil
 		if err == nil && isFirstInterruption {
-			return // A watch usually resumes at its next try.
+			return // A watch usually resumes at its next attempt.
 		}
 		err = cmp.Or(err, interrupted)
 		if err != nil {

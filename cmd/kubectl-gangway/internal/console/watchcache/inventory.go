@@ -10,18 +10,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
-// All views share one inventory for inventoryAge, and for ageOfPod longer with each Pod that it has. So making inventories
-// takes a small part of a core in a cluster of any size.
+// All views share one cached inventory of nodes and Pods. It is reused for inventoryAge, plus ageOfPod for each Pod in
+// it, so that rebuilding it takes only a small fraction of a CPU core in a cluster of any size.
 const (
 	inventoryAge = 2 * time.Second
 	ageOfPod     = 200 * time.Microsecond
 )
 
-// Inventory implements nodeinventory.SharedReader. Only this method watches the Pods of other programs. So the console has them only
-// while it shows the GPUs, or explains a model that is not scheduled.
+// Inventory implements nodeinventory.SharedReader. It is the only method that watches Pods that do not belong to
+// Gangway, so the console holds those Pods in memory only while it shows the GPUs or explains why a model is not
+// scheduled.
 func (r *Reader) Inventory(ctx context.Context, namespace string) (nodeinventory.Inventory, error) {
 	age := inventoryAge + time.Duration(r.inventoryPods.Load())*ageOfPod
-	// For a user who may list all Pods, the namespace makes no difference.
+	// If the user can list all Pods, the namespace makes no difference.
 	all, err := r.inventories.Get(ctx, "", age)
 	if err != nil || all.AllPods {
 		return all, err
@@ -29,7 +30,8 @@ func (r *Reader) Inventory(ctx context.Context, namespace string) (nodeinventory
 	return r.inventories.Get(ctx, namespace, age)
 }
 
-// slimReader lists from watches of its own, which keep only what bears on scheduling.
+// slimReader is a client.Reader whose List uses separate watches that keep only the fields that are relevant to
+// scheduling.
 type slimReader struct {
 	client.Reader
 	watches *Reader
@@ -45,7 +47,7 @@ func (s slimReader) List(ctx context.Context, list client.ObjectList, opts ...cl
 	return s.watches.list(ctx, list, true, opts)
 }
 
-// slim removes the large parts of a Pod or a Node.
+// slim removes the large fields of a Pod or a Node that an inventory does not need.
 func slim(obj client.Object) {
 	switch o := obj.(type) {
 	case *corev1.Pod:

@@ -1,8 +1,9 @@
-// Package watchcache answers reads of a cluster from watches. The code of the commands can so run for each tab and each second, at
-// no cost to the API server.
+// Package watchcache serves Kubernetes reads from watches. This lets the console run the code of the plugin's commands
+// every second for every browser tab, without extra load on the API server.
 //
-// A watch starts with the first read that needs it, and ends when none has needed it for a while. Unlike the cache of
-// controller-runtime, a Reader returns the refusals of the API server, from which the commands tell what a user may not read.
+// A watch starts with the first read that needs it, and stops when it has not been needed for a while. Unlike
+// controller-runtime's cache, a Reader returns the API server's permission errors, which the commands use to report
+// what the user cannot read.
 package watchcache
 
 import (
@@ -23,33 +24,35 @@ import (
 )
 
 const (
-	// idleTime is how long a watch outlives its last read.
+	// idleTime is how long a watch keeps running after its last read.
 	idleTime = 5 * time.Minute
-	// getAge is how often an object is read that the user may get, but not list.
+	// getAge is how long an object is cached if the user is allowed to get it but not to list it, so that it cannot be
+	// watched.
 	getAge = 10 * time.Second
 )
 
-// Reader is a client.Reader. What it returns shares memory with its watches, and must not be changed.
+// Reader is a client.Reader that is backed by watches. The objects that it returns share memory with its cache and must
+// not be modified.
 type Reader struct {
 	ctx    context.Context
 	client client.WithWatch
 	gets   *ttlcache.Cache[object, client.Object]
-	// inventories are by the namespace to which they fall back.
+	// inventories caches node inventories. The key is the namespace to fall back to if the user cannot list all Pods.
 	inventories *ttlcache.Cache[string, nodeinventory.Inventory]
-	// inventoryPods is the size of the latest one.
+	// inventoryPods is the number of Pods in the latest inventory.
 	inventoryPods atomic.Int64
 
 	mu      sync.Mutex
 	watches map[scope]*collection
 }
 
-// object names one object.
+// object identifies a single Kubernetes object, as a cache key.
 type object struct {
 	kind kind
 	key  client.ObjectKey
 }
 
-// New returns a Reader whose watches end with ctx.
+// New returns a Reader whose watches stop when ctx is canceled.
 func New(ctx context.Context, c client.WithWatch) *Reader {
 	r := &Reader{ctx: ctx, client: c, watches: map[scope]*collection{}}
 	r.gets = ttlcache.New(ctx, func(ctx context.Context, o object) (client.Object, error) {
@@ -60,7 +63,7 @@ func New(ctx context.Context, c client.WithWatch) *Reader {
 	return r
 }
 
-// Get implements client.Reader.
+// Get implements client.Reader. It reads from a watch or, if the user cannot list the kind, with a cached get request.
 func (r *Reader) Get(ctx context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
 	k, err := kindOf(into, r.client.Scheme())
 	if err != nil {
@@ -68,7 +71,7 @@ func (r *Reader) Get(ctx context.Context, key client.ObjectKey, into client.Obje
 	}
 	found, err := r.collection(scope{kind: k, namespace: key.Namespace}).get(ctx, key)
 	if apierrors.IsForbidden(err) {
-		// The role view allows this for the own Namespace, on whose labels a route can depend.
+		// The view ClusterRole lets users get, but not list, their own Namespace, whose labels a route can depend on.
 		found, err = r.gets.Get(ctx, object{k, key}, getAge)
 	}
 	if err != nil {
@@ -106,7 +109,8 @@ func (r *Reader) list(ctx context.Context, list client.ObjectList, isSlim bool, 
 	return meta.SetList(list, items)
 }
 
-// collection returns one that has the objects of a scope.
+// collection returns a collection that contains the objects of scope s. It reuses a watch across all namespaces if one
+// has already listed them, and starts a new watch only if there is none for s either.
 func (r *Reader) collection(s scope) *collection {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -139,7 +143,7 @@ func (r *Reader) start(s scope) *collection {
 	return c
 }
 
-// Interruption returns why a watch has not resumed, or nil if all are current.
+// Interruption returns the error of a watch that has not resumed, or nil if no watch is interrupted.
 func (r *Reader) Interruption() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -14,13 +14,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// kind is a kind of the API in one of its forms in Go: typed, unstructured, or only metadata.
+// kind is a Kubernetes kind together with the Go types that represent it: typed, unstructured, or metadata only.
 type kind struct {
 	gvk          schema.GroupVersionKind
 	object, list reflect.Type
 }
 
-// kindOf takes an object or a list.
+// kindOf returns the kind of obj, which can be a single object or a list.
 func kindOf(obj runtime.Object, scheme *runtime.Scheme) (kind, error) {
 	gvk, err := apiutil.GVKForObject(obj, scheme)
 	if err != nil {
@@ -49,17 +49,17 @@ func (k kind) newList() client.ObjectList {
 	return list
 }
 
-// scope says which objects a watch has.
+// scope identifies the set of objects that one watch covers.
 type scope struct {
 	kind           kind
 	namespace      string
 	labels, fields string
-	// isSlim says that the objects have only what an inventory needs.
+	// isSlim is true if the watch keeps only the fields that a node inventory needs.
 	isSlim bool
 }
 
-// scopeOf selects the objects that have the labels of a list, with any value. So the models of a namespace share one watch of
-// Pods, and the Pods of other programs stay out.
+// scopeOf returns the scope of the watch that serves a list request. The scope requires the request's label keys but
+// accepts any values, so that all models in a namespace share one watch of Pods, while unrelated Pods are not cached.
 func scopeOf(k kind, options *client.ListOptions) scope {
 	s := scope{kind: k, namespace: options.Namespace}
 	if options.FieldSelector != nil {
