@@ -8,15 +8,17 @@ import (
 	"strings"
 )
 
-// separator joins the keys of a path. Those of labels contain dots and slashes.
+// separator joins the keys of a field path. It cannot be a dot or a slash, because label keys contain those characters.
 const separator = "\x00"
 
-// changes maps the path of each field that differs to its values; nil for none. A list is one field.
+// changes maps the path of each field that differs to its sent and stored values. A value is nil if the field is
+// absent. A list counts as a single field.
 type changes map[string]change
 
 type change struct{ sent, stored any }
 
-// compare leaves out the status, and the metadata that the API server maintains.
+// compare returns the fields that differ between the sent and the stored object. It ignores the status, and the
+// metadata that the API server maintains.
 func compare(sent, stored map[string]any) changes {
 	all := changes{}
 	for _, key := range keysOf(sent, stored) {
@@ -53,17 +55,19 @@ func keysOf(a, b map[string]any) []string {
 	return slices.Compact(keys)
 }
 
-// KindHarmfulChange is the kind of the fault for a HarmfulChange.
+// KindHarmfulChange is the failure kind that is reported for a write that resulted in a HarmfulChange.
 const KindHarmfulChange = "Defeated"
 
-// HarmfulChange is a change after which an object cannot do its job.
+// HarmfulChange is the error for a mutation by an admission webhook or policy that keeps an object from doing its job,
+// such as a changed Service selector.
 type HarmfulChange struct{ Kind, Name, Field string }
 
 func (d *HarmfulChange) Error() string {
 	return fmt.Sprintf("an admission webhook or policy changes %s of %s %q, which only works with the value that Gangway sets; exclude the object from that webhook or policy", d.Field, d.Kind, d.Name)
 }
 
-// purposes has, by kind, the fields whose values must all be stored. A path leads through lists, to which a policy may add.
+// essentialFields lists, by kind, the fields for which every sent value must also be stored. A path can pass through
+// lists, and a policy may add items to those lists.
 var purposes = map[string][]string{
 	"Service":             {"spec.selector", "spec.ports.port", "spec.publishNotReadyAddresses"},
 	"HTTPRoute":           {"spec.parentRefs.name", "spec.parentRefs.namespace", "spec.parentRefs.sectionName", "spec.hostnames", "spec.rules.backendRefs.name", "spec.rules.backendRefs.port"},
@@ -73,7 +77,8 @@ var purposes = map[string][]string{
 	"PodDisruptionBudget": {"spec.selector"},
 }
 
-// guarded has, by kind, the beginnings of the paths below which nothing that is sent may change.
+// protectedPrefixes lists, by kind, the path prefixes under which admission must not change or remove any value that
+// was sent.
 var guarded = map[string][]string{
 	"Secret": {"data."},
 	"Pod": {
@@ -82,7 +87,7 @@ var guarded = map[string][]string{
 	},
 }
 
-// defeatedField returns the first field whose change defeats the purpose of an object; "" for none.
+// harmfulField returns the first field whose mutation keeps the object from working, or "" if there is none.
 func defeatedField(kind string, sent, stored map[string]any, all changes) string {
 	for _, path := range purposes[kind] {
 		keys := strings.Split(path, ".")

@@ -1,7 +1,8 @@
-// Package foreignmutations remembers what admission webhooks and policies have changed in the objects that Gangway wrote.
+// Package foreignmutations remembers how admission webhooks and policies have mutated the objects that Gangway wrote.
 //
-// What the API server stores after a write counts as written. Without that memory, a controller would see a difference and
-// write again, and with a policy that also stamps each write, it would never stop. After a restart, it writes once more.
+// Controllers use it to treat what the API server stored after a write as up to date. Otherwise a controller would see
+// a difference and write again, and if a policy also stamps each write, that loop would never end. The records are kept
+// in memory, so a controller writes once more after a restart.
 package foreignmutations
 
 import (
@@ -19,28 +20,32 @@ import (
 )
 
 const (
-	// keepFor is how long the changes of an object are kept after their last use, less renewAfter. It is longer than a resync.
+	// keepFor is how long an object's recorded changes are kept after their last renewal, which can be up to renewAfter
+	// before their last use. It is longer than the resync period.
 	keepFor = 24 * time.Hour
-	// renewAfter limits how often a use renews them, because the cache keeps a record of each renewal until that expires.
+	// renewAfter is the minimum interval between renewals of a record that is in use. It is needed because the cache
+	// keeps an entry for each renewal until that renewal expires.
 	renewAfter = time.Hour
-	// retryAfter is when a defeated write is tried again, to find out whether the policy is gone.
+	// retryAfter is how long to wait before retrying a write that suffered a HarmfulChange, to find out whether the
+	// policy has been removed.
 	retryAfter = time.Minute
 )
 
-// Object is any API object.
+// Object is any Kubernetes API object.
 type Object interface {
 	metav1.Object
 	runtime.Object
 }
 
-// Tracker has the changes by the UID of their object. It is safe for concurrent use.
+// Tracker records, by object UID, the changes that admission made to each object's last write. It is safe for
+// concurrent use.
 type Tracker struct {
 	writes *cache.Expiring
-	// forgotten has, by kind, the time of the last Forget.
+	// forgotten maps each kind to the time of the last Forget call for that kind.
 	forgotten sync.Map
 }
 
-// write is the last write of an object, if it was changed.
+// write records the last write of an object, if admission mutated that write.
 type write struct {
 	changes           changes
 	defeat            error
@@ -50,7 +55,8 @@ type write struct {
 // NewTracker returns an empty Tracker.
 func NewTracker() *Tracker { return &Tracker{writes: cache.NewExpiring()} }
 
-// Record notes the differences between what was sent and what was stored. It returns a *HarmfulChange if they are harmful.
+// Record remembers the differences between the object that was sent and the object that the API server stored. It
+// returns a *HarmfulChange if a difference keeps the object from working.
 func (m *Tracker) Record(sent, stored Object) error {
 	a, errSent := content(sent)
 	b, errStored := content(stored)
@@ -70,7 +76,7 @@ func (m *Tracker) Record(sent, stored Object) error {
 	return w.defeat
 }
 
-// Forget drops the changes of all objects of a kind, so that each is written once more.
+// Forget discards the recorded changes of all objects of a kind, so that each object is written once more.
 func (m *Tracker) Forget(kind string) { m.forgotten.Store(kind, time.Now()) }
 
 func (m *Tracker) last(obj Object) (w write, known bool) {
@@ -89,8 +95,9 @@ func (m *Tracker) last(obj Object) (w write, known bool) {
 	return w, true
 }
 
-// AsSent returns an observed object without the changes that its last write got, or the object itself if it has none of
-// them. The error is the *HarmfulChange of that write, if there was one.
+// AsSent returns a copy of an observed object in which admission's changes to the last write are undone, so that it can
+// be compared with the desired object. It returns observed itself if there is nothing to undo. If changes were undone
+// and that write had a *HarmfulChange, it is returned as the error.
 func AsSent[T Object](m *Tracker, observed T) (T, error) {
 	w, known := m.last(observed)
 	if !known {
@@ -104,7 +111,7 @@ func AsSent[T Object](m *Tracker, observed T) (T, error) {
 	for path, c := range w.changes {
 		keys := strings.Split(path, separator)
 		if value, _, _ := unstructured.NestedFieldNoCopy(fields, keys...); !reflect.DeepEqual(value, c.stored) {
-			continue // Another client has changed it since.
+			continue // Another client has changed the field since the write.
 		}
 		if undone = true; c.sent == nil {
 			unstructured.RemoveNestedField(fields, keys...)
@@ -122,8 +129,9 @@ func AsSent[T Object](m *Tracker, observed T) (T, error) {
 	return sent, w.defeat
 }
 
-// Repeats reports whether all that an update would change was sent before, with the result that is stored now. The error is
-// the *HarmfulChange of that write, if there was one. read gets the stored object; if it fails, the API server must decide.
+// Repeats reports whether an update is redundant, because every value that it would change was sent before, and
+// admission turned it into the value that is stored now. In that case, the error is the earlier write's *HarmfulChange,
+// if it had one. read fetches the stored object. If read fails, Repeats returns false, so that the API server decides.
 func Repeats[T Object](m *Tracker, wanted T, read func(T) error) (bool, error) {
 	w, known := m.last(wanted)
 	if !known {

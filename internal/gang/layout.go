@@ -12,21 +12,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// Template is what the gangs of the ServingGroups of one revision have in common.
+// Template holds what the gangs of all ServingGroups at one revision have in common.
 type Template struct {
-	// Revision is its hash; "" if that is not known.
+	// Revision is the revision's hash, or "" if it is unknown.
 	Revision string
 	Roles    []Role
 }
 
-// Role is a role, of whose replicas Required must be placed together.
+// Role is a ModelServing role, along with the number of its replicas that must be scheduled together.
 type Role struct {
 	*workloadv1alpha1.Role
 	Required int
 }
 
-// Required returns how many of the replicas of a role must be placed together. Without minRoleReplicas these
-// are all; with it, the value given for the role, at most all, or 0 for a role that it does not name.
+// Required returns how many of a role's replicas must be scheduled together. Without minRoleReplicas, all replicas are
+// required. With it, the result is the role's entry, capped at replicas, or 0 if the role has no entry.
 func Required(ms *workloadv1alpha1.ModelServing, role string, replicas int) int {
 	if ms.Spec.Template.GangPolicy == nil || ms.Spec.Template.GangPolicy.MinRoleReplicas == nil {
 		return replicas
@@ -34,8 +34,9 @@ func Required(ms *workloadv1alpha1.ModelServing, role string, replicas int) int 
 	return max(0, min(replicas, int(ms.Spec.Template.GangPolicy.MinRoleReplicas[role])))
 }
 
-// Needed returns how many of a role's replicas a new ServingGroup needs in order to start. It needs the required replicas, and at
-// least one unless minRoleReplicas sets the role to 0. If that is the case for all roles, the group needs one replica of each.
+// Needed returns how many of a role's replicas a new ServingGroup needs in order to start. It needs the required
+// replicas, and at least one unless minRoleReplicas sets the role to 0. If minRoleReplicas sets every role to 0, the
+// group needs one replica of each.
 func Needed(ms *workloadv1alpha1.ModelServing, role string, replicas int) int {
 	isOtherNeeded := func(r workloadv1alpha1.Role) bool { return !IsOptional(ms, r.Name) && ptr.Deref(r.Replicas, 1) > 0 }
 	if IsOptional(ms, role) && slices.ContainsFunc(ms.Spec.Template.Roles, isOtherNeeded) {
@@ -50,31 +51,33 @@ func IsOptional(ms *workloadv1alpha1.ModelServing, role string) bool {
 	return isSet && minimum == 0
 }
 
-// Gang decides the objects that make the Pods of a ServingGroup a gang.
+// Gang computes the scheduler objects that make the Pods of a ServingGroup start together.
 type Gang interface {
 	Arrange(Group) Layout
 }
 
-// Group is a ServingGroup as a scheduler sees it.
+// Group describes one ServingGroup to a gang scheduler.
 type Group struct {
 	Ordinal int
 	Name    string
-	// Objects are its gangs of that scheduler.
+	// Objects are the group's existing gangs for this scheduler.
 	Objects []Object
-	// Emptying: it has Pods, and all of them are terminating.
+	// Emptying is true if the group has Pods and all of them are terminating.
 	Emptying bool
 	// CreationFails is true if the model's previous reconciliation failed to create an object, so missing Pods may stay missing.
 	CreationFails bool
-	// Replicas lists those that are wanted or have Pods. Not every scheduler needs to pay for that.
+	// Replicas lists the role replicas that are desired or have Pods. It is a function, so that a scheduler that does
+	// not need the list avoids the cost of building it.
 	Replicas func() []Replica
 }
 
-// Replica is a role replica.
+// Replica describes one role replica (an entry Pod and its workers) to a gang scheduler.
 type Replica struct {
 	ID string
-	// Template is what its new Pods are created from; nil if it gets none for this scheduler.
+	// Template is the role from which the replica's new Pods are created. It is nil if the replica does not get new
+	// Pods for this scheduler.
 	Template *workloadv1alpha1.Role
-	// Required: it is one of those that make up the minimum of its role.
+	// Required is true if the replica counts toward its role's minimum for gang scheduling.
 	Required bool
 	// Needed is true if the group cannot serve without the replica, or if a rollout has freed capacity for it.
 	Needed bool
@@ -85,30 +88,31 @@ type Replica struct {
 	NewPods func() []*corev1.Pod
 }
 
-// Layout is what to write for the gangs of a ServingGroup, and where its Pods belong.
+// Layout lists the writes that a ServingGroup's gangs need, and the gang that each role replica's Pods belong to.
 type Layout struct {
 	Create, Update, Delete []Object
 	// DeleteUnlessJoined are gangs that block other gangs until they get a Pod. Each is deleted unless the plan creates a Pod for it.
 	DeleteUnlessJoined []Object
 	// UpdatePods are copies of existing Pods with corrected gang metadata.
 	UpdatePods []*corev1.Pod
-	// Waits: the group cannot get Pods yet.
+	// Waits is true if the group's Pods cannot be created yet.
 	Waits bool
-	// Places has the role replicas by ID. It is empty if all Pods are in the main gang.
+	// Places maps each role replica's ID to its gang assignment. It is empty if all Pods belong to the main gang.
 	Places map[string]Place
 }
 
-// Place is where the Pods of a role replica belong.
+// Place is the gang assignment of one role replica.
 type Place struct {
-	// Gang is the one that new Pods join; "" for none.
+	// Gang is the name of the gang that the replica's new Pods join, or "" if they do not join one.
 	Gang string
-	// Membership is nil unless the Pods need more than the name of the gang.
+	// Membership adds further scheduler metadata to the Pods. It is nil if they need only the gang's name.
 	Membership Membership
-	// Waits: the replica cannot get Pods yet. Misplaced: its Pods have no nodes, and are members of another gang.
+	// Waits is true if the replica's Pods cannot be created yet. Misplaced is true if its existing Pods are unscheduled
+	// and belong to the wrong gang.
 	Waits, Misplaced bool
 }
 
-// Metadata returns what all gangs of a ServingGroup have.
+// Metadata returns the name, labels and owner reference for one of a ServingGroup's gangs.
 func Metadata(ms *workloadv1alpha1.ModelServing, revision, group, name string) metav1.ObjectMeta {
 	labels := map[string]string{podmeta.LabelModelServing: ms.Name, podmeta.LabelGroup: group}
 	if revision != "" {
@@ -117,7 +121,8 @@ func Metadata(ms *workloadv1alpha1.ModelServing, revision, group, name string) m
 	return metav1.ObjectMeta{Name: name, Namespace: ms.Namespace, Labels: labels, OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)}}
 }
 
-// Merge returns labels or annotations with the desired ones. It changes current.
+// Merge copies the desired labels or annotations into current, and returns the result. It modifies current, or
+// allocates a map if current is nil.
 func Merge(current, desired map[string]string) map[string]string {
 	if current == nil {
 		current = make(map[string]string, len(desired))
@@ -126,7 +131,7 @@ func Merge(current, desired map[string]string) map[string]string {
 	return current
 }
 
-// Contains reports whether labels or annotations include the desired ones.
+// Contains reports whether current includes all the desired labels or annotations, with the same values.
 func Contains(current, desired map[string]string) bool {
 	for key, value := range desired {
 		if current[key] != value {

@@ -6,7 +6,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// ObstacleKind classifies an Obstacle. The kinds that blame a queue come last, from the least to the most specific.
+// ObstacleKind classifies an Obstacle. The kinds that attribute the problem to a queue come last, from the least to the
+// most specific.
 type ObstacleKind int
 
 const (
@@ -14,8 +15,8 @@ const (
 	OtherObstacle ObstacleKind = iota
 	// TopologyConstraint means that the Pods must run close to each other.
 	TopologyConstraint
-	// ClusterReserved means that other waiting gangs may have reserved the cluster's resources. It is a guess that holds only if
-	// the nodes have free capacity, which the controller does not know.
+	// ClusterReserved means that other waiting gangs may have reserved the cluster's resources. It is a guess that is
+	// valid only if the nodes have free capacity, which the controller does not know.
 	ClusterReserved
 	// QueueShortage means that running Pods use too much of the queue's capability.
 	QueueShortage
@@ -23,7 +24,7 @@ const (
 	QueueReserved
 )
 
-// BlamesQueue reports whether the obstacle is in a queue, so that more nodes may not help.
+// BlamesQueue reports whether the obstacle is caused by a queue, in which case more nodes may not help.
 func (k ObstacleKind) BlamesQueue() bool { return k >= ClusterReserved }
 
 // Obstacle is a cause of pending Pods that the scheduler's own message does not name.
@@ -32,7 +33,7 @@ type Obstacle struct {
 	Message string
 }
 
-// Obstacles are the obstacles of one gang or Pod.
+// Obstacles lists the causes that keep one gang or Pod pending.
 type Obstacles []Obstacle
 
 // Messages returns the message of each obstacle.
@@ -53,7 +54,7 @@ func (all Obstacles) Without(kind ObstacleKind) Obstacles {
 	return slices.DeleteFunc(slices.Clone(all), func(o Obstacle) bool { return o.Kind == kind })
 }
 
-// MostSpecific returns the kind that determines the advice.
+// MostSpecific returns the most specific kind among the obstacles, which determines the advice for the user.
 func (all Obstacles) MostSpecific() (kind ObstacleKind) {
 	for _, o := range all {
 		kind = max(kind, o.Kind)
@@ -64,11 +65,12 @@ func (all Obstacles) MostSpecific() (kind ObstacleKind) {
 // ObstacleClassifier is a Scheduler that knows the kinds of its obstacles. The method is not part of Scheduler, because released
 // types expose that interface.
 type ObstacleClassifier interface {
-	// ClassifyObstacles is Scheduler.Diagnose with typed obstacles.
+	// ClassifyObstacles is like Scheduler.Diagnose, but also returns the kind of each obstacle.
 	ClassifyObstacles(gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles)
 }
 
-// Diagnose is Scheduler.Diagnose with typed obstacles, for any scheduler.
+// Diagnose is like Scheduler.Diagnose, but also returns the kind of each obstacle. If s is not an ObstacleClassifier,
+// every obstacle is an OtherObstacle.
 func Diagnose(s Scheduler, gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles) {
 	if classifier, ok := s.(ObstacleClassifier); ok {
 		return classifier.ClassifyObstacles(gang, waiting)

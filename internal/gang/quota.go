@@ -15,7 +15,7 @@ import (
 // them. They also outlive the recreation of a ServingGroup, because a waiting job would otherwise take the group's quota.
 type QuotaAPI interface {
 	API
-	// AwaitsQuota reports whether a Pod is a member that the scheduler has not admitted yet.
+	// AwaitsQuota reports whether a Pod was submitted to the scheduler and has not been admitted yet.
 	AwaitsQuota(*corev1.Pod) bool
 	// IsEvicted reports whether the scheduler has deleted a Pod, for example to preempt it.
 	IsEvicted(*corev1.Pod) bool
@@ -25,7 +25,7 @@ type QuotaAPI interface {
 	JSONPatch(updated Object) ([]byte, error)
 }
 
-// QuotaScheduler is a Scheduler with a QuotaAPI.
+// QuotaScheduler is a Scheduler that grants quota instead of nodes, such as Kueue.
 type QuotaScheduler interface {
 	Scheduler
 	QuotaAPI

@@ -1,7 +1,7 @@
 package gang
 
-// Other programs cannot import this package, but they reach a Scheduler through fields such as
-// state.GangSupport.Scheduler. This file has the types of plan with which they call its methods.
+// External programs cannot import this package, but they can reach a Scheduler through released fields such as
+// state.GangSupport.Scheduler. This file declares the planner types that they need in order to call its methods.
 
 import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -10,27 +10,29 @@ import (
 )
 
 type (
-	// Object is any API object.
+	// Object is any Kubernetes API object.
 	Object = action.Object
-	// Revision is what the Pods of a ServingGroup are created from.
+	// Revision is the template from which a ServingGroup's Pods are created.
 	Revision = revision.Template
 )
 
-// released has the methods of a Scheduler that only other programs call.
+// released holds the Scheduler methods that only external programs call. They are part of Gangway's released Go API.
 type released interface {
-	// Gang returns the PodGroups of Volcano for the ServingGroups whose Pods are created from t; nil if they have none.
+	// Gang returns a builder of Volcano PodGroups for the ServingGroups whose Pods are created from t. It returns nil
+	// if those groups do not use Volcano PodGroups.
 	Gang(ms *workloadv1alpha1.ModelServing, t Revision) PodGroups
 }
 
-// PodGroups builds the one object that makes the Pods of a ServingGroup a gang.
+// PodGroups builds and updates the single PodGroup that makes a ServingGroup's Pods a gang.
 type PodGroups interface {
-	// New returns the object for the ServingGroup with an ordinal.
+	// New returns the PodGroup for the ServingGroup with the given ordinal.
 	New(group int) Object
-	// Update returns a corrected copy of an observed object, if it needs one.
+	// Update returns a corrected copy of an observed PodGroup. changed is false if no correction is needed.
 	Update(current Object) (updated Object, changed bool)
 }
 
-// TemplateOf returns the Template of the ServingGroups that have the role replicas of the spec.
+// TemplateOf returns the gang Template for ServingGroups at revision t that have as many role replicas as the spec asks
+// for.
 func TemplateOf(ms *workloadv1alpha1.ModelServing, t Revision) Template {
 	template := Template{Revision: t.Hash}
 	for i, role := range t.Roles {

@@ -1,4 +1,5 @@
-// Package commandline reads which programs a container calls, and with which flags.
+// Package commandline parses a container's command, args and inline shell scripts, so that Gangway can tell which
+// programs the container runs and with which flags.
 package commandline
 
 import (
@@ -11,49 +12,55 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Command is one call of a program.
+// Command is one invocation of a program, either by a container or by its shell script.
 type Command struct {
-	// Words have no quotes, and their variables are replaced.
+	// Words are the program and its arguments. In the results of All, variables are expanded, and a script's quotes are
+	// removed.
 	Words []string
-	// RunsEntrypoint says that the words are only flags, for the program that the image names.
+	// RunsEntrypoint is true if the container does not name a program, so that the words are only flags for the image's
+	// entrypoint.
 	RunsEntrypoint bool
-	// HasPassedWords says that a script has passed its own arguments on, as "$@".
+	// HasPassedWords is true if Words includes the script's own arguments, which the script forwards with "$@".
 	HasPassedWords bool
 
 	variables map[string]string
 }
 
-// Variable returns the last value that the container or its script gives a variable, or "".
+// Variable returns the last value that the container or its script assigns to an environment variable, or "" if there
+// is none.
 func (c Command) Variable(name string) string { return c.variables[name] }
 
-// From returns the command without the words before an index.
+// From returns a copy of the command whose Words start at index.
 func (c Command) From(index int) Command {
 	c.Words = c.Words[index:]
 	return c
 }
 
-// Unreadable stands for a value that is known only when the container runs.
+// Unreadable is the placeholder for a value that is known only when the container runs.
 const Unreadable = "?"
 
-// maxExpansion limits the bytes that the variables of a container expand to. Each variable can double the one before it.
+// maxExpansion limits the total bytes that a container's variables expand to. Without a limit, the size could grow
+// exponentially, because each variable can be twice as long as the previous one.
 const maxExpansion = 64 << 10
 
 var (
 	kubeletVariable = regexp.MustCompile(`\$\([\w.-]+\)`)
-	// scriptOption is the option of a shell that a script follows, such as -c or -euxc.
+	// scriptOption matches a shell option that is followed by a script, such as -c or -euxc.
 	scriptOption = regexp.MustCompile(`^-[a-z]*c[a-z]*$`)
-	// shellToken is a comment, the end of a command, or a word.
+	// shellToken matches one token of a shell script: a comment, a command separator, or a word.
 	shellToken = regexp.MustCompile(`#.*|[;&|\n]|(?:"(?:\\.|[^"\\])*"|'[^']*'|\$\([^)]*\)|[^\s;&|])+`)
 	assignment = regexp.MustCompile(`(?s)^(\w+)=(.*)$`)
-	// parameter is what stands between the braces of ${NAME} or ${NAME:-DEFAULT}.
+	// parameter matches the text between the braces of ${NAME} or ${NAME:-DEFAULT}.
 	parameter = regexp.MustCompile(`^(\w+)(?::?[-=](.*))?$`)
-	// allArguments is how a script passes its arguments on, and changesArguments is what gives that another meaning.
+	// allArguments matches "$@", with which a script forwards its arguments. changesArguments matches the constructs
+	// that change the meaning of "$@": shift, set -- and function definitions.
 	allArguments     = regexp.MustCompile(`^"?\$(@|\{@\})"?$`)
 	changesArguments = regexp.MustCompile(`\bshift\b|\bset\s+--|\(\s*\)|\bfunction\b`)
 	unquote          = strings.NewReplacer(`"`, "", `'`, "")
 )
 
-// All returns the command of a container, and those of its script if it runs a shell.
+// All returns every command that a container runs: the commands in its script, if it runs a shell, followed by the
+// container's own command.
 func All(c *corev1.Container) (commands []Command) {
 	env, words := environmentOf(c), slices.Concat(c.Command, c.Args)
 	for i := range words {
@@ -67,7 +74,7 @@ func All(c *corev1.Container) (commands []Command) {
 			followsScriptOption = followsScriptOption || isScriptOption(word)
 			continue
 		}
-		// The word after a script is its $0.
+		// The word after a script becomes $0, so the script's arguments start one word later.
 		script := env.readScript(word, words[min(i+2, len(words)):])
 		commands = append(commands, script...)
 		if slices.ContainsFunc(script, func(c Command) bool { return c.HasPassedWords }) {
@@ -82,7 +89,8 @@ func isScriptOption(word string) bool {
 	return IsFlag(word) && !strings.HasPrefix(word, "--") && scriptOption.MatchString(word)
 }
 
-// Own returns the command of a container with one word for each entry of command and args. It does not look into scripts.
+// Own returns the container's own command, with one word for each entry of command and args. It expands $(NAME)
+// references, but does not parse scripts.
 func Own(c *corev1.Container) Command {
 	env, words := environmentOf(c), slices.Concat(c.Command, c.Args)
 	for i := range words {
@@ -91,8 +99,9 @@ func Own(c *corev1.Container) Command {
 	return Command{Words: words, variables: env.values}
 }
 
-// Text returns all that a container mentions as one command: it splits each entry of command and args, and replaces no variable.
-// So it also has the flags and assignments that any wrapper gets in one string, but it cannot tell which program gets them.
+// Text returns everything in a container's command and args as a single command. It splits each entry into words, and
+// does not expand variables. The result therefore includes flags and assignments that are passed to any wrapper in one
+// string, but it does not show which program receives them.
 func Text(c *corev1.Container) Command {
 	text := unquote.Replace(strings.Join(slices.Concat(c.Command, c.Args), " "))
 	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`;&\`, r) })
@@ -105,12 +114,13 @@ func Text(c *corev1.Container) Command {
 	return Command{Words: words, variables: env.values}
 }
 
-// environment has the variables of a container, and those that its script has set so far.
+// environment holds a container's environment variables, and the variables that its script has set so far.
 type environment struct {
 	values map[string]string
-	// isComplete is false if a ConfigMap or Secret can add any other variable.
+	// isComplete is false if the container has envFrom, because a ConfigMap or Secret could then set any other
+	// variable.
 	isComplete bool
-	// expanded counts towards maxExpansion.
+	// expanded is the number of bytes expanded so far, which maxExpansion limits.
 	expanded int
 }
 
@@ -125,7 +135,8 @@ func environmentOf(c *corev1.Container) *environment {
 	return env
 }
 
-// lookUp returns the value of a variable, or the fallback if it is certain not to be set.
+// lookUp returns a variable's value. It returns a non-empty fallback if the variable is certain to be unset or empty,
+// and Unreadable if the value is unknown or maxExpansion is exceeded.
 func (env *environment) lookUp(name, fallback string) string {
 	value, isSet := env.values[name]
 	env.expanded += len(value)
@@ -158,12 +169,13 @@ func (env *environment) expandAsShell(word string) string {
 	})
 }
 
-// readScript knows as much of a shell as it takes to find flags: quotes, comments, continued lines and variables.
+// readScript splits a shell script into commands. It implements only the shell syntax that is needed to find flags:
+// quotes, comments, line continuations and variables.
 func (env *environment) readScript(script string, arguments []string) (commands []Command) {
 	next := Command{variables: env.values}
-	// Only the first "$@" is read, so that the size of the result stays that of the input.
+	// Only the first "$@" is expanded, so that the result cannot grow much larger than the input.
 	canPass := strings.Contains(script, "@") && !changesArguments.MatchString(script)
-	// After the first branch, nobody can tell which assignments take place.
+	// After the first conditional, it is unknown which assignments are executed.
 	hasBranched := false
 	for _, token := range shellToken.FindAllString(strings.ReplaceAll(script, "\\\n", "")+"\n", -1) {
 		hasBranched = hasBranched || token == "if" || token == "case" || token == "[" || token == "[["

@@ -7,18 +7,18 @@ import (
 	"strings"
 )
 
-// Flag is an occurrence of a flag among the words of a command.
+// Flag is one occurrence of a flag in a command.
 type Flag struct {
 	Index int
-	// Name has hyphens in place of underscores, because vLLM accepts both.
+	// Name is the flag's name. Underscores in a long flag are replaced with hyphens, because vLLM accepts both.
 	Name string
-	// Value follows "=", or is the next word. It has no meaning for a flag that takes none.
+	// Value is the text after "=", or else the next word. It is meaningless for a flag that does not take a value.
 	Value string
-	// Words are the one or two that Name and Value come from.
+	// Words are the one or two words of the command that Name and Value were parsed from.
 	Words []string
 }
 
-// IsFlag reports whether a word is the name of a flag, with or without a value.
+// IsFlag reports whether a word is a flag, such as --port or --port=8000.
 func IsFlag(word string) bool { return strings.HasPrefix(word, "-") }
 
 func (c Command) flagAt(i int) Flag {
@@ -33,7 +33,7 @@ func (c Command) flagAt(i int) Flag {
 	return flag
 }
 
-// Flags yields all flags in order.
+// Flags iterates over the command's flags in order.
 func (c Command) Flags() iter.Seq[Flag] {
 	return func(yield func(Flag) bool) {
 		for i, word := range c.Words {
@@ -44,7 +44,8 @@ func (c Command) Flags() iter.Seq[Flag] {
 	}
 }
 
-// Last returns the last flag whose name matches, which is the one that the engines use. A subcommand counts as a flag.
+// Last returns the last flag whose name matches, because the engines use the last occurrence of a repeated flag. Other
+// words are matched too, so a subcommand counts as a flag.
 func (c Command) Last(matches func(name string) bool) (_ Flag, found bool) {
 	for i := range slices.Backward(c.Words) {
 		if flag := c.flagAt(i); matches(flag.Name) {
@@ -54,19 +55,19 @@ func (c Command) Last(matches func(name string) bool) (_ Flag, found bool) {
 	return Flag{}, false
 }
 
-// Value returns that of the last flag with one of the names.
+// Value returns the value of the last flag that has any of the given names.
 func (c Command) Value(names ...string) (value string, found bool) {
 	flag, found := c.Last(func(name string) bool { return slices.Contains(names, name) })
 	return flag.Value, found
 }
 
-// Has reports whether there is a flag with one of the names.
+// Has reports whether the command has a flag with any of the given names.
 func (c Command) Has(names ...string) bool {
 	_, found := c.Value(names...)
 	return found
 }
 
-// List returns the values of a flag that takes several: all up to the next flag.
+// List returns the values of a flag that takes several values, which are all the words up to the next flag.
 func (c Command) List(flag Flag) (values []string) {
 	if _, inline, isInline := strings.Cut(c.Words[flag.Index], "="); isInline {
 		values = append(values, inline)
@@ -80,13 +81,13 @@ func (c Command) List(flag Flag) (values []string) {
 	return values
 }
 
-// Integer parses a whole number, which may have the spaces and underscores that Python allows.
+// Integer parses a 32-bit integer. Like Python, it accepts surrounding spaces and underscores.
 func Integer(text string) (n int64, valid bool) {
 	n, err := strconv.ParseInt(strings.ReplaceAll(strings.TrimSpace(text), "_", ""), 10, 32)
 	return n, err == nil
 }
 
-// Number returns 0 for anything but a positive number.
+// Number parses a positive integer. It returns 0 for any other text.
 func Number(text string) int {
 	if n, valid := Integer(text); valid && n > 0 {
 		return int(n)

@@ -9,19 +9,22 @@ import (
 )
 
 var (
-	// reference matches what the kubelet replaces: "$$" with "$", and $(NAME) with a value.
+	// reference matches the text that the kubelet expands: "$$", which becomes "$", and $(NAME), which becomes the
+	// variable's value.
 	reference    = regexp.MustCompile(`\$\$|\$\(([A-Za-z_][\w.-]*)\)`)
 	isWholeValue = regexp.MustCompile(`^(-\S+=)?\$\([^()]+\)$`)
-	// ofService matches the variables that the kubelet adds for Services.
+	// serviceVariable matches the names of the environment variables that the kubelet adds for Services.
 	ofService = regexp.MustCompile(`^KUBERNETES_|_SERVICE_(HOST|PORT)|_PORT_\d`)
-	// lwsInShell matches a variable of a LeaderWorkerSet that a shell is to replace, and that has no default.
+	// lwsInShell matches a shell reference to a LeaderWorkerSet variable, such as ${LWS_GROUP_SIZE}, that has no
+	// default value.
 	lwsInShell = regexp.MustCompile(`\$(LWS_\w+)|\$\{(LWS_\w+)\}`)
 )
 
-// IsOfLeaderWorkerSet reports whether a variable is one that a LeaderWorkerSet gives its Pods.
+// IsOfLeaderWorkerSet reports whether a variable has the prefix of the variables that a LeaderWorkerSet sets in its
+// Pods.
 func IsOfLeaderWorkerSet(name string) bool { return strings.HasPrefix(name, "LWS_") }
 
-// References returns the variables that a text asks the kubelet for.
+// References returns the names of the variables that text refers to with the kubelet's $(NAME) syntax.
 func References(text string) (names []string) {
 	for _, match := range reference.FindAllStringSubmatch(text, -1) {
 		if match[1] != "" {
@@ -31,8 +34,9 @@ func References(text string) (names []string) {
 	return names
 }
 
-// Unset returns the variables that a container uses, and that nothing is known to set. The kubelet leaves their references as they
-// are. An image can set variables only for a shell, and neither it nor a ConfigMap sets those of a LeaderWorkerSet.
+// Unset returns the variables that a container refers to, but that nothing is known to set. The kubelet leaves such
+// references unexpanded. Variables from the image are visible only to a shell, and neither the image nor a ConfigMap is
+// assumed to set LeaderWorkerSet variables.
 func Unset(c *corev1.Container) (names []string) {
 	isKnown, words := map[string]bool{}, slices.Concat(c.Command, c.Args)
 	add := func(name string) {
@@ -41,8 +45,8 @@ func Unset(c *corev1.Container) (names []string) {
 			names, isKnown[name] = append(names, name), true
 		}
 	}
-	// In a script, also in one that a variable holds, $(hostname) calls a program. So a name in lower case counts only if
-	// it is all of a value.
+	// In a script, including a script stored in a variable, $(hostname) runs a program. A name with lowercase letters
+	// therefore counts as a variable only if the reference is the entire value.
 	addReferences := func(text string) {
 		for _, name := range References(text) {
 			if name == strings.ToUpper(name) || isWholeValue.MatchString(text) {

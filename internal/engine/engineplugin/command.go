@@ -10,11 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// settings returns all flags that the server should have, whether or not the user has written them.
+// settings returns all the flags that the server should have, whether or not the user has already written them.
 func (s *Server) settings() (settings []engine.Setting) {
 	var names []string
 	for _, name := range s.ServedNames() {
-		// A name must turn neither into a flag nor into the value of a variable.
+		// The name must not be parsed as a flag, or expanded as a variable reference.
 		if len(names) < s.Engine.MaxNames && !commandline.IsFlag(name) {
 			names = append(names, strings.ReplaceAll(name, "$", "$$"))
 		}
@@ -28,8 +28,10 @@ func (s *Server) settings() (settings []engine.Setting) {
 	return append(settings, s.Settings()...)
 }
 
-// missingFlags returns the words of the flags that the user has not written. The command line overrides a file of --config, so
-// a flag that the file may have is withheld.
+// missingFlags returns the flags that the user has not written, as command-line words. added are the flags that the
+// plugin can add, and withheld are the required flags that it cannot. The plugin adds flags only if the container runs
+// the engine without a script. It also does not add a flag that a --config file may set, because the command line would
+// override the file.
 func (s *Server) missingFlags() (added, withheld []string) {
 	for _, f := range s.settings() {
 		canAdd := s.IsDirect() && (!s.HasConfigFile() || f.Need == engine.PerReplica)
@@ -44,10 +46,11 @@ func (s *Server) missingFlags() (added, withheld []string) {
 	return added, withheld
 }
 
-// Withheld returns the arguments that the engine needs, that the command line does not show, and that the plugin cannot add.
+// Withheld returns the arguments that the engine needs, but that are not visible on its command line and that the
+// plugin cannot add.
 func (s *Server) Withheld() []string {
 	if s.IsWorker && s.HasOwnCluster {
-		return nil // A worker of Ray does not call the engine.
+		return nil // A Ray worker does not run the engine's command.
 	}
 	_, withheld := s.missingFlags()
 	if s.IsDirect() {
@@ -67,13 +70,13 @@ func (s *Server) missingModel() []string {
 	}
 }
 
-// commandLine returns the completed command and args. Where it can, it keeps the user's args at their indexes, which errors
-// and warnings name.
+// commandLine returns the container's completed command and args. Where possible, the user's args keep their indexes,
+// because errors and warnings refer to args by index.
 func (s *Server) commandLine() (command, args []string) {
 	words, commandLength := slices.Concat(s.Command(), s.Container().Args), len(s.Command())
 	start := len(words) - len(s.Arguments().Words)
 	if late := s.PositionalModel(); late > 0 {
-		// Beside --served-model-name, vLLM takes the model only as the first argument.
+		// When --served-model-name is present, vLLM accepts a positional model only as the first argument.
 		model := words[start+late]
 		words = slices.Insert(slices.Delete(words, start+late, start+late+1), start, model)
 	}

@@ -1,8 +1,9 @@
-// Package engineplugin has the Pod plugins vllm and sglang. They complete the templates of a ModelServing with what follows
-// from the rest of the object, and never change what the user wrote.
+// Package engineplugin implements the vllm and sglang Pod plugins. They complete a ModelServing's Pod templates with
+// the settings that can be derived from the rest of the object, such as flags, ports and probes. They never override
+// what the user wrote.
 //
-// A revision stores the completed templates. So a change of this package restarts no Pod: it reaches a role when an edit
-// recreates its Pods anyway. plan/revision/defaults.go decides that.
+// A revision stores the completed templates, so a change to this package does not restart Pods. The change reaches a
+// role only when an edit recreates the role's Pods anyway. That logic is in plan/revision/defaults.go.
 package engineplugin
 
 import (
@@ -15,21 +16,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 )
 
-// Source is all that the plugins read of a ModelServing. Revisions store and hash it, so a new field needs omitempty.
+// Source holds the parts of a ModelServing that the plugins read. Revisions store and hash it, so a new field must be
+// omitempty.
 type Source struct {
-	// Plugins are the valid ones of this package.
+	// Plugins are the model's valid vllm and sglang plugins.
 	Plugins []workloadv1alpha1.PluginSpec `json:"plugins"`
-	// Roles have only their name, their templates and workerReplicas.
+	// Roles are the model's roles, with only the name, the templates and workerReplicas set.
 	Roles []workloadv1alpha1.Role `json:"roles"`
-	// WeightsModel is spec.weights.model.
+	// WeightsModel is the value of spec.weights.model.
 	WeightsModel string       `json:"weightsModel,omitempty"`
 	Route        engine.Route `json:"route,omitzero"`
 
-	// isStable leaves out the defaults that are newer than Gangway 0.7.0; see ExpandStable.
+	// isStable omits the defaults that were added after Gangway 0.7.0; see ExpandStable.
 	isStable bool
 }
 
-// SourceOf returns nil for a model without these plugins. The result shares memory with ms.
+// SourceOf extracts the plugins' input from ms. It returns nil if ms has no valid vllm or sglang plugin. The result
+// shares memory with ms.
 func SourceOf(ms *workloadv1alpha1.ModelServing) *Source {
 	engines := plugins.Engines(ms.Spec.Plugins)
 	if len(engines) == 0 {
@@ -48,14 +51,14 @@ func SourceOf(ms *workloadv1alpha1.ModelServing) *Source {
 	return s
 }
 
-// Expand returns a ModelServing with completed templates, and without the plugins that have completed them. The result is
-// read-only, because it shares memory with ms.
+// Expand returns ms with its Pod templates completed by the vllm and sglang plugins, and with those plugins removed
+// from the spec. The result must not be modified, because it shares memory with ms.
 func Expand(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
 	return expand(ms, false)
 }
 
-// ExpandStable is Expand with a result that depends only on the spec, and not on the release. Use it for hashes that are stored
-// outside a revision. Every new default must therefore check isStable.
+// ExpandStable is like Expand, but its result depends only on the spec, and not on the Gangway release. Use it for
+// hashes that are stored outside a revision. To keep the result stable, every new default must check isStable.
 func ExpandStable(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
 	return expand(ms, true)
 }
@@ -74,14 +77,15 @@ func expand(ms *workloadv1alpha1.ModelServing, isStable bool) *workloadv1alpha1.
 	return &expanded
 }
 
-// WithoutPlugins returns a shallow copy of ms without the plugins of this package.
+// WithoutPlugins returns a shallow copy of ms without the vllm and sglang plugins.
 func WithoutPlugins(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
 	plain := *ms
 	plain.Spec.Plugins = slices.DeleteFunc(slices.Clone(ms.Spec.Plugins), plugins.IsEngine)
 	return &plain
 }
 
-// EntryPorts returns the container ports of a role's completed entry template, for much less than Expand costs.
+// EntryPorts returns the container ports that a role's entry template has after the plugins complete it. It is much
+// cheaper than calling Expand.
 func EntryPorts(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role) (numbers []int32) {
 	var entry *Server
 	if source := SourceOf(ms); source != nil {
@@ -99,7 +103,8 @@ func EntryPorts(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role) 
 	return numbers
 }
 
-// Complete returns a role with all that the plugins add. The result can share memory with the written role.
+// Complete returns the role that the user wrote, with the plugins' additions applied to its templates. The result can
+// share memory with written.
 func (s *Source) Complete(written workloadv1alpha1.Role) workloadv1alpha1.Role {
 	completed := written
 	entry, worker := s.Servers(&written)
@@ -112,15 +117,15 @@ func (s *Source) Complete(written workloadv1alpha1.Role) workloadv1alpha1.Role {
 	return completed
 }
 
-// CompleteAlone is Complete for a prefill or decode role, without what it gets because of the other one: the use of a network
-// device that both have.
+// CompleteAlone is like Complete, but treats a prefill or decode role as the model's only role. It thus omits the
+// settings that depend on the other role, namely the use of a network device that both roles have.
 func (s *Source) CompleteAlone(written workloadv1alpha1.Role) workloadv1alpha1.Role {
 	alone := *s
 	alone.Roles = []workloadv1alpha1.Role{written}
 	return alone.Complete(written)
 }
 
-// PluginOf returns the name of the first plugin that has a role in its scope, or "".
+// PluginOf returns the name of the first plugin whose scope includes a role, or "" if there is none.
 func (s *Source) PluginOf(role string) string {
 	for _, p := range s.Plugins {
 		if plugins.Applies(p, role, true) {
@@ -130,7 +135,8 @@ func (s *Source) PluginOf(role string) string {
 	return ""
 }
 
-// Servers returns the engine in each template of a role. Either is nil if the plugins leave that template alone.
+// Servers returns the inference engine in a role's entry template and in its worker template. Each result is nil if the
+// plugins do not modify that template.
 func (s *Source) Servers(role *workloadv1alpha1.Role) (entry, worker *Server) {
 	entry = s.entry(role)
 	if entry == nil || role.WorkerReplicas <= 0 {
@@ -175,7 +181,9 @@ func (s *Source) entry(role *workloadv1alpha1.Role) *Server {
 	return entry
 }
 
-// mustRunEngine reports whether the user certainly means a role, which could otherwise be a router that the scope forgets.
+// mustRunEngine reports whether the user clearly intends a role to run the engine: it is the only role, it is the
+// prefill or decode role, or a plugin's scope names it. Any other role could be a router that the user forgot to
+// exclude from the scope.
 func (s *Source) mustRunEngine(role string) bool {
 	namesRole := func(p workloadv1alpha1.PluginSpec) bool {
 		return p.Scope != nil && slices.Contains(p.Scope.Roles, role)
@@ -183,15 +191,17 @@ func (s *Source) mustRunEngine(role string) bool {
 	return len(s.Roles) == 1 || s.Route.PhaseOf(role) != "" || slices.ContainsFunc(s.Plugins, namesRole)
 }
 
-// removeServing makes a copy of the entry's Pod fit for a headless worker. That answers no requests, so it would fail the probes of the
-// engine, and those that a proxy passes on to the engine.
+// removeServing adapts a copy of the entry's Pod spec for a headless worker, by removing the engine's ports and the
+// probes. A headless worker does not serve requests, so it would fail the engine's probes, as well as probes that a
+// proxy sidecar forwards to the engine.
 func removeServing(pod *corev1.PodSpec, engineIndex int) {
 	pod.Containers[engineIndex].Ports = nil
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
 		c.StartupProbe, c.ReadinessProbe, c.LivenessProbe = nil, nil, nil
 	}
-	// The startup probe of a native sidecar stays. The engine starts after it, so it cannot depend on the engine.
+	// A native sidecar keeps its startup probe. The engine starts only after that probe passes, so the probe cannot
+	// depend on the engine.
 	for i := range pod.InitContainers {
 		c := &pod.InitContainers[i]
 		c.ReadinessProbe, c.LivenessProbe = nil, nil

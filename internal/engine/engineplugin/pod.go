@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// completed returns a copy of the server's template with all that the plugin adds.
+// completed returns a copy of the server's Pod template with the plugin's additions, such as flags, ports, probes,
+// volumes and environment variables.
 func (s *Server) completed() *workloadv1alpha1.PodTemplateSpec {
 	template := s.Template().DeepCopy()
 	pod, c := &template.Spec, &template.Spec.Containers[s.Index]
@@ -26,10 +27,11 @@ func (s *Server) completed() *workloadv1alpha1.PodTemplateSpec {
 	}
 	engine.Directories{Engine: s.Engine, Pod: pod, Container: c, Model: cmp.Or(s.WrittenModel(), s.ModelPath)}.Add()
 	if pod.HostNetwork {
-		// Otherwise the Pod asks the node's resolver, which does not know the address of the entry.
+		// Otherwise the Pod uses the node's DNS resolver, which cannot resolve the entry Pod's address.
 		pod.DNSPolicy = cmp.Or(pod.DNSPolicy, corev1.DNSClusterFirstWithHostNet)
 	}
-	// With service links, a Service named "vllm" sets VLLM_PORT=tcp://..., which the engine takes for its own setting.
+	// With service links, a Service named "vllm" would set VLLM_PORT=tcp://..., which the engine mistakes for its own
+	// setting.
 	pod.EnableServiceLinks = cmp.Or(pod.EnableServiceLinks, new(false))
 	s.AddVariables(c)
 	s.Complete(c)
@@ -37,7 +39,8 @@ func (s *Server) completed() *workloadv1alpha1.PodTemplateSpec {
 	return template
 }
 
-// addProbes adds no liveness probe, which would restart a server that is only slow.
+// addProbes gives the container a startup probe and a readiness probe, unless the user has written them. It does not
+// add a liveness probe, which would restart a server that is merely slow.
 func (s *Server) addProbes(c *corev1.Container, port int32) {
 	readiness := engine.Probe(engine.HealthPath, intstr.FromInt32(port))
 	readiness.TimeoutSeconds = s.Engine.ProbeTimeoutSeconds
@@ -45,16 +48,18 @@ func (s *Server) addProbes(c *corev1.Container, port int32) {
 		readiness.HTTPGet.Scheme = corev1.URISchemeHTTPS
 	}
 	startup := readiness.DeepCopy()
-	// The startup probe inherits the user's readiness check below, and a command can be too expensive to run every second.
+	// The startup probe inherits the user's readiness check below, and an exec probe can be too expensive to run every
+	// second.
 	if isCheap := c.ReadinessProbe == nil || c.ReadinessProbe.Exec == nil; isCheap && !s.source.isStable {
 		startup.PeriodSeconds = engine.StartupPeriodSeconds
 	}
 	startup.FailureThreshold = engine.StartupFailures(startup.PeriodSeconds)
 	if s.Pods > 1 {
-		startup.FailureThreshold *= 2 // A Pod can wait as long for the others as it then loads.
+		startup.FailureThreshold *= 2 // A Pod can spend as long waiting for the replica's other Pods as it spends loading the model.
 	}
 	if c.ReadinessProbe != nil {
-		// The user knows best how to reach this server, and a startup probe that cannot would restart it for ever.
+		// The user's probe is the most reliable way to reach this server. A startup probe that cannot reach the server
+		// would restart it forever.
 		startup.ProbeHandler = *c.ReadinessProbe.ProbeHandler.DeepCopy()
 		startup.TimeoutSeconds = max(readiness.TimeoutSeconds, c.ReadinessProbe.TimeoutSeconds)
 	}

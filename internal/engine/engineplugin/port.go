@@ -13,10 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// portName is the usual name of the port of a server.
+// portName is the conventional name of the container port that serves requests.
 const portName = "http"
 
-// Port returns the port at which the kubelet and the Gateway reach the engine. It is 0 if they do not, or if it is unknown.
+// Port returns the port on which the kubelet and the Gateway reach the engine. It returns 0 if they do not connect to
+// the engine directly, or if the port is unknown.
 func (s *Server) Port() int32 {
 	text, isWritten := s.Value(engine.PortFlag)
 	switch written := commandline.Number(text); {
@@ -31,10 +32,11 @@ func (s *Server) Port() int32 {
 	}
 }
 
-// otherPurpose matches the names that people give the other ports of an engine.
+// otherPurpose matches the names that users commonly give to engine ports that do not serve inference requests.
 var otherPurpose = regexp.MustCompile(`bootstrap|dist|grpc|kv|master|metrics|nccl|nixl|ray|side|supervisor|zmq`)
 
-// expectedPort returns the port at which the rest of the object expects the engine, or 0.
+// expectedPort infers the engine's port from the route, the container's ports and its probes. It returns 0 if none of
+// them indicates a port.
 func (s *Server) expectedPort() int32 {
 	c, route, supervisor := s.Container(), s.source.Route, s.SupervisorPort()
 	if route.Port > 0 && s.TakesRequests && !s.IsPortOfSidecar(route.Port) {
@@ -54,7 +56,8 @@ func (s *Server) expectedPort() int32 {
 	if port := firstPort(c, mayBeForRequests); port > 0 {
 		return port
 	}
-	// The Gateway calls a prefill Pod that lacks the route's port on its first one, which can be a sidecar's.
+	// If a prefill Pod does not declare the route's port, the Gateway uses the Pod's first port, which could belong to
+	// a sidecar.
 	if s.Phase == engine.Prefill && !s.IsPortOfSidecar(route.Port) {
 		return route.Port
 	}
@@ -78,7 +81,7 @@ func probedPort(c *corev1.Container, probe *corev1.Probe) int32 {
 	return firstPort(c, func(p corev1.ContainerPort) bool { return p.Name == port.StrVal })
 }
 
-// firstPort returns 0 if no port of the container matches.
+// firstPort returns the number of the first container port that matches, or 0 if none does.
 func firstPort(c *corev1.Container, matches func(corev1.ContainerPort) bool) int32 {
 	if i := slices.IndexFunc(c.Ports, matches); i >= 0 {
 		return c.Ports[i].ContainerPort
@@ -86,8 +89,8 @@ func firstPort(c *corev1.Container, matches func(corev1.ContainerPort) bool) int
 	return 0
 }
 
-// withPort returns the ports of the engine's container with the engine's own, and those of its further ranks. A new one of its
-// own comes first, which makes it the default of the route.
+// withPort returns ports with the engine's port number added, along with the ports of the engine's additional ranks. If
+// the engine's port is not yet declared, it is inserted first, which makes it the route's default port.
 func (s *Server) withPort(ports []corev1.ContainerPort, number int32) []corev1.ContainerPort {
 	if number == 0 {
 		return ports
@@ -102,7 +105,7 @@ func (s *Server) withPort(ports []corev1.ContainerPort, number int32) []corev1.C
 		}
 		ports = append([]corev1.ContainerPort{port}, ports...)
 	}
-	// On the host's network, the scheduler keeps Pods apart by the ports that they declare.
+	// With hostNetwork, the scheduler uses the declared ports to keep conflicting Pods on different nodes.
 	last := min(number+int32(s.Ranks().PortCount())-1, math.MaxUint16)
 	for next := number + 1; next <= last; next++ {
 		if lacks(next) {

@@ -1,12 +1,14 @@
-// Package pairing decides whether a prefill and a decode server can share a request. The cache that one model has computed is
-// useless to another, and an engine that reads it fails or answers nonsense.
+// Package pairing decides whether a prefill server and a decode server can handle the same request. The KV cache that
+// one model has computed is useless to another model, and an engine that reads it fails or generates nonsense.
 //
-// Two servers are a pair if one spec has described both, whatever their flags say: the user knows best. Servers of different
-// specs are a pair unless the weights of either role, or the transport of its cache, are known to differ between these specs.
+// Two servers are a pair if a single spec has described both, regardless of their flags, because the user is trusted to
+// know what works. Servers from different specs are a pair unless either role's weights or KV cache transport are known
+// to differ between those specs.
 //
-// A Pod belongs to every revision that has its template, not only to the one in its label. So being a pair is not transitive.
-// If one edit changes the weights of prefill and the next one those of decode, the old decode servers pair with old and new
-// prefill servers, and the new ones only with the new.
+// A Pod belongs to every revision that contains its template, not only to the revision in its label. Pairing is
+// therefore not transitive. If one edit changes the prefill weights and the next edit changes the decode weights, the
+// old decode servers pair with both old and new prefill servers, but the new decode servers pair only with the new
+// prefill servers.
 package pairing
 
 import (
@@ -16,20 +18,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// Origin says from which template a server was created. Its Pod has all three in its labels.
+// Origin identifies the template from which a server was created. All three fields come from the labels of the server's
+// Pod.
 type Origin struct {
 	Role string
-	// Revision is the hash of the revision, and RoleHash that of the role's templates.
+	// Revision is the revision's hash, and RoleHash is the hash of the role's templates.
 	Revision, RoleHash string
 }
 
-// Revision is one spec of a ModelServing.
+// Revision is one version of a ModelServing's spec, with the template hash of each role.
 type Revision struct {
 	Model      engine.Model
 	RoleHashes map[string]string
 }
 
-// Rule answers for the servers of one ModelServing. It remembers its answers, and is not safe for concurrent use.
+// Rule decides which prefill and decode servers of one ModelServing are compatible. It caches its results, and is not
+// safe for concurrent use.
 type Rule struct {
 	hashes   []string
 	get      func(hash string) *Revision
@@ -41,17 +45,18 @@ type pairResult struct {
 	evidence [2]string
 }
 
-// New returns the rule for the revisions with these hashes. get returns nil for one that is lost. It is called only for
-// servers of different revisions, and for other revisions than theirs only if the weights have changed.
+// New returns the Rule for the revisions with the given hashes. get loads a revision, and returns nil if it no longer
+// exists. get is called only to compare servers of different revisions. It is called for revisions other than those two
+// only if the weights have changed.
 func New(hashes []string, get func(hash string) *Revision) *Rule {
 	return &Rule{hashes: slices.Sorted(slices.Values(hashes)), get: get, verdicts: map[[2]Origin]pairResult{}}
 }
 
-// Pairs reports whether two servers of one ServingGroup are a pair.
+// Pairs reports whether a prefill server and a decode server of one ServingGroup can handle the same request.
 func (r *Rule) Pairs(prefill, decode Origin) bool { return r.verdict(prefill, decode).isPair }
 
-// Evidence returns the hashes of the revisions that show two servers to be a pair, or "". Without these revisions they may
-// no longer be one.
+// Evidence returns the hashes of the revisions that prove two servers to be a pair, or empty strings if the result does
+// not rely on any. If these revisions are deleted, the servers may no longer count as a pair.
 func (r *Rule) Evidence(prefill, decode Origin) [2]string { return r.verdict(prefill, decode).evidence }
 
 func (r *Rule) verdict(prefill, decode Origin) pairResult {
@@ -67,7 +72,8 @@ func (r *Rule) verdict(prefill, decode Origin) pairResult {
 	return v
 }
 
-// judge looks for a revision of the prefill server and one of the decode server that agree. They may be the same one.
+// compareRevisions looks for two compatible revisions, one that contains the prefill server's template and one that
+// contains the decode server's. They may be the same revision.
 func (r *Rule) judge(prefill, decode Origin) pairResult {
 	var ofPrefill, ofDecode []string
 	for _, hash := range slices.Concat([]string{prefill.Revision, decode.Revision}, r.hashes) {
@@ -86,11 +92,12 @@ func (r *Rule) judge(prefill, decode Origin) pairResult {
 			}
 		}
 	}
-	// Nothing is known of a server whose revision is lost, and that must not become an outage.
+	// Nothing is known about a server whose revision no longer exists. It counts as compatible, so that a lost revision
+	// does not cause an outage.
 	return pairResult{isPair: len(ofPrefill) == 0 || len(ofDecode) == 0}
 }
 
-// describes reports whether a revision has the template of a server.
+// describes reports whether the revision with the given hash contains the template from which a server was created.
 func (r *Rule) describes(hash string, o Origin) bool {
 	rev := r.get(hash)
 	if rev == nil {
@@ -100,8 +107,8 @@ func (r *Rule) describes(hash string, o Origin) bool {
 	return hasRole && (hash == o.Revision || roleHash == o.RoleHash)
 }
 
-// keepsCache reports whether a role of one revision may have the same weights and transport in another. If it has another
-// name there, it is the role in the same position.
+// keepsCache reports whether a role's weights and KV cache transport may be the same in the revisions own and other. If
+// other has no role with that name, the role at the same index is compared.
 func (r *Rule) keepsCache(role, own, other string) bool {
 	before, after := r.get(own).Model, r.get(other).Model
 	hasName := func(candidate workloadv1alpha1.Role) bool { return candidate.Name == role }
@@ -116,5 +123,5 @@ func (r *Rule) keepsCache(role, own, other string) bool {
 	return mayBeEqual(a.Weights(), b.Weights()) && mayBeEqual(a.Transport(), b.Transport())
 }
 
-// mayBeEqual compares two facts, which are "" if they are unknown.
+// mayBeEqual reports whether two values are equal, or whether either is unknown ("").
 func mayBeEqual(a, b string) bool { return a == b || a == "" || b == "" }

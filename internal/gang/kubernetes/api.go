@@ -17,16 +17,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Annotations of PodGroups.
+// These are the annotations that Gangway sets on its PodGroups.
 const (
-	// annotationRequired says how many Pods of each role a ServingGroup requires, as in "prefill=4,decode=2". minCount can
-	// be less, because a replica that runs outside the main PodGroup meets the minimum too.
+	// annotationRequired records how many Pods of each role a ServingGroup requires, as in "prefill=4,decode=2". The
+	// PodGroup's minCount can be lower, because a replica that runs outside the main PodGroup also counts toward the
+	// minimum.
 	annotationRequired = "gangway.dev/required-pods"
-	// annotationClass is the priorityClassName of the templates. In the spec, admission replaces none by the default.
+	// annotationClass records the priorityClassName of the Pod templates. The PodGroup's spec cannot be used for this,
+	// because admission replaces an empty class with the default class.
 	annotationClass = "gangway.dev/priority-class"
 )
 
-// API has the PodGroups of Kubernetes as its gangs.
+// API uses Kubernetes PodGroups as gangs.
 var API gang.API = podGroupAPI{}
 
 type (
@@ -64,7 +66,8 @@ func (podGroupAPI) Changed(before, after gang.Object) bool {
 	return minCount(a) != minCount(b) || !equality.Semantic.DeepEqual(a.Status.Conditions, b.Status.Conditions)
 }
 
-// State is Running from the first time that the gang was scheduled: the condition never returns to False.
+// State implements gang.API. Running stays true once the gang has been scheduled, because the PodGroup's condition
+// never returns to False.
 func (podGroupAPI) State(o gang.Object) gang.State {
 	pg := o.(*podGroup)
 	s := gang.State{MinMembers: minCount(pg), Phase: "Pending", OutlivesDeletion: true}
@@ -74,7 +77,7 @@ func (podGroupAPI) State(o gang.Object) gang.State {
 	for _, n := range requiredPods(pg) {
 		s.MinPods += n
 	}
-	// A minCount of 1 is the least that the API takes, and holds back no Pod.
+	// A minCount of 1 is the lowest that the API accepts, and does not make any Pod wait.
 	if s.MinMembers > 1 {
 		s.MinPods = max(s.MinPods, s.MinMembers)
 	}
@@ -97,7 +100,8 @@ func formatRequiredPods(roles []gang.Role) string {
 	return strings.Join(entries, ",")
 }
 
-// requiredPods skips what another client has made of the annotation, until the next plan restores it.
+// requiredPods parses annotationRequired into the number of required Pods by role. It skips entries that another client
+// has corrupted. The next reconciliation restores them.
 func requiredPods(pg *podGroup) map[string]int {
 	pods := map[string]int{}
 	for entry := range strings.SplitSeq(pg.Annotations[annotationRequired], ",") {

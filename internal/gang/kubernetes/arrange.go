@@ -13,20 +13,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// A Pod cannot change its PodGroup, but which replicas are required changes with every failure, rollout and scaling. So:
+// A Pod cannot change its PodGroup, but the set of required replicas changes with every failure, rollout and scaling.
+// This file therefore follows these rules:
 //
-//   - A replica with nodes stays where it is, also in no PodGroup.
-//   - One without nodes belongs in the main PodGroup if it is required, and else in its own. If it is in the other one, it
-//     is misplaced, and the planner recreates it.
-//   - An optional replica gets its Pods when the required ones have nodes. It would otherwise take these, or hold nodes in a
-//     group that cannot serve.
-//   - minCount is what must have nodes for the waiting members to be whole. The scheduler counts those that have, too.
+//   - A scheduled replica stays where it is, even if it is not in any PodGroup.
+//   - An unscheduled replica belongs in the main PodGroup if it is required, and otherwise in its own PodGroup. If it
+//     is in the wrong PodGroup, it is misplaced, and the planner recreates it.
+//   - An optional replica's Pods are created only after the required replicas are scheduled. Otherwise it could take
+//     their nodes, or occupy nodes for a group that cannot serve.
+//   - minCount is the number of Pods that must be scheduled for the waiting replicas to be complete. It includes
+//     members that are already scheduled, because the scheduler counts them too.
 
-// gangs implements gang.Gang.
+// gangs implements gang.Gang. It arranges the Kubernetes PodGroups for the ServingGroups of one revision.
 type gangs struct {
 	ms       *workloadv1alpha1.ModelServing
 	revision string
-	// required is the value of annotationRequired; "" for a group that should have no gangs.
+	// required is the value for annotationRequired. It is "" for a ServingGroup that should not have gangs.
 	required string
 }
 
@@ -35,31 +37,35 @@ func (Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) gan
 	return &gangs{ms, t.Revision, formatRequiredPods(t.Roles)}
 }
 
-// Gang implements gang.Scheduler. A ServingGroup can need several PodGroups of Kubernetes, which the result cannot express.
+// Gang implements gang.Scheduler. It returns nil, because a ServingGroup can need several Kubernetes PodGroups, and
+// gang.PodGroups can build only one.
 func (Scheduler) Gang(*workloadv1alpha1.ModelServing, gang.Revision) gang.PodGroups { return nil }
 
-// Dissolve implements gang.Scheduler. A PodGroup stays until its last member is gone, as its finalizer would keep it anyway.
+// Dissolve implements gang.Scheduler. A PodGroup is kept until its last member is gone, because its finalizer would
+// keep it anyway.
 func (Scheduler) Dissolve(ms *workloadv1alpha1.ModelServing, g gang.Group) gang.Layout {
 	return (&gangs{ms: ms}).Arrange(g)
 }
 
-// slot is a name that a PodGroup of the ServingGroup has or needs.
+// slot holds the observed and desired state for one PodGroup name that a ServingGroup uses or needs.
 type slot struct {
 	observed *podGroup
-	// wanted: it should exist, with this class and minCount.
+	// wanted is true if the PodGroup should exist, with the priority class and minCount below.
 	wanted   bool
 	class    string
 	minCount int
-	// hasActivePods: some Pods that stay are members. It then works as it is, even if it is terminating.
+	// hasActivePods is true if some members are not terminating. The PodGroup then keeps working as it is, even if it
+	// is being deleted.
 	hasActivePods bool
 }
 
-// mustGoFirst reports whether the observed PodGroup takes no new members, so that they must wait for its name.
+// mustBeRecreated reports whether the observed PodGroup cannot take new members, because it has no active Pods and is
+// either terminating or has the wrong priority class. New Pods must wait until its name is free.
 func (s *slot) mustGoFirst() bool {
 	return s.observed != nil && !s.hasActivePods && (s.observed.DeletionTimestamp != nil || s.observed.Annotations[annotationClass] != s.class)
 }
 
-// slots are those of one ServingGroup, by name.
+// slots holds the state of one ServingGroup's PodGroups, by name.
 type slots map[string]*slot
 
 func (all slots) get(name string) *slot {
@@ -109,7 +115,8 @@ func (c *gangs) Arrange(g gang.Group) gang.Layout {
 	return layout
 }
 
-// placeOf returns the PodGroup of a replica.
+// placeOf returns the PodGroup that a role replica belongs in, and whether its Pods are currently in the wrong
+// PodGroup.
 func placeOf(group string, r *gang.Replica, mainClass string) gang.Place {
 	var current string
 	stays := false
@@ -119,7 +126,8 @@ func placeOf(group string, r *gang.Replica, mainClass string) gang.Place {
 		if isMember && current == "" {
 			current = name
 		}
-		// A Pod outside these PodGroups is older than them, or another webhook has changed it and would do so again.
+		// A Pod that is in neither the main PodGroup nor its replica's PodGroup is not recreated. It either predates
+		// the PodGroups, or another webhook has changed it and would do so again.
 		stays = stays || pod.Spec.NodeName != "" || !isMember
 	}
 	var wanted string
@@ -134,7 +142,7 @@ func placeOf(group string, r *gang.Replica, mainClass string) gang.Place {
 	return gang.Place{Gang: wanted, Misplaced: current != "" && current != wanted}
 }
 
-// count adds a replica to the PodGroups that it is, or is about to be, a member of.
+// count updates wanted and minCount for the PodGroups that a replica belongs to or is about to join.
 func (all slots) count(group string, r *gang.Replica, place gang.Place) {
 	mustBeWhole := place.Gang != "" && r.Template != nil && !place.Waits && (r.Required || place.Gang != group)
 	if mustBeWhole {
@@ -150,7 +158,7 @@ func (all slots) count(group string, r *gang.Replica, place gang.Place) {
 			continue
 		}
 		if mustBeWhole && stays {
-			all[place.Gang].minCount-- // It will never be a member.
+			all[place.Gang].minCount-- // This existing Pod will never join the PodGroup.
 		}
 		if s := all[name]; s != nil && isOwnOrMain(group, r, name) {
 			s.wanted = s.wanted || stays || s.observed != nil
@@ -161,7 +169,7 @@ func (all slots) count(group string, r *gang.Replica, place gang.Place) {
 	}
 }
 
-// hasEnded reports whether a Pod is in a phase that the scheduler does not watch.
+// hasEnded reports whether a Pod has failed or succeeded. The scheduler does not watch Pods in those phases.
 func hasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 }
@@ -189,7 +197,8 @@ func countScheduled(pods []*corev1.Pod) (n int) {
 	return n
 }
 
-// addWrite adds what makes the observed PodGroup of a slot the wanted one.
+// addWrite adds to layout the create, update or delete that brings a slot's PodGroup to its desired state, if one is
+// needed.
 func (c *gangs) addWrite(layout *gang.Layout, group, name string, s *slot) {
 	switch {
 	case s.observed == nil && s.wanted:
@@ -218,7 +227,8 @@ func (c *gangs) desired(group, name string, s *slot) *podGroup {
 	return pg
 }
 
-// reconcile returns nil if a PodGroup needs no update. Of its spec only minCount can change.
+// reconcile returns an updated copy of current, or nil if the PodGroup does not need an update. minCount is the only
+// field of the spec that can change.
 func reconcile(current, desired *podGroup) *podGroup {
 	delete(desired.Annotations, annotationClass)
 	hasCount := current.Spec.SchedulingPolicy.Gang == nil || minCount(current) == minCount(desired)

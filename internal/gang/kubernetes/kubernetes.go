@@ -1,7 +1,9 @@
-// Package kubernetes answers for the default scheduler, which has PodGroups since Kubernetes 1.37.
+// Package kubernetes implements gang scheduling with the default scheduler, which supports PodGroups since Kubernetes
+// 1.37.
 //
-// A PodGroup has only one flat count, which the wrong roles or parts of replicas could meet. So the main PodGroup of a
-// ServingGroup has exactly its required replicas, and each other replica has its own (arrange.go).
+// A PodGroup has only a single minimum Pod count, which Pods of the wrong roles or incomplete replicas could satisfy. A
+// ServingGroup's main PodGroup therefore contains exactly the required replicas, and every other replica has its own
+// PodGroup (see arrange.go).
 package kubernetes
 
 import (
@@ -20,22 +22,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// Scheduler implements gang.Scheduler.
+// Scheduler implements gang.Scheduler for the default Kubernetes scheduler.
 type Scheduler struct {
 	podGroupAPI
-	// Served: the cluster has the API.
+	// Served is true if the cluster serves the Kubernetes PodGroup API.
 	Served bool
 }
 
 const notServed = "the Pods are scheduled individually, because the cluster does not serve scheduling.k8s.io/v1beta1 PodGroups " +
 	"that Gangway can read; enable that API and the GenericWorkload feature gate in Kubernetes 1.37, or use Volcano"
 
-// IsAskedFor reports whether a spec wants these gangs.
+// IsAskedFor reports whether a model requests Kubernetes PodGroups, by using the default scheduler and setting a
+// gangPolicy.
 func IsAskedFor(ms *workloadv1alpha1.ModelServing) bool {
 	return Scheduler{Served: true}.FormsGangs(ms, ms.Spec.SchedulerName)
 }
 
-// IsServed reports whether the cluster has the API.
+// IsServed reports whether the cluster serves the Kubernetes PodGroup API.
 func (s Scheduler) IsServed() bool { return s.Served }
 
 // FormsGangs implements gang.Scheduler.
@@ -55,7 +58,7 @@ func (s Scheduler) WhyNoGangs(ms *workloadv1alpha1.ModelServing) *gang.Refusal {
 	}
 }
 
-// Refusal implements gang.Scheduler. There are no queues.
+// Refusal implements gang.Scheduler. It always returns nil, because the default scheduler has no queues.
 func (Scheduler) Refusal() *gang.Refusal { return nil }
 
 // IgnoredInPod implements gang.Scheduler.
@@ -67,7 +70,7 @@ func (s Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.F
 		return nil
 	}
 	if !s.Served {
-		return []gang.Finding{{Field: "spec.template.gangPolicy", Message: notServed}} // WhyNoGangs has it for the status.
+		return []gang.Finding{{Field: "spec.template.gangPolicy", Message: notServed}} // The finding is not Certain, because WhyNoGangs already reports this in the status.
 	}
 	add := func(field, message string) {
 		findings = append(findings, gang.Finding{Field: field, Message: message, Certain: true})
@@ -95,7 +98,8 @@ func (s Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.F
 	return findings
 }
 
-// whyNotInGang returns why the Pods of a role cannot join a PodGroup of Gangway, and the field of the role; "" if they can.
+// whyNotInGang explains why a role's Pods cannot join a PodGroup that Gangway manages. field is the path of the cause,
+// relative to the role. Both results are "" if the Pods can join.
 func whyNotInGang(role *workloadv1alpha1.Role) (field, why string) {
 	const (
 		outside    = "the Pods of this role are not in the gang of their ServingGroup, because "
@@ -124,8 +128,9 @@ func whyNotInGang(role *workloadv1alpha1.Role) (field, why string) {
 func classOf(role *workloadv1alpha1.Role) string { return role.EntryTemplate.Spec.PriorityClassName }
 func sizeOf(role *workloadv1alpha1.Role) int     { return 1 + int(role.WorkerReplicas) }
 
-// Diagnose implements gang.Scheduler. The scheduler gives the cause only for the Pod that found no node. The other Pods and
-// the PodGroup say just that the gang has failed, and the PodGroup not even that once it has been scheduled.
+// Diagnose implements gang.Scheduler. It prefers a Pod's message, because the scheduler reports the cause only on the
+// Pod for which it found no node. The other Pods and the PodGroup only say that the gang has failed, and the PodGroup
+// does not report even that once it has been scheduled.
 func (s Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
 	pg := o.(*podGroup)
 	if c := meta.FindStatusCondition(pg.Status.Conditions, schedulingv1beta1.PodGroupInitiallyScheduled); c != nil && c.Status == metav1.ConditionFalse {

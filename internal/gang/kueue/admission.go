@@ -23,7 +23,8 @@ func CannotAdmit(warning string) bool {
 	return strings.Contains(warning, WarningDisabled) || strings.Contains(warning, WarningNotInstalled)
 }
 
-// ForAdmission is what the validating webhook has found out about Kueue. An object that could not be read is assumed to exist.
+// ForAdmission holds what the validating webhook has found out about Kueue. An object that could not be read is assumed
+// to exist.
 type ForAdmission struct {
 	// Enabled is the chart value kueue.enabled.
 	Enabled bool
@@ -31,7 +32,8 @@ type ForAdmission struct {
 	IsMissing bool
 	// LacksQueue and LacksPriorityClass are true if the object that the model's label names does not exist.
 	LacksQueue, LacksPriorityClass bool
-	// Admitted has admitted Workloads of a running ModelServing, or is nil. It is a pointer so that this type stays comparable.
+	// Admitted lists admitted Workloads of a running ModelServing, or is nil. It is a pointer so that this type stays
+	// comparable.
 	Admitted *[]Workload
 }
 
@@ -46,8 +48,8 @@ func MostReplicas(workloads []Workload, role string) (most int) {
 // ReservedLabels are the Pod labels with which Gangway submits Pods, or which would make Kueue group them differently.
 var ReservedLabels = []string{LabelQueue, LabelPriorityClass, LabelGroup, kueuepod.LabelManaged, prebuiltWorkload}
 
-// ReservedAnnotations are the Pod annotations that are reserved for the same reasons. Users can still set the annotations for
-// topology-aware scheduling.
+// ReservedAnnotations are the Pod annotations with which Gangway submits Pods, or which would make Kueue group them
+// differently. Users can still set the annotations for topology-aware scheduling.
 var ReservedAnnotations = []string{
 	LabelGroup, annotationTotal, annotationServing, annotationPodSet, annotationParent, prebuiltWorkload,
 	Prefix + "pod-group-fast-admission", Prefix + "retriable-in-group",
@@ -55,7 +57,8 @@ var ReservedAnnotations = []string{
 
 const prebuiltWorkload = Prefix + "prebuilt-workload-name"
 
-// ChangedLabel returns the first of a model's labels for Kueue that an update changes, or "".
+// ChangedLabel returns the key of the model's Kueue label (queue or priority class) that an update changes, or "" if
+// neither changes. If both change, it returns the queue label.
 func ChangedLabel(model, old metav1.Object) string {
 	for _, key := range []string{LabelQueue, LabelPriorityClass} {
 		if model.GetLabels()[key] != old.GetLabels()[key] {

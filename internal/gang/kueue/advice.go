@@ -19,11 +19,13 @@ const (
 	PodSetGroupAdvice = "if the PodSet group has more than one entry Pod and its workers, remove the annotation " + kueuepod.AnnotationPodSetGroup + "; otherwise, " + TopologyAdvice
 	// TimeoutAdvice is the fix for a model that Kueue evicts while it is loading.
 	TimeoutAdvice = "if the model needs more time to load, raise waitForPodsReady.timeout and recoveryTimeout in Kueue's configuration"
-	// orCorrect completes TimeoutAdvice for a Workload that Kueue is holding back.
+	// orCorrect is appended to TimeoutAdvice for a Workload that Kueue keeps out of the queue with a backoff or a
+	// deactivation.
 	orCorrect = "; if the model is broken, correct it, and the new revision joins the queue at once" +
 		"; if its Pods found no nodes, add nodes, or run kubectl delete workload WORKLOAD to queue again without the backoff"
 	reactivate = `run kubectl patch workload WORKLOAD --type=merge -p '{"spec":{"active":true}}'`
-	// retry is for a Workload that Kueue has deactivated itself. Kueue 0.19 does not always requeue such a Workload if it is reactivated.
+	// retry is the fix for a Workload that Kueue itself has deactivated. Kueue 0.19 does not always requeue such a
+	// Workload if it is reactivated.
 	retry = "run kubectl delete workload WORKLOAD"
 
 	awaitCheck = "wait for the controller of the admission check, because more quota or a higher priority does not help; " +
@@ -34,9 +36,9 @@ const (
 		"to each Pod template that has no topology annotation, and then restart Kueue"
 )
 
-// fixes match Kueue's messages, and the stored conditions that quote them. Gangway's own phrases appear here because users who may not
-// read Workloads see only the stored condition. Those phrases must keep their wording.
-// The first match wins, so current obstacles come before past evictions, which remain in the message.
+// fixes maps Kueue's messages, and the stored conditions that quote them, to advice. Gangway's own phrases appear here
+// because users who may not read Workloads see only the stored condition. Those phrases must keep their wording. The
+// first match wins, so current obstacles come before past evictions, which remain in the message.
 var fixes = []struct {
 	cause *regexp.Regexp
 	fix   string
@@ -116,7 +118,7 @@ var fixes = []struct {
 
 var workloadName = regexp.MustCompile(`Workload "([^"]+)"`)
 
-// Advice returns the fix for a message of Kueue or of a condition about quota, or "" if the message has no specific fix.
+// Advice returns the fix for a Kueue message or a quota condition's message, or "" if there is no specific fix.
 func Advice(message string) string {
 	for _, f := range fixes {
 		if f.cause.MatchString(message) {

@@ -20,7 +20,8 @@ var API gang.QuotaAPI = workloadAPI{}
 
 type workloadAPI struct{}
 
-// SchedulerName is empty, because a label selects Kueue, and any scheduler can place the Pods that it has admitted.
+// SchedulerName returns "", because a label selects Kueue, and any scheduler can place the Pods that Kueue has
+// admitted.
 func (workloadAPI) SchedulerName() string { return "" }
 
 func (workloadAPI) GangKind() schema.GroupVersionKind { return GroupVersion.WithKind("Workload") }
@@ -42,7 +43,8 @@ func (workloadAPI) Join(pod *corev1.Pod, name string) {
 	metav1.SetMetaDataLabel(&pod.ObjectMeta, LabelGroup, name)
 }
 
-// GangOf ignores Pod groups that users have set up in their templates.
+// GangOf returns the name of a Pod's Workload, or "" if Gangway did not submit the Pod. It thus ignores Pod groups that
+// users have set up in their templates.
 func (workloadAPI) GangOf(pod *corev1.Pod) string {
 	if !IsSubmitted(pod) {
 		return ""
@@ -55,7 +57,8 @@ func (workloadAPI) Changed(before, after gang.Object) bool {
 	return !equality.Semantic.DeepEqual(a.Spec, b.Spec) || !equality.Semantic.DeepEqual(a.Status, b.Status)
 }
 
-// State has no minimum, because the scheduler places the Pods of an admitted Workload individually.
+// State implements gang.API. The result has no minimum Pod count, because the scheduler places the Pods of an admitted
+// Workload individually.
 func (workloadAPI) State(o gang.Object) gang.State {
 	w := o.(*Workload)
 	s := gang.State{Queue: w.Spec.QueueName, Phase: "Pending", Running: w.isAdmitted(), IsHeldBack: w.isHeldBack()}
@@ -77,7 +80,8 @@ func (workloadAPI) MinReplicas(o gang.Object, role string, _ int) (replicas int)
 	return replicas
 }
 
-// AwaitsQuota also looks at the node, because a forecast starts Pods without removing their gates.
+// AwaitsQuota reports whether a Pod that Gangway submitted still has Kueue's scheduling gate. It also requires the Pod
+// to have no node, because the simulated cluster in package forecast starts Pods without removing their gates.
 func (workloadAPI) AwaitsQuota(pod *corev1.Pod) bool {
 	return pod.Spec.NodeName == "" && slices.Contains(pod.Spec.SchedulingGates, admissionGate) && IsSubmitted(pod)
 }
@@ -88,7 +92,8 @@ func (workloadAPI) IsEvicted(pod *corev1.Pod) bool {
 
 func (workloadAPI) IsEvicting(o gang.Object) bool { return o.(*Workload).has(conditionEvicted) }
 
-// JSONPatch includes the resourceVersion, so the patch fails with a conflict if the Workload has changed, as an update would.
+// JSONPatch returns the patch that writes a Workload's labels, annotations, owners and PodSet counts. It includes the
+// resourceVersion, so that the patch fails with a conflict if the Workload has changed, as an update would.
 func (workloadAPI) JSONPatch(o gang.Object) ([]byte, error) {
 	type operation struct {
 		Op    string `json:"op"`

@@ -12,29 +12,35 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// A Pod cannot change its Workload, and a Workload can shrink but not grow. A ServingGroup is therefore arranged in one of two ways.
+// A Pod cannot change its Workload, and a Workload can shrink but not grow. A ServingGroup is therefore arranged in one
+// of two ways.
 //
-// A group that has quota keeps it (keepQuota). Its replicas stay in their Workloads. A replica without Pods takes a vacant place in
-// any of them, because it may have come back with another ordinal. If there is none, the replica queues alone, in a new Workload.
+// A group that has quota keeps it (keepQuota). Its replicas stay in their Workloads. A replica without Pods takes
+// vacant slots (PodSet capacity that no Pod uses) in any of those Workloads, because it may have come back with another
+// ordinal. If there are none, the replica queues alone, in a new Workload.
 //
-// A group that has nothing running, and lacks quota for some required replicas, queues as a whole (queueTogether). Its main Workload
-// must then have exactly the required replicas. Every other Workload is deleted, so that no part of the group is admitted early.
+// A group that has nothing running, and lacks quota for some required replicas, queues as a whole (queueTogether). Its
+// main Workload must then have exactly the required replicas. Every other Workload is deleted, so that no part of the
+// group is admitted early.
 //
-// A Workload that Kueue holds back (requeue.go) is not deleted, and an optional replica stays in it. If that Workload contains a required
-// replica, the group does not get any new Workload until the backoff or deactivation ends.
+// A Workload that Kueue holds back with a backoff or a deactivation (requeue.go) is not deleted, and an optional
+// replica stays in it. If that Workload contains a required replica, the group does not get any new Workload until the
+// backoff or deactivation ends.
 
-// arranger implements gang.Gang. Its queue is empty for a group that is leaving Kueue.
+// arranger implements gang.Gang by assigning a ServingGroup's role replicas to Workloads. Its queue is empty for a
+// group that is leaving Kueue.
 type arranger struct {
 	ms                   *workloadv1alpha1.ModelServing
 	queue, priorityClass string
 }
 
-// replica is a role replica with its place.
+// replica is a role replica, along with its current and assigned Workloads.
 type replica struct {
 	*gang.Replica
-	// current is the membership of its existing Pods, or nil if they are in no Workload.
+	// current is the Workload membership of the replica's existing Pods, or nil if they are not in a Workload.
 	current *membership
-	// assigned is the membership that the replica keeps or gets, or nil. shape caches the result of arranger.shapeOf.
+	// assigned is the Workload membership that the replica keeps or gets, or nil if it has none. shape caches the
+	// result of arranger.shapeOf.
 	assigned *membership
 	shape    shape
 
@@ -81,7 +87,8 @@ func (a arranger) Arrange(g gang.Group) gang.Layout {
 	return layout
 }
 
-// placeReplicas chooses between keepQuota and queueTogether.
+// placeReplicas assigns a ServingGroup's replicas to Workloads. It uses keepQuota if a replica has started or the
+// required replicas have quota. Otherwise it uses queueTogether, unless that would bypass a backoff or deactivation.
 func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 	described := g.Replicas()
 	replicas, workloads := readReplicas(described), readWorkloads(g.Objects)
@@ -96,7 +103,8 @@ func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 		main.isClosed = main.isClosed || workloads[g.Name].hasInheritedBackoff()
 	}
 	a.queueTogether(g.Name, requeued, renewed)
-	// A main Workload that only has to shrink stays held back, so the group does not escape by queuing together.
+	// A main Workload that only has to shrink stays held back, so queuing together does not bypass its backoff or
+	// deactivation.
 	wouldEscape := func(r *replica) bool {
 		return r.isRequired && workloads.holdsBack(r) && (r.assigned.workload != g.Name || renewed[g.Name].isClosed)
 	}
@@ -148,7 +156,8 @@ func (a arranger) shapeOf(r *replica) shape {
 	return r.shape
 }
 
-// matchesCurrent reports whether new Pods of a replica could take the place of its existing ones.
+// matchesCurrent reports whether a replica's new Pods would have the same shape as its existing Pods, so that they
+// could reuse the same quota.
 func (a arranger) matchesCurrent(r *replica) bool {
 	return r.Template != nil && r.current != nil && r.current.shape == a.shapeOf(r)
 }
@@ -163,7 +172,7 @@ func (a arranger) assign(r *replica, workload string) {
 	r.assigned = &membership{workload: workload, queue: a.queue, priorityClass: a.priorityClass, shape: a.shapeOf(r)}
 }
 
-// keepQuota places the replicas of a group without disturbing those that are admitted.
+// keepQuota assigns a ServingGroup's replicas to Workloads without disturbing the replicas that Kueue has admitted.
 func (a arranger) keepQuota(group string, replicas []*replica, workloads workloads) {
 	var unplaced []*replica
 	for _, r := range replicas {
@@ -171,11 +180,11 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 		case r.isQueued() && (a.hasOtherRequest(r) || workloads.omits(r)):
 			r.isMisplaced = true
 		case len(r.Active) > 0:
-			r.assigned = r.current // It is nil for a replica that was created outside Kueue, and stays there.
+			r.assigned = r.current // current is nil for a replica that was created outside Kueue. That replica stays outside.
 		case a.matchesCurrent(r):
 			a.assign(r, r.current.workload)
 		case r.current != nil:
-			r.waits = true // Its old Pods still hold their places.
+			r.waits = true // The replica's old Pods still occupy their slots in the Workload.
 		case r.Template != nil:
 			unplaced = append(unplaced, r)
 		}
@@ -189,7 +198,7 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 		}
 	}
 	a.promote(replicas, workloads)
-	// An optional replica must not take the quota that a required one is waiting for.
+	// An optional replica must not take the quota that a required replica is waiting for.
 	lacksQuota := slices.ContainsFunc(replicas, func(r *replica) bool {
 		return r.isRequired && !r.isStarted() && !workloads.admits(r)
 	})
@@ -206,8 +215,9 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 	}
 }
 
-// promote reserves admitted places that have become vacant for replicas that are still waiting, and has those replicas recreated. For
-// example, a replacement replica has to queue while the Pods that it replaces are terminating.
+// promote reserves vacant slots in admitted Workloads for replicas that are still waiting for quota, and marks those
+// replicas for recreation. For example, a replacement replica has to queue while the Pods that it replaces are
+// terminating, and can take their slots afterward.
 func (a arranger) promote(replicas []*replica, workloads workloads) {
 	for _, r := range replicas {
 		if r.Template == nil || r.current == nil || r.isStarted() || workloads.admits(r) {
@@ -244,7 +254,8 @@ func (a arranger) keepReservedNodes(replicas []*replica, workloads workloads) {
 	}
 }
 
-// hasRequiredQuota reports whether keepQuota has found admitted places for as many replicas of each role as the group requires.
+// hasRequiredQuota reports whether keepQuota has assigned as many replicas of each role to admitted Workloads as the
+// group requires.
 func (arranger) hasRequiredQuota(replicas []*replica, workloads workloads) bool {
 	missing := map[string]int{}
 	for _, r := range replicas {
@@ -258,7 +269,7 @@ func (arranger) hasRequiredQuota(replicas []*replica, workloads workloads) bool 
 	return !slices.ContainsFunc(slices.Collect(maps.Values(missing)), func(n int) bool { return n > 0 })
 }
 
-// queueTogether places the required replicas in the main Workload, and makes all others wait.
+// queueTogether assigns the required replicas to the ServingGroup's main Workload, and makes all other replicas wait.
 func (a arranger) queueTogether(group string, replicas []*replica, workloads workloads) {
 	if workloads[group] == nil && a.isSubmitted(group, replicas) {
 		awaitWorkload(group, replicas, workloads)
@@ -270,7 +281,7 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 			required.add(a.shapeOf(r).pods(r.workers()))
 		}
 	}
-	// A main Workload that is too large shrinks, and so keeps its place in the queue.
+	// A main Workload that is too large is shrunk instead of replaced, so that it keeps its position in the queue.
 	isEnough := func(places, pods int) bool { return places >= pods }
 	for name, w := range workloads {
 		w.isClosed = w.isClosed || name != group || !maps.EqualFunc(w.observed.counts(), required, isEnough)
@@ -285,7 +296,8 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 		workloads.count(r)
 	}
 	workloads.closeAbandoned()
-	// Kueue creates the Workload as soon as it sees as many Pods as their total, so no Pod joins until the total is known.
+	// Kueue creates the Workload as soon as it sees as many Pods as their annotationTotal, so no Pod joins until that
+	// total is known.
 	isReady := !main.isClosed && main.leaving.total() == 0 && maps.Equal(main.staying, required)
 	for _, r := range replicas {
 		r.waits = r.assigned == nil || !isReady
@@ -310,8 +322,8 @@ func (a arranger) isSubmitted(group string, replicas []*replica) bool {
 	return len(members) > 0 && !slices.ContainsFunc(members, func(pod *corev1.Pod) bool { return pod.Annotations[annotationTotal] != total })
 }
 
-// awaitWorkload changes nothing until the main Workload is observed. Kueue may already have created it, and would then delete any Pod
-// that joined it.
+// awaitWorkload makes all replicas wait, so that nothing changes until the main Workload is observed. Kueue may already
+// have created that Workload, and would then delete any Pod that joined it.
 func awaitWorkload(group string, replicas []*replica, workloads workloads) {
 	for _, r := range replicas {
 		r.waits = true
@@ -322,7 +334,7 @@ func awaitWorkload(group string, replicas []*replica, workloads workloads) {
 	}
 }
 
-// withTotal returns corrected copies of the Pods that disagree with a membership about the size of their Workload.
+// withTotal returns corrected copies of the Pods in m's Workload whose annotationTotal differs from m.total.
 func withTotal(pods []*corev1.Pod, m *membership) (updated []*corev1.Pod) {
 	total := strconv.Itoa(m.total)
 	for _, pod := range pods {

@@ -16,10 +16,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 )
 
-// The Pods of a Deployment form no group, so Kueue creates one Workload for each of them.
+// The Pods of a Deployment do not form a Pod group, so Kueue creates one Workload for each Pod.
 //
-// Kueue has its own webhook for Deployments. It acts on those that have the queue label themselves, and adds that label in a
-// namespace with a default LocalQueue. It then overwrites the queue and the parent annotation in the Pod template on every write.
+// Kueue has its own webhook for Deployments. It acts on Deployments that have the queue label themselves, and adds that
+// label in a namespace with a default LocalQueue. It then overwrites the queue and the parent annotation in the Pod
+// template on every write.
 
 // DefaultQueue is the name of the LocalQueue that Kueue assigns to jobs without a queue label.
 const DefaultQueue = "default"
@@ -66,7 +67,8 @@ func RemoveGate(spec *corev1.PodSpec) {
 	spec.SchedulingGates = slices.DeleteFunc(spec.SchedulingGates, func(g corev1.PodSchedulingGate) bool { return g == admissionGate })
 }
 
-// Restore copies the metadata and the gate that Withdraw removes from an earlier version of a template.
+// Restore copies Kueue's labels, parent annotation and scheduling gate, which Withdraw removes, from an earlier version
+// of a template into t.
 func Restore(t, earlier *corev1.PodTemplateSpec) {
 	for _, key := range submissionLabels {
 		if value, isSet := earlier.Labels[key]; isSet && !metav1.HasLabel(t.ObjectMeta, key) {
@@ -84,7 +86,8 @@ func Restore(t, earlier *corev1.PodTemplateSpec) {
 // IsGated reports whether a Pod is waiting for Kueue's admission, whoever submitted it.
 func IsGated(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && HasGate(&pod.Spec) }
 
-// ForDeployment is what was observed of Kueue for one Deployment. The zero value means that Kueue is not enabled.
+// ForDeployment holds the Kueue state that was observed for one Deployment. The zero value means that Kueue is not
+// enabled.
 type ForDeployment struct {
 	Scheduler
 	// Workloads maps the UID of each gated Pod to its Workload.
@@ -93,7 +96,8 @@ type ForDeployment struct {
 	HasDefaultQueue bool
 }
 
-// WhyGated is Explain for one gated Pod.
+// WhyGated returns why Kueue has not admitted one gated Pod of the Deployment. The results have the same meaning as in
+// Explain.
 func (o *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
 	if known := cmp.Or(o.Recalled, o.Refusal()); known != nil {
 		return known, time.Time{}
@@ -104,8 +108,9 @@ func (o *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refu
 	return Explain(o.withReason(o.Workloads[pod.UID]), []*corev1.Pod{&marked}, now)
 }
 
-// withReason returns w, unless Kueue has not evaluated it and has rejected another of the Deployment's Workloads in the same queue.
-// Kueue skips Workloads that are equivalent to one that does not fit, so only that one has a reason.
+// withReason returns a Workload whose status explains why w is waiting. That is w itself, unless Kueue has not
+// evaluated w and has rejected another of the Deployment's Workloads in the same queue. Kueue skips Workloads that are
+// equivalent to a Workload that does not fit, so only the rejected Workload has a reason.
 func (o *ForDeployment) withReason(w *Workload) *Workload {
 	if w == nil || w.isEvaluated() {
 		return w

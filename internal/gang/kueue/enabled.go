@@ -24,7 +24,7 @@ const (
 func InferSetting(model metav1.Object) Setting {
 	switch model := model.(type) {
 	case *aiinfrav1alpha1.VLLMService:
-		// A VLLMService has this condition only if kueue.enabled is set.
+		// A VLLMService has the GangSchedulingReady condition only if kueue.enabled is set.
 		if meta.FindStatusCondition(model.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady) != nil {
 			return SettingOn
 		}

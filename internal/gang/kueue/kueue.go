@@ -29,11 +29,12 @@ type Scheduler struct {
 	Enabled bool
 	// Served is true if the cluster has Kueue's API.
 	Served bool
-	// Recalled replaces the results of WhyWaiting for a client that may not read Workloads. It comes from the model's status.
+	// Recalled is the reason for waiting that the model's status recorded. If it is set, WhyWaiting returns it, for
+	// clients that are not allowed to read Workloads.
 	Recalled *gang.Refusal
 }
 
-// IsServed reports whether Workloads can be read.
+// IsServed reports whether the cluster serves Kueue's Workload API.
 func (s Scheduler) IsServed() bool { return s.Served }
 
 // FormsGangs implements gang.Scheduler. It does not depend on Served, so that Pods wait for a missing Kueue instead of running

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// Kueue reports why a Workload waits only in the message of the QuotaReserved condition. This file and advice.go are the only places
-// that parse it. An example:
+// Kueue reports why a Workload waits only in the message of the QuotaReserved condition. Only this file and advice.go
+// parse that message. An example:
 //
 //	couldn't assign flavors to pod set main: flavor a100 doesn't match node affinity, insufficient unused quota for nvidia.com/gpu in flavor h100, 2 more needed
 
@@ -26,12 +26,13 @@ var (
 // IsPreempting reports whether a message says that Kueue is already freeing quota for the Workload.
 func IsPreempting(message string) bool { return strings.Contains(message, "Pending the preemption") }
 
-// LacksCapacity reports whether a message says that other Workloads hold the quota or the nodes, and that freeing them would help.
+// LacksCapacity reports whether a message says that other Workloads are using the quota or the nodes, and that freeing
+// them would help.
 func LacksCapacity(message string) bool {
 	return !lacksResource.MatchString(message) && (lacksUnusedQuota.MatchString(message) || lacksNodes.MatchString(message))
 }
 
-// Rejection is what Kueue's message says about one PodSet.
+// Rejection describes why one PodSet does not fit, as parsed from Kueue's message.
 type Rejection struct {
 	// Flavors contains the flavors that Kueue has tried. The value is true if the PodSet would fit once enough quota is free.
 	Flavors    map[string]bool

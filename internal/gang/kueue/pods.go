@@ -30,7 +30,7 @@ const (
 	// annotationTotal is the number of Pods that Kueue waits for before it creates the Workload. Afterward, waitForPodsReady evicts
 	// the Workload if fewer Pods than this are Ready.
 	annotationTotal = Prefix + "pod-group-total-count"
-	// annotationServing keeps the quota of a Pod that has terminated.
+	// annotationServing makes Kueue keep the quota of a Pod that has terminated.
 	annotationServing = Prefix + "pod-group-serving"
 	// annotationPodSet names the Pod's PodSet in the Workload; see shape.go.
 	annotationPodSet = kueuepod.AnnotationPodSet
@@ -65,7 +65,8 @@ func Submit(pod *metav1.ObjectMeta, spec *corev1.PodSpec, queue, priorityClass s
 	}
 }
 
-// membership implements gang.Membership for one role replica.
+// membership implements gang.Membership. It identifies the Workload, queue and PodSets that one role replica's Pods
+// belong to.
 type membership struct {
 	workload, queue, priorityClass string
 	shape                          shape
@@ -73,7 +74,7 @@ type membership struct {
 	total int
 }
 
-// membershipOf reads what Apply has written, except for the total.
+// membershipOf reads a Pod's membership from the labels and annotations that Apply has written. It leaves total unset.
 func membershipOf(pod *corev1.Pod) *membership {
 	return &membership{
 		workload: API.GangOf(pod), queue: QueueOf(pod), priorityClass: pod.Labels[LabelPriorityClass],

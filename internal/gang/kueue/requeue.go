@@ -21,9 +21,11 @@ import (
 // Workload that has inherited a count or a timer, and replaces it only once Kueue holds it back because of a timeout.
 
 const (
-	// annotationVersions lists the versions (role=template hash) that a Workload's timeouts count against, or is inheritedTimeouts.
+	// annotationVersions records the role versions (role=template hash) that a Workload's waitForPodsReady timeouts
+	// count against. Its value can also be inheritedTimeouts.
 	annotationVersions = "gangway.dev/role-templates"
-	// inheritedTimeouts means that the templates changed after a timeout, or while the timer was running.
+	// inheritedTimeouts is the value of annotationVersions if the templates changed after a waitForPodsReady timeout,
+	// or while its timer was running.
 	inheritedTimeouts = "changed"
 
 	// deactivatedByKueue is the prefix of the eviction reason if Kueue itself has deactivated the Workload.
@@ -49,7 +51,8 @@ func (w *Workload) isHeldBackByTimeout() bool {
 	return reason == reasonBackoffLimit || reason == kueuepod.ReasonPodsReadyTimeout && w.isActive()
 }
 
-// hasTimeoutsToInherit reports whether the Workload has timed out before, or its timer may be running.
+// hasTimeoutsToInherit reports whether the Workload has had a waitForPodsReady timeout, or its timer may be running. A
+// new version of the model would inherit either.
 func (w *Workload) hasTimeoutsToInherit() bool {
 	return w.Status.details.RequeueState.Count > 0 || w.isHeldBackByTimeout() || w.isAdmitted() && !w.has(conditionPodsReady)
 }
@@ -82,8 +85,8 @@ func (w *occupancy) hasInheritedBackoff() bool {
 	return w.observed != nil && w.observed.isHeldBackByTimeout() && w.versionRecord() == inheritedTimeouts
 }
 
-// returnToHeldWorkloads assigns the replicas whose own Workloads are held back, and returns the others. Otherwise, another replica could
-// take the vacant place and be held back instead.
+// returnToHeldWorkloads assigns each replica back to its own Workload if Kueue holds that Workload back, and returns
+// the other replicas. Otherwise, another replica could take the vacant slots and be held back instead.
 func (a arranger) returnToHeldWorkloads(group string, unplaced []*replica, workloads workloads) (others []*replica) {
 	for _, r := range unplaced {
 		own := podmeta.ReplicaWorkload(group, r.ID)

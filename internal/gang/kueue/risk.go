@@ -25,8 +25,8 @@ import (
 const (
 	// ConditionQuotaAtRisk is present while one of the following reasons applies to a model.
 	ConditionQuotaAtRisk = "QuotaAtRisk"
-	// ReasonNewQuotaNeeded means that the successors of some running replicas cannot reuse their quota. The condition is False if the
-	// rollout strategy stops a replica only after its successor is Ready.
+	// ReasonNewQuotaNeeded means that the replacements for some running replicas cannot reuse their quota. The
+	// condition is False if the rollout strategy stops a replica only after its replacement is Ready.
 	ReasonNewQuotaNeeded = "NewQuotaNeeded"
 	// ReasonPodsReadyTimeout means that Ready replicas share a Workload with Pods that are not Ready.
 	ReasonPodsReadyTimeout = kueuepod.ReasonPodsReadyTimeout
@@ -99,8 +99,8 @@ func QuotaKeyOf(pod *corev1.Pod) string {
 	return shapeOfPodSet(pod.Annotations[annotationPodSet]).podSet(true)
 }
 
-// notReadyCondition returns the PodsReady condition of an admitted Workload while waitForPodsReady counts toward an eviction, or nil.
-// Kueue sets that condition only if waitForPodsReady is enabled.
+// notReadyCondition returns the PodsReady condition of an admitted Workload while waitForPodsReady is counting down to
+// an eviction, and nil otherwise. Kueue sets that condition only if waitForPodsReady is enabled.
 func notReadyCondition(w *Workload) *metav1.Condition {
 	if c := meta.FindStatusCondition(w.Status.Conditions, conditionPodsReady); w.isAdmitted() && c != nil && c.Status == metav1.ConditionFalse {
 		return c

@@ -23,15 +23,18 @@ const MaxPodSets = 18
 
 const (
 	hashLength = 6
-	// entrySuffix and workerSuffix stand between the role and the hash. They are short because a name has at most 63 characters.
+	// entrySuffix and workerSuffix separate the role from the hash in a PodSet name. They are short because the name is
+	// limited to 63 characters.
 	entrySuffix  = "-e"
 	workerSuffix = "-w"
 )
 
-// shape identifies the role replicas that can use each other's quota.
+// shape is a role name and a hash of everything that Kueue's admission depends on. Role replicas with the same shape
+// can use each other's quota.
 type shape struct{ role, hash string }
 
-// newShape takes the entry Pod of a role replica and, if it has workers, one of them.
+// newShape computes the shape of a role replica. pods holds the replica's entry Pod and, if it has workers, one worker
+// Pod.
 func newShape(role string, workers int, queue, priorityClass string, pods []*corev1.Pod) shape {
 	parts := []any{workers, queue, priorityClass}
 	for _, pod := range pods {
@@ -45,7 +48,8 @@ func newShape(role string, workers int, queue, priorityClass string, pods []*cor
 	return shape{role, strings.ToLower(base32.StdEncoding.EncodeToString(sum[:])[:hashLength])}
 }
 
-// resourcesOf includes containers without resources, because a LimitRange can give them requests that Kueue must count.
+// resourcesOf returns the requests, limits and restart policy of each container. It includes containers without
+// resources, because a LimitRange can give them requests that Kueue must count.
 func resourcesOf(containers []corev1.Container) (all []any) {
 	for i := range containers {
 		c := &containers[i]
@@ -61,7 +65,8 @@ func onlyKueueKeys(metadata map[string]string) map[string]string {
 	return kept
 }
 
-// shapeOfPodSet is the inverse of podSet. It returns the zero value for a name that is too short.
+// shapeOfPodSet parses a PodSet name that shape.podSet has built. It returns the zero value for a name that is too
+// short.
 func shapeOfPodSet(name string) shape {
 	end := len(name) - hashLength - len(entrySuffix)
 	if end < 0 {
@@ -77,7 +82,7 @@ func (s shape) podSet(isEntry bool) string {
 	return s.role + workerSuffix + s.hash
 }
 
-// pods returns the Pods of one role replica.
+// pods returns the number of Pods that one role replica has in each PodSet.
 func (s shape) pods(workers int) podCounts {
 	counts := podCounts{s.podSet(true): 1}
 	if workers > 0 {

@@ -38,7 +38,7 @@ func UnusedNodes(w *Workload, pods iter.Seq[*corev1.Pod]) string {
 	return ""
 }
 
-// podSetGroup is the PodSets of a main Workload that have the same value of kueuepod.AnnotationPodSetGroup.
+// podSetGroup describes the PodSets of a main Workload that have the same value for kueuepod.AnnotationPodSetGroup.
 type podSetGroup struct {
 	name string
 	// field is the path of the first annotation that names the group.
@@ -85,7 +85,8 @@ func podSetGroups(ms *workloadv1alpha1.ModelServing) (groups []*podSetGroup) {
 	return groups
 }
 
-// podSetGroupOf returns "" unless the template also names a topology level, because Kueue ignores the group without one.
+// podSetGroupOf returns the name of a template's PodSet group. It returns "" unless the template also names a topology
+// level, because Kueue ignores the group without one.
 func podSetGroupOf(t *workloadv1alpha1.PodTemplateSpec) string {
 	if t == nil || t.Metadata == nil {
 		return ""

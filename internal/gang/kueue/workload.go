@@ -12,8 +12,8 @@ import (
 // GroupVersion is the version of Kueue's API that Gangway uses.
 var GroupVersion = schema.GroupVersion{Group: "kueue.x-k8s.io", Version: "v1beta2"}
 
-// Workload has the fields of Kueue's Workload that Gangway reads. The manager has to cache the Workloads of all jobs, because a new
-// one has no label to select it by. Leaving out the Pod templates keeps that cache small.
+// Workload holds the fields of Kueue's Workload that Gangway reads. The manager has to cache the Workloads of all jobs,
+// because a new Workload has no label to select it by. Leaving out the Pod templates keeps that cache small.
 type Workload struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`

@@ -17,8 +17,8 @@ type WorkloadStatus struct {
 	details StatusDetails
 }
 
-// StatusDetails are further fields of a Workload's status. Released signatures reach WorkloadStatus, so a release would freeze these
-// types if they were its exported fields.
+// StatusDetails holds additional fields of a Workload's status. WorkloadStatus is reachable from Gangway's released Go
+// API, so a release would freeze these types if they were exported fields of WorkloadStatus.
 type StatusDetails struct {
 	RequeueState RequeueState `json:"requeueState,omitzero"`
 	Admission    Admission    `json:"admission,omitzero"`
@@ -27,21 +27,23 @@ type StatusDetails struct {
 // Details returns a pointer to the StatusDetails inside a Workload.
 func Details(w *Workload) *StatusDetails { return &w.Status.details }
 
-// statusJSON is a WorkloadStatus with all of its fields on one level, as in Kueue's API.
+// statusJSON is the JSON form of a WorkloadStatus, with the StatusDetails at the same level as the other fields, as in
+// Kueue's API.
 type statusJSON struct {
 	statusFields
 	StatusDetails
 }
 
-// statusFields is a WorkloadStatus without its JSON methods.
+// statusFields has the fields of WorkloadStatus but not its JSON methods, so that those methods can encode it without
+// calling themselves.
 type statusFields WorkloadStatus
 
-// MarshalJSON includes the StatusDetails.
+// MarshalJSON encodes the status, including its unexported StatusDetails.
 func (s WorkloadStatus) MarshalJSON() ([]byte, error) {
 	return json.Marshal(statusJSON{statusFields(s), s.details})
 }
 
-// UnmarshalJSON includes the StatusDetails.
+// UnmarshalJSON decodes the status, including its unexported StatusDetails.
 func (s *WorkloadStatus) UnmarshalJSON(data []byte) error {
 	decoded := statusJSON{statusFields(*s), s.details}
 	err := json.Unmarshal(data, &decoded)
@@ -89,7 +91,7 @@ type AdmissionCheck struct {
 	Message string `json:"message"`
 }
 
-// SchedulingStats is the history of a Workload.
+// SchedulingStats is a Workload's eviction history.
 type SchedulingStats struct {
 	Evictions []Evictions `json:"evictions,omitempty"`
 }

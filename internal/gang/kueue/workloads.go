@@ -12,10 +12,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// workloads are the Workloads that a ServingGroup has or will have, by name.
+// workloads maps the name of each Workload that a ServingGroup has or will have to its occupancy.
 type workloads map[string]*occupancy
 
-// occupancy records who uses the places of one Workload.
+// occupancy records which Pods use the slots of one Workload. Each PodSet has as many slots as its count.
 type occupancy struct {
 	// observed is nil until Kueue has created the Workload.
 	observed *Workload
@@ -23,7 +23,7 @@ type occupancy struct {
 	staying, leaving podCounts
 	// expected is the number of Pods that a new main Workload must have, even if some of their replicas cannot be assigned yet.
 	expected int
-	// kept names the PodSets whose unused places are not released.
+	// kept names the PodSets that must not shrink, even if they have unused slots.
 	kept []string
 	// versions lists the distinct role templates of the assigned replicas as role=hash, sorted.
 	versions []string
@@ -48,7 +48,8 @@ func (all workloads) get(name string) *occupancy {
 	return all[name]
 }
 
-// count records the places of a replica's Pods. Kueue counts a terminating Pod too, and deletes the newest Pods if there are too many.
+// count records the Workload slots that a replica's Pods use. Terminating Pods are included, because Kueue counts them
+// too, and deletes the newest Pods if there are too many.
 func (all workloads) count(r *replica) {
 	own := podCounts{}
 	if r.assigned != nil && r.Template != nil {
@@ -76,8 +77,9 @@ func (all workloads) count(r *replica) {
 	}
 }
 
-// closeAbandoned closes the Workloads whose Pods were deleted while they were waiting. Those Pods may not come back soon, and Kueue
-// would reserve quota for them. An evicted or deactivated Workload stays open, because it records Kueue's decision.
+// closeAbandoned marks for deletion the Workloads whose Pods were deleted while they were waiting. Those Pods may not
+// come back soon, and Kueue would reserve quota for them. An evicted or deactivated Workload is kept, because it
+// records Kueue's decision.
 func (all workloads) closeAbandoned() {
 	for _, w := range all {
 		if w.observed != nil && !w.hasPods && !w.observed.isAdmitted() && !w.observed.has(conditionEvicted) && w.observed.isActive() {
@@ -100,7 +102,8 @@ func (all workloads) closeUnfinishedEvictions() {
 	}
 }
 
-// findVacancy returns a Workload that has places for more Pods, or "". It prefers an admitted Workload, and then the preferred names.
+// findVacancy returns the name of a Workload that has enough vacant slots for pods, or "" if there is none. It prefers
+// an admitted Workload, and then the preferred names.
 func (all workloads) findVacancy(pods podCounts, preferred ...string) (found string) {
 	for _, name := range slices.Concat(preferred, slices.Sorted(maps.Keys(all))) {
 		switch w := all[name]; {
@@ -127,7 +130,8 @@ func (w *occupancy) hasVacancy(pods podCounts) bool {
 	return true
 }
 
-// nameFor returns the name for a new Workload. That is the usual name, unless another replica has moved into the Workload that has it.
+// nameFor returns the name for a replica's new Workload. It returns usual, unless another replica has moved into the
+// Workload with that name, in which case it adds a numeric suffix.
 func (all workloads) nameFor(usual string) string {
 	name := usual
 	for n := 1; all[name] != nil && len(all[name].staying) > 0; n++ {
@@ -163,8 +167,8 @@ func (all workloads) omits(r *replica) bool {
 	return w != nil && w.isAdmitted() && w.counts()[r.current.shape.podSet(true)] == 0
 }
 
-// total returns the value of annotationTotal. While Kueue has no Workload, it includes the leaving Pods, so that Kueue does not count
-// them in place of missing Pods.
+// total returns the value of annotationTotal for the Workload's Pods. Until Kueue has created the Workload, the total
+// includes the leaving Pods, so that Kueue does not count them in place of missing Pods.
 func (w *occupancy) total() int {
 	total := max(w.staying.total(), w.expected)
 	if w.observed == nil {
@@ -173,8 +177,8 @@ func (w *occupancy) total() int {
 	return total
 }
 
-// addWrite deletes a Workload that no replica needs, or else makes the model an owner, records its versions, and releases the quota
-// of unused places.
+// addWrite adds the write that a Workload needs to layout. It deletes a Workload that no replica needs. Otherwise it
+// makes the model an owner, records the Workload's versions, and releases the quota of unused slots.
 func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServing, group string) {
 	switch {
 	case w.observed == nil || w.observed.DeletionTimestamp != nil:
@@ -197,7 +201,7 @@ func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServ
 	}
 }
 
-// releasable returns how many places of a PodSet the group no longer needs.
+// releasable returns how many of a PodSet's slots (Pods in its count) the ServingGroup no longer needs.
 func (w *occupancy) releasable(set PodSet) int {
 	if slices.Contains(w.kept, set.Name) {
 		return 0
@@ -205,8 +209,8 @@ func (w *occupancy) releasable(set PodSet) int {
 	return max(0, set.Count-w.staying[set.Name]-w.leaving[set.Name])
 }
 
-// canShrink reports whether the Workload's unused places can be released. Kueue must have noticed the missing Pods first. If it
-// saw the lower count before that, it would delete a running Pod as excess.
+// canShrink reports whether the Workload's PodSet counts can be lowered to release unused quota. Kueue must have
+// noticed the missing Pods first. If it saw the lower count before that, it would delete a running Pod as excess.
 func (w *occupancy) canShrink() bool {
 	hasUnusedPlaces := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return w.releasable(set) > 0 })
 	return hasUnusedPlaces && w.leaving.total() == 0 && !w.isClosed && w.expected <= w.staying.total() && w.observed.has(conditionLacksPods)

@@ -1,5 +1,6 @@
-// Package kueuepod has the names of Kueue's metadata, and reads what Kueue records on Pods and Jobs. It is separate from package
-// kueue so that the dependencies of package gang can use it without an import cycle.
+// Package kueuepod defines the names of Kueue's labels, annotations and scheduling gates, and reads what Kueue records
+// on Pods and Jobs. It is separate from package kueue so that the dependencies of package gang can use it without an
+// import cycle.
 package kueuepod
 
 import (
@@ -16,10 +17,10 @@ import (
 // Prefix starts the names of Kueue's labels and annotations.
 const Prefix = "kueue.x-k8s.io/"
 
-// LabelQueue names a LocalQueue.
+// LabelQueue is the label that selects an object's LocalQueue.
 const LabelQueue = Prefix + "queue-name"
 
-// LabelPriorityClass names a WorkloadPriorityClass.
+// LabelPriorityClass is the label that selects an object's WorkloadPriorityClass.
 const LabelPriorityClass = Prefix + "priority-class"
 
 // LabelGroup names a Pod's group, and the Workload that Kueue creates for the group.
@@ -43,10 +44,10 @@ const AnnotationPodSetGroup = Prefix + "podset-group-name"
 // LabelManaged makes Kueue's controller process a Pod.
 const LabelManaged = Prefix + "managed"
 
-// LabelOwnerUID is the label in which a Workload has the UID of its Job or its single Pod.
+// LabelOwnerUID is the Workload label that holds the UID of the Workload's Job or single Pod.
 const LabelOwnerUID = Prefix + "job-uid"
 
-// ConditionStopped is set by Kueue just before it deletes a Pod.
+// ConditionStopped is the Pod condition that Kueue sets just before it deletes the Pod.
 const ConditionStopped corev1.PodConditionType = "TerminationTarget"
 
 // ReasonPodsReadyTimeout is the reason for an eviction by waitForPodsReady.
@@ -55,7 +56,8 @@ const ReasonPodsReadyTimeout = "PodsReadyTimeout"
 // IsManaged reports whether Kueue's controller processes a Pod, or the Pods of a template.
 func IsManaged(pod metav1.Object) bool { return pod.GetLabels()[LabelManaged] != "" }
 
-// WhyGated describes a gated Pod without reading its Workload.
+// WhyGated returns a message for a Pod that has Kueue's scheduling gate. It uses only the Pod's metadata, and does not
+// read its Workload.
 func WhyGated(pod metav1.Object) string {
 	queue := pod.GetLabels()[LabelQueue]
 	if queue == "" {
@@ -112,7 +114,7 @@ func TimedOutAt(pod *corev1.Pod) time.Time {
 	return time.Time{}
 }
 
-// Timeout describes the eviction of a Pod by waitForPodsReady.
+// Timeout returns the message for a Pod that waitForPodsReady has evicted.
 func Timeout(pod string) string {
 	return fmt.Sprintf("Kueue's waitForPodsReady evicted Pod %q because it was not Ready in time", pod)
 }

@@ -1,5 +1,8 @@
-// Package schedulers knows all gang schedulers, and keeps their objects in the released fields of a snapshot. Those have room
-// only for Volcano's PodGroups and for one gang.Scheduler, so a Set stands in for that and carries the rest.
+// Package schedulers is the registry of all gang schedulers. It selects the scheduler for a model, and stores the
+// schedulers' objects in the planner's snapshot.
+//
+// The snapshot's released fields can hold only Volcano's PodGroups and one gang.Scheduler. A Set is therefore stored as
+// that Scheduler, and carries the other schedulers and their gangs.
 package schedulers
 
 import (
@@ -16,17 +19,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
 
-// APIs are those of all schedulers.
+// APIs lists the APIs of all supported gang schedulers.
 var APIs = []gang.API{volcano.API, kubernetes.API, kueue.API}
 
 // QuotaAPIs are the APIs of the schedulers that grant quota.
 var QuotaAPIs = []gang.QuotaAPI{kueue.API}
 
-// notInstalled lists the optional schedulers in order of precedence. A model that Kueue admits gets no PodGroups of Kubernetes,
-// because the two would disagree about which replicas belong together.
+// notInstalled lists the optional schedulers in order of precedence, each in its state before it has been detected. A
+// model that Kueue admits does not get Kubernetes PodGroups, because the two would disagree about which replicas belong
+// together.
 var notInstalled = []Optional{kueue.Scheduler{}, kubernetes.Scheduler{}}
 
-// APIOf returns the API of a gang; nil for another object.
+// APIOf returns the API of the scheduler that a gang belongs to, or nil if o is not a gang.
 func APIOf(o runtime.Object) gang.API {
 	for _, api := range APIs {
 		if api.IsGang(o) {
@@ -39,7 +43,7 @@ func APIOf(o runtime.Object) gang.API {
 // IsGang reports whether an object is a gang of any scheduler.
 func IsGang(o runtime.Object) bool { return APIOf(o) != nil }
 
-// StateOf reads a gang.
+// StateOf returns the requirements and scheduling progress of any scheduler's gang. o must be a gang.
 func StateOf(o gang.Object) gang.State { return APIOf(o).State(o) }
 
 // HoldsQuota reports whether an object is a gang of a scheduler that grants quota.
@@ -48,7 +52,7 @@ func HoldsQuota(o runtime.Object) bool {
 	return is
 }
 
-// AwaitsQuota reports whether any scheduler that grants quota is holding back a Pod.
+// AwaitsQuota reports whether a Pod is waiting to be admitted by any scheduler that grants quota.
 func AwaitsQuota(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(QuotaAPIs, func(api gang.QuotaAPI) bool { return api.AwaitsQuota(pod) })
 }
@@ -58,24 +62,25 @@ func IsEvicted(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(QuotaAPIs, func(api gang.QuotaAPI) bool { return api.IsEvicted(pod) })
 }
 
-// Optional is a scheduler other than the default one.
+// Optional is a gang scheduler other than Volcano, which is Gangway's default.
 type Optional interface {
 	gang.Scheduler
-	// IsServed reports whether the cluster has the scheduler's API.
+	// IsServed reports whether the cluster serves the scheduler's API.
 	IsServed() bool
 }
 
-// Set is the schedulers as they were observed for one model. It is read-only.
+// Set holds all gang schedulers as they were observed for one model. It must not be modified.
 type Set struct {
-	// Scheduler is Volcano, the default.
+	// Scheduler is Volcano, Gangway's default gang scheduler.
 	gang.Scheduler
-	// optional has the same schedulers as notInstalled, in the same order.
+	// optional holds the observed state of the schedulers in notInstalled, in the same order.
 	optional []Optional
-	// Others are the model's gangs that are not Volcano's, by name.
+	// Others are the model's gangs other than Volcano PodGroups, sorted by name.
 	Others []gang.Object
 }
 
-// Of returns what a snapshot knows of the schedulers.
+// Of returns the Set of schedulers that a snapshot's gang.Support describes. Optional schedulers that were not observed
+// count as not installed.
 func Of(support gang.Support) Set {
 	switch observed := support.Scheduler.(type) {
 	case *Set:
@@ -87,8 +92,8 @@ func Of(support gang.Support) Set {
 	}
 }
 
-// Detect returns which schedulers a cluster has, except for Kueue, which must be enabled first. hasSpecField
-// checks the schema of Volcano's PodGroups.
+// Detect returns which gang schedulers a cluster supports. It does not detect Kueue, which must be enabled explicitly.
+// hasSpecField reports whether the spec of Volcano's PodGroup CRD has a field.
 func Detect(isServed func(gang.API) (bool, error), hasSpecField func(string) (bool, error)) (support gang.Support, err error) {
 	served, err := isServed(volcano.API)
 	if served && err == nil {
@@ -103,7 +108,7 @@ func Detect(isServed func(gang.API) (bool, error), hasSpecField func(string) (bo
 	return support, err
 }
 
-// With returns the value of support.Scheduler after an optional scheduler has been observed.
+// With returns a new value for support.Scheduler that includes the observed state of an optional scheduler.
 func With(support gang.Support, observed Optional) gang.Scheduler {
 	s := Of(support)
 	s.optional = slices.Clone(s.optional)
@@ -111,7 +116,7 @@ func With(support gang.Support, observed Optional) gang.Scheduler {
 	return &s
 }
 
-// ServedAPIs returns the APIs that the cluster has.
+// ServedAPIs returns the gang scheduler APIs that the cluster serves.
 func ServedAPIs(support gang.Support) (apis []gang.API) {
 	if support.PodGroups {
 		apis = append(apis, volcano.API)
@@ -124,7 +129,7 @@ func ServedAPIs(support gang.Support) (apis []gang.API) {
 	return apis
 }
 
-// All yields every scheduler, whether it is installed or not.
+// All iterates over every scheduler, whether or not it is installed.
 func (s Set) All(yield func(gang.Scheduler) bool) {
 	if !yield(s.Scheduler) {
 		return
@@ -136,7 +141,7 @@ func (s Set) All(yield func(gang.Scheduler) bool) {
 	}
 }
 
-// Quota yields the schedulers that grant quota, whether they are installed or not.
+// Quota iterates over the schedulers that grant quota, whether or not they are installed.
 func (s Set) Quota(yield func(gang.QuotaScheduler) bool) {
 	for _, o := range s.optional {
 		if q, is := o.(gang.QuotaScheduler); is && !yield(q) {
@@ -155,12 +160,12 @@ func (s Set) For(ms *workloadv1alpha1.ModelServing, schedulerName string) gang.S
 	return s.Scheduler
 }
 
-// ForSpec is For with the schedulerName of the model's spec.
+// ForSpec returns the scheduler that is responsible for Pods with the schedulerName in the model's spec.
 func (s Set) ForSpec(ms *workloadv1alpha1.ModelServing) gang.Scheduler {
 	return s.For(ms, ms.Spec.SchedulerName)
 }
 
-// OfGang returns the scheduler of a gang.
+// OfGang returns the scheduler that a gang object belongs to.
 func (s Set) OfGang(o gang.Object) gang.Scheduler {
 	for _, scheduler := range s.optional {
 		if scheduler.IsGang(o) {
@@ -170,9 +175,11 @@ func (s Set) OfGang(o gang.Object) gang.Scheduler {
 	return s.Scheduler
 }
 
-// OfGroup returns the gangs of a ServingGroup. podGroup is that of its view.
+// OfGroup returns all gangs of the named ServingGroup. podGroup is the group's Volcano PodGroup, or nil. The caller
+// supplies it, because a Set does not hold Volcano's gangs.
 func (s Set) OfGroup(group string, podGroup *volcano.PodGroup) []gang.Object {
-	// Dashes and dots sort before all digits, so the names of m-1 are not mixed with those of m-10.
+	// Dashes and dots sort before all digits, so the gangs of group m-1 are contiguous, and are not mixed with the
+	// gangs of m-10.
 	first, _ := slices.BinarySearchFunc(s.Others, group, func(o gang.Object, name string) int { return strings.Compare(o.GetName(), name) })
 	end := first
 	for end < len(s.Others) && isOfGroup(s.Others[end].GetName(), group) {
@@ -184,13 +191,15 @@ func (s Set) OfGroup(group string, podGroup *volcano.PodGroup) []gang.Object {
 	return append([]gang.Object{podGroup}, s.Others[first:end]...)
 }
 
-// isOfGroup reports whether a gang has the name of a ServingGroup, or of one of its role replicas.
+// isOfGroup reports whether a gang's name is the name of a ServingGroup, or is derived from it for one of the group's
+// role replicas.
 func isOfGroup(name, group string) bool {
 	rest, hasPrefix := strings.CutPrefix(name, group)
 	return hasPrefix && (rest == "" || rest[0] == '-' || rest[0] == '.')
 }
 
-// Main returns the main gang of a ServingGroup; nil for none.
+// Main returns a ServingGroup's main gang, which has the group's name, or nil if there is none. podGroup is the group's
+// Volcano PodGroup, or nil.
 func (s Set) Main(group string, podGroup *volcano.PodGroup) gang.Object {
 	if podGroup != nil {
 		return podGroup
@@ -201,7 +210,7 @@ func (s Set) Main(group string, podGroup *volcano.PodGroup) gang.Object {
 	return nil
 }
 
-// Gangs returns all gangs of a snapshot, from its fields PodGroups and Gang.Scheduler.
+// Gangs returns the gangs of all schedulers in a snapshot, given the snapshot's PodGroups and Gang.Scheduler fields.
 func Gangs(podGroups []*volcano.PodGroup, observed gang.Scheduler) []gang.Object {
 	all := make([]gang.Object, len(podGroups))
 	for i, pg := range podGroups {
@@ -213,7 +222,8 @@ func Gangs(podGroups []*volcano.PodGroup, observed gang.Scheduler) []gang.Object
 	return all
 }
 
-// Store is the opposite of Gangs. It drops those of an API that observed does not serve.
+// Store is the inverse of Gangs. It splits gangs into new values for a snapshot's PodGroups and Gang.Scheduler fields.
+// Gangs other than Volcano's are dropped unless observed is a *Set, that is, unless an optional scheduler was observed.
 func Store(gangs []gang.Object, observed gang.Scheduler) (podGroups []*volcano.PodGroup, _ gang.Scheduler) {
 	var others []gang.Object
 	for _, o := range gangs {

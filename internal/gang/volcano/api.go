@@ -15,13 +15,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// API has Volcano's PodGroups as its gangs.
+// API uses Volcano's PodGroups as gangs.
 var API gang.API = PodGroupAPI{}
 
-// PodGroup is the type of the released fields that hold gangs.
+// PodGroup is Volcano's PodGroup. The fields for gangs in Gangway's released Go API have this type.
 type PodGroup = schedulingv1beta1.PodGroup
 
-// PodGroupAPI implements gang.API.
+// PodGroupAPI implements gang.API for Volcano's PodGroups.
 type PodGroupAPI struct{}
 
 // SchedulerName implements gang.API.
@@ -47,8 +47,8 @@ func (PodGroupAPI) IsGang(o runtime.Object) bool {
 	return is
 }
 
-// Changed ignores the time and the transition ID of a condition. While a gang does not fit, Volcano updates them in every
-// scheduling session.
+// Changed reports whether a PodGroup's spec, phase or conditions differ. It ignores a condition's time and transition
+// ID, because Volcano updates them in every scheduling session while a gang does not fit.
 func (PodGroupAPI) Changed(before, after gang.Object) bool {
 	a, b := before.(*schedulingv1beta1.PodGroup), after.(*schedulingv1beta1.PodGroup)
 	return !equality.Semantic.DeepEqual(a.Spec, b.Spec) || a.Status.Phase != b.Status.Phase ||
@@ -78,7 +78,7 @@ func (PodGroupAPI) Join(pod *corev1.Pod, name string) {
 	}
 }
 
-// Membership returns the annotations that make a Pod of a role a member of a PodGroup.
+// Membership returns the annotations that make a Pod with the given role a member of a Volcano PodGroup.
 func Membership(podGroup, role string) [2]struct{ Key, Value string } {
 	return [...]struct{ Key, Value string }{{podmeta.AnnotationGroupName, podGroup}, {podmeta.AnnotationTaskSpec, role}}
 }

@@ -8,14 +8,14 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Where Volcano's manifests and its Helm chart put the configuration of the scheduler.
+// These constants locate the scheduler's configuration in an installation from Volcano's manifests or Helm chart.
 const (
 	ConfigNamespace = "volcano-system"
 	ConfigName      = "volcano-scheduler-configmap"
 	ConfigKey       = "volcano-scheduler.conf"
 )
 
-// Config is the configuration of Volcano's scheduler. It is read-only.
+// Config is the Volcano scheduler's parsed configuration. It must not be modified.
 type Config struct {
 	Actions string `json:"actions"`
 	Tiers   []struct {
@@ -35,10 +35,12 @@ type parsedConfig struct {
 	config *Config
 }
 
-// lastParsed saves each pass of each model from parsing the same text.
+// lastParsed caches the latest result of ParseConfig, so that the same text is not parsed in every reconciliation of
+// every model.
 var lastParsed atomic.Pointer[parsedConfig]
 
-// ParseConfig returns nil for a text that is no configuration: the scheduler then keeps an earlier one.
+// ParseConfig parses the Volcano scheduler's configuration. It returns nil (unknown) for invalid text, because the
+// scheduler then keeps using an earlier configuration.
 func ParseConfig(text string) *Config {
 	if last := lastParsed.Load(); last != nil && last.text == text {
 		return last.config
@@ -75,7 +77,8 @@ func (c *Config) plugin(name string) *plugin {
 	return nil
 }
 
-// flag returns an argument of a plugin. Volcano ignores one that is no boolean, such as "true" in quotes.
+// flag returns a boolean argument of a Volcano plugin. set is false for a value that is not a boolean, such as "true"
+// in quotes, because Volcano ignores it.
 func (c *Config) flag(pluginName, argument string) (value, set bool) {
 	if p := c.plugin(pluginName); p != nil {
 		value, set = p.Arguments[argument].(bool)
@@ -83,7 +86,8 @@ func (c *Config) flag(pluginName, argument string) (value, set bool) {
 	return value, set
 }
 
-// without completes a sentence about what Volcano does without a setting.
+// without returns the end of a message about how Volcano behaves when a setting is missing. It names the setting, and
+// tells the user what to do.
 func (c *Config) without(setting string) string {
 	if c == nil {
 		return " without " + setting + ", which is not in its default configuration; check the Volcano scheduler configuration"

@@ -13,13 +13,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// Enabled reports whether ServingGroups have PodGroups: the scheduler is Volcano, and Volcano is installed.
+// Enabled reports whether a model's ServingGroups get Volcano PodGroups, which requires that its schedulerName is
+// Volcano and that Volcano is installed.
 func Enabled(ms *workloadv1alpha1.ModelServing, support gang.Support) bool {
 	return (&Scheduler{Support: support}).FormsGangs(ms, ms.Spec.SchedulerName)
 }
 
-// Desired returns the PodGroup of a ServingGroup whose Pods are created from t. Where the installed
-// PodGroup CRD has no subGroupPolicy, minTaskMember holds the number of Pods of each role instead.
+// Desired returns the PodGroup for a ServingGroup whose Pods are created from t. If the installed PodGroup CRD does not
+// support subGroupPolicy, minTaskMember specifies each role's number of Pods instead.
 func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, support gang.Support) *schedulingv1beta1.PodGroup {
 	name := podmeta.Group(ms.Name, group)
 	pg := &schedulingv1beta1.PodGroup{
@@ -37,7 +38,7 @@ func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, supp
 		pg.Spec.NetworkTopology = topology(nt.GroupPolicy)
 		rolePolicy = nt.RolePolicy
 		if rolePolicy == nil && nt.GroupPolicy != nil && nt.GroupPolicy.Mode == string(schedulingv1beta1.SoftNetworkTopologyMode) {
-			// Volcano ignores a soft policy of the gang for Pods in a subgroup.
+			// Volcano ignores the gang's soft topology policy for Pods in a subgroup.
 			rolePolicy = nt.GroupPolicy
 		}
 	}
@@ -49,8 +50,8 @@ func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, supp
 		pg.Spec.MinMember += required * size
 		addRequests(minResources, role, required)
 		if support.SubGroups {
-			// Also without a required replica: the scheduler then places each replica completely, and
-			// according to its rolePolicy.
+			// A role gets a subgroup even if none of its replicas is required. The scheduler then still places each
+			// replica as a whole, and according to its rolePolicy.
 			pg.Spec.SubGroupPolicy = append(pg.Spec.SubGroupPolicy, subGroup(ms, role.Name, size, required, rolePolicy))
 			continue
 		}
@@ -68,8 +69,8 @@ func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, supp
 	return pg
 }
 
-// ForGroup returns the PodGroup that Desired would return for another ServingGroup of the same
-// ModelServing and revision.
+// ForGroup returns a copy of desired for another ServingGroup of the same ModelServing and revision. The result is what
+// Desired would return for that group.
 func ForGroup(desired *schedulingv1beta1.PodGroup, ms *workloadv1alpha1.ModelServing, group int) *schedulingv1beta1.PodGroup {
 	pg := desired.DeepCopy()
 	pg.Name = podmeta.Group(ms.Name, group)
@@ -82,7 +83,7 @@ func setGroup(labels map[string]string, group string) {
 	labels[podmeta.LabelModelInfer] = group
 }
 
-// MinReplicas returns how many replicas of a role, of size Pods each, a PodGroup requires.
+// MinReplicas returns how many replicas of a role a PodGroup requires. size is the number of Pods in each replica.
 func MinReplicas(pg *schedulingv1beta1.PodGroup, role string, size int) int32 {
 	for i := range pg.Spec.SubGroupPolicy {
 		if s := &pg.Spec.SubGroupPolicy[i]; s.Name == role {
@@ -106,8 +107,8 @@ func subGroup(ms *workloadv1alpha1.ModelServing, role string, size, required int
 	}
 }
 
-// topology converts a policy. It sets the default mode, as the API server does, so that the result
-// equals the stored PodGroup.
+// topology converts a model's network topology policy to Volcano's type. It fills in the default mode, as the API
+// server does, so that the result equals the stored PodGroup.
 func topology(p *workloadv1alpha1.NetworkTopologySpec) *schedulingv1beta1.NetworkTopologySpec {
 	if p == nil {
 		return nil
@@ -125,7 +126,7 @@ func topology(p *workloadv1alpha1.NetworkTopologySpec) *schedulingv1beta1.Networ
 	return out
 }
 
-// priorityClassName returns the value of the first role whose entry template sets one.
+// priorityClassName returns the gang's priority class, which comes from the first role whose entry template sets one.
 func priorityClassName(t gang.Template) string {
 	for i := range t.Roles {
 		if p := t.Roles[i].EntryTemplate.Spec.PriorityClassName; p != "" {

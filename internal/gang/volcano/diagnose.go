@@ -27,7 +27,7 @@ func (s *Scheduler) ClassifyObstacles(o gang.Object, waiting []*corev1.Pod) (mes
 	obstacles = append(s.Queue.obstacles(pg, waiting),
 		gang.Obstacle{Kind: gang.TopologyConstraint, Message: constraint(group, "groupPolicy", "the group")},
 		gang.Obstacle{Kind: gang.TopologyConstraint, Message: constraint(role, "rolePolicy", "each role replica")})
-	// Only the required Pods preempt, and a running gang has them.
+	// Only a gang's required Pods preempt other Pods, and those are already scheduled in a running gang.
 	if pg.Spec.PriorityClassName != "" && pg.Status.Phase != schedulingv1beta1.PodGroupRunning &&
 		slices.ContainsFunc(waiting, func(p *corev1.Pod) bool { return mayPreempt(&p.Spec) }) {
 		obstacles = append(obstacles, gang.Obstacle{Message: s.whyNoPreemption(group != nil || role != nil)})
@@ -39,7 +39,7 @@ func mayPreempt(spec *corev1.PodSpec) bool {
 	return ptr.Deref(spec.PreemptionPolicy, "") != corev1.PreemptNever
 }
 
-// whyNoPreemption returns what keeps a gang from preempting those of lower priority; "" for nothing.
+// whyNoPreemption explains what keeps a gang from preempting gangs of lower priority. It returns "" if nothing does.
 func (s *Scheduler) whyNoPreemption(hasTopology bool) string {
 	const nothing = "Volcano does not preempt Pods by priority"
 	c := s.Config
@@ -61,7 +61,8 @@ func (s *Scheduler) whyNoPreemption(hasTopology bool) string {
 
 const requiresHyperNode = " requires one HyperNode of at most tier "
 
-// constraint describes a hard topology constraint; "" for none.
+// constraint describes a hard topology constraint for a message. It returns "" unless t is a hard constraint with a
+// tier.
 func constraint(t *schedulingv1beta1.NetworkTopologySpec, policy, unit string) string {
 	switch {
 	case t == nil || t.Mode != schedulingv1beta1.HardNetworkTopologyMode:
@@ -75,8 +76,8 @@ func constraint(t *schedulingv1beta1.NetworkTopologySpec, policy, unit string) s
 	}
 }
 
-// unschedulableMessage returns the message of the condition Unschedulable, unless a later condition
-// replaced it.
+// unschedulableMessage returns the message of a PodGroup's Unschedulable condition. It returns "" if there is no such
+// condition, or if a later condition has superseded it.
 func unschedulableMessage(pg *schedulingv1beta1.PodGroup) string {
 	var message string
 	var last *schedulingv1beta1.PodGroupCondition

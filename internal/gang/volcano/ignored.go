@@ -12,16 +12,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// review collects the findings for one spec.
+// review collects the findings about the parts of one spec that Volcano ignores.
 type review struct {
 	*Scheduler
 	findings    []gang.Finding
 	hasTopology bool
-	// priority is the class of the gang.
+	// priority is the gang's priorityClassName.
 	priority string
 }
 
-// add keeps the first field of each message: the templates of a model are mostly alike.
+// add records a finding, unless there is already one with the same message. A model's templates are mostly alike, so
+// only the first affected field is reported.
 func (r *review) add(field string, certain bool, message string) {
 	for _, f := range r.findings {
 		if f.Message == message {
@@ -57,7 +58,7 @@ func (s *Scheduler) IgnoredInPod(spec *corev1.PodSpec) []gang.Finding {
 	return r.findings
 }
 
-// gangPriority returns the class that Desired sets.
+// gangPriority returns the priorityClassName that Desired gives the model's PodGroups.
 func gangPriority(ms *workloadv1alpha1.ModelServing) string {
 	for i := range ms.Spec.Template.Roles {
 		if class := ms.Spec.Template.Roles[i].EntryTemplate.Spec.PriorityClassName; class != "" {
@@ -88,7 +89,7 @@ func (r *review) topology(field string, t *workloadv1alpha1.NetworkTopologySpec,
 	}
 	r.hasTopology = true
 	if r.Config.plugin("network-topology-aware") == nil {
-		// Before 1.14, a hard constraint may hold without the plugin.
+		// Before Volcano 1.14, a hard constraint may be enforced even without the plugin.
 		r.add(field, r.Config != nil && (r.Support.SubGroups || !hard), "Volcano ignores the network topology"+r.Config.without("the network-topology-aware plugin"))
 	}
 }
@@ -99,14 +100,14 @@ func (r *review) role(field string, ms *workloadv1alpha1.ModelServing, role *wor
 	if role.WorkerReplicas <= 0 {
 		return
 	}
-	// Without a template of their own, a plugin makes the workers from the entry's.
+	// If the workers have no template, an engine plugin derives it from the entry template.
 	workerField, worker := field+".workerTemplate.spec", entry
 	if role.WorkerTemplate != nil {
 		worker = &role.WorkerTemplate.Spec
 		r.pod(workerField, worker)
 	}
-	// The action backfill places such Pods as soon as the gang has its minimum, without a look at their subgroup. It is
-	// not certain, because a LimitRange can add requests.
+	// Volcano's backfill action schedules Pods without resource requests as soon as the gang has its minimum,
+	// regardless of their subgroup. The finding is not certain, because a LimitRange can add requests.
 	const apart = "Volcano schedules Pods without resource requests separately from the rest of their role replica, so "
 	switch entryRequests, workerRequests := requests(entry, ""), requests(worker, ""); {
 	case !entryRequests && workerRequests:
@@ -124,7 +125,8 @@ const firstResources = ".containers[0].resources"
 
 func (r *review) pod(field string, spec *corev1.PodSpec) {
 	c := r.Config
-	// Not certain: the class of a Pod still counts within its gang and for the kubelet.
+	// These findings are not certain, because a Pod's own priority class still matters within its gang and to the
+	// kubelet.
 	const onePriority = "Volcano gives a gang a single priority, taken from the first entry template that sets one; "
 	switch class := spec.PriorityClassName; {
 	case class == "":
@@ -134,12 +136,12 @@ func (r *review) pod(field string, spec *corev1.PodSpec) {
 		r.add(field+".priorityClassName", false, onePriority+fmt.Sprintf("use %.253q here too, or change it there", r.priority))
 	case mayPreempt(spec):
 		if why := r.whyNoPreemption(r.hasTopology); why != "" {
-			r.add(field+".priorityClassName", false, why) // The priority still orders the queue.
+			r.add(field+".priorityClassName", false, why) // The finding is not certain, because the priority still orders the queue.
 		}
 	}
 	const dra = "predicate.DynamicResourceAllocationEnable"
 	if on, set := c.flag("predicates", dra); len(spec.ResourceClaims) > 0 && !on {
-		// Nothing that is read tells 1.14 from 1.15, where it is on by default.
+		// The observed state does not distinguish Volcano 1.14 from 1.15, where this setting is on by default.
 		who, certain := "Volcano before 1.15", set || c != nil && !r.Support.SubGroups
 		if certain {
 			who = "Volcano"
@@ -147,7 +149,8 @@ func (r *review) pod(field string, spec *corev1.PodSpec) {
 		r.add(field+".resourceClaims", certain, who+" does not allocate resource claims"+c.without(dra+": true for the predicates plugin"))
 	}
 	const vgpu = "deviceshare.VGPUEnable"
-	// Whoever has installed the device plugin has probably set this, so an unknown configuration gets no warning.
+	// An administrator who installed the vGPU device plugin has probably enabled this setting, so there is no warning
+	// if the configuration is unknown.
 	if on, _ := c.flag("deviceshare", vgpu); c != nil && !on && RequestsVGPUs(spec) {
 		r.add(field+firstResources, true, "Volcano does not assign vGPUs"+c.without(vgpu+": true for the deviceshare plugin"))
 	}
@@ -174,8 +177,8 @@ func DRAResourceFinding(field, class string) gang.Finding {
 // RequestsVGPUs reports whether any container of a Pod requests Volcano's vGPU resources.
 func RequestsVGPUs(spec *corev1.PodSpec) bool { return requests(spec, "volcano.sh/vgpu-") }
 
-// requests reports whether a container requests a resource whose name has a prefix. A limit without a request is also
-// the request.
+// requests reports whether any container requests a resource whose name starts with prefix. A limit without a request
+// counts as the request.
 func requests(spec *corev1.PodSpec, prefix string) bool {
 	for _, containers := range [...][]corev1.Container{spec.Containers, spec.InitContainers} {
 		for i := range containers {

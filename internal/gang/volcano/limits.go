@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
-// LimitedQueues returns the queues that have a capability, for the estimate of room.
+// LimitedQueues converts the Volcano queues that have a capability (a resource limit) for the free capacity estimate in
+// package capacity.
 func LimitedQueues(queues []QueueObject) (limited []capacity.Queue) {
 	parents, descendants := map[string]string{}, map[string][]string{}
 	for i := range queues {
@@ -30,7 +31,7 @@ func LimitedQueues(queues []QueueObject) (limited []capacity.Queue) {
 	return limited
 }
 
-// QueuedGang returns what the estimate of room needs to know of a PodGroup.
+// QueuedGang converts a PodGroup for the free capacity estimate in package capacity.
 func QueuedGang(pg *PodGroup) capacity.Gang {
 	state := API.State(pg)
 	owner := ptr.Deref(metav1.GetControllerOfNoCopy(pg), metav1.OwnerReference{})

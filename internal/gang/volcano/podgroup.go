@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// podGroups implements gang.Gang and gang.PodGroups.
+// podGroups implements gang.Gang and gang.PodGroups. It builds the Volcano PodGroups for the ServingGroups of one
+// revision.
 type podGroups struct {
 	ms      *workloadv1alpha1.ModelServing
 	desired *schedulingv1beta1.PodGroup
@@ -29,7 +30,7 @@ func (s *Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t gang.Revision) gan
 
 func (s *Scheduler) podGroups(ms *workloadv1alpha1.ModelServing, t gang.Template) *podGroups {
 	desired := Desired(ms, t, 0, s.Support)
-	// A PodGroup that differs from what an older CRD stores would be updated in every pass.
+	// Match what an older CRD would store. Otherwise the PodGroup would be updated in every reconciliation.
 	switch topology := desired.Spec.NetworkTopology; {
 	case s.Support.NoNetworkTopology:
 		desired.Spec.NetworkTopology = nil
@@ -44,7 +45,8 @@ func (*Scheduler) Dissolve(_ *workloadv1alpha1.ModelServing, g gang.Group) gang.
 	return gang.Layout{Delete: g.Objects}
 }
 
-// Arrange gives a group one PodGroup. It waits while the name is not free, or terminating Pods would join the new gang.
+// Arrange gives a ServingGroup a single PodGroup. The group waits while its previous PodGroup is being deleted. It also
+// waits if it has no PodGroup and all its Pods are terminating, because those Pods would join the new gang.
 func (p *podGroups) Arrange(g gang.Group) gang.Layout {
 	switch {
 	case len(g.Objects) == 0 && !g.Emptying:
@@ -69,11 +71,13 @@ func (p *podGroups) Update(current gang.Object) (updated gang.Object, changed bo
 	return Reconcile(pg, desired)
 }
 
-// isKeptOut reports whether minResources keeps a gang out of its queue, or did so and the gang is not scheduled yet.
+// isKeptOut reports whether minResources is keeping a gang out of its queue, or did so earlier and the gang is not
+// scheduled yet.
 //
-// Volcano enqueues a PodGroup only if its minResources are free, whatever its priority, and only enqueued ones preempt.
-// Without minResources it is always enqueued, and the queue's capability still limits its Pods. A scheduled gang needs
-// the field again: Volcano promises all that it uses beyond minResources to other jobs.
+// Volcano enqueues a PodGroup only if its minResources are free, regardless of its priority, and only enqueued
+// PodGroups can preempt. Without minResources, a PodGroup is always enqueued, and the queue's capability still limits
+// its Pods. A scheduled gang needs the field again, because Volcano promises other jobs all resources that the gang
+// uses beyond its minResources.
 func isKeptOut(pg *schedulingv1beta1.PodGroup) bool {
 	return pg.Status.Phase == schedulingv1beta1.PodGroupPending ||
 		pg.Spec.MinResources == nil && pg.Status.Phase != schedulingv1beta1.PodGroupRunning

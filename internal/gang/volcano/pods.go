@@ -9,19 +9,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Volcano makes the PodGroup of a Deployment itself, and does not tell its Pods that the queue keeps them out. So for a
-// VLLMService, that is added to Volcano's message in a copy of the Pod, from which the status and kubectl gangway why take it.
+// Volcano creates the PodGroup for a Deployment itself, and does not report on the Pods that the queue is blocking
+// them. For a VLLMService, this file therefore appends that cause to Volcano's message in a copy of the Pod. The
+// model's status and kubectl gangway why read the message from that copy.
 
 func isUnschedulable(c corev1.PodCondition) bool {
 	return c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable
 }
 
-// IsWaiting reports whether Volcano has found no node for a Pod.
+// IsWaiting reports whether Volcano has marked a Pod as unschedulable, and the Pod still has no node.
 func IsWaiting(pod *corev1.Pod) bool {
 	return pod.Spec.SchedulerName == API.SchedulerName() && pod.Spec.NodeName == "" && slices.ContainsFunc(pod.Status.Conditions, isUnschedulable)
 }
 
-// ExplainPod returns a Pod that IsWaiting with what its queue lacks, or what holds that.
+// ExplainPod returns a copy of a Pod whose Unschedulable message also says which resources its queue lacks, or which
+// gangs have reserved them. IsWaiting must be true for the Pod.
 func (s *Scheduler) ExplainPod(pod *corev1.Pod, pg *PodGroup) *corev1.Pod {
 	return withObstacles(pod, s.Queue.obstacles(pg, []*corev1.Pod{pod}))
 }

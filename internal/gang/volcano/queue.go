@@ -23,16 +23,16 @@ import (
 )
 
 type (
-	// QueueObject is what a controller watches, in addition to the ConfigMap.
+	// QueueObject is Volcano's Queue resource. The controller watches it, along with Volcano's ConfigMap.
 	QueueObject = schedulingv1beta1.Queue
-	// QueueList is a list of them.
+	// QueueList is a list of Volcano Queues.
 	QueueList = schedulingv1beta1.QueueList
 )
 
-// QueueState is whether a queue takes Pods.
+// QueueState indicates whether a Volcano queue exists and accepts Pods.
 type QueueState int
 
-// The states of a queue.
+// These are the states of a Volcano queue.
 const (
 	QueueUnknown QueueState = iota
 	QueueOpen
@@ -40,26 +40,29 @@ const (
 	QueueMissing
 )
 
-// Queue is the queue of a model.
+// Queue is the observed state of the Volcano queue that a model uses.
 type Queue struct {
 	Name  string
 	State QueueState
-	// Limits are those of the queue and of its ancestors.
+	// Limits are the resource limits of the queue and its ancestors.
 	Limits []Limit
-	// Reservations are those of all queues. The controller adds them for a model with a gang that AwaitsAdmission.
+	// Reservations lists the resources that Volcano has reserved for waiting gangs, in all queues. The controller fills
+	// it in for a model that has a gang for which AwaitsAdmission is true.
 	Reservations []Reservation
-	// Reported are the shortages that Recall has found, and ReportedBlocker is what RecallBlocker has found.
+	// Reported holds the shortages that Recall has parsed from the model's conditions. ReportedBlocker is the blocking
+	// reservation that RecallBlocker has parsed from them.
 	Reported        gang.Obstacles
 	ReportedBlocker gang.Obstacle
 }
 
-// Limit is the capability of a queue, and how much of it is used.
+// Limit is a Volcano queue's capability (its resource limit), and how much of it is allocated.
 type Limit struct {
 	Queue                 string
 	Capability, Allocated corev1.ResourceList
 }
 
-// hasRoom reports whether an amount of a resource fits into what is not allocated.
+// fits reports whether an amount of a resource fits into the unallocated part of the queue's capability. A capability
+// of zero for CPU or memory means no limit.
 func (l Limit) hasRoom(name corev1.ResourceName, amount resource.Quantity) bool {
 	capability, total := l.Capability[name], l.Allocated[name].DeepCopy()
 	total.Add(amount)
@@ -68,9 +71,9 @@ func (l Limit) hasRoom(name corev1.ResourceName, amount resource.Quantity) bool 
 }
 
 const (
-	// rootQueue stands for the cluster.
+	// rootQueue is the top of Volcano's queue hierarchy, and represents the whole cluster.
 	rootQueue = "root"
-	// maxQueueDepth ends a cycle of parents.
+	// maxQueueDepth limits how many parent queues are followed, in case they form a cycle.
 	maxQueueDepth = 10
 )
 
@@ -88,12 +91,13 @@ func (q *Queue) read(ctx context.Context, get gang.Get, name string) error {
 		case err != nil:
 			return fmt.Errorf("get Queue %q: %w", name, err)
 		case queue == nil:
-			// The scheduler creates the default queue when it starts, so that is nothing for the user to do.
+			// Volcano creates the default queue when it starts, so the user does not need to act if that queue is
+			// missing.
 			if depth == 0 && name != schedulingv1beta1.DefaultQueue {
 				q.State = QueueMissing
 			}
 			return nil
-		case depth > 0: // Volcano closes the children of a closed queue.
+		case depth > 0: // An ancestor's state does not matter, because Volcano closes the children of a closed queue.
 		case queue.Status.State == schedulingv1beta1.QueueStateOpen:
 			q.State = QueueOpen
 		default:
@@ -109,10 +113,10 @@ func (q *Queue) read(ctx context.Context, get gang.Get, name string) error {
 	return nil
 }
 
-// getQueue returns nil for a queue that does not exist.
+// getQueue reads a Volcano Queue. It returns nil without an error if the queue does not exist.
 func getQueue(ctx context.Context, get gang.Get, name string) (*QueueObject, error) {
 	if len(validation.IsDNS1123Subdomain(name)) > 0 {
-		return nil, nil // Nothing validates the annotation of a namespace.
+		return nil, nil // The name can come from a namespace's annotation, which is not validated.
 	}
 	queue := &QueueObject{}
 	err := get(ctx, types.NamespacedName{Name: name}, queue)
@@ -124,8 +128,9 @@ func getQueue(ctx context.Context, get gang.Get, name string) (*QueueObject, err
 
 func hasLimit(q *QueueObject) bool { return len(q.Spec.Capability) > 0 && q.Name != rootQueue }
 
-// Changed reports whether an update of a queue or of the ConfigMap concerns all models, and whether it concerns those
-// that wait for nodes. Volcano updates a queue whenever it schedules a Pod.
+// Changed reports whether an update to a Volcano queue or to Volcano's ConfigMap affects all models, and whether it
+// affects the models that are waiting for nodes. The distinction matters because Volcano updates a queue whenever it
+// schedules a Pod.
 func Changed(before, after metav1.Object) (all, waiting bool) {
 	a, isQueue := before.(*QueueObject)
 	b, _ := after.(*QueueObject)
@@ -136,8 +141,8 @@ func Changed(before, after metav1.Object) (all, waiting bool) {
 		!(equality.Semantic.DeepEqual(a.Spec.Capability, b.Spec.Capability) && equality.Semantic.DeepEqual(a.Status.Allocated, b.Status.Allocated))
 }
 
-// Refusal implements gang.Scheduler. Volcano's webhook rejects new PodGroups of such a queue, and its scheduler
-// places no more Pods of existing ones.
+// Refusal implements gang.Scheduler. It reports a queue that is missing or not open. Volcano's webhook rejects new
+// PodGroups in that queue, and its scheduler stops placing the Pods of existing PodGroups.
 func (s *Scheduler) Refusal() *gang.Refusal { return s.Queue.refusal() }
 
 func (q *Queue) refusal() *gang.Refusal {
@@ -154,7 +159,8 @@ func (q *Queue) refusal() *gang.Refusal {
 		"queue %.253q %s, or name another one in the annotation %s", q.Name, problem, podmeta.AnnotationQueue)}
 }
 
-// obstacles names what the queue lacks for the waiting Pods of a gang or, if that is nothing, what holds it.
+// obstacles returns the resources that the queue lacks for a gang's waiting Pods. If it lacks none, obstacles returns
+// the reservations that keep the gang out of the queue, if any.
 func (q *Queue) obstacles(pg *PodGroup, waiting []*corev1.Pod) gang.Obstacles {
 	if found := q.shortages(waiting); len(found) > 0 {
 		return found
@@ -165,8 +171,8 @@ func (q *Queue) obstacles(pg *PodGroup, waiting []*corev1.Pod) gang.Obstacles {
 	return nil
 }
 
-// shortages names the resources of which a queue has too little left for Pods. It leaves out how much is left, which
-// changes with every Pod of other workloads.
+// shortages returns an obstacle for each resource of which the queue or an ancestor has too little left for the Pods.
+// The messages omit the remaining amount, because it changes with every Pod of other workloads.
 func (q *Queue) shortages(pods []*corev1.Pod) gang.Obstacles {
 	if len(q.Limits) == 0 {
 		return slices.Clone(q.Reported)

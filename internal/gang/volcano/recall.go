@@ -14,11 +14,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Most users may not read queues or the gangs of other namespaces, so clients depend on what the controller has stored in a
-// model's conditions. No field of the status holds an obstacle, and this file is the only place that parses those messages.
+// Most users are not allowed to read queues, or the gangs of other namespaces, so clients rely on what the controller
+// has stored in a model's conditions. The status has no structured field for obstacles, and only this file parses them
+// from the conditions' messages.
 
-// These endings identify the obstacles in a stored message. A client and a controller can be of different releases, so the
-// wording must not change.
+// These suffixes identify the obstacles in a stored message. The client and the controller can come from different
+// releases, so the wording must not change.
 const (
 	shortageAdvice    = "; raise the capability, or free some of it"
 	queueHeldAdvice   = "; shrink or delete what waits there, or raise the capability"
@@ -39,12 +40,14 @@ func parseObstacles(message string) (found gang.Obstacles) {
 	return found
 }
 
-// Recall takes from a model's conditions what the controller has seen of its queue, for clients that cannot read it.
+// Recall restores the queue's state and shortages from what the controller recorded in a model's conditions. Clients
+// that cannot read the queue call it.
 func (s *Scheduler) Recall(conditions []metav1.Condition) {
 	q := &s.Queue
 	q.State = QueueUnknown
 	for _, c := range conditions {
-		// A condition can be about another queue, because a change of the annotation does not raise the generation.
+		// A condition can refer to a previous queue, because changing the queue annotation does not increment the
+		// model's generation.
 		switch isAboutQueue := strings.Contains(c.Message, fmt.Sprintf("%.253q", q.Name)); {
 		case isAboutQueue && c.Reason == workloadv1alpha1.ReasonQueueNotFound:
 			q.State = QueueMissing
@@ -57,7 +60,8 @@ func (s *Scheduler) Recall(conditions []metav1.Condition) {
 	}
 }
 
-// RecallBlocker takes from a model's conditions what holds its queue. Only the controller reads the gangs of all namespaces.
+// RecallBlocker reads from a model's conditions which reservations keep its gang out of the queue. Clients need it
+// because only the controller reads the gangs of all namespaces.
 func (s *Scheduler) RecallBlocker(conditions []metav1.Condition) {
 	for _, c := range conditions {
 		if holds := parseObstacles(c.Message).Without(gang.QueueShortage); len(holds) > 0 {
@@ -66,7 +70,8 @@ func (s *Scheduler) RecallBlocker(conditions []metav1.Condition) {
 	}
 }
 
-// RecallPod is ExplainPod for clients, which take what the controller has found from the conditions of the model.
+// RecallPod is the equivalent of ExplainPod for clients. It adds the obstacles that the controller recorded in the
+// model's conditions to a copy of the Pod, and returns the Pod unchanged if there are none.
 func RecallPod(pod *corev1.Pod, conditions []metav1.Condition) *corev1.Pod {
 	for _, c := range conditions {
 		if found := parseObstacles(c.Message); found != nil {

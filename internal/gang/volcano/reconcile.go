@@ -15,13 +15,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// Reconcile compares an observed PodGroup with the desired one in the fields that Gangway sets.
-// desired may be the PodGroup of another ServingGroup of the same revision. updated is a corrected
-// copy; when changed is false, it is current.
+// Reconcile compares the fields that Gangway sets in an observed PodGroup with the desired PodGroup. desired may belong
+// to another ServingGroup of the same revision. If they differ, updated is a corrected copy. Otherwise updated is
+// current, and changed is false.
 //
-// The status, and labels and annotations of other clients, are kept.
+// The copy keeps the status, and the labels and annotations that other clients have set.
 func Reconcile(current, desired *schedulingv1beta1.PodGroup) (updated *schedulingv1beta1.PodGroup, changed bool) {
-	// This is called for every group in every pass, so nothing is copied before a difference is found.
+	// This runs for every ServingGroup in every reconciliation, so nothing is copied until a difference is found.
 	if hasLabels(current, desired) && gang.Contains(current.Annotations, desired.Annotations) && hasSpec(&current.Spec, &desired.Spec) {
 		return current, false
 	}
@@ -44,7 +44,8 @@ func Reconcile(current, desired *schedulingv1beta1.PodGroup) (updated *schedulin
 	return updated, true
 }
 
-// hasSpec avoids reflection, which would take half of the time of a plan.
+// hasSpec reports whether two PodGroup specs are equal in the fields that Gangway sets. It avoids reflection, which
+// would account for half of the planning time.
 func hasSpec(a, b *schedulingv1beta1.PodGroupSpec) bool {
 	return a.Queue == b.Queue && a.MinMember == b.MinMember && a.PriorityClassName == b.PriorityClassName &&
 		maps.Equal(a.MinTaskMember, b.MinTaskMember) && equalResources(a.MinResources, b.MinResources) &&
@@ -80,7 +81,7 @@ func hasLabels(current, desired *schedulingv1beta1.PodGroup) bool {
 	return true
 }
 
-// equalResources treats an absent list as an empty one.
+// equalResources reports whether two resource lists are equal. A nil list equals an empty list.
 func equalResources(a, b *corev1.ResourceList) bool {
 	var listA, listB corev1.ResourceList
 	if a != nil {

@@ -15,21 +15,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Volcano first admits a gang to its queue, and only then looks for nodes. It admits one if its minResources fit into the
-// queue and into the cluster, beside what is allocated and beside the minResources of all gangs that it has admitted
-// before. It never takes that back, so a gang that fits no node keeps others out for ever. Neither the status of the queue
-// nor that of their PodGroups says so.
+// Volcano first admits a gang to its queue, and only then looks for nodes. It admits a gang if the gang's minResources
+// fit into both the queue and the cluster, in addition to the allocated resources and the minResources of all gangs
+// that it admitted earlier. Volcano never revokes an admission, so a gang that does not fit on any node keeps other
+// gangs out forever. Neither the queue's status nor the status of the blocked PodGroups shows this.
 
-// Reservation is what Volcano keeps for a gang that it has admitted, and has found no nodes for.
+// Reservation describes the resources that Volcano sets aside for a gang that it has admitted to a queue, but has not
+// found nodes for.
 type Reservation struct {
 	Namespace, PodGroup string
-	// Workload has the kind and the name of what controls the PodGroup.
+	// Workload is the kind and name of the PodGroup's controlling owner, or of the PodGroup itself if it has none,
+	// formatted for messages.
 	Workload  string
 	Queue     string
 	Resources corev1.ResourceList
 }
 
-// ReservationOf returns nil for a gang that has none, and for one that Volcano has not tried to place yet.
+// ReservationOf returns the resources that Volcano has reserved for a PodGroup. It returns nil if there is no
+// reservation, or if Volcano has not yet tried to schedule the gang.
 func ReservationOf(pg *PodGroup) *Reservation {
 	if pg.Status.Phase != schedulingv1beta1.PodGroupInqueue || pg.Spec.MinResources == nil || unschedulableMessage(pg) == "" {
 		return nil
@@ -47,12 +50,13 @@ func workloadOf(pg *PodGroup) string {
 	return fmt.Sprintf("PodGroup %q", pg.Name)
 }
 
-// SameReservation reports whether two versions of a PodGroup have the same.
+// SameReservation reports whether two versions of a PodGroup have the same Reservation.
 func SameReservation(a, b *PodGroup) bool {
 	return equality.Semantic.DeepEqual(ReservationOf(a), ReservationOf(b))
 }
 
-// KeepWaiting reduces a PodGroup for a cache of all of them. Of one that runs, only the name is left.
+// KeepWaiting returns a trimmed copy of a PodGroup, for the cache of all PodGroups in the cluster. A waiting gang keeps
+// the fields that describe its reservation. Any other gang keeps only its namespace, name and resourceVersion.
 func KeepWaiting(pg *PodGroup) *PodGroup {
 	kept := &PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: pg.Namespace, Name: pg.Name, ResourceVersion: pg.ResourceVersion}}
 	if ReservationOf(pg) != nil || AwaitsAdmission(pg) {
@@ -62,13 +66,13 @@ func KeepWaiting(pg *PodGroup) *PodGroup {
 	return kept
 }
 
-// AwaitsAdmission reports whether Volcano has looked at a gang, and has not admitted it to its queue.
+// AwaitsAdmission reports whether Volcano has evaluated a gang, but has not admitted it to its queue.
 func AwaitsAdmission(pg *PodGroup) bool {
 	return pg.Status.Phase == schedulingv1beta1.PodGroupPending && pg.Spec.MinResources != nil
 }
 
-// whyHeld names the reservations that keep a gang out of its queue. The message is empty if there are none. Like
-// shortages, it leaves out the amounts of others.
+// whyBlocked returns an obstacle that names the reservations that keep a gang out of its queue. Its message is empty if
+// there are none. Like shortages, it omits the amounts that other workloads use.
 func (q *Queue) whyHeld(pg *PodGroup) gang.Obstacle {
 	switch {
 	case !AwaitsAdmission(pg):
@@ -77,7 +81,7 @@ func (q *Queue) whyHeld(pg *PodGroup) gang.Obstacle {
 		return q.ReportedBlocker
 	}
 	others := slices.DeleteFunc(slices.Clone(q.Reservations), func(r Reservation) bool {
-		return r.Namespace == pg.Namespace && r.PodGroup == pg.Name // The two were read at different times.
+		return r.Namespace == pg.Namespace && r.PodGroup == pg.Name // The list can include this gang, because the list and the PodGroup were read at different times.
 	})
 	if why := q.whyCapabilityIsHeld(pg, others); why != "" {
 		return gang.Obstacle{Kind: gang.QueueReserved, Message: why}
@@ -85,7 +89,8 @@ func (q *Queue) whyHeld(pg *PodGroup) gang.Obstacle {
 	return gang.Obstacle{Kind: gang.ClusterReserved, Message: q.whyClusterIsHeld(pg, others)}
 }
 
-// whyCapabilityIsHeld repeats Volcano's sum for the capability of the queue and of its ancestors.
+// whyCapabilityIsReserved reproduces Volcano's admission check against the capability of the queue and its ancestors.
+// It returns a message if the gang does not fit alongside the reservations of other gangs, and "" otherwise.
 func (q *Queue) whyCapabilityIsHeld(pg *PodGroup, others []Reservation) string {
 	needed := *pg.Spec.MinResources
 	for _, limit := range q.Limits {
@@ -107,9 +112,10 @@ func (q *Queue) whyCapabilityIsHeld(pg *PodGroup, others []Reservation) string {
 	return ""
 }
 
-// whyClusterIsHeld cannot repeat the sum, because the size of the cluster is not known here. So it names the reservations
-// of the devices that the gang needs or, for a gang without devices, of any resource. The other gangs of the same model
-// do not count: they mostly wait for the same nodes.
+// whyClusterIsReserved returns a message about the gangs that may have reserved the cluster resources that pg needs, or
+// "" if there are none. It cannot reproduce Volcano's check, because the cluster's size is unknown here. It therefore
+// names the reservations of the devices that the gang needs or, for a gang without devices, of any resource that it
+// needs. Other gangs of the same model are ignored, because they usually wait for the same nodes.
 func (q *Queue) whyClusterIsHeld(pg *PodGroup, others []Reservation) string {
 	needed := slices.Sorted(maps.Keys(ptr.Deref(pg.Spec.MinResources, nil)))
 	isDevice := func(name corev1.ResourceName) bool { return strings.Contains(string(name), "/") }
@@ -134,7 +140,8 @@ func (r Reservation) has(name corev1.ResourceName) bool {
 	return amount.Sign() > 0
 }
 
-// describeHolders names only the gangs in one namespace, because those who read its status may not read others.
+// describeHolders lists the owners of reservations for a message. It names only the owners in the given namespace,
+// because users who read the model's status may not be allowed to read other namespaces.
 func describeHolders(holders []Reservation, namespace string) string {
 	var named []string
 	for _, r := range holders {
@@ -155,7 +162,7 @@ func describeHolders(holders []Reservation, namespace string) string {
 	return strings.Join(named, " and ")
 }
 
-// Advice returns the fix for an obstacle that blames the queue, or "" for any other obstacle.
+// Advice returns the fix for an obstacle that is caused by the queue, or "" for any other obstacle.
 func Advice(kind gang.ObstacleKind) string {
 	const find = "to find those gangs, look for the Inqueue phase in kubectl get podgroups.scheduling.volcano.sh -A"
 	switch kind {

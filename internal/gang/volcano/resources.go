@@ -8,8 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
-// addRequests adds the requests of the required replicas of a role, entry and workers, computed as the
-// scheduler does.
+// addRequests adds to sum the resource requests of a role's required replicas, including entry and worker Pods. It
+// computes them in the same way as the scheduler.
 func addRequests(sum corev1.ResourceList, role *workloadv1alpha1.Role, required int32) {
 	add(sum, podRequests(&role.EntryTemplate), int64(required))
 	if role.WorkerReplicas > 0 && role.WorkerTemplate != nil {
@@ -28,8 +28,8 @@ func add(sum, each corev1.ResourceList, times int64) {
 	}
 }
 
-// withoutCachedString negates a quantity twice, which drops its cached text, so that equal sums are
-// equal Go values.
+// withoutCachedString returns q without its cached string form, so that equal sums are equal as Go values. Negating a
+// quantity clears that cache, so q is negated twice.
 func withoutCachedString(q resource.Quantity) resource.Quantity {
 	q.Neg()
 	q.Neg()

@@ -1,7 +1,8 @@
-// Package volcano answers for the Volcano scheduler.
+// Package volcano implements gang scheduling with the Volcano scheduler. It builds PodGroups, and explains why they are
+// not scheduled.
 //
-// Writes depend on Volcano's CRD, its queues and its PodGroups. Its configuration changes only messages, because the
-// scheduler may use another one than that in the usual ConfigMap.
+// What Gangway writes depends on Volcano's CRD, queues and PodGroups. Volcano's configuration affects only messages,
+// because the scheduler may be using a configuration other than the one in the usual ConfigMap.
 package volcano
 
 import (
@@ -17,12 +18,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Scheduler implements gang.Scheduler.
+// Scheduler implements gang.Scheduler for Volcano, as observed for one model.
 type Scheduler struct {
 	PodGroupAPI
 	Support gang.Support
 	Queue   Queue
-	// Config is nil if it is not known.
+	// Config is the Volcano scheduler's configuration, or nil if it is unknown.
 	Config *Config
 }
 
@@ -44,7 +45,8 @@ func (s *Scheduler) WhyNoGangs(ms *workloadv1alpha1.ModelServing) *gang.Refusal 
 	}
 }
 
-// Support returns what a PodGroup CRD supports, given which fields its spec has.
+// Support returns the features that the installed PodGroup CRD supports. hasField reports whether the CRD's spec has a
+// field.
 func Support(hasField func(string) (bool, error)) (gang.Support, error) {
 	subGroups, err := hasField("subGroupPolicy")
 	if err != nil || subGroups {
@@ -54,8 +56,8 @@ func Support(hasField func(string) (bool, error)) (gang.Support, error) {
 	return gang.Support{PodGroups: true, NoNetworkTopology: !topology}, err
 }
 
-// Observe reads the configuration, and the queue that the annotations of a model select. Missing permissions and
-// missing APIs are no error. The result is usable after an error too.
+// Observe reads Volcano's configuration, and the queue that a model's annotations select. Missing permissions and
+// missing APIs are not errors. The returned Scheduler is usable even if there is an error.
 func Observe(ctx context.Context, get gang.Get, support gang.Support, annotations map[string]string) (*Scheduler, error) {
 	s := &Scheduler{Support: support}
 	if err := s.Queue.read(ctx, get, queueName(annotations, support)); err != nil {
@@ -71,5 +73,6 @@ func Observe(ctx context.Context, get gang.Get, support gang.Support, annotation
 	return s, nil
 }
 
-// IsHidden reports whether an error says that this client cannot read a kind.
+// IsHidden reports whether an error means that this client cannot read a kind, because it lacks permission or the API
+// is not installed.
 func IsHidden(err error) bool { return apierrors.IsForbidden(err) || meta.IsNoMatchError(err) }

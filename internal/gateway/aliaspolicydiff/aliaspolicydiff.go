@@ -1,16 +1,16 @@
-// Package aliaspolicydiff compares the guards of models that share an alias. A request goes to any model of its alias that admits it, even
-// at weight 0, so an alias is as open as its most open model.
+// Package aliaspolicydiff compares the access policies of models that share an alias. A request goes to any model of
+// its alias that admits it, even at weight 0, so an alias is only as protected as its most permissive model.
 //
-//   - clients.go: keys, sign-ins, allowedClients and the models of a client. authenticators.go reads these from the policies of a route, and
-//     requests.go looks for a request that passes only one of two routes.
-//   - paths.go: gatewayRef.paths.
-//   - cors.go: gatewayRef.cors.
+//   - clients.go compares API keys, OIDC issuers, allowedClients and each client's allowed models. authenticators.go
+//     reads these from a route's policies, and requests.go searches for a request that only one of two routes admits.
+//   - paths.go compares gatewayRef.paths.
+//   - cors.go compares gatewayRef.cors.
 //
-// Each compares what two models admit, and not how that is written. Admission and the translator both pass in HTTPRoutes and
-// TokenPolicies, so a warning and the later status agree. Only models of one namespace share an alias, and a message names
-// nothing outside of that namespace.
+// Each check compares what two models admit, not how their policies are written. The admission webhook and the Gateway
+// translator both pass in HTTPRoutes and TokenPolicies, so a warning agrees with the later status. Only models in the
+// same namespace share an alias, and messages do not name anything outside that namespace.
 //
-// A fallback needs no comparison, because its requests pass the routes of both models.
+// A fallback model does not need a comparison, because its requests pass through the routes of both models.
 package aliaspolicydiff
 
 import (
@@ -29,13 +29,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// AliasScope is what models must have in common to share an alias.
+// AliasScope is the listener, namespace and host that models must have in common to share an alias.
 type AliasScope struct {
 	Listener        policies.Level
 	Namespace, Host string
 }
 
-// Model is a ModelServing or VLLMService with a weight.
+// Model describes the route of a ModelServing or VLLMService that has a traffic weight, and can therefore share an
+// alias.
 type Model struct {
 	Scope   AliasScope
 	Route   policies.Level
@@ -43,19 +44,20 @@ type Model struct {
 
 	id      modelinfo.ID
 	created time.Time
-	// paths are as in gatewayRef.paths, and cors is nil without gatewayRef.cors.
+	// paths corresponds to gatewayRef.paths. cors is the route's CORS filter, or nil if gatewayRef.cors is not set.
 	paths []string
 	cors  *gatewayv1.HTTPCORSFilter
 }
 
-// Read returns nil unless an HTTPRoute is the route of a model with a weight.
+// Read builds a Model from an HTTPRoute. It returns nil unless the route was generated from the gatewayRef of a model
+// with a traffic weight.
 func Read(r *gatewayv1.HTTPRoute) *Model {
 	id := modelinfo.ControllerOf(r)
 	isOfGatewayRef := id.IsModel() && len(r.Spec.ParentRefs) == 1 && len(r.Spec.Hostnames) == 1
 	if !isOfGatewayRef || r.Annotations[routerules.AnnotationWeight] == "" {
 		return nil
 	}
-	aliases, _ := routerules.ParseAliases(r.Annotations[routerules.AnnotationAliases]) // After an error, the Gateway knows no aliases either.
+	aliases, _ := routerules.ParseAliases(r.Annotations[routerules.AnnotationAliases]) // If the annotation is invalid, the Gateway does not serve any aliases either.
 	return &Model{
 		Scope:   AliasScope{policies.LevelOfParent(r.Spec.ParentRefs[0], r.Namespace), r.Namespace, strings.ToLower(string(r.Spec.Hostnames[0]))},
 		Route:   policies.NewLevel("HTTPRoute", r.Namespace, r.Name, ""),
@@ -66,26 +68,29 @@ func Read(r *gatewayv1.HTTPRoute) *Model {
 
 func (m *Model) String() string { return fmt.Sprintf("%s %q", m.id.APIKind(), m.id.Name) }
 
-// Gateway returns the Gateway of a model. A gatewayRef cannot name a ListenerSet.
+// Gateway returns the Gateway that the model's route is attached to. A gatewayRef cannot name a ListenerSet, so the
+// listener always belongs to a Gateway.
 func (m *Model) Gateway() policies.Level { return m.Scope.Listener.Whole() }
 
-// CompareAge sorts the oldest model first.
+// CompareAge orders models by the age of their routes, oldest first, and then by route name.
 func CompareAge(a, b *Model) int {
 	return cmp.Or(a.created.Compare(b.created), cmp.Compare(a.Route.Name, b.Route.Name))
 }
 
-// Difference is one way in which a model is more open than another.
+// Difference describes one respect in which a model is more permissive than another model that shares its alias.
 type Difference struct {
-	// Field is the part of a model's spec that has the difference or, for clients, that lets it matter.
+	// Field is the path of the field in the model's spec that differs. For a difference in TokenPolicies, it is
+	// ClientsField, because the aliases are what makes the difference matter.
 	Field string
-	// Message names both models and the way out. It is the same for both.
+	// Message names both models and the fix. Both models get the same message.
 	Message string
 }
 
 // ClientsField is the Field of the differences that come from TokenPolicies.
 const ClientsField = "spec.gatewayRef.aliases"
 
-// pair has two models that share an alias. A check returns what the open model admits and the strict model refuses, or "".
+// pair holds two models that share an alias. Each check method describes what the open model admits and the strict
+// model rejects, or returns "" if there is no such request.
 type pair struct {
 	open, strict *Model
 	alias        string
@@ -101,8 +106,8 @@ var checks = []struct {
 	{"spec.gatewayRef.cors", pair.checkCORS},
 }
 
-// Compare returns at most one Difference for each check, and none for models that share no alias. The policies must include those
-// that name the two routes or their Gateway.
+// Compare returns the differences between the access policies of two models, at most one for each check. It returns nil
+// if the models do not share an alias. all must include the TokenPolicies that target either route or their Gateway.
 func Compare(a, b *Model, all []gangwayv1alpha1.TokenPolicy) (found []Difference) {
 	if a.Scope != b.Scope || a.Route == b.Route {
 		return nil
@@ -111,7 +116,8 @@ func Compare(a, b *Model, all []gangwayv1alpha1.TokenPolicy) (found []Difference
 	if CompareAge(a, b) > 0 {
 		older, younger = b, a
 	}
-	// If each model admits something that the other refuses, only the younger is told to change. Otherwise they would swap.
+	// If each model admits something that the other rejects, only the younger model is told to change. Otherwise they
+	// would trade settings.
 	var pairs []pair
 	for _, alias := range a.Aliases {
 		if slices.Contains(b.Aliases, alias) {

@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// source is where credentials come from: a Secret, or an issuer with the claim that names the client.
+// source identifies where credentials come from: either a Secret of API keys, or an OIDC issuer along with the token
+// claim that names the client.
 type source struct {
 	secret              types.NamespacedName
 	issuer, clientClaim string
@@ -30,46 +31,51 @@ func (s source) canHave(holder string) bool {
 	return s.secret.Name == AnyClient || len(validation.IsConfigMapKey(holder)) == 0
 }
 
-// AnyClient as apiKeys.secret makes a policy stand for unknown keys and issuers. No real Secret has that name.
+// AnyClient is a placeholder for apiKeys.secret that makes a policy represent unknown API keys and issuers. No real
+// Secret can have this name.
 const AnyClient = "*"
 
-// audience says for whom a token is meant. An API key has no audience.
+// audience is the claim and value that identify a token's intended recipient. An API key has the zero audience.
 type audience struct{ claim, value string }
 
-// terms say which credentials of a source belong to a client.
+// acceptance describes which credentials from one source a policy accepts as a client.
 type terms struct {
 	audiences sets.Set[audience]
-	// allowsUnlisted is set if a holder needs no claimValues to be a client.
+	// allowsUnlisted is true if a credential's holder counts as a client without being listed in any claimValues.
 	allowsUnlisted bool
 }
 
-// credential is a key or a token. Its holder is the entry of the Secret, or ISSUER#VALUE as for a client of allowUnlisted.
+// credential is an API key or a token. holder is the name of the key's entry in the Secret or, for a token,
+// ISSUER#VALUE, which is how allowUnlisted names a client.
 type credential struct {
 	source
 	holder string
 }
 
-// stranger is a holder that no policy names.
+// unknownHolder represents any credential holder that the policies do not name.
 const stranger = ""
 
-// authenticator is a policy with apiKeys or jwt, together with the policies below it that use its clients.
+// authenticator models a TokenPolicy with apiKeys or jwt, combined with the restrictions of the policies below it that
+// use its clients.
 type authenticator struct {
 	sources map[source]terms
-	// listed has the client of each holder in claimValues.
+	// listed maps each holder in claimValues, written as ISSUER#VALUE, to its client's name.
 	listed map[string]string
-	// allowed is nil without allowedClients. models has the clients that can ask for only some names.
+	// allowed is the set of allowedClients, or nil if all clients are allowed. models maps each client that is
+	// restricted to certain models to the names that it may request.
 	allowed sets.Set[string]
 	models  map[string]sets.Set[string]
 }
 
-// chain is what the requests of a route pass.
+// chain is the sequence of authenticators that a route's requests must pass.
 type chain struct {
 	gates []*authenticator
-	// isClosed is set if a policy has allowedClients, and no policy finds the client.
+	// isClosed is true if the route rejects every request, because a policy has allowedClients but no policy at or
+	// above it identifies clients.
 	isClosed bool
 }
 
-// newChain gets the policies above a route, and the route's own policy or nil.
+// newChain builds a route's chain from the policies above the route and the route's own policy, which can be nil.
 func newChain(above []*gangwayv1alpha1.TokenPolicy, own *gangwayv1alpha1.TokenPolicy) (c chain) {
 	all := above
 	if own != nil && !slices.Contains(above, own) {
@@ -103,7 +109,7 @@ func newAuthenticator(p *gangwayv1alpha1.TokenPolicy) *authenticator {
 		}
 		g.sources[source{issuer: i.Issuer, clientClaim: cmp.Or(i.ClientClaim, "sub")}] = terms{audiences, i.AllowUnlisted}
 	}
-	for _, client := range slices.Backward(p.Spec.Clients) { // A value belongs to the first client that has it.
+	for _, client := range slices.Backward(p.Spec.Clients) { // If several clients list the same claim value, it belongs to the first of them.
 		for _, written := range ptr.Deref(client.ClaimValues, nil) {
 			if issuer, value, exists := policies.SplitClaimValue(&p.Spec, written); exists {
 				g.listed[urlOf[issuer]+"#"+value] = client.Name
@@ -124,7 +130,7 @@ func (g *authenticator) restrict(spec *gangwayv1alpha1.TokenPolicySpec) {
 	}
 }
 
-// narrowed returns the names that are in both lists. A nil set stands for all names.
+// narrowed returns the intersection of before and names. A nil before means that all names are allowed.
 func narrowed(before sets.Set[string], names []string) sets.Set[string] {
 	if before == nil {
 		return sets.New(names...)

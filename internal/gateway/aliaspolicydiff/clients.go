@@ -12,10 +12,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// maxTargets is the limit of a TokenPolicy's targetRefs.
+// maxTargets is the maximum number of targetRefs in a TokenPolicy.
 const maxTargets = 16
 
-// checkClients blames the policy of the strict model's route, because both models have the same levels above their routes.
+// checkClients returns a message if the open model serves clients that the strict model rejects, and "" otherwise. It
+// attributes the difference to the policy on the strict model's route, because the policies above the two routes are
+// the same.
 func (p pair) checkClients() string {
 	listener := p.open.Scope.Listener
 	above := policies.TokenPoliciesOn(p.policies, policies.Levels(listener.NamespacedName, listener)...)
@@ -26,9 +28,9 @@ func (p pair) checkClients() string {
 	return fmt.Sprintf("%s serves clients that TokenPolicy %q blocks from %s: %s", p.open, ofStrict.Name, p.strict, howToGuard(p.open, ofOpen, ofStrict))
 }
 
-// ownPolicy returns the policy that is meant to guard the route of a model, or nil. That is the policy in force, unless another
-// policy closes the route because it has lost a conflict or names a missing rule. The other models of the alias then get all
-// requests, so they need that guard all the more.
+// ownPolicy returns the TokenPolicy that is intended to protect a model's route, or nil. That is the policy in force,
+// unless another policy closes the route because it has lost a conflict or targets a rule that does not exist. The
+// alias's other models then receive all requests, so it is even more important that they have that policy.
 func (m *Model) ownPolicy(all []gangwayv1alpha1.TokenPolicy) (own *gangwayv1alpha1.TokenPolicy) {
 	if inForce := policies.TokenPoliciesOn(all, m.Route); len(inForce) > 0 {
 		own = inForce[0]
@@ -44,7 +46,8 @@ func (m *Model) ownPolicy(all []gangwayv1alpha1.TokenPolicy) (own *gangwayv1alph
 	return own
 }
 
-// howToGuard never advises a second policy for a route, which would be a conflict.
+// howToProtect returns advice on giving a model the same protection as the wanted policy. own is the model's current
+// policy, or nil. It never advises adding a second policy to a route, because the two would conflict.
 func howToGuard(m *Model, own, wanted *gangwayv1alpha1.TokenPolicy) string {
 	target := fmt.Sprintf("{group: %s, kind: HTTPRoute, name: %s}", gatewayv1.GroupName, m.Route.Name)
 	switch {
@@ -56,7 +59,8 @@ func howToGuard(m *Model, own, wanted *gangwayv1alpha1.TokenPolicy) string {
 	return fmt.Sprintf("add %s to the targetRefs of that policy", target)
 }
 
-// differingFields leaves out limits, prices and priorities, which keep no client out.
+// differingFields returns the names of the access control fields in which two TokenPolicies differ. It ignores limits,
+// prices and priorities, because they do not exclude any client.
 func differingFields(a, b *gangwayv1alpha1.TokenPolicySpec) (fields []string) {
 	compare := func(field string, inA, inB any) {
 		if !reflect.DeepEqual(inA, inB) {
@@ -71,12 +75,13 @@ func differingFields(a, b *gangwayv1alpha1.TokenPolicySpec) (fields []string) {
 	compare("clients[].claimValues", valuesOfA, valuesOfB)
 	compare("clients[].models", modelsOfA, modelsOfB)
 	if len(fields) == 0 {
-		return []string{"levels in targetRefs"} // One policy also names the Gateway, and so has the clients of another level.
+		return []string{"levels in targetRefs"} // One of the policies also targets the Gateway, so it applies to the clients of a different level.
 	}
 	return fields
 }
 
-// listsOfClients returns the clients with only their claimValues, and with only their models.
+// listsOfClients returns two reduced copies of a policy's clients, one with only their claimValues and one with only
+// their models, so that each field can be compared separately.
 func listsOfClients(spec *gangwayv1alpha1.TokenPolicySpec) (claimValues, models []gangwayv1alpha1.TokenPolicyClient) {
 	for _, c := range spec.Clients {
 		if c.ClaimValues != nil {

@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/corsorigins"
 )
 
-// corsOf returns the filter that all rules of a model's HTTPRoute have, or nil.
+// corsOf returns the CORS filter of a model's HTTPRoute, or nil if it has none. All of the route's rules have the same
+// filter.
 func corsOf(r *gatewayv1.HTTPRoute) *gatewayv1.HTTPCORSFilter {
 	for _, rule := range r.Spec.Rules {
 		for _, filter := range rule.Filters {
@@ -24,7 +25,9 @@ func corsOf(r *gatewayv1.HTTPRoute) *gatewayv1.HTTPCORSFilter {
 	return nil
 }
 
-// checkCORS takes a model without a filter as the open model. Its engine decides, and vLLM allows every origin.
+// checkCORS returns a message if the open model's CORS settings are more permissive than the strict model's, and ""
+// otherwise. A model without a CORS filter counts as more permissive, because its engine then decides, and vLLM allows
+// every origin.
 func (p pair) checkCORS() string {
 	if p.strict.cors == nil {
 		return ""
@@ -39,10 +42,11 @@ func (p pair) checkCORS() string {
 	return ""
 }
 
-// safeMethods are allowed by browsers whatever allowMethods says.
+// safeMethods are the HTTP methods that browsers allow regardless of allowMethods.
 var safeMethods = []gatewayv1.HTTPMethodWithWildcard{http.MethodGet, http.MethodHead, http.MethodPost}
 
-// widerField returns the first field in which one filter allows more than another, or "".
+// widerField returns the name of the first field in which the open filter allows more than the strict filter, or "" if
+// there is none.
 func widerField(open, strict *gatewayv1.HTTPCORSFilter) string {
 	switch {
 	case !coversAll(strict.AllowOrigins, open.AllowOrigins, corsorigins.Covers):
@@ -53,7 +57,8 @@ func widerField(open, strict *gatewayv1.HTTPCORSFilter) string {
 		return "allowMethods"
 	case !coversAll(strict.AllowHeaders, open.AllowHeaders, coversName):
 		return "allowHeaders"
-	// The default of exposeHeaders depends on allowCredentials, so a message about it would name a field that nobody has set.
+	// The default for exposeHeaders depends on allowCredentials. If allowCredentials differs, a message about
+	// exposeHeaders would name a field that the user has not set.
 	case ptr.Equal(open.AllowCredentials, strict.AllowCredentials) && !coversAll(strict.ExposeHeaders, open.ExposeHeaders, coversName):
 		return "exposeHeaders"
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// pathsOf returns the gatewayRef.paths from which an HTTPRoute was made.
+// pathsOf reconstructs the gatewayRef.paths from which a model's HTTPRoute was generated.
 func pathsOf(r *gatewayv1.HTTPRoute) []string {
 	if r.Annotations[routerules.AnnotationOperatorPaths] == routerules.Open {
 		return []string{routerules.AllPaths}
@@ -25,7 +25,7 @@ func pathsOf(r *gatewayv1.HTTPRoute) []string {
 			}
 		}
 	}
-	return sets.List(paths.Delete("/")) // Without the annotation, "/" is the match of a gatewayRef that lists no paths.
+	return sets.List(paths.Delete("/")) // Without the annotation, a match on "/" means that the gatewayRef does not list any paths.
 }
 
 func (p pair) checkPaths() string {
@@ -40,7 +40,7 @@ func (p pair) checkPaths() string {
 	return fmt.Sprintf("%s serves %s that %s blocks: %s", p.open, extra, p.strict, fix)
 }
 
-// pathsBeyond describes paths that a model serves and another closes, or returns "".
+// pathsBeyond describes the paths that m serves and other blocks, for a message. It returns "" if there are none.
 func (m *Model) pathsBeyond(other *Model) string {
 	switch {
 	case slices.Contains(other.paths, routerules.AllPaths):
@@ -58,7 +58,8 @@ func (m *Model) pathsBeyond(other *Model) string {
 	return ""
 }
 
-// serves reports whether a model forwards a path. An operator path is open only if an entry names it.
+// serves reports whether a model's route forwards a path. An operator path (an endpoint that controls or inspects the
+// engine, such as /sleep) is forwarded only if an entry in gatewayRef.paths names it.
 func (m *Model) serves(path string) bool {
 	operatorPath := inference.OperatorPath("", path)
 	if len(m.paths) == 0 {

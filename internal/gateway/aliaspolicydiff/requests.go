@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// authResult is what a gate makes of the credentials of a request.
+// authResult is an authenticator's decision about a request's credentials.
 type authResult int8
 
 const (
@@ -17,12 +17,12 @@ const (
 	admitted
 )
 
-// request stands for all requests that get the same verdict from each gate, so a thousand clients come down to a few requests.
-// It has room for the gates of a Gateway, its listener and two routes.
+// request represents all requests that get the same result from each authenticator, so that a thousand clients reduce
+// to a few requests. Its four elements are enough for the authenticators of a Gateway, its listener and two routes.
 type request [4]authResult
 
-// admitsMore reports whether a request for an alias can pass the open chain, and not the strict chain. The two chains differ
-// only in their last policy.
+// admitsMore reports whether some request for an alias passes the open chain but not the strict chain. The two chains
+// must differ only in their last policy.
 func admitsMore(open, strict chain, alias string) bool {
 	switch {
 	case open.isClosed:
@@ -42,11 +42,12 @@ func admitsMore(open, strict chain, alias string) bool {
 	return false
 }
 
-// possibleRequests tries a credential for each name in the policies, and for a stranger. A request can have a credential from each
-// source, since a key can be in two Secrets, and a token can come beside a key.
+// possibleRequests returns every combination of results that a request can get from the authenticators. It tries a
+// credential for each name in the policies, and for an unknown holder. A request can carry a credential from each
+// source, because an API key can be in two Secrets, and a token can accompany a key.
 //
-// It assumes that a Secret can have a key for any name. Admission may not read Secrets, and two routes that are equal only until
-// the next key is created do not have the same guards.
+// It assumes that a Secret can have a key for any name. The admission webhook may not read Secrets, and two routes that
+// are equivalent only until the next key is created do not have the same access policies.
 func possibleRequests(gates []*authenticator, alias string) sets.Set[request] {
 	holders, audiences := sets.New(stranger), map[source]sets.Set[audience]{}
 	for _, g := range gates {
@@ -68,12 +69,13 @@ func possibleRequests(gates []*authenticator, alias string) sets.Set[request] {
 	return all
 }
 
-// keysFirst sorts as a data plane looks for the client.
+// keysFirst orders API key sources before OIDC issuers, because a proxy Pod tries to identify the client in that order.
 func keysFirst(a, b source) int {
 	return cmp.Or(cmp.Compare(a.issuer, b.issuer), cmp.Compare(a.clientClaim, b.clientClaim))
 }
 
-// requestsWith returns the requests with one credential, which can be for several of the audiences.
+// requestsWith returns the possible requests that carry a single credential. A token can be valid for several
+// audiences, so the result covers every combination of them.
 func requestsWith(c credential, audiences sets.Set[audience], gates []*authenticator, alias string) sets.Set[request] {
 	all := sets.New(request{})
 	for meantFor := range audiences {
@@ -86,8 +88,8 @@ func requestsWith(c credential, audiences sets.Set[audience], gates []*authentic
 	return all
 }
 
-// combine returns the first requests as they are, and with the credentials of each further request added. A gate goes by the
-// first credential whose client it knows.
+// combine returns the requests in first, both unchanged and with the credentials of each request in further added. An
+// authenticator decides by the first credential whose client it recognizes.
 func combine(first, further sets.Set[request]) sets.Set[request] {
 	all := first.Clone()
 	for a := range first {

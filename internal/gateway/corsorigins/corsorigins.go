@@ -1,9 +1,10 @@
-// Package corsorigins reads the entries of allowOrigins in a CORS filter.
+// Package corsorigins normalizes and compares the allowOrigins entries of a CORS filter, which can contain wildcards.
 package corsorigins
 
 import "strings"
 
-// Canonical returns an entry as browsers write the header Origin: in lower case, and without the default port of its scheme.
+// Canonical returns an origin in the form that browsers send in the Origin header: in lowercase, and without the
+// scheme's default port.
 func Canonical(origin string) string {
 	origin = strings.ToLower(origin)
 	if strings.HasPrefix(origin, "https://") {
@@ -19,7 +20,7 @@ func MatchesEveryHost(origin string) bool {
 	return origin == "*" || host == "*"
 }
 
-// Covers reports whether one entry allows all origins that another allows.
+// Covers reports whether the allowOrigins entry wide allows every origin that the entry narrow allows.
 func Covers(wide, narrow string) bool {
 	wide, narrow = Canonical(wide), Canonical(narrow)
 	if wide == "*" || wide == narrow {

@@ -1,10 +1,10 @@
-// Package hostpattern compares the host names of the Gateway API, which can be wildcards.
+// Package hostpattern compares Gateway API hostnames, which can be wildcards such as *.example.com.
 package hostpattern
 
 import "strings"
 
-// Covers reports whether pattern matches all names that host matches. A leading "*." matches one or more labels, never
-// none. Empty matches all names.
+// Covers reports whether pattern matches every hostname that host matches. A leading "*." matches one or more labels,
+// but not zero. An empty pattern matches all hostnames.
 func Covers(pattern, host string) bool {
 	pattern, host = strings.ToLower(pattern), strings.ToLower(host)
 	if suffix, ok := strings.CutPrefix(pattern, "*"); ok && strings.HasPrefix(suffix, ".") && strings.HasSuffix(host, suffix) {
@@ -13,10 +13,10 @@ func Covers(pattern, host string) bool {
 	return pattern == "" || pattern == host
 }
 
-// Overlap reports whether some name matches both. Then one of them covers the other.
+// Overlap reports whether some hostname matches both patterns. In that case, one pattern covers the other.
 func Overlap(a, b string) bool { return Covers(a, b) || Covers(b, a) }
 
-// Narrower returns b if a covers it, and else a. Of two that overlap, this is what they have in common.
+// Narrower returns b if a covers b, and a otherwise. For overlapping patterns, the result is their intersection.
 func Narrower(a, b string) string {
 	if Covers(a, b) {
 		return b
@@ -24,7 +24,8 @@ func Narrower(a, b string) string {
 	return a
 }
 
-// Wildcards returns the other patterns that cover a host, the narrowest first: *.example.com and *.com for a.example.com.
+// Wildcards returns the wildcard patterns that cover host, other than host itself, from narrowest to widest. For
+// a.example.com, they are *.example.com and *.com.
 func Wildcards(host string) (patterns []string) {
 	for _, rest, found := strings.Cut(strings.TrimPrefix(host, "*."), "."); found; _, rest, found = strings.Cut(rest, ".") {
 		patterns = append(patterns, "*."+rest)

@@ -1,5 +1,5 @@
-// Package httpproxy reads the chart's value gateway.httpProxy: the flags that it becomes, and the Secret and the ConfigMap that
-// it names.
+// Package httpproxy configures the HTTP proxy for Gangway's outbound connections. It defines and validates the flags
+// that the chart value gateway.httpProxy sets, and reads the Secret and the ConfigMap that they name.
 package httpproxy
 
 import (
@@ -19,13 +19,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/egress"
 )
 
-// Settings are the values of the flags. The Secret and the ConfigMap are in the namespace of the control plane.
+// Settings holds the values of the HTTP proxy flags. Secret and ConfigMap name objects in the control plane's
+// namespace.
 type Settings struct {
 	URL, Secret, ConfigMap       string
 	Namespaces, Bypass, Resolves []string
 }
 
-// AddFlags adds a flag for each field.
+// AddFlags registers a command-line flag for each field of s.
 func (s *Settings) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&s.URL, "http-proxy", "",
 		"The `URL` of the HTTP proxy for issuers, providers and Wasm modules, without a password. Default: none, regardless of HTTPS_PROXY.")
@@ -36,7 +37,8 @@ func (s *Settings) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&s.ConfigMap, "http-proxy-ca-configmap", "", "The `name` of a ConfigMap with additional CA certificates.")
 }
 
-// Validate returns all errors. None of them quotes the URL, which may have a password.
+// Validate checks the flags' values and returns all errors. The errors never quote the URL, because it may contain a
+// password.
 func (s *Settings) Validate() (errs field.ErrorList) {
 	check := func(flag string, isValid func(string) bool, rule string, values ...string) {
 		for _, value := range values {
@@ -57,7 +59,7 @@ func (s *Settings) Validate() (errs field.ErrorList) {
 	return errs
 }
 
-// ruleOfURL returns the rule that the URL breaks, or "".
+// urlProblem returns the validation message for a missing or invalid proxy URL, or "" if there is no problem.
 func (s *Settings) ruleOfURL() string {
 	switch {
 	case s.URL == "" && (s.Secret != "" || len(s.Namespaces)+len(s.Bypass)+len(s.Resolves) > 0):
@@ -83,14 +85,16 @@ func isProxyURL(text string) bool {
 func isName(text string) bool      { return len(validation.IsDNS1123Subdomain(text)) == 0 }
 func isNamespace(text string) bool { return len(validation.IsDNS1123Label(text)) == 0 }
 
-// isDomain wants a letter in the last label. Otherwise the domain could cover 127.1, which a proxy reads as an address.
+// isDomain reports whether text is a domain name whose last label starts with a letter. Without that rule, the domain
+// could match 127.1, which an HTTP proxy interprets as an IP address.
 func isDomain(text string) bool {
 	domain := egress.Domain(text)
 	last := domain[strings.LastIndex(domain, ".")+1:]
 	return isName(domain) && last[0] >= 'a'
 }
 
-// Read returns the Proxy. The Secret and the ConfigMap are nil if they do not exist in the namespace.
+// Read builds the egress.Proxy from the settings and the objects that they name. secret and configMap are nil if they
+// do not exist in namespace. Missing credentials or certificates are reported in the result's Problem.
 func (s *Settings) Read(namespace string, secret *corev1.Secret, configMap *corev1.ConfigMap) egress.Proxy {
 	p := egress.Proxy{URL: s.URL, Bypass: s.Bypass, Resolves: s.Resolves, Namespaces: s.Namespaces, NeedsLogin: s.Secret != ""}
 	if s.ConfigMap != "" {
@@ -109,7 +113,8 @@ func (s *Settings) Read(namespace string, secret *corev1.Secret, configMap *core
 	return p
 }
 
-// loginIn ignores the end of a line, which a file usually has.
+// loginIn returns the proxy credentials in a Secret, or "" if they are missing or invalid. It strips trailing line
+// breaks, which values that were created from a file usually have.
 func loginIn(secret *corev1.Secret) egress.Login {
 	if secret == nil {
 		return ""
@@ -122,8 +127,9 @@ func loginIn(secret *corev1.Secret) egress.Login {
 	return egress.Login(user + ":" + password)
 }
 
-// authoritiesIn returns the certificates under all keys, since each tool that distributes them has its own name for the key. It
-// leaves out all else, so that a private key in the same file reaches no data plane.
+// authoritiesIn returns the CA certificates in a ConfigMap as PEM. It reads all keys, because each tool that
+// distributes certificates uses its own key name. It drops all other content, so that a private key in the same file
+// never reaches a proxy Pod.
 func authoritiesIn(configMap *corev1.ConfigMap) string {
 	if configMap == nil {
 		return ""
@@ -142,9 +148,10 @@ func authoritiesIn(configMap *corev1.ConfigMap) string {
 	return all.String()
 }
 
-// certificatesIn also reads what Windows exports: DER, and PEM after a byte order mark.
+// certificatesIn parses the certificates in a file. Besides plain PEM, it accepts the formats that Windows exports:
+// DER, and PEM with a byte order mark.
 func certificatesIn(file []byte) []*x509.Certificate {
-	all, _ := x509.ParseCertificates(file) // It fails for PEM.
+	all, _ := x509.ParseCertificates(file) // This parses DER, and fails for PEM.
 	file = []byte(strings.ReplaceAll(string(file), "\ufeff", ""))
 	for block, rest := pem.Decode(file); block != nil; block, rest = pem.Decode(rest) {
 		if certificate, err := x509.ParseCertificate(block.Bytes); err == nil {

@@ -5,7 +5,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// CacheKeySecret is the Secret in the control plane's namespace whose CacheKeyEntry has the key for all cache salts.
+// CacheKeySecret names the Secret in the control plane's namespace that holds the key from which all prefix cache salts
+// are derived. CacheKeyEntry is the key's entry in that Secret.
 const (
 	CacheKeySecret = "gangway-gateway-cache-key"
 	CacheKeyEntry  = "key"

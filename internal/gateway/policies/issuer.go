@@ -11,33 +11,35 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// Issuer says how the control plane reaches an OpenID Connect issuer for its keys.
+// Issuer describes how the control plane fetches the signing keys of an OpenID Connect issuer.
 type Issuer struct {
 	KeySetID, URL string
-	// KeysURL replaces the discovery below the URL. Optional.
+	// KeysURL is the optional URL of the issuer's key set. If it is set, OIDC discovery at URL is skipped.
 	KeysURL string
-	// Service gets the requests for the host of the KeysURL, or else of the URL. Optional.
+	// Service is an optional Service that receives the requests for the host in KeysURL or, if KeysURL is empty, for
+	// the host in URL.
 	Service IssuerService
-	// Authorities are certificates in PEM. Without them, the public ones are trusted.
+	// Authorities are the trusted CA certificates, in PEM format. If it is empty, the public CAs are trusted.
 	Authorities string
 }
 
-// IssuerService is a port of a Service.
+// IssuerService identifies the Service port through which an OIDC issuer is reached.
 type IssuerService struct {
 	types.NamespacedName
 	PortName, Scheme string
 }
 
-// KeySet is what is known of the keys of an Issuer.
+// KeySet is the result of fetching an Issuer's signing keys.
 type KeySet struct {
-	// Keys are the last that could be fetched, as package jwks writes them.
+	// Keys are the keys from the last successful fetch, in the format that package jwks writes.
 	Keys string
-	// Problem is why the latest fetch has failed, with the way out.
+	// Problem explains why the latest fetch failed, and how to fix it.
 	Problem string
 }
 
-// KeySetID names the keys of an issuer of a policy in a namespace. Policies share keys only if they get them in the same way,
-// so that no team can supply the keys of another with a URL, a Service or a certificate authority of its own.
+// KeySetID returns the ID of the signing keys for an issuer of a policy in namespace. Policies share a key set only if
+// they fetch it in the same way. One team therefore cannot supply another team's keys by using its own URL, Service or
+// certificate authority.
 func KeySetID(namespace string, issuer *gangwayv1alpha1.TokenPolicyIssuer) string {
 	way := []string{issuer.Issuer}
 	if s := issuer.Service; s != nil {
@@ -52,7 +54,8 @@ func KeySetID(namespace string, issuer *gangwayv1alpha1.TokenPolicyIssuer) strin
 	return fmt.Sprintf("%.16x", sha256.Sum256(fmt.Appendf(nil, "%q", way)))
 }
 
-// KeysScheme returns the scheme with which the server of an issuer's keys is asked, and the field of the issuer that sets it.
+// KeysScheme returns the URL scheme that is used to fetch an issuer's keys, and the name of the issuer's field that
+// determines it.
 func KeysScheme(issuer *gangwayv1alpha1.TokenPolicyIssuer) (scheme, field string) {
 	if s := issuer.Service; s != nil && s.Scheme != "" {
 		return s.Scheme, "service.scheme"
@@ -65,7 +68,8 @@ func KeysScheme(issuer *gangwayv1alpha1.TokenPolicyIssuer) (scheme, field string
 	return scheme, field
 }
 
-// AuthorityWithoutTLS returns the fault and its way out if an issuer has a caConfigMap that no connection would use, or "".
+// AuthorityWithoutTLS returns a message with the problem and its fix if an issuer has a caConfigMap that no connection
+// would use, because its keys are not fetched over HTTPS. Otherwise it returns "".
 func AuthorityWithoutTLS(issuer *gangwayv1alpha1.TokenPolicyIssuer) string {
 	scheme, field := KeysScheme(issuer)
 	switch {

@@ -6,7 +6,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// Kinds are all kinds of policies.
+// Kinds lists every policy kind that a Gateway supports.
 var Kinds = []*Kind{
 	kind(gangwayv1alpha1.BackendLBPolicyKind, "backendlbpolicies.gangway.dev", &gangwayv1alpha1.BackendLBPolicyList{}, func(p *gangwayv1alpha1.BackendLBPolicy) Fields {
 		f := Fields{Targets: p.Spec.TargetRefs, Status: &p.Status}

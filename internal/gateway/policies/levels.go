@@ -11,32 +11,33 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// Level is a place at which a request can meet a policy: a Gateway, a ListenerSet or a route, or one of its listeners or rules.
+// Level is a point on a request's path to which a policy can attach: a Gateway, a ListenerSet or a route, or one of
+// their listeners or rules.
 type Level struct {
 	Kind string
 	types.NamespacedName
-	// Section is empty for the whole object.
+	// Section is the name of the listener or rule. It is empty if the Level is the whole object.
 	Section string
 }
 
-// NewLevel returns a Level.
+// NewLevel returns the Level for a section of an object, or for the whole object if section is empty.
 func NewLevel(kind, namespace, name, section string) Level {
 	return Level{kind, types.NamespacedName{Namespace: namespace, Name: name}, section}
 }
 
-// Whole returns the object of a Level.
+// Whole returns the Level of the whole object that l belongs to, without the section.
 func (l Level) Whole() Level { return Level{l.Kind, l.NamespacedName, ""} }
 
-// In returns the Level that a target names if its policy is in a namespace.
+// In returns the Level that the target refers to, given the namespace of its policy.
 func (t Target) In(namespace string) Level { return NewLevel(t.Kind, namespace, t.Name, t.Section) }
 
-// LevelOfParent returns what a parentRef names if its route is in a namespace.
+// LevelOfParent returns the Level that a route's parentRef refers to, given the route's namespace.
 func LevelOfParent(ref gatewayv1.ParentReference, namespace string) Level {
 	return NewLevel(string(ptr.Deref(ref.Kind, "Gateway")), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(namespace))),
 		string(ref.Name), string(ptr.Deref(ref.SectionName, "")))
 }
 
-// GatewayOf returns the Gateway of a ListenerSet. The name is empty if its parent is no Gateway.
+// GatewayOf returns the parent Gateway of a ListenerSet. The name is empty if the parent is not a Gateway.
 func GatewayOf(set *gatewayv1.ListenerSet) types.NamespacedName {
 	ref := set.Spec.ParentRef
 	if ptr.Deref(ref.Group, gatewayv1.GroupName) != gatewayv1.GroupName || ptr.Deref(ref.Kind, "Gateway") != "Gateway" {
@@ -45,9 +46,10 @@ func GatewayOf(set *gatewayv1.ListenerSet) types.NamespacedName {
 	return types.NamespacedName{Namespace: string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(set.Namespace))), Name: string(ref.Name)}
 }
 
-// Levels returns the levels that a request passes on a Gateway, the widest first. The stops are its listener, which can be in a
-// ListenerSet, and then its rule. So the longest result is: Gateway, ListenerSet, listener, route, rule. The policies of all
-// levels apply, so that no level can loosen a wider one.
+// Levels returns the levels that a request passes through on a Gateway, from widest to narrowest. stops are the
+// request's listener, which can belong to a ListenerSet, followed by its route rule. The longest result is therefore:
+// Gateway, ListenerSet, listener, route, rule. The policies at all levels apply, so that a narrower level cannot relax
+// a wider level's policy.
 func Levels(gateway types.NamespacedName, stops ...Level) []Level {
 	levels := append(make([]Level, 0, 5), Level{Kind: "Gateway", NamespacedName: gateway})
 	for _, stop := range stops {
@@ -56,18 +58,18 @@ func Levels(gateway types.NamespacedName, stops ...Level) []Level {
 	return slices.Compact(levels)
 }
 
-// Names reports whether a policy has one of some levels as a target.
+// Names reports whether a policy targets any of the given levels.
 func Names(policy metav1.Object, levels ...Level) bool {
 	return slices.ContainsFunc(TargetsOf(policy), func(t Target) bool { return slices.Contains(levels, t.In(policy.GetNamespace())) })
 }
 
-// NamesPartOf reports whether a policy has the object of a level as a target, with any section or none.
+// NamesPartOf reports whether a policy targets the object that level belongs to, either as a whole or in any section.
 func NamesPartOf(policy metav1.Object, level Level) bool {
 	return slices.ContainsFunc(TargetsOf(policy), func(t Target) bool { return t.In(policy.GetNamespace()).Whole() == level.Whole() })
 }
 
-// TokenPoliciesOn returns the policies that are in force on some levels, in their order. A policy that is in force on several
-// levels applies only on the first.
+// TokenPoliciesOn returns the TokenPolicies that are in force at the given levels, in the order of those levels. A
+// policy that is in force at several levels applies only at the first.
 func TokenPoliciesOn(all []gangwayv1alpha1.TokenPolicy, levels ...Level) (inForce []*gangwayv1alpha1.TokenPolicy) {
 	for _, level := range levels {
 		var winner *gangwayv1alpha1.TokenPolicy

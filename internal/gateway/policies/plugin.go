@@ -10,10 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 )
 
-// PluginNamespaces is the parameter with the other namespaces whose WasmPlugins a Gateway runs.
+// PluginNamespaces is the name of the Gateway parameter that lists the other namespaces whose WasmPlugins the Gateway
+// runs.
 const PluginNamespaces = "wasmPluginNamespaces"
 
-// Reasons of the conditions of a WasmPlugin.
+// These are the reasons for a WasmPlugin's conditions.
 const (
 	ReasonPending          gatewayv1.PolicyConditionReason = "Pending"
 	ReasonNotAllowed       gatewayv1.PolicyConditionReason = "NotAllowed"
@@ -22,18 +23,20 @@ const (
 	ReasonInvalidModule    gatewayv1.PolicyConditionReason = "InvalidModule"
 )
 
-// Plugin is a WasmPlugin whose module was fetched and checked. It does not change.
+// Plugin is the result of fetching and verifying a WasmPlugin's module. It is immutable.
 type Plugin struct {
 	Settings settings.Plugin
 	Module   []byte
-	// Reason and Message say why the spec is not in force. They are empty if it is.
+	// Reason and Message explain why the WasmPlugin's current spec is not in force. They are empty if it is in force.
 	Reason  gatewayv1.PolicyConditionReason
 	Message string
-	// Kept says that data planes go on with what they run nevertheless.
+	// Kept is true if proxy Pods keep running their previous version of the plugin while the current spec is not in
+	// force.
 	Kept bool
 }
 
-// AllowsPlugins reports whether a Gateway with this value of PluginNamespaces runs the plugins of a namespace.
+// AllowsPlugins reports whether a Gateway runs the WasmPlugins of a namespace. parameter is the value of the Gateway's
+// PluginNamespaces parameter.
 func AllowsPlugins(gatewayNamespace, parameter, namespace string) bool {
 	allowed := strings.Fields(strings.ReplaceAll(parameter, ",", " "))
 	return namespace == gatewayNamespace || slices.Contains(allowed, namespace) || slices.Contains(allowed, "*")

@@ -1,4 +1,5 @@
-// Package policies lists the kinds of policies, with what is needed to watch them, attach them and write their status.
+// Package policies describes the policy kinds that a Gateway supports, such as TokenPolicy. It provides what is needed
+// to watch policies, resolve their targets and precedence, and write their status.
 package policies
 
 import (
@@ -12,10 +13,10 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// BackendTLSPolicy is the one kind that other controllers implement too.
+// BackendTLSPolicy is the name of the only policy kind that other Gateway controllers also implement.
 const BackendTLSPolicy = "BackendTLSPolicy"
 
-// Object is a policy.
+// Object is a policy of any of the supported Kinds.
 type Object interface {
 	metav1.Object
 	runtime.Object
@@ -27,9 +28,9 @@ type List interface {
 	runtime.Object
 }
 
-// Items returns the policies of a List.
+// Items returns the policies that a List contains.
 func Items(list List) []metav1.Object {
-	objects, _ := meta.ExtractList(list) // It fails only for what is no list.
+	objects, _ := meta.ExtractList(list) // ExtractList fails only for an object that is not a list.
 	items := make([]metav1.Object, len(objects))
 	for i, o := range objects {
 		items[i] = o.(Object)
@@ -37,24 +38,24 @@ func Items(list List) []metav1.Object {
 	return items
 }
 
-// Kind is a kind of policies.
+// Kind describes one policy kind, such as TokenPolicy, so that all kinds can be handled by the same code.
 type Kind struct {
 	Name, CRD string
-	// New returns an empty policy.
+	// New returns an empty policy of this kind.
 	New func() Object
-	// NewList returns an empty list of them, which Items reads.
+	// NewList returns an empty list for policies of this kind. Use Items to read the list.
 	NewList func() List
 
 	fields func(any) (Fields, bool)
 }
 
-// Fields are what all kinds have in common.
+// Fields holds the fields that all policy kinds have in common.
 type Fields struct {
 	Targets []gatewayv1.LocalPolicyTargetReferenceWithSectionName
-	// Self says that the object is a backend, and its own target.
+	// Self is true if the object is itself a backend, such as an AIService, and is therefore its own target.
 	Self   bool
 	Status *gatewayv1.PolicyStatus
-	// Secrets and ConfigMaps are those that it refers to, in its own namespace.
+	// Secrets and ConfigMaps name the objects that the policy refers to, in its own namespace.
 	Secrets, ConfigMaps []string
 }
 
@@ -71,7 +72,7 @@ func kind[T any, P interface {
 	}}
 }
 
-// Read returns the Kind of an object with its Fields, or nil if it is not a policy.
+// Read returns an object's policy Kind and common Fields. The Kind is nil if the object is not a policy.
 func Read(o any) (*Kind, Fields) {
 	for _, k := range Kinds {
 		if f, ok := k.fields(o); ok {
@@ -81,7 +82,8 @@ func Read(o any) (*Kind, Fields) {
 	return nil, Fields{}
 }
 
-// GatewaysWithKeys returns the Gateways that, by its status, have the API keys or the issuers of a policy.
+// GatewaysWithKeys returns the Gateways that use a TokenPolicy's API keys or OIDC issuers, according to the policy's
+// status. It returns nil for any other object, and for a TokenPolicy that does not authenticate requests.
 func GatewaysWithKeys(o metav1.Object) (names []types.NamespacedName) {
 	p, ok := o.(*gangwayv1alpha1.TokenPolicy)
 	if !ok || !Authenticates(&p.Spec) {
@@ -95,7 +97,8 @@ func GatewaysWithKeys(o metav1.Object) (names []types.NamespacedName) {
 	return names
 }
 
-// Register adds Gangway's kinds to a scheme that lacks them. A control plane that cannot read them would leave routes open.
+// Register adds Gangway's API types to a scheme, unless it already has them. A control plane that could not read the
+// policies would leave routes unprotected.
 func Register(scheme *runtime.Scheme) error {
 	if scheme.IsVersionRegistered(gangwayv1alpha1.GroupVersion) {
 		return nil

@@ -11,10 +11,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Target is an entry of spec.targetRefs in a form that can be compared.
+// Target is an entry of a policy's spec.targetRefs, in a form that can be compared with ==.
 type Target struct{ Group, Kind, Name, Section string }
 
-// TargetsOf returns those of a policy, in their order.
+// TargetsOf returns a policy's targets, in the order of its spec.targetRefs.
 func TargetsOf(policy metav1.Object) []Target {
 	_, fields := Read(policy)
 	targets := make([]Target, len(fields.Targets))
@@ -24,7 +24,7 @@ func TargetsOf(policy metav1.Object) []Target {
 	return targets
 }
 
-// CompareAge sorts by the precedence of the Gateway API: the oldest first, then by name.
+// CompareAge orders objects by Gateway API precedence: oldest first, and then by namespace and name.
 func CompareAge(a, b metav1.Object) int {
 	if order := a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time); order != 0 {
 		return order
@@ -32,15 +32,16 @@ func CompareAge(a, b metav1.Object) int {
 	return cmp.Or(cmp.Compare(a.GetNamespace(), b.GetNamespace()), cmp.Compare(a.GetName(), b.GetName()))
 }
 
-// Displaces reports whether a applies instead of b, if the two have the same kind and the same target. WasmPlugins do not
-// conflict: all of them apply.
+// Displaces reports whether policy a takes precedence over policy b, assuming that they have the same kind and target.
+// It is false for WasmPlugins, which do not conflict, because all of them apply.
 func Displaces(a, b metav1.Object) bool {
 	_, isPlugin := a.(*gangwayv1alpha1.WasmPlugin)
 	return !isPlugin && CompareAge(a, b) < 0
 }
 
-// InForce returns the policy that applies, among some of one kind and namespace, or nil if none names one of the targets.
-// The targets stand for the same thing, the most specific first.
+// InForce returns the policy that applies to a set of targets, or nil if no policy names any of them. The policies in
+// all must have the same kind and namespace. The targets are different ways to refer to the same thing, from most to
+// least specific.
 func InForce(all []metav1.Object, targets ...Target) metav1.Object {
 	for _, target := range targets {
 		var winner metav1.Object
@@ -56,11 +57,12 @@ func InForce(all []metav1.Object, targets ...Target) metav1.Object {
 	return nil
 }
 
-// Conflict reports whether only one of two policies of a kind can apply to a target.
+// Conflict reports whether two policies of the same kind would conflict on a shared target, so that only one of them
+// could apply.
 func Conflict(a, b metav1.Object) bool { return Displaces(a, b) || Displaces(b, a) }
 
-// BackendTargets returns the targets that stand for the backend of a model's gatewayRef, the most specific first: the only
-// port of its Service, that Service, and the model.
+// BackendTargets returns the policy targets that refer to the backend of a model's gatewayRef, from most to least
+// specific: the only port of its Service, that Service, and the model.
 func BackendTargets(model modelinfo.ID) []Target {
 	return []Target{
 		{Kind: "Service", Name: model.Name, Section: "http"},

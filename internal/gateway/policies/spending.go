@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Spending returns the prices and budgets of a TokenPolicy with their defaults, or nil if it keeps no usage.
+// Spending returns a TokenPolicy's prices and budgets with defaults applied, or nil if the policy does not track usage.
 func Spending(s *gangwayv1alpha1.TokenPolicySpec) *spending.Rules {
 	rules := &spending.Rules{Prices: spending.Prices{}}
 	rules.Budget, rules.UserBudgets.Budget = limitOf(s.Budget), limitOf(s.UserBudget)
@@ -30,7 +30,8 @@ func Spending(s *gangwayv1alpha1.TokenPolicySpec) *spending.Rules {
 	return rules
 }
 
-// addBudget leaves the Budgets zero while there are none, so that data planes get nothing new for a policy without them.
+// addBudget records a client's budget, unless b is nil. It allocates the map only when needed, so that the
+// configuration sent to proxy Pods does not change for a policy without client budgets.
 func addBudget(to *spending.Budgets, client string, b *gangwayv1alpha1.TokenPolicyBudget) {
 	if b == nil {
 		return
@@ -51,11 +52,11 @@ func limitOf(b *gangwayv1alpha1.TokenPolicyBudget) *spending.Limit {
 }
 
 func moneyOf(amount gangwayv1alpha1.TokenPolicyAmount) spending.Money {
-	money, _ := spending.ParseMoney(string(amount)) // The CRD admits only numbers, and an empty amount is zero.
+	money, _ := spending.ParseMoney(string(amount)) // The CRD accepts only valid numbers, and an empty amount is zero.
 	return money
 }
 
-// EnforcesUserBudget reports whether a policy refuses any user whose budget is spent.
+// EnforcesUserBudget reports whether a TokenPolicy has any userBudget that rejects a user's requests once it is spent.
 func EnforcesUserBudget(s *gangwayv1alpha1.TokenPolicySpec) bool {
 	return limitOf(s.UserBudget).Rejects() ||
 		slices.ContainsFunc(s.Clients, func(c gangwayv1alpha1.TokenPolicyClient) bool { return limitOf(c.UserBudget).Rejects() })

@@ -11,13 +11,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Authenticates reports whether a TokenPolicy admits only requests with a key or a token.
+// Authenticates reports whether a TokenPolicy requires requests to have an API key or a token.
 func Authenticates(spec *gangwayv1alpha1.TokenPolicySpec) bool {
 	return spec.APIKeys != nil || len(spec.JWT) > 0
 }
 
-// SplitClaimValue returns the name of the issuer for which an entry of claimValues counts, and the value that its tokens have.
-// exists is false if the entry counts for no issuer.
+// SplitClaimValue parses an entry of claimValues, which can start with an issuer's name and a colon. It returns the
+// name of the issuer that the entry applies to, and the claim value that tokens must have. exists is false if the entry
+// does not apply to any of the policy's issuers.
 func SplitClaimValue(spec *gangwayv1alpha1.TokenPolicySpec, written string) (issuer, value string, exists bool) {
 	hasIssuer := func(name string) bool {
 		return slices.ContainsFunc(spec.JWT, func(i gangwayv1alpha1.TokenPolicyIssuer) bool { return i.Name == name })
@@ -28,7 +29,7 @@ func SplitClaimValue(spec *gangwayv1alpha1.TokenPolicySpec, written string) (iss
 	return "", written, hasIssuer("")
 }
 
-// Budgets returns each budget and userBudget of a TokenPolicy and of its clients, with its field.
+// Budgets iterates over every budget and userBudget of a TokenPolicy and its clients, along with each one's field path.
 func Budgets(spec *gangwayv1alpha1.TokenPolicySpec) iter.Seq2[*field.Path, *gangwayv1alpha1.TokenPolicyBudget] {
 	return func(yield func(*field.Path, *gangwayv1alpha1.TokenPolicyBudget) bool) {
 		yieldBoth := func(parent *field.Path, budget, userBudget *gangwayv1alpha1.TokenPolicyBudget) bool {
@@ -46,7 +47,8 @@ func Budgets(spec *gangwayv1alpha1.TokenPolicySpec) iter.Seq2[*field.Path, *gang
 	}
 }
 
-// ClientRates returns the clients of a TokenPolicy that have their own limits per minute or hour.
+// ClientRates returns the rate limits of each client that has its own per-minute or per-hour limits in a TokenPolicy,
+// by client name.
 func ClientRates(spec *gangwayv1alpha1.TokenPolicySpec) map[string]tokenpolicy.Rates {
 	all := map[string]tokenpolicy.Rates{}
 	for _, c := range spec.Clients {

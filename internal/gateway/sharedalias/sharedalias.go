@@ -1,5 +1,6 @@
-// Package sharedalias says whether the gatewayRefs of two models share an alias, and what to change if they do not. The planner
-// and admission both ask it, so that a warning and the later conflict agree.
+// Package sharedalias determines whether the gatewayRefs of two models share an alias, and advises what to change if
+// they do not. The planner and the admission webhook both use it, so that a warning agrees with the conflict that is
+// reported later.
 package sharedalias
 
 import (
@@ -8,15 +9,17 @@ import (
 	"strings"
 )
 
-// Offer is what a gatewayRef says about sharing. It lacks the value of the weight, so that a change of that plans no other model.
+// Offer holds the parts of a model's gatewayRef that determine whether it shares an alias. It omits the weight's value,
+// so that changing the weight does not cause other models to be replanned.
 type Offer struct {
 	Namespace, Host string
 	Models, Aliases []string
 	HasWeight       bool
 }
 
-// Shares reports whether both models serve a name. Hosts that only overlap do not do: the narrower host would get all of its
-// requests, whatever the weights are.
+// Shares reports whether two models split the traffic for name. Both must have it as an alias, have a weight, and use
+// the same namespace and host. Hosts that merely overlap are not enough, because the narrower host would receive all of
+// its requests regardless of the weights.
 func (o Offer) Shares(other Offer, name string) bool {
 	return o.weighs(name) && other.weighs(name) && o.Namespace == other.Namespace && strings.EqualFold(o.Host, other.Host)
 }
@@ -25,8 +28,9 @@ func (o Offer) weighs(name string) bool { return o.HasWeight && o.isAlias(name) 
 
 func (o Offer) isAlias(name string) bool { return slices.Contains(o.Aliases, name) }
 
-// Advice says how a model comes to share a name with a rival. It is empty if they share the name, or if no weight shows that
-// they are meant to. It reveals nothing of the spec of a rival in another namespace.
+// Advice tells the user how to make a model share a name with another model that also claims it. It returns "" if they
+// already share the name, or if no weight suggests that they are meant to. It does not reveal anything about the spec
+// of a model in another namespace.
 func (o Offer) Advice(rival Offer, name string) string {
 	if o.Namespace != rival.Namespace {
 		if o.weighs(name) {
@@ -53,14 +57,14 @@ func (o Offer) Advice(rival Offer, name string) string {
 	return "to share it, give both models the same gatewayRef.host"
 }
 
-// Carrier takes an Offer from the planner to admission inside of a released type, which embeds it. It has no exported field or
-// method, because that type would have to keep them for ever.
+// Carrier passes an Offer from the planner to the admission webhook, embedded in a type of Gangway's released Go API.
+// It has no exported fields or methods, because the released type would have to keep them forever.
 type Carrier struct{ offer Offer }
 
 func (c Carrier) carried() Offer { return c.offer }
 
-// Carry returns the Carrier of an Offer.
+// Carry wraps an Offer in a Carrier.
 func Carry(o Offer) Carrier { return Carrier{o} }
 
-// Of returns the Offer in a value that embeds a Carrier.
+// Of extracts the Offer from a value that embeds a Carrier.
 func Of(value interface{ carried() Offer }) Offer { return value.carried() }

@@ -14,22 +14,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Authenticator is a TokenPolicy with apiKeys or jwt, which finds the client of a request. The policies below it that have neither
-// share its clients.
+// Authenticator describes a TokenPolicy with apiKeys or jwt, which identifies the client of each request. Policies
+// below it that have neither field use its clients.
 type Authenticator struct {
 	policy types.NamespacedName
-	// secret is empty without apiKeys, and hashes is nil if the keys are not known.
+	// secret names the Secret with the API keys, and is empty without apiKeys. hashes holds the hashes of those keys,
+	// or is nil if they are unknown.
 	secret string
 	hashes sets.Set[string]
-	// clients are the names that have a key or claimValues.
+	// clients holds the names of the clients that have an API key or claimValues.
 	clients sets.Set[string]
-	// ownerOfValue has the client of each entry of claimValues.
+	// ownerOfValue maps each entry of claimValues to the name of its client.
 	ownerOfValue map[string]string
-	// issuers has all URLs, and openIssuers those with allowUnlisted.
+	// issuers lists the URLs of all the policy's OIDC issuers. openIssuers lists only the issuers with allowUnlisted.
 	issuers, openIssuers []string
 }
 
-// NewAuthenticator returns nil for a policy that asks for no key and no token. keys is nil if the Secret could not be read.
+// NewAuthenticator returns the Authenticator for a TokenPolicy, or nil if the policy does not require an API key or a
+// token. keys is nil if the policy's Secret could not be read.
 func NewAuthenticator(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) *Authenticator {
 	if !policies.Authenticates(&p.Spec) {
 		return nil
@@ -53,7 +55,7 @@ func NewAuthenticator(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) *Au
 	if len(f.issuers) == 0 {
 		return f
 	}
-	for _, client := range slices.Backward(p.Spec.Clients) { // A value belongs to the first client that has it.
+	for _, client := range slices.Backward(p.Spec.Clients) { // If several clients list the same claim value, it belongs to the first of them.
 		for _, value := range ptr.Deref(client.ClaimValues, nil) {
 			f.clients.Insert(client.Name)
 			f.ownerOfValue[value] = client.Name
@@ -62,7 +64,8 @@ func NewAuthenticator(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) *Au
 	return f
 }
 
-// mayFind reports whether a request can be from a client of this name, as far as that is known.
+// mayIdentify reports whether the Authenticator could identify a request's client as name. If the API keys are unknown,
+// any name that is valid in a Secret is possible.
 func (f *Authenticator) mayFind(name string) bool {
 	isUnlisted := slices.ContainsFunc(f.openIssuers, func(issuer string) bool {
 		return strings.HasPrefix(name, issuer+"#") || strings.HasPrefix(name, issuer+"?sub=")
@@ -70,8 +73,9 @@ func (f *Authenticator) mayFind(name string) bool {
 	return f.clients.Has(name) || isUnlisted || f.hashes == nil && canBeListed(name)
 }
 
-// canBeListed reports whether an entry of a Secret, or of clients, can have a name.
+// canBeListed reports whether name is valid as a key in a Secret, and thus as the name of an entry in spec.clients.
 func canBeListed(name string) bool { return len(validation.IsConfigMapKey(name)) == 0 }
 
-// AuthenticatorChain lists the Authenticators that requests on one path pass before they reach a policy, the widest first.
+// AuthenticatorChain lists the Authenticators that a request passes on one path to a policy, from the widest level to
+// the narrowest.
 type AuthenticatorChain []*Authenticator

@@ -7,10 +7,11 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// AddAuthenticator is the way out for a policy that names clients although no policy finds any.
+// AddAuthenticator is the fix for a policy that names clients although no policy identifies any.
 const AddAuthenticator = "add apiKeys or jwt to this policy, or to a policy above it"
 
-// NearestAuthenticators returns those that give their clients to a policy without apiKeys and jwt.
+// NearestAuthenticators returns the last Authenticator of each chain. A policy without apiKeys or jwt gets its clients
+// from these Authenticators.
 func NearestAuthenticators(ways []AuthenticatorChain) (nearest []*Authenticator) {
 	for _, way := range ways {
 		if len(way) > 0 {
@@ -20,8 +21,9 @@ func NearestAuthenticators(ways []AuthenticatorChain) (nearest []*Authenticator)
 	return nearest
 }
 
-// UnknownClients returns the names in clients and allowedClients that none of the finders has. With a misspelled name, a client
-// silently gets the terms of the rest, or is kept from its own model.
+// UnknownClients returns a mistake for each name in clients and allowedClients that none of the authenticators knows,
+// up to maxMistakes. If a name is misspelled, the client silently gets the default limits and settings, or is denied
+// access to its own model.
 func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Authenticator) (found []Mistake) {
 	if len(finders) == 0 && len(p.Spec.Clients) > 0 {
 		return []Mistake{{"spec.clients", fmt.Sprintf("no request can be attributed to %q, because no policy requires an API key or a token", p.Spec.Clients[0].Name), AddAuthenticator}}
@@ -47,8 +49,9 @@ func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Authenticator) (
 	return found
 }
 
-// explain says why a name in a policy is no client of the Authenticator. It never names a client that only a Secret has, and tells
-// another namespace neither the Secret nor the clients of the Authenticator.
+// explain describes why a name in policy p is not one of the Authenticator's clients, and how to fix that. It never
+// reveals a client name that appears only in a Secret. For a policy in another namespace, it reveals neither the
+// Authenticator's Secret nor its clients.
 func (f *Authenticator) explain(p *gangwayv1alpha1.TokenPolicy, name string) (problem, fix string) {
 	lacks := fmt.Sprintf("TokenPolicy %s identifies the clients, and it has no client named %.253q", f.policy, name)
 	switch owner := f.ownerOfValue[name]; {

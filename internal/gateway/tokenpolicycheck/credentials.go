@@ -7,14 +7,15 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// UseClientsAbove is the way out for a policy whose keys the policies above it refuse.
+// UseClientsAbove is the fix for a policy whose credentials are rejected by the policies above it.
 const UseClientsAbove = "remove apiKeys and jwt from this policy, and list clients of the policy above it in allowedClients"
 
-// NoCommonCredential returns a mistake if no key and no token passes both a policy and those on one of the ways to it. A request
-// could still pass with two credentials in two headers, but the clients of OpenAI and Anthropic take one key.
+// NoCommonCredential returns a mistake if, for any of the chains above a policy, no single API key or token passes both
+// that chain and the policy. A request could still pass with two credentials in two headers, but the OpenAI and
+// Anthropic SDKs accept only one key.
 func NoCommonCredential(own *Authenticator, ways []AuthenticatorChain) []Mistake {
 	if own == nil || !(AuthenticatorChain{own}).mayAdmit() {
-		return nil // An empty Secret has its own message.
+		return nil // An empty Secret is reported by a separate message.
 	}
 	for _, above := range ways {
 		if len(above) == 0 || !above.mayAdmit() || append(slices.Clip(above), own).mayAdmit() {
@@ -34,11 +35,11 @@ func NoCommonCredential(own *Authenticator, ways []AuthenticatorChain) []Mistake
 	return nil
 }
 
-// mayAdmit reports whether one key or token can pass all Authenticators, of which there must be some. Audiences and claims are not
-// compared, since a token can have several.
+// mayAdmit reports whether a single API key or token could pass every Authenticator in the chain, which must not be
+// empty. Audiences and claims are not compared, because a token can have several of each.
 func (w AuthenticatorChain) mayAdmit() bool {
 	issuers := sets.New(w[0].issuers...)
-	var hashes sets.Set[string] // It is nil while any key may pass.
+	var hashes sets.Set[string] // hashes stays nil for as long as any key could pass.
 	for _, f := range w {
 		issuers = issuers.Intersection(sets.New(f.issuers...))
 		switch {

@@ -20,18 +20,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/suggest"
 )
 
-// Model is an object that answers requests which pass a policy.
+// Model describes a ModelServing, VLLMService or AIService that serves requests to which a TokenPolicy applies.
 type Model struct {
-	// ID is the name under which the model counts in the usage, a result of spending.ModelOf.
+	// ID is the name under which the model's usage is recorded, as returned by spending.ModelOf.
 	ID   string
 	Kind string
-	// Names are those that a user may take for the model's own: the names in requests, and the names of its routes.
+	// Names are the names that a user could mistake for the object's name: the model names in requests, and the names
+	// of the model's routes.
 	Names []string
 }
 
 func (m Model) String() string { return m.Kind + " " + strings.TrimPrefix(m.ID, m.Kind+"/") }
 
-// ServedNames returns the names that the servers of a ModelServing, VLLMService or AIService know, and the name of their weights.
+// ServedNames returns the model and adapter names that the servers of a ModelServing, VLLMService or AIService serve,
+// along with the name of their weights.
 func ServedNames(model metav1.Object) (names []string) {
 	add := func(s *engine.Server) {
 		served := s.Names()
@@ -54,8 +56,9 @@ func ServedNames(model metav1.Object) (names []string) {
 	return names
 }
 
-// UnmatchedPrices returns the prices that count for no request. matches says whether a name is one of the spending.PriceNames of a
-// backend behind the policy. models is called only to explain a mistake, and can return a model several times.
+// UnmatchedPrices returns a mistake for each price that does not apply to any request, up to maxMistakes. matches
+// reports whether a name is one of the spending.PriceNames of a backend behind the policy. models is called only to
+// explain a mistake, and may return the same model several times.
 func UnmatchedPrices(spec *gangwayv1alpha1.TokenPolicySpec, matches func(name string) bool, models func() []Model) (found []Mistake) {
 	var known *catalog
 	for i, price := range spec.Prices {
@@ -71,11 +74,12 @@ func UnmatchedPrices(spec *gangwayv1alpha1.TokenPolicySpec, matches func(name st
 	return found
 }
 
-// catalog has the models behind a policy, each once and sorted.
+// catalog holds the models that a TokenPolicy applies to, deduplicated and sorted by ID. It is used to suggest
+// corrections for unmatched prices.
 type catalog struct {
 	models   []Model
 	hasPrice func(id string) bool
-	// ambiguous are the names that several objects have.
+	// ambiguous holds the object names that several of the models share.
 	ambiguous sets.Set[string]
 }
 
@@ -124,7 +128,8 @@ func (c *catalog) where(matches func(Model) bool) (found []Model) {
 	return found
 }
 
-// fix does not advise a second entry for a model, which the API server would refuse.
+// fix returns the advice for a price entry that was probably intended for the given models. It never advises a second
+// entry for a model that already has a price, because the API server would reject it.
 func (c *catalog) fix(meant []Model) string {
 	switch unpriced := c.unpriced(meant); len(unpriced) {
 	case 0:
@@ -136,7 +141,7 @@ func (c *catalog) fix(meant []Model) string {
 	}
 }
 
-// unpriced returns what to write in prices[].model for each of the models that has no price.
+// unpriced returns the value to write in prices[].model for each of the models that does not have a price.
 func (c *catalog) unpriced(models []Model) (names []string) {
 	for _, m := range models {
 		switch name := path.Base(m.ID); {

@@ -12,18 +12,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// A policy has one scope, and a target has one policy. Limits for clients and for their users therefore need two policies on
-// different targets.
+// A TokenPolicy has a single scope, and only one policy applies to each target. Limiting both clients and their users
+// therefore requires two policies on different targets.
 
 const (
-	// Merge resolves a conflict between two policies, unless both have limits with different scopes.
+	// Merge is the fix for a conflict between two policies, unless both have limits with different scopes.
 	Merge = "merge the two, or delete one"
 	// LimitBoth is the fix for a policy that limits only users.
 	LimitBoth = "keep keys and per-client limits in a policy with scope: apiKey, and put per-user limits in a second policy " +
 		"on a narrower target, such as a listener (sectionName) or an HTTPRoute"
 )
 
-// ConflictFix says how to resolve a conflict between two policies of any kind without losing the limits of either.
+// ConflictFix returns advice on resolving a conflict between two policies of any kind, without losing either policy's
+// limits.
 func ConflictFix(winner, loser metav1.Object) string {
 	w, isTokenPolicy := winner.(*gangwayv1alpha1.TokenPolicy)
 	l, _ := loser.(*gangwayv1alpha1.TokenPolicy)
@@ -32,14 +33,14 @@ func ConflictFix(winner, loser metav1.Object) string {
 	}
 	moved := l
 	if policies.Authenticates(&l.Spec) && !policies.Authenticates(&w.Spec) {
-		moved = w // The policy that identifies clients must stay above the other one.
+		moved = w // The policy that identifies clients must stay above the other policy.
 	}
 	return fmt.Sprintf("attach %q to a narrower target, such as a listener (sectionName) or an HTTPRoute; "+
 		"merging would drop the limits of one scope", moved.Name)
 }
 
-// UnlimitedClients finds a policy that limits each user, while nothing limits the total of a client. Each chain has the policies
-// that some requests pass, in any order.
+// UnlimitedClients returns a mistake if p limits each user, but no policy limits a client's total across its users.
+// Each chain lists the policies that some requests pass, in any order.
 func UnlimitedClients(p *gangwayv1alpha1.TokenPolicy, chains [][]*gangwayv1alpha1.TokenPolicy) []Mistake {
 	if scopeOf(p) != tokenpolicy.ScopeUser {
 		return nil
@@ -52,7 +53,7 @@ func UnlimitedClients(p *gangwayv1alpha1.TokenPolicy, chains [][]*gangwayv1alpha
 		lacksLimit := func(chain []*gangwayv1alpha1.TokenPolicy) bool { return !slices.ContainsFunc(chain, limitsClient) }
 		return perUser != noLimit && slices.ContainsFunc(chains, lacksLimit)
 	}
-	// Another policy that limits only the clients it lists is enough, because those can be all clients.
+	// It is enough if another policy limits only the clients that it lists, because that list may include every client.
 	if isUnlimited(defaultLimit(p), strongestLimit) {
 		return []Mistake{{"spec.scope", "no policy limits the total of each client", LimitBoth}}
 	}
@@ -65,7 +66,8 @@ func UnlimitedClients(p *gangwayv1alpha1.TokenPolicy, chains [][]*gangwayv1alpha
 	return nil
 }
 
-// limit is a kind of limit. A per-user limit is backed by a per-client limit of the same or a later kind.
+// limit classifies a limit, from weakest to strongest. A per-user limit counts as backed if there is a per-client limit
+// of the same or a stronger kind.
 type limit int
 
 const (

@@ -1,6 +1,7 @@
-// Package tokenpolicycheck finds the parts of a TokenPolicy that do not fit the objects around it: a price that matches no model, a
-// name that is no client, and keys that the policies above refuse. Admission warns of them, and the translator reports them in
-// the status. Each passes in what it can read, and what is not known is no mistake.
+// Package tokenpolicycheck finds the parts of a TokenPolicy that are inconsistent with related objects, such as a price
+// that does not match any model, an unknown client name, or API keys that the policies above it reject. The admission
+// webhook reports them as warnings, and the Gateway translator reports them in the status. Each caller passes in the
+// objects that it can read, and missing information is never reported as a mistake.
 package tokenpolicycheck
 
 import (
@@ -14,10 +15,10 @@ type Mistake struct {
 	Field, Problem, Fix string
 }
 
-// most is how many mistakes of one kind a rule returns. A policy can have a thousand.
+// maxMistakes limits how many mistakes of one kind a check returns, because a policy can contain a thousand.
 const most = 8
 
-// Message returns the text of a condition.
+// Message joins mistakes into the message for a status condition.
 func Message(mistakes []Mistake) string {
 	var sentences []string
 	for _, m := range mistakes {
@@ -26,7 +27,7 @@ func Message(mistakes []Mistake) string {
 	return strings.Join(sentences, ". ")
 }
 
-// list names the first few items.
+// list formats the first three items for a message, followed by the number of remaining items.
 func list(items []string) string {
 	const shown = 3
 	return words.Join(words.Limit(items, shown, "%d more"))
