@@ -18,20 +18,21 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// pathGuards is the path of the authWarningsHandler.
+// pathAuthWarnings is the URL path at which authWarningsHandler is served.
 const pathGuards = "/validate-guards"
 
-// authWarningsHandler gives the warnings of package authwarnings, and allows every request.
+// authWarningsHandler is a webhook that warns about missing or conflicting authentication, using package authwarnings.
+// It allows every request.
 type authWarningsHandler struct{ cluster *clusterReader }
 
-// Handle implements admission.Handler.
+// Handle implements admission.Handler. It logs a failed lookup and returns the warnings that it could still compute.
 func (h *authWarningsHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	allowed := admission.Allowed("")
 	applied := newGuardsObject(req.Kind.Kind)
 	if err := json.Unmarshal(req.Object.Raw, applied); err != nil {
 		return allowed.WithWarnings("the object was not checked: " + err.Error())
 	}
-	ctx, cancel := context.WithTimeout(admission.NewContextWithRequest(ctx, req), 2*lookupTimeout) // It has no other work.
+	ctx, cancel := context.WithTimeout(admission.NewContextWithRequest(ctx, req), 2*lookupTimeout) // Lookups are this handler's only work, so they get more time.
 	defer cancel()
 	reader := h.readerFor(ctx, applied)
 	ofGateways, err := gatewayWarnings(ctx, reader, applied)
@@ -49,7 +50,8 @@ func (h *authWarningsHandler) Handle(ctx context.Context, req admission.Request)
 	return allowed.WithWarnings(warningTexts(warnings)...)
 }
 
-// newGuardsObject returns an empty object, or nil for a kind that the webhook does not know.
+// newAuthWarningsObject returns an empty object of the given kind to decode a request into, or nil if the webhook does
+// not handle that kind.
 func newGuardsObject(kind string) metav1.Object {
 	return map[string]metav1.Object{
 		"Gateway":       &gatewayv1.Gateway{},
@@ -63,7 +65,8 @@ func newGuardsObject(kind string) metav1.Object {
 	}[kind]
 }
 
-// gatewayWarnings says nothing of a Gateway that the requester may not get.
+// gatewayWarnings returns the warnings about the Gateways that the applied object affects and, for a TokenPolicy, about
+// its prices and clients. It omits the warnings about Gateways that the requester may not get.
 func gatewayWarnings(ctx context.Context, reader authwarnings.Reader, applied metav1.Object) (warnings []validating.Warning, _ error) {
 	gateways, err := reader.Gateways(ctx, applied)
 	if err != nil {
@@ -102,7 +105,7 @@ func (h *authWarningsHandler) readerFor(ctx context.Context, applied metav1.Obje
 		},
 		MayBeOurs: func(g *gatewayv1.Gateway) bool {
 			controller := h.cluster.controllerName(ctx, g)
-			return controller == "" || controller == names.GatewayController // An unknown class may have been applied a moment ago.
+			return controller == "" || controller == names.GatewayController // An unknown GatewayClass may be too new for the cache.
 		},
 	}
 }

@@ -27,12 +27,12 @@ const (
 	crdPodGroups = "podgroups.scheduling.volcano.sh"
 	crdGateways  = "gateways.gateway.networking.k8s.io"
 
-	// lookupTimeout limits the time for all reads of one request. What is not known by then is not
-	// validated.
+	// lookupTimeout limits how long a step of validation may read from the cluster. Checks whose data has not arrived
+	// by then are skipped.
 	lookupTimeout = 1500 * time.Millisecond
 )
 
-// clusterReader reads the objects that validation needs in addition to the object of the request.
+// clusterReader reads the cluster objects that are needed to validate the object in an admission request.
 type clusterReader struct {
 	cached         client.Reader
 	live           client.Reader
@@ -44,7 +44,8 @@ type clusterReader struct {
 	usesKueue      bool
 }
 
-// state returns the cluster state that an object with that route is validated against.
+// state reads the cluster state that is needed to validate a model with the given route: the installed APIs, the
+// model's Gateway, and the other models that use overlapping hostnames.
 func (c *clusterReader) state(ctx context.Context, in route.Input) validating.ClusterState {
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
@@ -77,7 +78,8 @@ func (c *clusterReader) state(ctx context.Context, in route.Input) validating.Cl
 	return s
 }
 
-// controllerName returns "" if the Gateway is nil or its class cannot be read.
+// controllerName returns the controller name in a Gateway's GatewayClass, or "" if the Gateway is nil or the class
+// cannot be read.
 func (c *clusterReader) controllerName(ctx context.Context, gateway *gatewayv1.Gateway) gatewayv1.GatewayController {
 	if gateway == nil {
 		return ""
@@ -89,7 +91,7 @@ func (c *clusterReader) controllerName(ctx context.Context, gateway *gatewayv1.G
 	return class.Spec.ControllerName
 }
 
-// presence returns whether a CRD is installed.
+// presence reports whether a CRD is installed. It returns Unknown if the lookup fails.
 func (c *clusterReader) presence(ctx context.Context, crd string) validating.Presence {
 	err := c.cached.Get(ctx, client.ObjectKey{Name: crd}, crdMetadata())
 	switch {
@@ -103,15 +105,15 @@ func (c *clusterReader) presence(ctx context.Context, crd string) validating.Pre
 	}
 }
 
-// readGateway reads the Gateway and the labels of the object's namespace from the cache. If the reference
-// does not resolve, it reads both from the API server: a Gateway and the objects that refer to it are often
-// applied together.
+// readGateway stores the model's Gateway and the labels of the model's namespace in s. It reads them from the cache
+// first. If the reference does not resolve, it reads both from the API server, because a Gateway and the objects that
+// refer to it are often applied together.
 func (c *clusterReader) readGateway(ctx context.Context, in route.Input, s *validating.ClusterState) error {
 	err := c.readGatewayFrom(ctx, c.cached, in, s)
 	if err == nil && route.Resolve(*in.Ref, s.Gateway, in.Owner.Namespace, s.NamespaceLabels).Reason == route.Resolved {
 		return nil
 	}
-	// Also after an error: the cache may not watch the namespace of the Gateway.
+	// Ask the API server after an error too, because the cache may not watch the Gateway's namespace.
 	return c.readGatewayFrom(ctx, c.live, in, s)
 }
 
@@ -124,7 +126,7 @@ func (c *clusterReader) readGatewayFrom(ctx context.Context, from client.Reader,
 	return err
 }
 
-// gatewayFrom returns nil and no error if the Gateway does not exist.
+// gatewayFrom reads the Gateway that ref names. It returns nil and no error if the Gateway does not exist.
 func gatewayFrom(ctx context.Context, from client.Reader, ref *route.Ref) (*gatewayv1.Gateway, error) {
 	gateway := &gatewayv1.Gateway{}
 	err := from.Get(ctx, client.ObjectKey{Namespace: ref.Namespace, Name: ref.Name}, gateway)
@@ -147,12 +149,11 @@ func namespaceLabelsFrom(ctx context.Context, from client.Reader, name string) (
 	return ns.Labels, nil
 }
 
-// errNotFound is returned if no ModelServing with that name and UID exists.
+// errNotFound means that no ModelServing has the requested name and UID.
 var errNotFound = errors.New("the ModelServing does not exist")
 
-// modelServing returns the ModelServing with that name and UID. An empty UID matches all. It reads from
-// the cache first, then from the API server. If both do not have the ModelServing, it returns errNotFound.
-// The result must not be changed.
+// modelServing returns the ModelServing with the given name and UID. An empty UID matches any UID. It tries the cache
+// and then the API server, and returns errNotFound if neither has the object. The caller must not modify the result.
 func (c *clusterReader) modelServing(ctx context.Context, key client.ObjectKey, uid types.UID) (*workloadv1alpha1.ModelServing, error) {
 	if !namecheck.CanExist(key) {
 		return nil, errNotFound

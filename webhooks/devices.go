@@ -34,14 +34,17 @@ const (
 	nodesPerPage = 100
 )
 
-// observedDevices is what the cluster says about the devices that a model requests through Dynamic Resource Allocation.
+// observedDevices holds what admission has read about the devices that a model requests through Dynamic Resource
+// Allocation (DRA).
 type observedDevices struct {
-	// templates and claims have a nil entry for each object that could not be read.
+	// templates and claims hold the specs of ResourceClaimTemplates and ResourceClaims by name. The entry is nil for an
+	// object that could not be read.
 	templates, claims map[string]*resourcev1.ResourceClaimSpec
 	unschedulable     []gang.Finding
 }
 
-// addTo must be called after the findings of the scheduler have been set.
+// addTo copies the observed devices into s. Call it after s.SchedulerIgnores has been set, because it appends to that
+// field.
 func (d observedDevices) addTo(s *validating.ClusterState) {
 	s.ResourceClaimTemplates, s.ResourceClaims = d.templates, d.claims
 	if s.Volcano == validating.Present {
@@ -49,7 +52,9 @@ func (d observedDevices) addTo(s *validating.ClusterState) {
 	}
 }
 
-// observeDevices reads in parallel with the other lookups of a request, so that it does not add to the webhook's latency.
+// observeDevices reads the ResourceClaims and ResourceClaimTemplates that the Pods refer to and, for Volcano, looks for
+// extended resources that only DRA provides. It runs in parallel with the request's other lookups, so that it does not
+// add to the webhook's latency.
 func (c *clusterReader) observeDevices(ctx context.Context, namespace string, pods []podTemplate) <-chan observedDevices {
 	observed := make(chan observedDevices, 1)
 	go func() {
@@ -72,8 +77,9 @@ func (c *clusterReader) observeDevices(ctx context.Context, namespace string, po
 	return observed
 }
 
-// readClaimSpec reads an object once, and records spec, which points into that object. It does not use a cache,
-// because one kubectl apply creates a template and its model within milliseconds.
+// readClaimSpec reads the named ResourceClaim or ResourceClaimTemplate, unless specs already has an entry for it, and
+// records spec in specs. spec must point to a field of into. The read bypasses the cache, because a single kubectl
+// apply creates a template and its model within milliseconds.
 func (c *clusterReader) readClaimSpec(ctx context.Context, specs map[string]*resourcev1.ResourceClaimSpec, namespace string, name *string, into client.Object, spec *resourcev1.ResourceClaimSpec) {
 	if name == nil || ctx.Err() != nil {
 		return
@@ -91,7 +97,8 @@ func (c *clusterReader) readClaimSpec(ctx context.Context, specs map[string]*res
 	}
 }
 
-// isUnavailable reports whether an object is missing, the cluster does not serve its API, or the manager may not read it.
+// isUnavailable reports whether err means that an object is missing, that the cluster does not serve its API, or that
+// the manager may not read it.
 func isUnavailable(err error) bool {
 	return apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err)
 }

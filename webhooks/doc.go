@@ -1,11 +1,13 @@
-// Package webhooks implements the admission webhooks of Gangway. The handlers decode a request, read the
-// cluster state, call the pure packages validating and mutating, and write nothing.
+// Package webhooks implements Gangway's admission webhooks. The handlers decode a request, read the cluster state, and
+// call the pure packages validating and mutating. They do not write to the cluster, except for the eviction webhook,
+// which records its decisions in a ModelServing's status.
 //
 // All handlers have these properties:
 //   - The response is a well-formed AdmissionReview for any request body.
-//   - The response is sent within responseTimeout. What cannot be read in time does not reject an object.
-//   - A stale cache does not reject an object. Before a rejection because of a Gateway or the owner of a
-//     Pod, the handler reads from the API server.
+//   - The response is sent within responseTimeout. Validation skips the checks whose data cannot be read in time,
+//     instead of rejecting the object.
+//   - A stale cache does not cause a rejection. Before a handler rejects an object because of a Gateway or a Pod's
+//     owner, it reads from the API server.
 package webhooks
 
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=get;list;watch

@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// droppedFields returns the paths of the fields that were sent to an API server and are not in its response. It drops
-// without a word those that it is too old for, and those whose feature gate is off.
+// droppedFields returns the paths of the Pod spec fields that were sent to the API server but are missing from its
+// response. The API server silently drops fields that it is too old to know, and fields whose feature gate is off.
 func droppedFields(sent, stored *corev1.PodSpec) ([]string, error) {
 	a, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sent)
 	if err != nil {
@@ -24,7 +24,8 @@ func droppedFields(sent, stored *corev1.PodSpec) ([]string, error) {
 	return missingIn(b, a, "spec"), nil
 }
 
-// missingIn does not compare values, which the API server rounds and defaults.
+// missingIn returns the paths of the fields that are present in sent but not in stored. It does not compare values,
+// because the API server rounds and defaults them.
 func missingIn(stored, sent any, path string) (paths []string) {
 	switch sent := sent.(type) {
 	case nil:
@@ -36,7 +37,7 @@ func missingIn(stored, sent any, path string) (paths []string) {
 		for _, name := range slices.Sorted(maps.Keys(sent)) {
 			value := fields[name]
 			if name == "procMount" && value != sent[name] {
-				value = nil // Without its feature gate, this field is reset instead.
+				value = nil // If its feature gate is off, this field is reset rather than dropped.
 			}
 			paths = append(paths, missingIn(value, sent[name], path+"."+name)...)
 		}
@@ -59,8 +60,9 @@ func missingIn(stored, sent any, path string) (paths []string) {
 	return paths
 }
 
-// missingVolumes matches volumes, or their mounts, by name. Without its feature gate, Kubernetes 1.34 removes an image
-// volume and its mounts from their lists.
+// missingVolumes returns the paths that are missing from a stored list of volumes or volume mounts. It matches the
+// items by name, because Kubernetes 1.34 removes an image volume and its mounts from their lists if the feature gate is
+// off.
 func missingVolumes(stored, sent []any, path string) (paths []string) {
 	member := func(item any, name string) any {
 		fields, _ := item.(map[string]any)

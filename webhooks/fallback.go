@@ -14,11 +14,13 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// fallbackTimeout fits into responseTimeout beside sizeTimeout.
+// fallbackTimeout limits the lookup of a fallback model in HTTPRoutes. It is short enough that both it and sizeTimeout
+// fit within responseTimeout.
 const fallbackTimeout = 400 * time.Millisecond
 
-// withoutKnownFallback drops the warning that no model has the name of a fallback, if the HTTPRoute of a user has the name.
-// The cache has no such routes, so they are read only for this warning.
+// withoutKnownFallback removes the warning about an unknown fallback model if a user-written HTTPRoute serves that
+// model name. The cache does not contain such routes, so they are read from the API server, and only when the warning
+// is present.
 func (c *clusterReader) withoutKnownFallback(ctx context.Context, model client.Object, warnings []validating.Warning) []validating.Warning {
 	unknown := slices.IndexFunc(warnings, fallbacklookup.IsUnknownFallback)
 	if unknown < 0 {

@@ -14,10 +14,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// claimIndex is an index of objects by the host and listener that their gatewayRef names.
+// claimIndex is the name of the cache index that finds models by the hostname and listener in their gatewayRef.
 const claimIndex = "webhooks.claim"
 
-// indexClaims must be called before the cache starts.
+// indexClaims registers claimIndex for ModelServings and VLLMServices. It must be called before the cache starts.
 func indexClaims(ctx context.Context, indexer client.FieldIndexer) error {
 	for _, obj := range []client.Object{&workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}} {
 		err := indexer.IndexField(ctx, obj, claimIndex, func(obj client.Object) []string {
@@ -34,7 +34,8 @@ func indexClaims(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// claims returns the claims of other objects to hosts that overlap on the same listener.
+// claims returns the hostname claims of the other models whose hostnames overlap with this model's hostname on the same
+// listener.
 func (c *clusterReader) claims(ctx context.Context, in route.Input) ([]route.Claim, error) {
 	if in.Ref.Host == "" {
 		return nil, nil

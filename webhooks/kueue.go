@@ -18,17 +18,19 @@ import (
 
 // +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=localqueues;workloadpriorityclasses,verbs=get
 
-// submits reports whether Gangway submits the Pods of a model to Kueue.
+// submitsToKueue reports whether Gangway submits a model's Pods to Kueue.
 func (c *clusterReader) submits(model metav1.Object, schedulerName string) bool {
 	return c.usesKueue && kueue.QueueOf(model) != "" && schedulerName != names.SchedulerVolcano
 }
 
-// assumeKueue returns the state for an update that changes neither the spec nor the queue, which needs no reads.
+// assumeKueue returns a Kueue state that only says whether Kueue is enabled, without reading from the cluster. That is
+// enough for an update that changes neither the spec nor the queue.
 func (c *clusterReader) assumeKueue() *kueue.ForAdmission {
 	return &kueue.ForAdmission{Enabled: c.usesKueue}
 }
 
-// observeKueue reads the objects that a model's labels name while the caller does its dry runs.
+// observeKueue reads the Kueue objects that a model's labels name. It works in the background, while the caller does
+// its dry runs.
 func (c *clusterReader) observeKueue(ctx context.Context, model metav1.Object, schedulerName string) <-chan *kueue.ForAdmission {
 	result := make(chan *kueue.ForAdmission, 1)
 	if !c.submits(model, schedulerName) {
@@ -58,7 +60,7 @@ func (c *clusterReader) readKueue(ctx context.Context, model metav1.Object) *kue
 		}
 		return err == nil && !exists
 	}
-	// An invalid name gets an error of its own.
+	// Skip an invalid name, which is reported as a separate error.
 	if queue := kueue.QueueOf(model); len(validation.IsDNS1123Subdomain(queue)) == 0 {
 		found.LacksQueue = lacks(kueueobjects.HasQueue(ctx, c.live, model.GetNamespace(), queue))
 	}
@@ -74,8 +76,8 @@ func (c *clusterReader) readKueue(ctx context.Context, model metav1.Object) *kue
 	return found
 }
 
-// inQueue adds the model's queue to the Pods that are created in dry runs, because a cluster with Kueue
-// often has a policy that requires one.
+// inQueue adds the model's Kueue queue to the Pods that are created in dry runs, because a cluster with Kueue often has
+// a policy that requires a queue.
 func (c *clusterReader) inQueue(templates []podTemplate, model metav1.Object, schedulerName string) []podTemplate {
 	if !c.submits(model, schedulerName) {
 		return templates
@@ -83,7 +85,7 @@ func (c *clusterReader) inQueue(templates []podTemplate, model metav1.Object, sc
 	for i := range templates {
 		build := templates[i].pod
 		templates[i].pod = func() *corev1.Pod {
-			pod := build().DeepCopy() // It can share its metadata with the template.
+			pod := build().DeepCopy() // The Pod may share its metadata with the template.
 			kueue.Submit(&pod.ObjectMeta, &pod.Spec, kueue.QueueOf(model), model.GetLabels()[kueue.LabelPriorityClass])
 			return pod
 		}

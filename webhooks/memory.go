@@ -14,8 +14,9 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// checkMemory rejects a ModelServing that does not fit into the memory of the manager, alone or beside the others. A change
-// that adds no Pods and keeps the size of the templates roughly is not held against the others. old is nil for a new one.
+// checkMemory rejects a ModelServing whose Pods the manager does not have enough memory to track, either alone or
+// together with the other ModelServings. The other ModelServings are not counted for an update that adds no Pods and
+// needs at most 1.5 times as much memory as before. old is nil on creation.
 func (c *clusterReader) checkMemory(ctx context.Context, ms, old *workloadv1alpha1.ModelServing) field.ErrorList {
 	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), managermemory.Limit(c.memoryLimit)
 	pods := names.TotalPods(&ms.Spec, replicas)

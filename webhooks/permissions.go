@@ -18,8 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/accessreview"
 )
 
-// permissions checks with SubjectAccessReviews what a requester is allowed to read, and caches the
-// results for a short time.
+// permissions uses SubjectAccessReviews to check what the sender of an admission request is allowed to do, and caches
+// the results briefly.
 type permissions struct {
 	reviews *accessreview.Reviews
 }
@@ -42,7 +42,7 @@ var (
 	podsResource     = corev1.SchemeGroupVersion.WithResource("pods")
 )
 
-// isAllowed returns whether the requester of an admission request is allowed to do something. It returns false
+// isAllowed reports whether the sender of the admission request in ctx may perform verb on a resource. It returns false
 // if the check fails.
 func (p *permissions) isAllowed(ctx context.Context, verb string, resource schema.GroupVersionResource, namespace, name string) bool {
 	req, err := admission.RequestFromContext(ctx)

@@ -26,18 +26,19 @@ import (
 )
 
 const (
-	// dryRunTimeout limits the time for all dry runs of one request.
+	// dryRunTimeout limits the total time for all dry runs of one admission request.
 	dryRunTimeout = time.Second
-	// slowPod is the time after which the PodTemplate is sent without waiting for the response for the Pod.
+	// slowPod is how long to wait for a Pod's dry run before the PodTemplate's dry run is started in parallel.
 	slowPod = 300 * time.Millisecond
 )
 
-// podDryRun validates Pod templates with the API server, in server-side dry runs.
+// podDryRun validates Pod templates by sending server-side dry runs to the API server.
 //
-// First, it creates a Pod as the controller would create it. If the API server rejects the Pod, the reason may be
-// the template, a policy that changed the Pod, or the state of the namespace or of the cluster. To find errors of
-// the template, it creates a PodTemplate. The API server validates a PodTemplate with the same rules as a Pod, and
-// admission plugins and policies for Pods do not apply. So it also shows which fields the API server itself drops.
+// It first creates a Pod as the controller would. If the API server rejects the Pod, the cause may be the template, a
+// policy that changed the Pod, or the state of the namespace or cluster. To isolate errors in the template, podDryRun
+// then creates a PodTemplate. The API server validates a PodTemplate with the same rules as a Pod, but does not apply
+// admission plugins and policies for Pods. The PodTemplate therefore also shows which fields the API server itself
+// drops.
 type podDryRun struct {
 	core        corev1client.CoreV1Interface
 	permissions *permissions
@@ -46,8 +47,7 @@ type podDryRun struct {
 func newPodDryRun(config *rest.Config, httpClient *http.Client, permissions *permissions) (*podDryRun, error) {
 	config = rest.CopyConfig(config)
 	config.ContentType = runtime.ContentTypeProtobuf
-	// The webhooks share no rate limiter with the controllers. The API server limits the rate by priority
-	// and fairness.
+	// Do not share a rate limiter with the controllers. API Priority and Fairness limits the rate on the server.
 	config.QPS = -1
 	config.RateLimiter = nil
 	config.WarningHandler = nil
@@ -59,8 +59,8 @@ func newPodDryRun(config *rest.Config, httpClient *http.Client, permissions *per
 	return &podDryRun{core, permissions}, nil
 }
 
-// validate returns the results for the templates that differ from old. If there are errors, it also returns
-// the results for the old versions of these templates.
+// validate dry-runs the templates that are new or differ from their version in old. If any template is invalid, it also
+// returns the results for the old versions of the changed templates.
 func (d *podDryRun) validate(ctx context.Context, namespace string, templates, old []podTemplate) (results, oldResults []validating.PodTemplateResult) {
 	changed, before := changedTemplates(templates, old)
 	if len(changed) == 0 {
@@ -82,7 +82,8 @@ func (d *podDryRun) validate(ctx context.Context, namespace string, templates, o
 	return results, oldResults
 }
 
-// run sends the dry runs for all templates in parallel. Equal templates are sent once.
+// run sends the dry runs for all templates in parallel. Identical templates are sent once and share a result. If
+// withPods is false, it creates only PodTemplates.
 func (d *podDryRun) run(ctx context.Context, namespace string, templates []podTemplate, withPods bool) []validating.PodTemplateResult {
 	results := make([]validating.PodTemplateResult, 0, len(templates))
 	indexes := make(map[string]int, len(templates))
@@ -90,7 +91,7 @@ func (d *podDryRun) run(ctx context.Context, namespace string, templates []podTe
 	for _, t := range templates {
 		key, err := json.Marshal(t.spec())
 		if err != nil {
-			key = []byte(t.path) // Only a Quantity that was not decoded can fail.
+			key = []byte(t.path) // Marshaling can only fail for a Quantity that was not decoded from JSON.
 		}
 		if i, ok := indexes[string(key)]; ok {
 			results[i].Paths = append(results[i].Paths, t.path)
@@ -116,7 +117,8 @@ func (d *podDryRun) run(ctx context.Context, namespace string, templates []podTe
 
 var dryRunOptions = metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}
 
-// createPod creates a Pod of the template and, if the API server does not return all of it or is slow, a PodTemplate.
+// createPod dry-runs a Pod from the template and stores the outcome in result. It also dry-runs a PodTemplate if the
+// API server rejects the Pod, drops some of its fields, or responds slowly.
 func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTemplate, result *validating.PodTemplateResult) {
 	var warnings warningRecorder
 	var complete bool
@@ -124,7 +126,8 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 	go func() {
 		sent := t.pod()
 		var stored *corev1.Pod
-		// As the manager would, so that no warning is about what Gangway's own init containers can concede.
+		// Retry with adjusted init containers as the controller does, to avoid a warning about a rejection that Gangway
+		// can work around.
 		err := initcontainer.UntilAdmitted(sent, func(pod *corev1.Pod) (err error) {
 			stored, err = d.core.Pods(namespace).Create(warnings.context(ctx), pod, dryRunOptions)
 			return err
@@ -134,7 +137,7 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 			dropped, err := droppedFields(&sent.Spec, &stored.Spec)
 			complete = err == nil && len(dropped) == 0
 		case apierrors.IsAlreadyExists(err):
-			err = nil // The API server checks whether the name exists after all validation.
+			err = nil // The API server checks for a name conflict only after all validation has passed.
 		}
 		pod <- err
 	}()
@@ -144,7 +147,7 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 			result.Causes, result.Dropped = d.createTemplate(ctx, namespace, t)
 		}
 		if err == nil {
-			result.Causes = nil // Gangway or a policy has added what the template lacks.
+			result.Causes = nil // The Pod is valid, so Gangway or a policy added what the template lacks.
 		}
 		explain(err, result)
 	case <-time.After(slowPod):
@@ -152,12 +155,13 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 		explain(<-pod, result)
 	}
 	if !complete && ctx.Err() != nil && result.NotChecked == "" && result.Rejection == "" && len(result.Causes)+len(result.Dropped) == 0 {
-		result.NotChecked = poddryrun.Timeout // The PodTemplate may have lost a field.
+		result.NotChecked = poddryrun.Timeout // The PodTemplate's dry run might have revealed a dropped field.
 	}
 	result.Warnings = warnings.texts
 }
 
-// explain stores the reason why the API server did not create a Pod.
+// explain records in result why the API server did not create a Pod, unless the template's own validation errors
+// already explain it.
 func explain(err error, result *validating.PodTemplateResult) {
 	switch {
 	case err == nil:
@@ -169,8 +173,9 @@ func explain(err error, result *validating.PodTemplateResult) {
 	}
 }
 
-// createTemplate creates a PodTemplate and returns its validation errors, or the fields that it has lost. A policy may
-// reject a PodTemplate with the same status code, and with causes that do not refer to the template.
+// createTemplate dry-runs a PodTemplate and returns its validation errors, or the fields that the API server dropped.
+// It ignores causes that do not refer to the template, because an admission policy may reject a PodTemplate with the
+// same status code.
 func (d *podDryRun) createTemplate(ctx context.Context, namespace string, t *podTemplate) (causes []metav1.StatusCause, dropped []string) {
 	template := &corev1.PodTemplate{ObjectMeta: metav1.ObjectMeta{Name: "dry-run", Namespace: namespace}, Template: t.spec()}
 	stored, err := d.core.PodTemplates(namespace).Create(ctx, template, dryRunOptions)
@@ -197,7 +202,8 @@ const (
 	quotaHint         = "; replaced Pods release their quota during the update, unless maxSurge is set"
 )
 
-// reason returns the message of the API server, without the name of the Pod.
+// reason converts the error of a Pod's dry run into text for the user. It removes the Pod's name from the API server's
+// message.
 func reason(err error) string {
 	var status apierrors.APIStatus
 	switch {
@@ -216,8 +222,8 @@ func reason(err error) string {
 	return message
 }
 
-// hideReasons removes what the API server reports about a Pod if the requester is not allowed to create Pods:
-// it may describe quotas and other objects.
+// hideReasons removes the API server's messages about a Pod from results if the requester is not allowed to create
+// Pods, because these messages may describe quotas and other objects.
 func (d *podDryRun) hideReasons(ctx context.Context, namespace string, results []validating.PodTemplateResult) {
 	allowed := sync.OnceValue(func() bool { return d.permissions.isAllowed(ctx, "create", podsResource, namespace, "") })
 	for i := range results {

@@ -16,12 +16,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 )
 
-// podReviews serves the Pod webhook. The API server calls it for each Pod of each model, and controller-runtime parses
-// each request eight times, which takes about as long as creating the Pod. So this reads only what podHandler uses.
-// It leaves unusual requests, and the errors for them, to controller-runtime.
+// podReviews is a fast HTTP handler for the Pod webhook. The API server calls that webhook for every Pod of every
+// model, and controller-runtime parses each request eight times, which takes about as long as creating the Pod.
+// podReviews therefore decodes only the fields that podHandler uses. It passes unusual requests to controller-runtime,
+// which also reports their errors.
 type podReviews struct{ *admission.Webhook }
 
-// maxUsualReview is the size up to which a buffer is allocated before the body has arrived.
+// maxUsualReview is the largest request body, in bytes, that the fast path handles. The fast path allocates its buffer
+// before the body has arrived.
 const maxUsualReview = 256 << 10
 
 var reviewType = metav1.TypeMeta{Kind: "AdmissionReview", APIVersion: admissionv1.SchemeGroupVersion.String()}
@@ -40,11 +42,12 @@ func (p podReviews) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	response := p.Handle(r.Context(), req)
-	// guard answers for a handler that has written nothing.
+	// If nothing could be written, withSafeResponse sends an error response.
 	_ = json.NewEncoder(w).Encode(admissionv1.AdmissionReview{TypeMeta: reviewType, Response: &response.AdmissionResponse})
 }
 
-// readPodRequest reports false unless the body is an AdmissionReview with a request for a Pod.
+// readPodRequest decodes the fields of an admission request that podHandler uses. It returns false unless body is an
+// AdmissionReview with a request for a Pod.
 func readPodRequest(body []byte) (req admission.Request, ok bool) {
 	var kind metav1.TypeMeta
 	var request gjson.Result
@@ -75,7 +78,7 @@ func readPodRequest(body []byte) (req admission.Request, ok bool) {
 	return req, ok && kind == reviewType && req.UID != ""
 }
 
-// readPod leaves out the status, and the large fields that do not concern the gang of a Pod.
+// readPod decodes a Pod without its status and without the large fields that are irrelevant to gang scheduling.
 func readPod(object gjson.Result) (pod *corev1.Pod, ok bool) {
 	pod, ok = &corev1.Pod{}, true
 	for key, value := range object.ForEach {

@@ -18,13 +18,14 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
 )
 
-// podTemplate is a Pod template of an object.
+// podTemplate describes one of a model's Pod templates, for validation in a dry run.
 type podTemplate struct {
-	// id identifies the template in the old and in the new version of the object.
+	// id matches the template in the new version of the model with the same template in the old version.
 	id string
-	// path of the template in the object.
+	// path is the template's field path in the model.
 	path string
-	// source contains all fields of the object that define the template.
+	// source contains the model's fields that define the template. It is compared to detect whether an update changes
+	// the template.
 	source any
 	spec   func() corev1.PodTemplateSpec
 	// pod returns the first Pod that the controller creates from the template.
@@ -72,8 +73,8 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, template *workloadv1alp
 func modelServingPod(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, index int) *corev1.Pod {
 	pod := firstpod.OfRole(ms, role, index)
 	initcontainer.RequestExpectedDiskSpace(&pod.Spec, ms)
-	// Without these fields, the Pod is not a member of a gang, and the API server does not call the Pod
-	// webhook of Gangway. A new ModelServing has no UID for an owner reference yet.
+	// Remove these fields so that the Pod is not part of a gang and the API server does not call Gangway's Pod webhook.
+	// In addition, a new ModelServing does not have a UID for an owner reference yet.
 	delete(pod.Labels, names.LabelGroup)
 	delete(pod.Annotations, names.AnnotationGroupName)
 	delete(pod.Annotations, names.AnnotationTaskSpec)
@@ -97,8 +98,8 @@ func vllmServiceTemplates(v *aiinfrav1alpha1.VLLMService) []podTemplate {
 	}}
 }
 
-// withValidNames replaces names that are not valid. They follow from the name of the object or of a role, for
-// which the validating package has rules.
+// withValidNames replaces an invalid Pod name and removes Gangway's labels if their values are invalid. These values
+// are derived from the name of the model or a role, which package validating checks separately.
 func withValidNames(pod *corev1.Pod) *corev1.Pod {
 	if len(validation.IsDNS1123Subdomain(pod.Name)) > 0 {
 		pod.Name = "dry-run"
@@ -111,7 +112,8 @@ func withValidNames(pod *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
-// changedTemplates splits the templates that differ between two versions of an object.
+// changedTemplates returns the templates that are new or differ from their version in old, and the old versions of the
+// templates that differ.
 func changedTemplates(templates, old []podTemplate) (changed, before []podTemplate) {
 	byID := make(map[string]*podTemplate, len(old))
 	for i := range old {

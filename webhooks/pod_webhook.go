@@ -14,14 +14,15 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/mutating"
 )
 
-// podHandler assigns the Pods of a ServingGroup to their gang. It rejects Pods that have the labels of a
-// ServingGroup and are not controlled by its ModelServing.
+// podHandler is the mutating webhook that assigns a ServingGroup's Pods to their gang. It rejects a Pod that has a
+// ServingGroup's labels but is not controlled by that group's ModelServing.
 type podHandler struct {
 	cluster *clusterReader
 	decoder admission.Decoder
 }
 
-// Handle implements admission.Handler. req may have only the fields that readPodRequest sets.
+// Handle implements admission.Handler. It must work with a request that contains only the fields that readPodRequest
+// sets.
 func (h *podHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	if req.Operation != admissionv1.Create || req.SubResource != "" {
 		return admission.Allowed("")
@@ -47,7 +48,7 @@ func (h *podHandler) Handle(ctx context.Context, req admission.Request) admissio
 	case err != nil:
 		return admission.Errored(http.StatusInternalServerError, err)
 	}
-	pod.Namespace = req.Namespace // optional in the object of a request
+	pod.Namespace = req.Namespace // The object in a request may omit its namespace.
 	injection, invalid := mutating.ForPod(pod, ms)
 	if invalid != nil {
 		return admission.Denied(invalid.Error())

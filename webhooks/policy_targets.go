@@ -20,7 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// targetKinds have an empty object of each kind of target that the manager may read.
+// targetKinds maps each kind of policy target that the manager is allowed to read to an empty object of that kind.
 var targetKinds = map[schema.GroupKind]client.Object{
 	{Kind: "Service"}: &corev1.Service{},
 	{Group: gatewayv1.GroupName, Kind: "Gateway"}:     &gatewayv1.Gateway{},
@@ -33,13 +33,14 @@ var targetKinds = map[schema.GroupKind]client.Object{
 	{Group: gangwayv1alpha1.GroupName, Kind: gangwayv1alpha1.RoleScalingAdapterKind}: &gangwayv1alpha1.RoleScalingAdapter{},
 }
 
-// targetReader reads the targets of a policy or a ModelAutoscaler.
+// targetReader reads the objects that a policy or a ModelAutoscaler targets.
 type targetReader struct {
 	from      client.Reader
 	namespace string
 }
 
-// readAll returns the targets by their index, without those that could not be read.
+// readAll reads the targets and returns them keyed by their index in refs. It omits targets of an unknown kind and
+// targets whose lookup fails.
 func (r targetReader) readAll(ctx context.Context, refs []policies.Target) (map[int]validating.PolicyTarget, error) {
 	targets := map[int]validating.PolicyTarget{}
 	var errs []error
@@ -75,20 +76,21 @@ func (r targetReader) read(ctx context.Context, name string, into client.Object)
 	return target, err
 }
 
-// modelOf returns the model that gets a Service or an HTTPRoute of this name, or nil.
+// modelOf returns the model for which Gangway creates a Service (if isService is true) or an HTTPRoute with this name.
+// It returns nil if there is no such model.
 func (r targetReader) modelOf(ctx context.Context, name string, isService bool) (metav1.Object, error) {
 	ms, v := &workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}
 	if model, err := r.get(ctx, name, ms); err != nil || ms.Spec.GatewayRef != nil {
 		return model, err
 	}
-	// A VLLMService has its Service also without a gatewayRef.
+	// A VLLMService gets a Service even without a gatewayRef.
 	if model, err := r.get(ctx, name, v); err != nil || v.Spec.GatewayRef != nil || isService {
 		return model, err
 	}
 	return nil, nil
 }
 
-// get returns nil if the object or its kind does not exist.
+// get reads the named object from the reader's namespace. It returns nil if the object or its kind does not exist.
 func (r targetReader) get(ctx context.Context, name string, into client.Object) (metav1.Object, error) {
 	key := client.ObjectKey{Namespace: r.namespace, Name: name}
 	if !namecheck.CanExist(key) {

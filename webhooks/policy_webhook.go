@@ -25,17 +25,19 @@ import (
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=grpcroutes;listenersets,verbs=get
 // +kubebuilder:rbac:groups=autoscaling,resources=horizontalpodautoscalers,verbs=list
 
-// pathPolicy is the path of the policyHandler.
+// pathPolicy is the URL path at which policyHandler is served.
 const pathPolicy = "/validate-policy"
 
-// policyHandler warns about policies, AIServices and ModelAutoscalers, and allows every request. It exists because the rules
-// of a CRD can neither warn nor see other objects. It tells only of the object's own namespace, as its status will.
+// policyHandler is a webhook that warns about policies, AIServices and ModelAutoscalers, and allows every request. It
+// exists because a CRD's validation rules can neither warn nor see other objects. Like the object's status, its
+// warnings only reveal information from the object's own namespace.
 type policyHandler struct {
-	// live is no cache, because one kubectl apply creates a target and its policies within milliseconds.
+	// live reads from the API server rather than a cache, because a single kubectl apply creates a target and its
+	// policies within milliseconds.
 	live client.Reader
 }
 
-// Handle implements admission.Handler.
+// Handle implements admission.Handler. It skips objects that are being deleted.
 func (h *policyHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	allowed := admission.Allowed("")
 	policy := newPolicy(req.Kind.Kind)
@@ -61,7 +63,8 @@ func (h *policyHandler) Handle(ctx context.Context, req admission.Request) admis
 	return allowed.WithWarnings(warningTexts(warnings)...)
 }
 
-// newPolicy returns an empty object, or nil for a kind that the webhook does not know.
+// newPolicy returns an empty object of the given kind to decode a request into, or nil if the webhook does not handle
+// that kind.
 func newPolicy(kind string) client.Object {
 	for _, k := range policies.Kinds {
 		if k.Name == kind {
@@ -74,11 +77,12 @@ func newPolicy(kind string) client.Object {
 	return nil
 }
 
-// state returns what could be read, also with an error.
+// state reads a policy's targets and the objects that may conflict with the policy. If a lookup fails, it returns the
+// partial state along with the error.
 func (h *policyHandler) state(ctx context.Context, policy client.Object) (s validating.PolicyState, err error) {
 	refs := policies.TargetsOf(policy)
 	switch p := policy.(type) {
-	case *gangwayv1alpha1.AIService, *gangwayv1alpha1.WasmPlugin: // They have no conflicts.
+	case *gangwayv1alpha1.AIService, *gangwayv1alpha1.WasmPlugin: // These kinds cannot conflict with each other.
 	case *gangwayv1alpha1.ModelAutoscaler:
 		ref := p.Spec.ScaleTargetRef
 		refs = []policies.Target{{Group: schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).Group, Kind: ref.Kind, Name: ref.Name}}

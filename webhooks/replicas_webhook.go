@@ -18,16 +18,17 @@ import (
 
 // +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers,verbs=list
 
-// pathReplicas is the path of replicasHandler.
+// pathReplicas is the URL path at which replicasHandler is served.
 const pathReplicas = "/mutate-replicas"
 
-// replicasHandler keeps spec.replicas of the target of a ModelAutoscaler when the target is updated. Only its scale
-// subresource changes the number.
+// replicasHandler is a mutating webhook that preserves spec.replicas when the target of a ModelAutoscaler is updated,
+// so that only the scale subresource changes the replica count.
 type replicasHandler struct {
 	live client.Reader
 }
 
-// Handle implements admission.Handler.
+// Handle implements admission.Handler. For an update of the scale subresource, it only removes the autoscaler's
+// managedFields entry.
 func (h *replicasHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	updated, old := &unstructured.Unstructured{}, &unstructured.Unstructured{}
 	if req.Operation != admissionv1.Update || errors.Join(updated.UnmarshalJSON(req.Object.Raw), old.UnmarshalJSON(req.OldObject.Raw)) != nil {
@@ -47,8 +48,8 @@ func (h *replicasHandler) Handle(ctx context.Context, req admission.Request) adm
 	return admission.Patched("", jsonpatch.NewOperation("add", "/spec/replicas", kept)).WithWarnings(warning)
 }
 
-// disown returns the patch that takes from one of Gangway's controllers the fields that it has updated. If it owned a number
-// of replicas, a server-side apply of a manifest that has one would fail with a conflict.
+// disown returns a patch that removes the managedFields entry for the updates of one of Gangway's controllers. If the
+// controller owned a replica count, a server-side apply of a manifest that sets the count would fail with a conflict.
 func disown(entries []metav1.ManagedFieldsEntry, manager, subresource string) []jsonpatch.JsonPatchOperation {
 	i := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool {
 		return e.Manager == manager && e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == subresource

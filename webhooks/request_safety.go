@@ -15,22 +15,22 @@ import (
 )
 
 const (
-	// responseTimeout is shorter than the timeout of the webhook configurations (5 s), so that the user
-	// reads the message of Gangway instead of a timeout error of the API server.
+	// responseTimeout limits the time to handle a request. It is shorter than the 5-second timeout in the webhook
+	// configurations, so that the user sees Gangway's message instead of a timeout error from the API server.
 	responseTimeout = 4 * time.Second
 	// readTimeout limits the time to read the request body.
 	readTimeout = 4 * time.Second
 )
 
-// guard ensures that each request gets a well-formed response in time. A panic and an unreadable body
-// reject the request. controller-runtime limits the size of a body to 7 MiB.
+// withSafeResponse wraps a webhook so that every request gets a well-formed response in time. A panic or an unreadable
+// body rejects the request. controller-runtime limits the size of a body to 7 MiB.
 func guard(next http.Handler) http.Handler {
 	return guardWithTimeouts(next, readTimeout, responseTimeout)
 }
 
 func guardWithTimeouts(next http.Handler, read, respond time.Duration) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		// Without support for deadlines, the timeouts of the server apply.
+		// If the connection does not support deadlines, the server's own timeouts apply.
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(read))
 		ctx, cancel := context.WithTimeout(r.Context(), respond)
 		defer cancel()
@@ -54,8 +54,9 @@ func serve(next http.Handler, r *http.Request) (body []byte) {
 	return wellFormed(buffer.Bytes())
 }
 
-// wellFormed adds the kind to the response of controller-runtime for a body that it cannot decode. Without
-// the kind, the API server reports an error of its own and drops the message.
+// wellFormed returns body as a valid AdmissionReview, or an internal error response if that is not possible.
+// controller-runtime omits the kind when it cannot decode a request, so wellFormed adds it. Without the kind, the API
+// server would report its own error and drop the webhook's message.
 func wellFormed(body []byte) []byte {
 	if rest, ok := bytes.CutPrefix(body, []byte(`{"response":`)); ok {
 		return append([]byte(`{"kind":"AdmissionReview","apiVersion":"`+reviewType.APIVersion+`","response":`), rest...)
@@ -83,7 +84,7 @@ func internalError() []byte {
 	return body
 }
 
-// bufferedWriter stores a response until it is complete.
+// bufferedWriter is an http.ResponseWriter that keeps a response in memory until it is complete.
 type bufferedWriter struct {
 	bytes.Buffer
 	header http.Header
@@ -91,5 +92,5 @@ type bufferedWriter struct {
 
 func (b *bufferedWriter) Header() http.Header { return b.header }
 
-// WriteHeader ignores the status code. The body of an AdmissionReview contains the result.
+// WriteHeader ignores the status code, because an AdmissionReview carries its result in the body.
 func (b *bufferedWriter) WriteHeader(int) {}

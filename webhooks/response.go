@@ -12,14 +12,14 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// maxErrors and maxWarnings limit the size of a response.
+// maxErrors and maxWarnings limit the number of errors and warnings in an admission response, to keep it small.
 const (
 	maxErrors   = 100
 	maxWarnings = 20
 )
 
-// result converts errors and warnings to the return values of a validator. Errors become an Invalid status
-// with one cause for each.
+// result converts errors and warnings into a validator's return values. The errors become a single Invalid status with
+// one cause per error, up to maxErrors.
 func result(kind schema.GroupKind, name string, errs field.ErrorList, warnings []validating.Warning) (admission.Warnings, error) {
 	texts := warningTexts(warnings)
 	if len(errs) == 0 {

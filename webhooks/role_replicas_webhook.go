@@ -15,24 +15,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
-// pathRoleReplicas is the path of roleReplicasHandler.
+// pathRoleReplicas is the URL path at which roleReplicasHandler is served.
 const pathRoleReplicas = "/mutate-role-replicas"
 
-// roleReplicasHandler keeps the replicas of the roles that RoleScalingAdapters scale when a ModelServing is updated.
+// roleReplicasHandler is a mutating webhook for updates of a ModelServing. It preserves the replica count of each role
+// that a RoleScalingAdapter scales.
 type roleReplicasHandler struct {
-	// live reads from the API server: a cache may not yet have the number that the controller is writing.
+	// live reads from the API server, because a cache may not yet have the replica count that the controller is
+	// writing.
 	live    client.Reader
 	decoder admission.Decoder
 }
 
-// Handle implements admission.Handler.
+// Handle implements admission.Handler. If the RoleScalingAdapters cannot be read, it allows the update with a warning.
 func (h *roleReplicasHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	if req.Operation != admissionv1.Update {
 		return admission.Allowed("")
 	}
 	ms, old := &workloadv1alpha1.ModelServing{}, &workloadv1alpha1.ModelServing{}
 	if errors.Join(h.decoder.Decode(req, ms), h.decoder.DecodeRaw(req.OldObject, old)) != nil {
-		return admission.Allowed("") // The schema and the validating webhook come next, and name the field.
+		return admission.Allowed("") // Schema validation and the validating webhook run next, and report the invalid field.
 	}
 	all, err := scalingadapters.Of(ctx, h.live, client.ObjectKey{Namespace: req.Namespace, Name: req.Name})
 	if err != nil {

@@ -17,14 +17,14 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// scaleHandler validates updates of the scale subresource, for example by kubectl scale or an autoscaler.
-// A Scale does not contain the spec, so the handler reads the ModelServing.
+// scaleHandler validates updates of a ModelServing's scale subresource, for example by kubectl scale or an autoscaler.
+// A Scale does not contain the model's spec, so the handler reads the ModelServing.
 type scaleHandler struct {
 	cluster *clusterReader
 	decoder admission.Decoder
 }
 
-// Handle implements admission.Handler.
+// Handle implements admission.Handler. It validates the ModelServing's spec with the requested number of replicas.
 func (h *scaleHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	if req.Operation != admissionv1.Update {
 		return admission.Allowed("")
@@ -36,7 +36,7 @@ func (h *scaleHandler) Handle(ctx context.Context, req admission.Request) admiss
 	ms, err := h.cluster.modelServing(ctx, client.ObjectKey{Namespace: req.Namespace, Name: req.Name}, "")
 	switch {
 	case errors.Is(err, errNotFound):
-		return admission.Allowed("") // the API server returns NotFound itself
+		return admission.Allowed("") // The API server returns NotFound itself.
 	case err != nil:
 		return admission.Errored(http.StatusInternalServerError, err)
 	case ms.DeletionTimestamp != nil:
@@ -46,7 +46,7 @@ func (h *scaleHandler) Handle(ctx context.Context, req admission.Request) admiss
 	scaled.Spec.Replicas = &scale.Spec.Replicas
 	errs := append(validating.Scale(ms, scale.Spec.Replicas), h.cluster.checkMemory(ctx, &scaled, ms)...)
 	var warnings []validating.Warning
-	// Only the step to a second replica can make a claim unsuitable.
+	// The weights' PersistentVolumeClaim can only become unsuitable when the model grows beyond one replica.
 	if ptr.Deref(ms.Spec.Replicas, 1) <= 1 && scale.Spec.Replicas > 1 {
 		warnings = readWeightsClaim(ctx, h.cluster.live, &scaled).warnings()
 	}

@@ -16,10 +16,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// observeGangs is observeScheduler for a ModelServing, which can also have the gangs of Kueue or of the default scheduler.
+// observeGangs determines in the background which gang scheduler a ModelServing uses, and what that scheduler supports.
+// Unlike observeScheduler, which only handles Volcano, it also covers Kueue and the default scheduler's native gangs.
 func (c *clusterReader) observeGangs(ctx context.Context, ms *workloadv1alpha1.ModelServing) <-chan gang.Scheduler {
 	if c.submits(ms, ms.Spec.SchedulerName) {
-		// observeKueue reports a missing Kueue, so this scheduler provides only the fields that it ignores.
+		// observeKueue reports a missing Kueue installation, so this value is only used to list the fields that Kueue
+		// ignores.
 		return inBackground(ctx, func(context.Context) (gang.Scheduler, error) {
 			return kueue.Scheduler{Enabled: true, Served: true}, nil
 		})
@@ -36,8 +38,8 @@ func (c *clusterReader) observeGangs(ctx context.Context, ms *workloadv1alpha1.M
 	})
 }
 
-// observeScheduler reads Volcano while the caller does its dry runs. The result is nil for another scheduler,
-// and if it is not installed.
+// observeScheduler reads Volcano's features and the model's queue in the background, while the caller does its dry
+// runs. The channel yields nil if name is another scheduler or Volcano is not installed.
 func (c *clusterReader) observeScheduler(ctx context.Context, name, namespace string, annotations map[string]string) <-chan gang.Scheduler {
 	if name != names.SchedulerVolcano {
 		none := make(chan gang.Scheduler)
@@ -73,20 +75,21 @@ func (c *clusterReader) readScheduler(ctx context.Context, namespace string, ann
 		}
 		support.NamespaceQueue = ns.Annotations[names.AnnotationQueue]
 	}
-	// Not from a cache: a queue and its models are often applied together.
+	// Bypass the cache, because a queue and its models are often applied together.
 	get := func(ctx context.Context, key client.ObjectKey, into gang.Object) error {
 		return c.live.Get(ctx, key, into)
 	}
 	return volcano.Observe(ctx, get, support, annotations)
 }
 
-// podGroupCRD is what one version of the CRD supports.
+// podGroupCRD caches the features that one resourceVersion of Volcano's PodGroup CRD supports.
 type podGroupCRD struct {
 	resourceVersion string
 	support         gang.Support
 }
 
-// gangSupport reads the schema of PodGroups when it has changed.
+// gangSupport returns the features that the installed Volcano PodGroup CRD supports. It reads the CRD's schema again
+// only when the CRD has changed.
 func (c *clusterReader) gangSupport(ctx context.Context) (gang.Support, error) {
 	current := crdMetadata()
 	if err := c.cached.Get(ctx, client.ObjectKey{Name: crdPodGroups}, current); err != nil {

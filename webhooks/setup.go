@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/internal/eviction"
 )
 
-// Paths of the webhooks. config/webhook contains the same paths.
+// These are the URL paths of the webhooks. They must match the manifests in config/webhook.
 const (
 	PathModelServing = "/validate-workload-serving-volcano-sh-v1alpha1-modelserving"
 	PathVLLMService  = "/validate-aiinfra-example-com-v1alpha1-vllmservice"
@@ -24,20 +24,20 @@ const (
 	PathPod          = "/mutate--v1-pod"
 )
 
-// Options configure the webhooks. The zero value is the default.
+// Options configures the webhooks. The zero value selects the defaults.
 type Options struct {
 	// RequireGateway rejects a gatewayRef whose Gateway or listener does not exist. By default, the
 	// webhook returns a warning.
 	RequireGateway bool
-	// MemoryLimit is the memory of the manager in bytes. A ModelServing that needs more is rejected. 0: no limit.
+	// MemoryLimit is the manager's memory limit in bytes. A ModelServing is rejected if tracking its Pods would need
+	// more memory. Zero means no limit.
 	MemoryLimit int64
-	// Kueue is controllers.Options.Kueue.
-	// Since: Gangway 0.8.0.
+	// Kueue is true if the Kueue integration is enabled. It must match controllers.Options.Kueue. Since: Gangway 0.8.0.
 	Kueue bool
 }
 
-// SetupWithManager registers the webhooks with the manager's webhook server. The informers start with the
-// manager's cache, those for optional APIs on first use.
+// SetupWithManager registers the webhooks with the manager's webhook server. Their informers start with the manager's
+// cache, except that informers for optional APIs start on first use.
 func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	handlers, err := newHandlers(mgr, opts)
 	if err != nil {
@@ -83,7 +83,7 @@ func newHandlers(mgr ctrl.Manager, opts Options) (map[string]http.Handler, error
 	modelServing := admission.WithValidator[*workloadv1alpha1.ModelServing](scheme, &modelServingValidator{cluster, pods})
 	vllmService := admission.WithValidator[*aiinfrav1alpha1.VLLMService](scheme, &vllmServiceValidator{cluster, pods})
 	scale := &admission.Webhook{Handler: &scaleHandler{cluster, admission.NewDecoder(scheme)}}
-	// The handler logs nothing, so it needs no logger for each request.
+	// The Pod handler does not log, so skip building a logger for each request.
 	pod := &admission.Webhook{Handler: &podHandler{cluster, admission.NewDecoder(scheme)}, LogConstructor: func(base logr.Logger, req *admission.Request) logr.Logger {
 		if req != nil {
 			return base
@@ -106,8 +106,8 @@ func newHandlers(mgr ctrl.Manager, opts Options) (map[string]http.Handler, error
 	return handlers, nil
 }
 
-// logConstructor adds the path to each log line. For a request that cannot be decoded, nothing else is
-// known.
+// logConstructor returns a function that adds the webhook's path, and the request's identity if there is one, to each
+// log line. The path is the only context available for a request that cannot be decoded.
 func logConstructor(path string) func(logr.Logger, *admission.Request) logr.Logger {
 	return func(base logr.Logger, req *admission.Request) logr.Logger {
 		base = base.WithValues("path", path)

@@ -19,11 +19,13 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// sizeTimeout fits into responseTimeout after the other lookups and the dry runs, so that a warning cannot cause a refusal.
+// sizeTimeout limits the lookups in checkSize. It fits within responseTimeout after the other lookups and the dry runs,
+// so that computing a warning cannot cause a rejection.
 const sizeTimeout = time.Second
 
-// checkSize compares a new or changed size of a model's engines with its queue and its autoscalers. Their own webhook does
-// not see that change, nor a model that is applied after them. old is nil for a new model.
+// checkSize warns if the number of sequences that a model's engines run at once does not fit the model's request queue
+// or autoscalers. It only checks a new or changed number. The policy webhook makes the same comparison, but does not
+// see a change to the model, or a model that is applied after its policies. old is nil for a new model.
 func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object) []validating.Warning {
 	if now, before := maxsequences.Of(model), maxsequences.Of(old); maps.Equal(now.ByRole, before.ByRole) && maps.Equal(now.Ports, before.Ports) {
 		return nil
@@ -45,7 +47,7 @@ func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object)
 	return validating.ModelSize(model, balancing, byRole)
 }
 
-// balancingOf returns the BackendLBPolicy that applies to a model, or nil.
+// balancingOf returns the BackendLBPolicy that applies to a model, or nil if there is none.
 func balancingOf(ctx context.Context, from client.Reader, model metav1.Object) (*gangwayv1alpha1.BackendLBPolicy, error) {
 	list := &gangwayv1alpha1.BackendLBPolicyList{}
 	if err := from.List(ctx, list, client.InNamespace(model.GetNamespace())); err != nil && !modelautoscalers.IsAbsent(err) {

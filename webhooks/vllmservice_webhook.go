@@ -49,7 +49,8 @@ func (v *vllmServiceValidator) ValidateDelete(context.Context, *aiinfrav1alpha1.
 func (v *vllmServiceValidator) state(ctx context.Context, service *aiinfrav1alpha1.VLLMService, old []podTemplate) validating.ClusterState {
 	templates := v.cluster.inQueue(vllmServiceTemplates(service), service, service.Spec.SchedulerName)
 	pod := templates[0].spec()
-	// Volcano creates the PodGroups of a Deployment itself, by default without the queue of the namespace.
+	// Pass no namespace, because Volcano creates a Deployment's PodGroups itself and by default ignores the namespace's
+	// queue.
 	observed := v.cluster.observeScheduler(ctx, pod.Spec.SchedulerName, "", pod.Annotations)
 	queue := v.cluster.observeKueue(ctx, service, service.Spec.SchedulerName)
 	claim := v.cluster.observeWeightsClaim(ctx, service)

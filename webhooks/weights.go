@@ -17,8 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// weightsClaim is what the cluster says about the claim of a model's weights. The fields are the arguments of
-// validating.WeightsClaim.
+// weightsClaim is the result of looking up the PersistentVolumeClaim that stores a model's weights. Its fields are the
+// arguments of validating.WeightsClaim.
 type weightsClaim struct {
 	model      metav1.Object
 	name       string
@@ -26,7 +26,7 @@ type weightsClaim struct {
 	autoscaler string
 }
 
-// warnings returns none for nil.
+// warnings returns the warnings about the weights' PersistentVolumeClaim. It returns nil if w is nil.
 func (w *weightsClaim) warnings() []validating.Warning {
 	if w == nil {
 		return nil
@@ -34,24 +34,27 @@ func (w *weightsClaim) warnings() []validating.Warning {
 	return validating.WeightsClaim(w.model, w.name, w.claim, w.autoscaler)
 }
 
-// observeWeightsClaim reads beside the other lookups of a request, so that a warning cannot cause a timeout.
+// observeWeightsClaim reads the PersistentVolumeClaim for a model's weights in parallel with the request's other
+// lookups, so that computing a warning cannot cause a timeout.
 func (c *clusterReader) observeWeightsClaim(ctx context.Context, model metav1.Object) <-chan *weightsClaim {
 	observed := make(chan *weightsClaim, 1)
 	go func() { observed <- readWeightsClaim(ctx, c.live, model) }()
 	return observed
 }
 
-// readWeightsClaim returns nil if the model names no claim, or if it cannot be read. live is no cache, because one kubectl
-// apply creates a claim and its model within milliseconds. pending are autoscalers that are not stored yet.
+// readWeightsClaim looks up the PersistentVolumeClaim for a model's weights, and any autoscaler that can add replicas
+// to the model. It returns nil if the model does not name a claim or the lookup fails. live must not be a cache,
+// because a single kubectl apply creates a claim and its model within milliseconds. pending lists autoscalers that have
+// not been stored yet.
 func readWeightsClaim(ctx context.Context, live client.Reader, model metav1.Object, pending ...gangwayv1alpha1.ModelAutoscaler) *weightsClaim {
 	view := modelinfo.Of(model)
 	name := ptr.Deref(view.Weights, workloadv1alpha1.WeightsSpec{}).ClaimName
 	if len(validation.IsDNS1123Subdomain(name)) > 0 {
-		return nil // The model has no weights, or it is rejected for this name.
+		return nil // The model does not name a claim, or validation rejects the name.
 	}
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
-	// The manager may list claims, but not get one.
+	// The manager has permission to list PersistentVolumeClaims, but not to get them.
 	var claims corev1.PersistentVolumeClaimList
 	if err := live.List(ctx, &claims, client.InNamespace(model.GetNamespace()), client.MatchingFields{"metadata.name": name}); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Claim of the weights not checked")

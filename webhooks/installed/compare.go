@@ -1,5 +1,6 @@
-// Package installed compares the webhook configurations in the cluster with the manifests. It changes nothing:
-// the configurations belong to whoever installed Gangway, see docs/admission.md.
+// Package installed detects when the webhook configurations in the cluster differ from Gangway's manifests, which could
+// let invalid objects through. It only reports differences and does not fix them, because the configurations belong to
+// the tool or person that installed Gangway. See docs/admission.md.
 package installed
 
 import (
@@ -16,8 +17,9 @@ import (
 	"github.com/gangway-serving/gangway/config"
 )
 
-// differences describes where the webhooks of a configuration differ from the manifest. It ignores what an
-// installer may change: the Service or URL, caBundle, a longer timeout, and additional webhooks.
+// differences describes how the webhooks in the installed configuration got differ from the manifest want. It ignores
+// what an installer may change: the Service or URL (apart from the path), caBundle, a longer timeout, and additional
+// webhooks.
 func differences(want, got client.Object) []string {
 	existing := map[string]admissionregistrationv1.MutatingWebhook{}
 	for _, w := range config.Webhooks(got) {
@@ -64,16 +66,16 @@ func compare(want, got admissionregistrationv1.MutatingWebhook) []string {
 	return out
 }
 
-// selector returns a canonical form, because the order of requirements and values has no meaning.
+// selector returns a label selector in canonical form, so that comparisons ignore the order of requirements and values.
 func selector(s *metav1.LabelSelector) string {
 	parsed, err := metav1.LabelSelectorAsSelector(ptr.To(ptr.Deref(s, metav1.LabelSelector{})))
 	if err != nil {
-		return err.Error() // the API server rejects invalid selectors
+		return err.Error() // Not expected, because the API server rejects invalid selectors.
 	}
 	return parsed.String()
 }
 
-// pathOf returns the path of the Service, or the URL.
+// pathOf returns the path of a webhook's Service reference, or its whole URL if it does not use a Service.
 func pathOf(c admissionregistrationv1.WebhookClientConfig) string {
 	if c.Service != nil {
 		return ptr.Deref(c.Service.Path, "")

@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/config"
 )
 
-// Monitor reports differences between the webhook configurations and the manifests, when they appear and when
-// they disappear. Its methods are safe for concurrent use.
+// Monitor logs when the installed webhook configurations start or stop differing from the manifests. Its methods are
+// safe for concurrent use.
 type Monitor struct {
 	namespace string
 	logger    logr.Logger
@@ -23,12 +23,13 @@ type Monitor struct {
 	expected  []client.Object
 
 	mu sync.Mutex
-	// found describes the differences of each configuration. It has no entry before the first Observe.
+	// found maps each configuration's name to a description of its differences, or to "" if it matches. The map is
+	// empty until the first call to Observe.
 	found map[string]string
 }
 
-// NewMonitor returns a Monitor for an installation in the given namespace. It calls onChange after the first
-// comparison of a configuration, and when the result changes.
+// NewMonitor returns a Monitor for an installation in the given namespace. The Monitor calls onChange after it first
+// compares a configuration, and whenever the result changes.
 func NewMonitor(namespace string, logger logr.Logger, onChange func(configuration string, differs bool)) (*Monitor, error) {
 	expected, err := config.WebhookConfigurations(namespace)
 	if err != nil {
@@ -68,9 +69,9 @@ func (m *Monitor) Observe(existing []client.Object) {
 	}
 }
 
-// Check is a health check that never makes the Pod unready: without ready Pods, API servers would reject all
-// requests that they still send to the webhooks. It reports differences only if it is called alone, or if the
-// request asks for verbose output, which kubelets do not.
+// Check is a health check that reports the differences without making the Pod unready. Without ready Pods, API servers
+// would reject every request that they still send to the webhooks. Check therefore fails only if it is requested
+// individually or with verbose output, which kubelets do not do.
 func (m *Monitor) Check(req *http.Request) error {
 	alone := strings.Trim(req.URL.Path, "/") != ""
 	if !alone && !req.URL.Query().Has("verbose") {

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// Missing was renamed.
+// Missing returns the error for a Pod whose ModelServing does not exist.
 //
 // Deprecated: Use [OwnerNotFound].
 func Missing(ref *metav1.OwnerReference, namespace string) *field.Error {

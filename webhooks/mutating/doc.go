@@ -1,6 +1,6 @@
-// Package mutating assigns the Pods of a ServingGroup to their gang: it computes the scheduler and the
-// annotations that a Pod must have. The package is pure. The webhooks package looks up the ModelServing;
-// this package checks that the ModelServing controls the Pod.
+// Package mutating assigns a ServingGroup's Pods to their gang, by computing the scheduler and the annotations that
+// each Pod must have. The package is pure: package webhooks looks up the ModelServing, and this package checks that the
+// ModelServing controls the Pod.
 //
-// It sets no defaults of ModelServings and VLLMServices: their schemas contain them all.
+// The package does not set defaults on ModelServings or VLLMServices, because their schemas contain all defaults.
 package mutating

@@ -17,20 +17,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Injection is what the webhook sets on a Pod of a ServingGroup.
+// Injection holds the scheduling settings that the webhook adds to a ServingGroup's Pod.
 type Injection struct {
-	// SchedulerName is the scheduler of the Pod's revision. If it is empty, the Pod keeps its own.
+	// SchedulerName is the scheduler of the Pod's revision. If it is empty, the Pod's schedulerName is left unchanged.
 	SchedulerName string
-	// Annotations assign the Pod to its PodGroup. They are set only for Volcano. For the default
-	// scheduler, Apply and Patch set the schedulingGroup or Kueue's Pod group that the controller has asked for.
+	// Annotations assign the Pod to its PodGroup. They are set only for Volcano. For the default scheduler, Apply and
+	// Patch instead set the schedulingGroup or the Kueue Pod group that the controller requested.
 	Annotations map[string]string
 }
 
-// ForPod returns what the webhook must set on pod, a Pod of ms. It returns an error if the owner
-// reference or the labels of the Pod do not match ms.
+// ForPod returns the settings that the webhook must add to a Pod of ms. It returns an error if the Pod's owner
+// reference or labels do not match ms.
 //
-// The task-spec annotation contains the role. Volcano counts the members of a gang by the role label
-// (subgroups) or by the task (minTaskMember); both give the same numbers.
+// The task-spec annotation contains the role. Volcano counts a gang's Pods either by the role label (subgroups) or by
+// the task (minTaskMember), and both give the same numbers.
 func ForPod(pod *corev1.Pod, ms *workloadv1alpha1.ModelServing) (Injection, *field.Error) {
 	ref, err := Owner(pod)
 	if err != nil {
@@ -43,7 +43,7 @@ func ForPod(pod *corev1.Pod, ms *workloadv1alpha1.ModelServing) (Injection, *fie
 		return Injection{}, err
 	}
 	in := Injection{SchedulerName: ms.Spec.SchedulerName}
-	// A Pod of an earlier revision can have another scheduler.
+	// A Pod of an earlier revision may use a different scheduler than the current spec.
 	if gated := ganginjection.Scheduler(pod); gated != "" {
 		in.SchedulerName = gated
 	} else if pod.Labels[names.LabelRevision] != "" && pod.Spec.SchedulerName != "" {
@@ -80,8 +80,9 @@ func (in Injection) Apply(pod *corev1.Pod) {
 	maps.Copy(pod.Annotations, in.Annotations)
 }
 
-// Patch returns the same changes as a JSON patch. It contains only fields that differ, so that a second
-// call returns no operations. Fields that this version does not know are not changed.
+// Patch returns the changes that Apply would make, as a JSON patch. The patch contains only fields that differ, so it
+// is empty for a Pod that was already patched. It does not affect Pod fields that this version of Gangway does not
+// know.
 func (in Injection) Patch(pod *corev1.Pod) []jsonpatch.JsonPatchOperation {
 	var ops []jsonpatch.JsonPatchOperation
 	gate := in.gate()

@@ -15,16 +15,16 @@ var (
 	labelsPath = field.NewPath("metadata", "labels")
 )
 
-// IsMember returns true if the Pod has both labels by which the webhook configuration selects the Pods
-// of ServingGroups.
+// IsMember reports whether the Pod has both labels that the webhook configuration uses to select the Pods of
+// ServingGroups.
 func IsMember(pod *corev1.Pod) bool {
 	_, hasModelServing := pod.Labels[names.LabelModelServing]
 	_, hasGroup := pod.Labels[names.LabelGroup]
 	return hasModelServing && hasGroup
 }
 
-// Owner returns the controller reference of the Pod. It returns an error if the Pod has no controller,
-// or one that is not a ModelServing. The caller checks that the ModelServing exists.
+// Owner returns the Pod's controller reference. It returns an error if the Pod has no controller, or if the controller
+// is not a ModelServing. The caller must check that the ModelServing exists.
 func Owner(pod *corev1.Pod) (*metav1.OwnerReference, *field.Error) {
 	ref := metav1.GetControllerOf(pod)
 	if ref == nil {

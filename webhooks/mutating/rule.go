@@ -6,16 +6,16 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// Rule is a requirement for Pods that have the labels of a ServingGroup. A Pod that breaks a rule is
-// rejected, so that only Pods of the ModelServing join its gang.
+// Rule is a requirement for Pods that have a ServingGroup's labels. A Pod that violates a rule is rejected, so that
+// only a ModelServing's own Pods can join its gangs.
 type Rule struct {
-	// ID is stable. It is the Origin of the error.
+	// ID is the rule's stable identifier. Errors carry it as their Origin.
 	ID string
 	// Field is the path of the invalid field.
 	Field string
 	// Requirement is the text of the rule, as it appears in the message.
 	Requirement string
-	// Example breaks the rule.
+	// Example describes a Pod that violates the rule.
 	Example string
 	// Fix describes how to correct the Pod.
 	Fix string

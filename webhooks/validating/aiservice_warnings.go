@@ -31,14 +31,15 @@ func aiServiceWarnings(service *gangwayv1alpha1.AIService) []Warning {
 	return warnings
 }
 
-// meantProvider returns the provider with a format of its own that a name resembles, or else the name itself.
+// meantProvider returns "anthropic" or "ollama", the providers with their own API format, if name resembles one of
+// them. Otherwise, it returns name.
 func meantProvider(name string) string {
 	lower := strings.ToLower(clip(name))
 	_, resemblesAnthropic := suggest.Name(lower, []string{aiservice.Anthropic})
 	switch {
 	case strings.Contains(lower, aiservice.Anthropic), lower == "claude", resemblesAnthropic:
 		return aiservice.Anthropic
-	case strings.Contains(lower, aiservice.Ollama): // Typos do not count here, because "llama" is another thing.
+	case strings.Contains(lower, aiservice.Ollama): // Do not match typos here, because "llama" means something else.
 		return aiservice.Ollama
 	}
 	return name

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// chooseRole returns which role to use instead of one that does not exist.
+// chooseRole returns advice for a role name that does not exist. The advice lists the valid roles, and suggests a
+// similar name if there is one.
 func chooseRole(name string, roles []string) string {
 	if best, ok := suggest.Name(name, roles); ok {
 		return fmt.Sprintf("did you mean %q? The roles are %s", clip(best), quotedList(roles))
@@ -16,7 +17,7 @@ func chooseRole(name string, roles []string) string {
 	return "use one of " + quotedList(roles)
 }
 
-// maxListed limits the names in a message.
+// maxListed is the maximum number of names that a message lists.
 const maxListed = 10
 
 func quotedList(names []string) string {

@@ -30,13 +30,14 @@ var (
 )
 
 var (
-	// flagWithSpace matches "--seed 1", and a flag with white space around it.
+	// flagWithSpace matches a flag and its value in one argument, such as "--seed 1", and a flag with leading or
+	// trailing white space.
 	flagWithSpace = regexp.MustCompile(`^--?[A-Za-z][-\w.]*[\s\p{Zs}]|^[\s\p{Zs}]+--[A-Za-z]`)
-	// flagWithMoreFlags matches "--seed=1 --enforce-eager" and "--a,--b". A value that is JSON, quoted or itself a flag
-	// can contain anything.
+	// flagWithMoreFlags matches several flags in one argument, such as "--seed=1 --enforce-eager" or "--a,--b". It does
+	// not match if the first flag's value is JSON, quoted or itself a flag, because such a value can contain anything.
 	flagWithMoreFlags = regexp.MustCompile(`^--?[A-Za-z][-\w.]*(=[^-\s"'{\[]\S*)?[\s,]+--[A-Za-z]`)
 	flagWithDash      = regexp.MustCompile(`^[\x{2010}-\x{2015}\x{2212}]+-?([A-Za-z])`)
-	// word matches one argument of a command line. JSON and quoted texts stay whole.
+	// word matches one argument in a command line, keeping JSON objects and quoted strings whole.
 	word = regexp.MustCompile(`(?s)(\{.*\}|'[^']*'|"[^"]*"|[^\s\p{Zs}])+`)
 )
 
@@ -49,7 +50,7 @@ func containerCommandLineWarnings(containers []corev1.Container, path *field.Pat
 	for i := 0; i < len(containers) && len(warnings) < maxErrors; i++ {
 		c, at := &containers[i], path.Index(i)
 		warnings = append(warnings, commandWarnings(c.Command, at.Child("command"))...)
-		// The script of a shell may split its arguments.
+		// Skip the arguments of a shell, whose script may split them.
 		if !slices.ContainsFunc(c.Command, isShell) {
 			warnings = append(warnings, argumentWarnings(c.Args, at.Child("args"))...)
 		}
@@ -86,7 +87,8 @@ func argumentWarnings(args []string, path *field.Path) []Warning {
 	return warnings
 }
 
-// joinsValues reports whether one argument has several values of a flag.
+// joinsValues reports whether value contains several values for a vLLM flag that expects each value as a separate
+// argument.
 func joinsValues(flag, value string) bool {
 	takesSeveral := slices.Contains(engine.VLLMListFlags, strings.ReplaceAll(flag, "_", "-"))
 	isJSON := strings.Contains(value, "{")
@@ -97,7 +99,8 @@ func joinedArguments(path *field.Path, entry string, meant []string) Warning {
 	return warnJoinedArguments.warn(path, "replace %q with %s", clip(entry), flowList(meant))
 }
 
-// splitArguments returns the first arguments that the author of a command line has meant: enough for a message.
+// splitArguments splits a command line into the arguments that its author intended. It returns only as many arguments
+// as a message needs.
 func splitArguments(line string) []string {
 	words := word.FindAllString(strings.ReplaceAll(clipDetail(line), ",--", " --"), maxListed+1)
 	for i := range words {

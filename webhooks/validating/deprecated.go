@@ -1,6 +1,6 @@
 package validating
 
-// Surroundings was renamed.
+// Surroundings is a deprecated alias of ClusterState.
 //
 // Deprecated: Use [ClusterState].
 type Surroundings = ClusterState

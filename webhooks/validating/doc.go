@@ -1,9 +1,9 @@
-// Package validating contains the rules for ModelServings, VLLMServices and updates of their scale.
+// Package validating contains the admission rules for ModelServings, VLLMServices and updates of their scale, as well
+// as warnings about policies and autoscalers.
 //
-// All functions are pure: the caller passes the state of the cluster as a ClusterState, and equal input gives
-// equal output, including the order. Validation does not stop at the first error, so that the user reads all of
-// them after one kubectl apply. The Origin of each error is the ID of its Rule. The documentation is checked
-// against Rules.
+// All functions are pure: the caller passes in the cluster's state as a ClusterState, and the same input gives the same
+// output in the same order. Validation continues after the first error, so that one kubectl apply shows the user all
+// errors. Each error's Origin is the ID of its Rule. Tests check the documentation against Rules.
 //
-// The detail of an error has the form "rule; fix". Warnings describe what is valid and probably not intended.
+// An error's detail has the form "rule; fix". Warnings describe settings that are valid but probably unintended.
 package validating

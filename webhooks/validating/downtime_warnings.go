@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// A maxSurge alone does not help: a rollout uses up maxUnavailable at once, and does not wait for the additional replica.
+// warnDowntime warns about a rollout that stops all replicas at once. Setting only maxSurge does not help, because a
+// rollout uses up maxUnavailable immediately, without waiting for the surge replica.
 var warnDowntime = newRule(Rule{
 	ID: "rollout-downtime", Effect: Warns, Field: "spec.replicas, spec.template.roles[].replicas",
 	Requirement: "a rollout that stops all replicas simultaneously causes downtime",
@@ -20,20 +21,23 @@ var warnDowntime = newRule(Rule{
 	Fix:         "set maxSurge: 1 and maxUnavailable: 0, if the cluster has the capacity, or use 2 or more replicas with maxUnavailable: 1",
 })
 
-// downtime returns the warning for a number of replicas. settings is the place of their maxSurge and maxUnavailable.
+// downtime returns the downtime warning for a replicas field. settings tells the user where to set the corresponding
+// maxSurge and maxUnavailable.
 func downtime(replicas *field.Path, settings string) Warning {
 	return warnDowntime.warn(replicas,
 		"in %s, set maxSurge: 1 and maxUnavailable: 0 if the cluster has the capacity, or use 2 or more replicas with maxUnavailable: 1", settings)
 }
 
-// stopsAll reports whether a rollout may take all replicas out of service together.
+// stopsAll reports whether a rollout may take all replicas out of service at the same time.
 func stopsAll(limits rollout.Limits, replicas int) bool {
 	return replicas > 0 && limits.Partition == 0 && limits.MaxUnavailable >= replicas
 }
 
-// downtimeWarnings leaves out invalid limits, which are reported as errors.
+// downtimeWarnings warns if a ModelServing's rollout would stop all replicas at once. It skips invalid rollout limits,
+// which are reported as errors.
 func downtimeWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) (warnings []Warning) {
-	// No model gives way to the further replica of a surge, and a model that takes turns is often without Pods anyway.
+	// Skip a model that uses model swapping. Other models do not yield their GPUs to a surge replica, and the model
+	// often has no Pods anyway.
 	if ref := ms.Spec.GatewayRef; ref != nil && modelinfo.UsesSwapping(ref.ScaleToZero) {
 		return nil
 	}
@@ -54,8 +58,9 @@ func downtimeWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) (warn
 	return warnings
 }
 
-// vllmDowntimeWarnings is for those who expect no downtime, because they have a second replica or a maxSurge. A single
-// replica without one is the default, for clusters without a spare GPU, and the type Recreate asks for downtime.
+// vllmDowntimeWarnings warns if a VLLMService's rollout would stop all Pods, although a second replica or a maxSurge
+// suggests that the user expects no downtime. It does not warn about a single replica without maxSurge, which is the
+// default for clusters without a spare GPU, or about the Recreate strategy, which asks for downtime.
 func vllmDowntimeWarnings(v *aiinfrav1alpha1.VLLMService, spec *field.Path) []Warning {
 	if v.Spec.Strategy == nil {
 		return nil

@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// These rules are about weight and fallback, by which the Gateway chooses among several models.
+// These rules cover gatewayRef.weight and gatewayRef.fallback, which control how the Gateway chooses among several
+// models.
 var (
 	ruleFallbackName = newRule(Rule{
 		ID: "fallback-name", Effect: Rejects, Field: "spec.gatewayRef.fallback",
@@ -66,7 +67,8 @@ func validateFallback(s routedNames, path *field.Path) field.ErrorList {
 	return nil
 }
 
-// choiceWarnings looks only at the models of the object's own namespace, so it reveals nothing of others.
+// choiceWarnings warns about a traffic weight, alias or fallback that does not work as intended. It considers only the
+// models in the object's own namespace, so it reveals nothing about other namespaces.
 func choiceWarnings(in route.Input, s routedNames, others []route.Claim, path *field.Path) (warnings []Warning) {
 	if s.weight != nil && len(ptr.Deref(s.aliases, nil)) == 0 {
 		warnings = append(warnings, warnWeightWithoutAliases.warn(path.Child("weight"), "%d has no effect: %s", *s.weight, warnWeightWithoutAliases.Fix))
@@ -75,7 +77,8 @@ func choiceWarnings(in route.Input, s routedNames, others []route.Claim, path *f
 	return slices.Concat(warnings, unsharedWarnings(in, s, team, path), unknownFallbackWarnings(in, s, team, path.Child("fallback")))
 }
 
-// unsharedWarnings is about the names that the object holds. claimWarnings has those that it asks for.
+// unsharedWarnings warns if another model in the namespace lists a name that this model already owns, but the two do
+// not split its traffic. claimWarnings covers the names that this model does not own yet.
 func unsharedWarnings(in route.Input, s routedNames, team []route.Claim, path *field.Path) (warnings []Warning) {
 	own, held := sharedalias.Of(in.Claim()), s.heldNames(in)
 	for i, name := range s.names() {
@@ -94,7 +97,8 @@ func unsharedWarnings(in route.Input, s routedNames, team []route.Claim, path *f
 	return warnings
 }
 
-// unknownFallbackWarnings knows only models. The webhook drops the warning if the HTTPRoute of a user has the name.
+// unknownFallbackWarnings warns if no model in the namespace serves the fallback's name on this host. It does not see
+// user-written HTTPRoutes, so the webhook drops the warning if one of them serves the name.
 func unknownFallbackWarnings(in route.Input, s routedNames, team []route.Claim, path *field.Path) []Warning {
 	hasName := func(c route.Claim) bool {
 		return slices.Contains(c.Models, s.fallback) && route.HostCovers(c.Ref.Host, in.Ref.Host)

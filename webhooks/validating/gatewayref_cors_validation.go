@@ -38,7 +38,7 @@ var (
 	})
 )
 
-// corsOrigin is the pattern of the Gateway API, with the port as its last group.
+// corsOrigin is the Gateway API's pattern for a CORS origin. Its only capture group is the port.
 var corsOrigin = regexp.MustCompile(`^https?://(?:(?:\*\.)?(?:[a-zA-Z0-9-]+\.)*[a-zA-Z0-9-]+|\*)(?::([0-9]{1,5}))?$`)
 
 var corsMethods = []string{
@@ -46,7 +46,7 @@ var corsMethods = []string{
 	http.MethodOptions, http.MethodConnect, http.MethodTrace,
 }
 
-// validateCORS rejects all that the CRD of the HTTPRoute would.
+// validateCORS validates gatewayRef.cors. It rejects the settings that the HTTPRoute CRD would reject later.
 func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field.ErrorList) {
 	if c == nil {
 		return nil
@@ -82,8 +82,8 @@ func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field
 	return append(errs, notNegative(int64(c.MaxAge), path.Child("maxAge"))...)
 }
 
-// corsWarnings warns if credentials are allowed for all origins. Browsers refuse credentials with "*", but that does not protect the
-// model, because the Gateway responds with the page's own origin.
+// corsWarnings warns if credentials are allowed for all origins. Browsers reject credentials with "*", but that does
+// not protect the model, because the Gateway responds with the page's own origin.
 func corsWarnings(c *workloadv1alpha1.GatewayCORS) []Warning {
 	if c == nil || !c.AllowCredentials || !slices.ContainsFunc(c.AllowOrigins, corsorigins.MatchesEveryHost) {
 		return nil
@@ -91,7 +91,7 @@ func corsWarnings(c *workloadv1alpha1.GatewayCORS) []Warning {
 	return []Warning{warnCORSCredentials.warn(field.NewPath("spec", "gatewayRef", "cors", "allowCredentials"), "%s", warnCORSCredentials.Fix)}
 }
 
-// engineCORSWarnings is corsWarnings for the flags of vLLM, which allows all origins by default.
+// engineCORSWarnings warns if vLLM's own flags allow credentials for all origins. vLLM allows all origins by default.
 func engineCORSWarnings(s server) []Warning {
 	flag, allowsCredentials := s.Last("--allow-credentials")
 	if s.Engine != engine.VLLM || !allowsCredentials || s.IsHeadless {
@@ -105,7 +105,7 @@ func engineCORSWarnings(s server) []Warning {
 	return []Warning{warnCORSCredentials.warn(s.pathOf(flag), "list the origins in --allowed-origins, or remove --allow-credentials, which API keys do not need")}
 }
 
-// originFix returns how to correct an origin, or "" for a valid one.
+// originFix returns advice on how to correct a CORS origin, or "" if the origin is valid.
 func originFix(entry string) string {
 	if isOrigin(entry) {
 		return ""
@@ -124,8 +124,8 @@ func originFix(entry string) string {
 	return "use a form such as \"https://*.example.com\" or \"http://localhost:3000\""
 }
 
-// likelyScheme returns the scheme of a page whose address was written without one. Development servers on localhost or on an IP
-// address rarely have a certificate.
+// likelyScheme guesses the URL scheme of a web page whose address was written without one. Development servers on
+// localhost or on an IP address rarely have a certificate.
 func likelyScheme(address string) string {
 	u, err := url.Parse("//" + strings.ToLower(address))
 	if err != nil || u.Port() == "443" {

@@ -95,8 +95,8 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 		corsWarnings(modelinfo.Of(v).GatewayRef.CORS), unreachedRanksWarnings(s, vllmServer(&v.Spec)))
 }
 
-// validateGateway validates a gatewayRef against the Gateway. If validateRef finds errors in the fields
-// themselves, the Gateway is not considered.
+// validateGateway validates a model's gatewayRef against the Gateway that it names and the other models on its host. It
+// skips these checks if validateRef finds errors in the reference's own fields.
 func validateGateway(model modelinfo.View, in route.Input, s ClusterState) (field.ErrorList, []Warning) {
 	ref, models := model.GatewayRef, servedBy(model)
 	path := field.NewPath("spec", "gatewayRef")
@@ -150,7 +150,8 @@ func missingGateway(r route.Resolution, s ClusterState, path *field.Path, value 
 	return nil, []Warning{warnGatewayMissing.warn(path, "%s; Gangway creates the HTTPRoute as soon as it exists", clipDetail(r.Message))}
 }
 
-// validateHostname is called even if the reference has another error, so that the response contains both.
+// validateHostname checks that the model's host matches the listener's hostname. It also runs if the listener does not
+// allow the route, so that the response contains both errors.
 func validateHostname(r route.Resolution, host string, path *field.Path) field.ErrorList {
 	if r.Listener == nil || r.Listener.Hostname == nil {
 		return nil
@@ -170,8 +171,8 @@ func describeHosts(hostname string) string {
 	return fmt.Sprintf("%q", clip(hostname))
 }
 
-// claimants describes the objects with the same host. It says nothing of objects in other namespaces, which the requester
-// may not be allowed to read.
+// claimants names, for use in a message, one of the models that use the same host. It does not name a model in another
+// namespace, which the requester may not be allowed to read.
 func claimants(claims []route.Claim, namespace string) string {
 	for _, c := range claims {
 		if c.Owner.Namespace == namespace {

@@ -19,7 +19,8 @@ var warnIdleRole = newRule(Rule{
 	Fix:         "set prefillDecode, set gatewayRef.role to a router role, or remove the idle role",
 })
 
-// idleRoleWarnings warns of roles for prefill and decode that nothing connects. ms is the written model as the plugins complete it.
+// idleRoleWarnings warns if a model has prefill and decode roles that nothing connects, so that one of them stays idle.
+// written is the model as the user wrote it, and ms is the same model after the engine plugins have expanded it.
 func idleRoleWarnings(ms, written *workloadv1alpha1.ModelServing, s ClusterState) []Warning {
 	ref, prefill, decode := ms.Spec.GatewayRef, roleNamedFor(ms, string(engine.Prefill)), roleNamedFor(ms, string(engine.Decode))
 	if ref == nil || ref.PrefillDecode != nil || prefill == nil || decode == nil || prefill == decode || roleNamedFor(ms, "router") != nil {
@@ -32,7 +33,7 @@ func idleRoleWarnings(ms, written *workloadv1alpha1.ModelServing, s ClusterState
 	case front == decode.Name && ref.Role == "":
 		idle = prefill
 	default:
-		return nil // Another role gets the requests and may pass them on, or the user has chosen decode alone.
+		return nil // Either another role gets the requests and may forward them, or the user chose to use only decode.
 	}
 	model := engine.ModelOf(ms)
 	if ptr.Deref(idle.Replicas, 1) == 0 || !servesAlone(model, prefill) || !servesAlone(model, decode) {
@@ -45,7 +46,8 @@ func idleRoleWarnings(ms, written *workloadv1alpha1.ModelServing, s ClusterState
 	return []Warning{warnIdleRole.warn(prefillDecodePath, "all requests go to %q, and the %q Pods stay idle: %s", clip(engine.RequestRole(ms)), clip(idle.Name), ways)}
 }
 
-// roleNamedFor returns the role with a name, or else the first one whose name contains it, such as "decoder". It can be nil.
+// roleNamedFor returns the role named task, or else the first role whose name contains task, such as "decoder" for
+// "decode". It returns nil if there is none.
 func roleNamedFor(ms *workloadv1alpha1.ModelServing, task string) *workloadv1alpha1.Role {
 	if role, _ := findRole(ms, task); role != nil {
 		return role
@@ -57,7 +59,8 @@ func roleNamedFor(ms *workloadv1alpha1.ModelServing, task string) *workloadv1alp
 	return nil
 }
 
-// servesAlone reports whether a role is known to run an engine that could hand requests over, and is not told to.
+// servesAlone reports whether a role is known to run an engine that supports prefill/decode disaggregation, but without
+// the flags that enable it.
 func servesAlone(model engine.Model, role *workloadv1alpha1.Role) bool {
 	server := model.Entry(role)
 	if server.Engine == nil || server.Engine.Protocol == "" || !server.ShowsAllFlags() {
@@ -66,7 +69,7 @@ func servesAlone(model engine.Model, role *workloadv1alpha1.Role) bool {
 	return !mayHandOver(role, server.Engine.Protocol, engine.Prefill) && !mayHandOver(role, server.Engine.Protocol, engine.Decode)
 }
 
-// howToConnect returns all edits after which the Gateway calls both roles.
+// howToConnect returns advice that lists the edits needed for the Gateway to call both the prefill and the decode role.
 func howToConnect(written *workloadv1alpha1.ModelServing, e *engine.Engine, prefill, decode string) string {
 	settings := "protocol: " + string(e.Protocol)
 	if prefill != string(engine.Prefill) {

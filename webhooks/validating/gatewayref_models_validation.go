@@ -63,10 +63,11 @@ var (
 	})
 )
 
-// maxNames limits models and aliases together, which an HTTPRoute must have room for.
+// maxNames limits the total number of models and aliases in a gatewayRef, because they must all fit into one HTTPRoute.
 const maxNames = 64
 
-// routedNames has the names in a gatewayRef of either kind, and status.host.
+// routedNames holds the model names, aliases, traffic weight and fallback from the gatewayRef of a ModelServing or
+// VLLMService, along with the model's status.host.
 type routedNames struct {
 	models, aliases *[]string
 	weight          *int32
@@ -79,7 +80,8 @@ func servedBy(model modelinfo.View) routedNames {
 	return routedNames{ref.Models, ref.Aliases, ref.Weight, ref.Fallback, model.Host}
 }
 
-// heldNames returns the names that the object has on the host that it asks for now.
+// ownedNames returns the model names that, according to its status, the object already owns on the host in its current
+// gatewayRef.
 func (s routedNames) heldNames(in route.Input) []string {
 	if s.held == nil || in.Tenure.Joining {
 		return nil
@@ -91,7 +93,8 @@ func (s routedNames) names() []string {
 	return slices.Concat(ptr.Deref(s.models, nil), ptr.Deref(s.aliases, nil))
 }
 
-// field returns the place of an entry of names, and its rule.
+// field returns the field path and the validation rule for entry i of s.names(), which is either a model name or an
+// alias.
 func (s routedNames) field(i int, path *field.Path) (*field.Path, *Rule) {
 	if models := len(ptr.Deref(s.models, nil)); i >= models {
 		return path.Child("aliases").Index(i - models), ruleRefAliases
@@ -135,14 +138,16 @@ func validateAllowedNamespaces(in route.Input, path *field.Path) (errs field.Err
 	return errs
 }
 
-// claimWarnings describes the conflicts with the objects whose hosts overlap. What the object holds already is none.
+// claimWarnings warns about conflicts with other models whose hosts overlap with this model's host. Names that the
+// model already owns do not count as conflicts.
 func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *field.Path) (warnings []Warning) {
 	namespace, all, held := in.Owner.Namespace, s.names(), s.heldNames(in)
 	isNew := func(name string) bool { return !slices.Contains(held, name) }
 	if len(all) == 0 && !isNew("*") || len(all) > 0 && !slices.ContainsFunc(all, isNew) {
 		return nil
 	}
-	// A default also competes with the models of a wider host, whose requests it would get.
+	// A host's default model (one without gatewayRef.models) also competes with the models on a wider wildcard host,
+	// because it would receive their requests.
 	isWider := func(c route.Claim) bool { return slices.Contains(hostpattern.Wildcards(in.Ref.Host), c.Ref.Host) }
 	rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return len(c.Models) > 0 && !isWider(c) })
 	owners := hostOwners(in, others)
@@ -159,7 +164,8 @@ func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *fi
 	if needsPermission {
 		return []Warning{warnHostNotShared.warn(path.Child("host"), "%s, or use another host", ask)}
 	}
-	// What a namespace lists without permission is no conflict, and no business of this one.
+	// Ignore namespaces that no host owner has allowed. Their names cause no conflict, and should not be revealed to
+	// this namespace.
 	others = slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
 		return !slices.ContainsFunc(owners, func(owner route.Claim) bool { return owner.Allows(c.Owner.Namespace) })
 	})
@@ -175,7 +181,8 @@ func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *fi
 	return warnings
 }
 
-// takenNameFix is about the rival that claimants names.
+// takenNameFix returns advice for a model name that another model already lists. The advice refers to the same
+// competing model that claimants names.
 func takenNameFix(own sharedalias.Offer, rivals []route.Claim, name string) string {
 	fix, rival := "use another name", rivals[0]
 	if i := slices.IndexFunc(rivals, func(c route.Claim) bool { return c.Owner.Namespace == own.Namespace }); i >= 0 {
@@ -187,10 +194,10 @@ func takenNameFix(own sharedalias.Offer, rivals []route.Claim, name string) stri
 	return fix
 }
 
-// hostOwners returns the owner of each host that overlaps with that of the object.
+// hostOwners returns the model that owns each host that overlaps with this model's host.
 func hostOwners(in route.Input, others []route.Claim) (owners []route.Claim) {
 	all := slices.Clone(others)
-	if !in.Owner.Created.IsZero() { // An object that is not stored yet is the youngest.
+	if !in.Owner.Created.IsZero() { // An object that is not stored yet is the newest, so it cannot be the owner.
 		all = append(all, in.Claim())
 	}
 	seen := sets.New[string]()

@@ -11,7 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// The limits of an HTTPRoute. Gateway API 1.1 has 16 rules of 8 matches, and later versions limit their sum to the same number.
+// These are the limits of an HTTPRoute. Gateway API 1.1 allows 16 rules with 8 matches each, and later versions limit
+// the total to the same 128 matches.
 const (
 	maxMatches    = 128
 	maxPathLength = 1024
@@ -32,8 +33,8 @@ var (
 	})
 )
 
-// plainPath has the characters of the Gateway API, but not *. Only what needs an escape has one: data planes compare
-// a path after they have removed the others.
+// plainPath matches the characters that the Gateway API allows in a path, except for *. It accepts percent-escapes only
+// for spaces and non-ASCII bytes, because data planes decode unnecessary escapes before they compare a path.
 var plainPath = regexp.MustCompile(`^([-A-Za-z0-9/._~!$&'()+,;=:@]|%20|%[89A-F][0-9A-F])+$`)
 
 func validatePaths(paths *[]string, models int, path *field.Path) (errs field.ErrorList) {
@@ -63,7 +64,8 @@ func validatePaths(paths *[]string, models int, path *field.Path) (errs field.Er
 	return errs
 }
 
-// pathFix returns what is wrong with an entry and how to correct it, or "".
+// pathFix explains what is wrong with an entry in gatewayRef.paths and how to correct it. It returns "" for a valid
+// entry.
 func pathFix(entry string) string {
 	var reason string
 	switch {
@@ -96,14 +98,15 @@ func hasEmptyOrDotSegment(entry string) bool {
 	return strings.Contains(entry, "//") || strings.Contains(entry+"/", "/./") || strings.Contains(entry+"/", "/../")
 }
 
-// guessPath returns the valid entry that was probably meant, or "". It is never "/", which would open the operator paths.
+// guessPath returns the valid path prefix that the user probably meant, or "". It never suggests "/", which would
+// expose the operator paths (the engine's administrative endpoints).
 func guessPath(entry string) string {
 	entry = strings.TrimSpace(entry)
 	if _, rest, isURL := strings.Cut(entry, "://"); isURL {
 		_, entry, _ = strings.Cut(rest, "/")
 	}
 	if end := strings.IndexAny(entry, "*{?#"); end >= 0 {
-		entry = strings.TrimSuffix(entry[:end], ".") // As in the regular expression /v1/.*
+		entry = strings.TrimSuffix(entry[:end], ".") // Drop the dot of a regular expression such as /v1/.*
 	}
 	decoded, err := url.PathUnescape(entry)
 	guess := (&url.URL{Path: gopath.Clean("/" + decoded)}).EscapedPath()

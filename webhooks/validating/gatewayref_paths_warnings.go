@@ -41,11 +41,11 @@ var (
 	})
 )
 
-// exposure is what decides the warnings about the paths of a model.
+// exposure holds the settings that determine which of an engine's HTTP paths clients can reach through the Gateway.
 type exposure struct {
 	paths                            *[]string
 	hasModels, removesTransferParams bool
-	// servers are the containers of the Pods that get requests.
+	// servers are the containers of the Pods that receive requests.
 	servers []corev1.Container
 }
 
@@ -86,13 +86,15 @@ func (e exposure) outranksModels(others []route.Claim) bool {
 	return isNarrowDefault && slices.ContainsFunc(others, func(c route.Claim) bool { return len(c.Models) > 0 })
 }
 
-// coversAdapterPaths reports whether a prefix opens them although the user has not asked for it.
+// coversAdapterPaths reports whether the /v1 prefix exposes vLLM's endpoints for loading LoRA adapters, although the
+// user did not explicitly list them.
 func (e exposure) coversAdapterPaths() bool {
 	asked := slices.Contains(*e.paths, routerules.AllPaths) || slices.Contains(*e.paths, "/v1/load_lora_adapter")
 	return !asked && (slices.Contains(*e.paths, "/v1") || slices.Contains(*e.paths, "/v1/"))
 }
 
-// openPrefix returns the flag or variable that gives an engine a prefix below which all paths are forwarded, or "".
+// openPrefix returns the name of a flag or environment variable that moves the engine's endpoints under a path prefix
+// that the route forwards entirely. It returns "" if there is none.
 func (e exposure) openPrefix() string {
 	for i := range e.servers {
 		text := commandline.Text(&e.servers[i])
@@ -109,14 +111,16 @@ func (e exposure) openPrefix() string {
 	return ""
 }
 
-// forwardsAllBelow does not count the entry "/", with which the user asks for the operator paths.
+// forwardsAllBelow reports whether the route forwards every path under prefix. It ignores the entry "/", with which the
+// user deliberately exposes the operator paths.
 func (e exposure) forwardsAllBelow(prefix string) bool {
 	return e.paths == nil || slices.ContainsFunc(*e.paths, func(listed string) bool {
 		return listed != routerules.AllPaths && strings.HasPrefix(prefix+"/", strings.TrimSuffix(listed, "/")+"/")
 	})
 }
 
-// hasVLLMKey leaves out SGLang and llama.cpp. They have the same flag, and it guards all that runs their model.
+// hasVLLMKey reports whether a container sets vLLM's API key. It ignores SGLang and llama.cpp, which have the same
+// --api-key flag but protect all their inference endpoints with it.
 func (e exposure) hasVLLMKey() bool {
 	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool {
 		text := commandline.Text(&c)

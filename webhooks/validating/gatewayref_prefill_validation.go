@@ -99,7 +99,8 @@ func validatePrefillDecode(ms *workloadv1alpha1.ModelServing) (errs field.ErrorL
 	return errs
 }
 
-// mayHandOver reports whether a role has the flag for its phase. A file with flags may have any of them.
+// mayTransferKVCache reports whether a role has the engine flag that enables KV cache transfer for the given phase. It
+// also returns true if the role uses a configuration file, which may contain any flag.
 func mayHandOver(role *workloadv1alpha1.Role, protocol workloadv1alpha1.PrefillDecodeProtocol, phase engine.Phase) bool {
 	return slices.ContainsFunc(role.EntryTemplate.Spec.Containers, func(c corev1.Container) bool {
 		text := commandline.Text(&c)
@@ -155,12 +156,13 @@ func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (w
 	return warnings
 }
 
-// sideChannelWarnings warns if an update names running prefill Pods that cannot be used.
+// sideChannelWarnings warns if an update enables prefillDecode for running vLLM prefill Pods that lack the side channel
+// host variable, and therefore cannot be used until they are replaced.
 func sideChannelWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 	now, before := prefilldecode.Of(ms), prefilldecode.Of(old)
 	hadVariable := before.Protocol == workloadv1alpha1.ProtocolVLLM && (now.PrefillRole == before.PrefillRole || now.PrefillRole == before.DecodeRole)
 	if source := engineplugin.SourceOf(ms); source != nil && source.PluginOf(now.PrefillRole) != "" {
-		return nil // The plugin puts the variable into the template, so a rollout replaces the Pods.
+		return nil // The engine plugin adds the variable to the template, so a rollout replaces the Pods.
 	}
 	running, _ := findRole(old, now.PrefillRole)
 	if hadVariable || running == nil || !mayHandOver(running, now.Protocol, engine.Prefill) || !engine.LacksSideChannel(ms, &running.EntryTemplate.Spec) {

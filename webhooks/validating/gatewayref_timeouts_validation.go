@@ -32,7 +32,7 @@ var (
 	})
 )
 
-// gatewayDuration is the format of the Gateway API.
+// gatewayDuration matches the Gateway API's duration format.
 var gatewayDuration = regexp.MustCompile(`^(\d{1,5}(h|m|s|ms)){1,4}$`)
 
 func validateTimeouts(t *gatewayv1.HTTPRouteTimeouts, path *field.Path) (errs field.ErrorList) {

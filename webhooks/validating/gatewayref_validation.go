@@ -81,7 +81,8 @@ func validateRef(ref *workloadv1alpha1.GatewayReference, path *field.Path) field
 	return errs
 }
 
-// gatewayNameFix returns how to correct a name that no Gateway can have. kubectl gangway prints Gateways as NAMESPACE/NAME.
+// gatewayNameFix returns advice for an invalid Gateway name. It recognizes NAMESPACE/NAME, because kubectl gangway
+// prints Gateways in that form.
 func gatewayNameFix(written string) string {
 	namespace, name, hasSlash := strings.Cut(written, "/")
 	switch {
@@ -94,7 +95,7 @@ func gatewayNameFix(written string) string {
 	}
 }
 
-// validateCommonRef validates the fields that the gatewayRefs of both kinds have in common.
+// validateCommonRef validates the gatewayRef fields that ModelServing and VLLMService have in common.
 func validateCommonRef(model modelinfo.View, path *field.Path) field.ErrorList {
 	in, _ := route.For(model.Object)
 	ref, models := model.GatewayRef, servedBy(model)
@@ -104,7 +105,7 @@ func validateCommonRef(model modelinfo.View, path *field.Path) field.ErrorList {
 		validateCORS(ref.CORS, path.Child("cors")))
 }
 
-// hostFix returns how to correct a host that is not a DNS name, or "" for a DNS name.
+// hostFix returns advice on how to correct a host that is not a valid DNS name, or "" if the host is valid.
 func hostFix(host string) string {
 	bare := host
 	if _, rest, ok := strings.Cut(bare, "://"); ok {
@@ -135,7 +136,8 @@ func hostFix(host string) string {
 	}
 }
 
-// unsupportedPart explains which part of a URL or address must be removed.
+// unsupportedPart explains why the scheme, path or port in host must be removed. It returns "" if host has none of
+// them.
 func unsupportedPart(host string) string {
 	switch {
 	case strings.Contains(host, "://"):
@@ -149,7 +151,7 @@ func unsupportedPart(host string) string {
 	}
 }
 
-// isHost returns true for a valid Hostname of an HTTPRoute.
+// isHost reports whether host is a valid hostname for an HTTPRoute.
 func isHost(host string) bool {
 	name := strings.TrimPrefix(host, "*.")
 	if len(validation.IsDNS1123Subdomain(name)) > 0 || len(host) > validation.DNS1123SubdomainMaxLength {
@@ -166,7 +168,7 @@ func isHost(host string) bool {
 	return true
 }
 
-// validateRefTarget validates the role and the port that get the traffic.
+// validateRefTarget validates the role and the port to which a gatewayRef sends traffic.
 func validateRefTarget(ms *workloadv1alpha1.ModelServing, path *field.Path) field.ErrorList {
 	ref := ms.Spec.GatewayRef
 	roles := roleNames(ms)

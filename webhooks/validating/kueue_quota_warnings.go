@@ -22,8 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// These rules warn before Kueue's policy can make a model lose its quota. They assume Kueue's default configuration, and that a job will be
-// waiting, because admission can know neither.
+// These rules warn about settings with which Kueue's policies can make a model lose its quota. They assume that Kueue
+// has its default configuration and that a job will be waiting for the quota, because admission cannot check either.
 var (
 	warnKueueTimeout = newRule(Rule{
 		ID: "kueue-shared-timeout", Effect: Warns, Field: "spec.template.roles[].replicas",
@@ -52,7 +52,8 @@ var (
 	})
 )
 
-// quotaWarnings returns the warnings for a model that is submitted to Kueue. old is nil for a new model.
+// quotaWarnings warns about the ways in which a model that is submitted to Kueue could lose its quota. old is nil for a
+// new model.
 func quotaWarnings(model, old *queuedModel, s ClusterState) []Warning {
 	var before metav1.Object
 	if old != nil {
@@ -74,8 +75,10 @@ func quotaWarnings(model, old *queuedModel, s ClusterState) []Warning {
 	return slices.Concat(sharedTimeoutWarnings(ms, admitted), rolloutQuotaWarnings(ms, oldMS), topologyScaleDownWarnings(ms, oldMS, admitted))
 }
 
-// sharedRole returns the index of a required role with several replicas, or -1. Such a role keeps serving while one Pod of the main
-// Workload is not Ready, so a timeout would evict healthy replicas. isOnlyRole is true if no other role is in that Workload.
+// sharedRole returns the index of the first role that the gang requires and that has several replicas, or -1 if there
+// is none or the gang requires fewer than two replicas in total. Such a role keeps serving while one Pod of the group's
+// main Kueue Workload is not Ready, so Kueue's timeout would evict healthy replicas. isOnlyRole is true if that
+// Workload contains no other role.
 func sharedRole(ms *workloadv1alpha1.ModelServing) (index int, isOnlyRole bool) {
 	index, total, roles := -1, 0, 0
 	for i := range ms.Spec.Template.Roles {
@@ -98,7 +101,7 @@ func sharedTimeoutWarnings(ms *workloadv1alpha1.ModelServing, admitted []kueue.W
 	index, isOnlyRole := sharedRole(ms)
 	switch {
 	case index < 0:
-		// A Workload cannot be split, so running groups keep the one that they were admitted with.
+		// A Kueue Workload cannot be split, so running groups keep the Workload that they were admitted with.
 		index = slices.IndexFunc(roles, func(r workloadv1alpha1.Role) bool {
 			return ptr.Deref(r.Replicas, 1) > 1 && kueue.MostReplicas(admitted, r.Name) > 1
 		})
@@ -136,7 +139,8 @@ func topologyScaleDownWarnings(ms, old *workloadv1alpha1.ModelServing, admitted 
 	return nil
 }
 
-// isStarted reports whether a model has replicas that an update could stop. A manifest without a status is assumed to have them.
+// isStarted reports whether a model has running replicas that an update could stop. A manifest without a status is
+// assumed to be running, unless it has zero replicas.
 func isStarted(replicas *int32, serving int32, conditions []metav1.Condition) bool {
 	c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionGangSchedulingReady)
 	isQueued := serving == 0 && c != nil && c.Reason == workloadv1alpha1.ReasonWaitingForQuota
@@ -147,7 +151,7 @@ func rolloutQuotaWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 	if !isStarted(old.Spec.Replicas, old.Status.ServingReplicas, old.Status.Conditions) || ptr.Deref(ms.Spec.Replicas, 1) == 0 {
 		return nil
 	}
-	// The status covers earlier edits that have not reached all replicas yet.
+	// The status accounts for earlier edits that have not reached all replicas yet.
 	needsNewQuota := kueue.NeedsNewQuota(old.Status.Conditions)
 	after, before := revision.TemplateOf(ms), revision.TemplateOf(old)
 	byRole := rollout.IsRoleRollingUpdate(&ms.Spec)
@@ -174,8 +178,8 @@ func rolloutQuotaWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 	return nil
 }
 
-// admittedReplicas returns how many replicas of a role every ServingGroup has quota for. A group that requires more than it has
-// queues as a whole once its last replica has stopped.
+// admittedReplicas returns how many replicas of a role every ServingGroup has Kueue quota for. A group that requires
+// more quota than it has must queue again as a whole once its last replica has stopped.
 func admittedReplicas(ms *workloadv1alpha1.ModelServing, name string) int {
 	role, _ := findRole(ms, name)
 	if role == nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// These rules apply only with kueue.enabled, and only to a model that has the queue label.
+// These rules apply only if kueue.enabled is set, and only to models that have Kueue's queue label.
 var (
 	ruleKueueVolcano = newRule(Rule{
 		ID: "kueue-volcano", Effect: Rejects, Field: "spec.schedulerName",
@@ -48,14 +48,15 @@ var (
 	})
 )
 
-// queuedModel is what the rules for Kueue need to know about either kind of model.
+// queuedModel is the view of a ModelServing or VLLMService that the Kueue rules need.
 type queuedModel struct {
 	metav1.Object
 	schedulerName string
-	// validatePods returns the errors in the model's Pods.
+	// validatePods checks the model's Pod settings against the Kueue rules.
 	validatePods func() field.ErrorList
 	normalize    pathNormalizer
-	// podQueue is the queue in a VLLMService's spec.labels, which works without Gangway's integration.
+	// podQueue is the Kueue queue named in a VLLMService's spec.labels. That label goes directly on the Pods, so it
+	// works without Gangway's Kueue integration.
 	podQueue string
 }
 
@@ -80,7 +81,8 @@ func (m *queuedModel) isBesideVolcano() bool {
 	return kueue.QueueOf(m) != "" && m.schedulerName == names.SchedulerVolcano
 }
 
-// validateKueue returns the errors that a request introduces, and the other errors as warnings. old is nil for a new model.
+// validateKueue checks a model against the Kueue rules. It returns the errors that the request introduces, and turns
+// errors that the old version already had into warnings. old is nil for a new model.
 func validateKueue(m, old *queuedModel, s ClusterState) (field.ErrorList, []Warning) {
 	switch {
 	case s.Kueue == nil || !s.Kueue.Enabled:
@@ -94,7 +96,8 @@ func validateKueue(m, old *queuedModel, s ClusterState) (field.ErrorList, []Warn
 	}
 }
 
-// kueueUpdate validates an update. One that changes neither the spec nor Kueue's labels does not repeat the warnings.
+// kueueUpdate checks an update against the Kueue rules. It does not repeat the warnings from kueueWarnings if neither
+// the spec nor Kueue's labels change.
 func kueueUpdate(m, old *queuedModel, isSameSpec bool, s ClusterState) (field.ErrorList, []Warning) {
 	errs, warnings := validateKueue(m, old, s)
 	if isSameSpec && kueue.ChangedLabel(m, old) == "" {
@@ -151,7 +154,8 @@ func validateQueuedTemplate(ms *workloadv1alpha1.ModelServing, t *workloadv1alph
 	return errs
 }
 
-// reservedKueueLabels accepts a copy of the model's own queue and priority class, because tools often repeat labels in Pod templates.
+// reservedKueueLabels rejects the Kueue labels that Gangway sets itself in a Pod template. It accepts a copy of the
+// model's own queue and priority class, because tools often repeat labels in Pod templates.
 func reservedKueueLabels(model metav1.Object, labels map[string]string, path *field.Path) (errs field.ErrorList) {
 	for _, key := range kueue.ReservedLabels {
 		switch value, isSet := labels[key]; {

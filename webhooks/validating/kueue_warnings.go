@@ -57,12 +57,14 @@ var (
 	})
 )
 
-// usesKueue reports whether Kueue admits the Pods of a ModelServing. A caller that cannot know assumes that the label takes effect.
+// usesKueue reports whether Kueue admits a ModelServing's Pods. If it is unknown whether the Kueue integration is
+// enabled, usesKueue assumes that it is.
 func usesKueue(ms *workloadv1alpha1.ModelServing, s ClusterState) bool {
 	return kueue.Scheduler{Enabled: s.Kueue == nil || s.Kueue.Enabled}.FormsGangs(ms, ms.Spec.SchedulerName)
 }
 
-// kueueWarnings is for a new model, or an update that changes the spec or Kueue's labels. old is nil for a new model.
+// kueueWarnings returns the Kueue warnings for a new model, or for an update that changes the spec or Kueue's labels.
+// old is nil for a new model.
 func kueueWarnings(m, old *queuedModel, s ClusterState) (warnings []Warning) {
 	queue, path := kueue.QueueOf(m), labelPath(kueue.LabelQueue)
 	// If s.Kueue is nil, it is unknown whether the integration is enabled, so assume that the queue label takes effect.
@@ -98,7 +100,7 @@ func switchesFromOrToVolcano(m, old *queuedModel) bool {
 	return isModelServing && (m.schedulerName == names.SchedulerVolcano) != (old.schedulerName == names.SchedulerVolcano)
 }
 
-// replaceRunningReplicas says how to apply a change of Kueue's labels to the running replicas.
+// replaceRunningReplicas returns advice on how to apply changed Kueue labels to the running replicas.
 func replaceRunningReplicas(m, old *queuedModel) string {
 	text := "to replace them now, run " + kueue.RestartCommand(m.Object)
 	_, isVLLMService := m.Object.(*aiinfrav1alpha1.VLLMService)
@@ -122,7 +124,8 @@ func missingKueueObjects(m *queuedModel, s ClusterState) (warnings []Warning) {
 		warnings = append(warnings, warnKueuePriorityClass.warn(labelPath(kueue.LabelPriorityClass),
 			"create WorkloadPriorityClass %q, or choose one from kubectl get workloadpriorityclasses", m.GetLabels()[kueue.LabelPriorityClass]))
 	}
-	// Kueue's Pod webhooks are named mpod.kb.io and vpod.kb.io. A Pod that one of them denies has a Rejection instead.
+	// Kueue's Pod webhooks are named mpod.kb.io and vpod.kb.io. If one of them denies a Pod, the message is in
+	// Rejection instead of NotChecked.
 	if slices.ContainsFunc(s.PodTemplates, func(r PodTemplateResult) bool { return strings.Contains(r.NotChecked, `pod.kb.io": failed to call`) }) {
 		warnings = append(warnings, warnKueueDown.warn(path, "%s", warnKueueDown.Fix))
 	}

@@ -17,7 +17,7 @@ var warnListInString = newRule(Rule{
 	Fix:         "write each value as a separate entry",
 })
 
-// listItems splits a text at the characters with which people write a list in one line.
+// listItems splits text at the separators that people use to write a list on one line, such as commas and spaces.
 func listItems(text string) []string {
 	return strings.FieldsFunc(strings.Trim(text, "[]"), func(r rune) bool {
 		return strings.ContainsRune(`,;|"'`, r) || unicode.IsSpace(r)
@@ -58,7 +58,7 @@ func modelNameWarnings(name string, path *field.Path) []Warning {
 			"and list the others in gatewayRef.aliases", clip(name))}
 }
 
-// flowList returns a list as it can be pasted into a manifest. A long list is cut.
+// flowList formats items as a YAML flow sequence that the user can paste into a manifest. It truncates a long list.
 func flowList(items []string) string {
 	var quoted []string
 	for _, item := range items[:min(len(items), maxListed)] {

@@ -92,13 +92,14 @@ var (
 	})
 )
 
-// engineRole is a role in the scope of the plugin vllm or sglang, as the user wrote it.
+// engineRole is a role, as the user wrote it, to which the vllm or sglang plugin applies.
 type engineRole struct {
 	*workloadv1alpha1.Role
 	index  int
 	path   *field.Path
 	plugin string
-	// entry and worker are nil if the plugin has not found the engine. worker is also nil without workers.
+	// entry and worker describe the engine in the role's entry and worker Pods. Each is nil if the plugin did not find
+	// the engine's container, and worker is also nil if the role has no workers.
 	entry, worker *engineplugin.Server
 }
 
@@ -117,10 +118,11 @@ func engineRoles(ms *workloadv1alpha1.ModelServing) (roles []engineRole) {
 	return roles
 }
 
-// derivesWorkers reports whether the entry's template is also that of workers.
+// derivesWorkers reports whether the plugin derives the role's worker template from its entry template.
 func (r engineRole) derivesWorkers() bool { return r.worker != nil && r.WorkerTemplate == nil }
 
-// writtenServers returns the servers that have a template of their own.
+// writtenServers returns the role's servers whose templates the user wrote: the entry, and the worker unless its
+// template is derived.
 func (r engineRole) writtenServers() []*engineplugin.Server {
 	if r.worker == nil || r.WorkerTemplate == nil {
 		return []*engineplugin.Server{r.entry}
@@ -128,7 +130,8 @@ func (r engineRole) writtenServers() []*engineplugin.Server {
 	return []*engineplugin.Server{r.entry, r.worker}
 }
 
-// containerPath returns the path of the container from which a server is made.
+// containerPath returns the field path of the container that defines a server. For a derived worker, that container is
+// in the entry template.
 func (r engineRole) containerPath(s *engineplugin.Server) *field.Path {
 	template := "entryTemplate"
 	if s.IsWorker && r.WorkerTemplate != nil {
@@ -137,8 +140,9 @@ func (r engineRole) containerPath(s *engineplugin.Server) *field.Path {
 	return r.path.Child(template, "spec", "containers").Index(s.Index)
 }
 
-// inDerivedTemplate returns a test for the fields of the worker templates that a plugin copies from the entry's. What is wrong
-// there is reported for the entry, where the user can change it.
+// inDerivedTemplate returns a function that reports whether a field path is inside a worker template that a plugin
+// derives from the entry template. Problems in a derived template are reported for the entry template instead, where
+// the user can fix them.
 func inDerivedTemplate(ms *workloadv1alpha1.ModelServing) func(path string) bool {
 	var prefixes []string
 	for _, r := range engineRoles(ms) {
@@ -151,8 +155,8 @@ func inDerivedTemplate(ms *workloadv1alpha1.ModelServing) func(path string) bool
 	}
 }
 
-// withoutPluginRepeats drops the warnings about derived templates, and about connectors that a plugin has not added. The
-// rules of this file say why it has not.
+// withoutPluginRepeats drops the warnings about derived worker templates, and about KV cache connectors that an engine
+// plugin did not add. The rules in this file already explain why the plugin did not add the connector.
 func withoutPluginRepeats(ms *workloadv1alpha1.ModelServing, warnings []Warning) []Warning {
 	roles, isDerived := engineRoles(ms), inDerivedTemplate(ms)
 	return slices.DeleteFunc(warnings, func(w Warning) bool {
@@ -165,7 +169,7 @@ func validateEngines(ms *workloadv1alpha1.ModelServing, state ClusterState) (err
 	roles := engineRoles(ms)
 	for i := range limited(len(roles), &errs) {
 		for _, err := range validateEngineRole(ms, roles[i], state) {
-			// Several roles can have the same objection to a field outside of them.
+			// Several roles can report the same error for a field outside the roles, so keep only the first.
 			if !slices.ContainsFunc(errs, func(e *field.Error) bool { return e.Field == err.Field && e.Origin == err.Origin }) {
 				errs = append(errs, err)
 			}
@@ -196,7 +200,8 @@ func validateEngineRole(ms *workloadv1alpha1.ModelServing, r engineRole, state C
 	return append(errs, validateLayout(r, roleLayout{ms: ms, index: r.index, state: state})...)
 }
 
-// validateEngineRoute checks what the plugin of a role takes from the gatewayRef.
+// validateEngineRoute checks the gatewayRef settings that a role's engine plugin uses: the prefill/decode protocol and
+// the served model names.
 func validateEngineRoute(ref engine.Route, r engineRole) (errs field.ErrorList) {
 	isPrefillOrDecode := ref.Protocol != "" && (r.Name == ref.PrefillRole || r.Name == ref.DecodeRole)
 	if isPrefillOrDecode && ref.Protocol != string(r.entry.Engine.Protocol) {

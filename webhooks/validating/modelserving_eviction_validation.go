@@ -100,7 +100,8 @@ func evictionError(ms *workloadv1alpha1.ModelServing, p evictionstrategy.Problem
 	}
 }
 
-// jsonValue turns a long list or object into text, which a message clips.
+// jsonValue returns a short value unchanged. It converts a long list or object to a string, so that the error message
+// can truncate it.
 func jsonValue(value any) any {
 	if data, err := json.Marshal(value); err != nil || len(data) > maxValue {
 		return fmt.Sprint(value)
@@ -137,12 +138,13 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 	return warnings
 }
 
-// neverEvicts names only the ways out that work for a minimum. A percentage grows with the replicas, and a maxSurge makes
-// up only for the one replica that is evicted. roles says which of them need one with RoleRollingUpdate.
+// blockedDrainWarning returns the warning for an eviction minimum that blocks node drains. It suggests only the fixes
+// that work for this minimum: a percentage grows with the replicas, and maxSurge only makes up for the one replica
+// being evicted. roles is the phrase for the roles that need a maxSurge under RoleRollingUpdate.
 func neverEvicts(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32, roles string) Warning {
 	required := minimum.Of(replicas)
 	ways := fmt.Sprintf("lower it to %d", replicas-1)
-	// Even 99% leaves one of 100 replicas.
+	// Trying 100 more counts is enough, because even 99% leaves one of 100 replicas evictable.
 	for more := int64(required) + 1; more <= min(int64(required)+100, math.MaxInt32); more++ {
 		if int64(minimum.Of(int32(more))) < more {
 			ways += fmt.Sprintf(", or use %d replicas", more)
@@ -163,7 +165,8 @@ func blocksDrains(minimum int, replicas int32, surges bool) bool {
 	return minimum > int(replicas) || minimum == int(replicas) && !surges
 }
 
-// drainSurges reports whether a replica of a role, or its ServingGroup, gets a stand-in when its eviction is refused.
+// drainSurges reports whether Gangway starts a replacement for a role replica, or for its ServingGroup, when its
+// eviction is rejected.
 func drainSurges(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role) bool {
 	if rollout.IsRoleRollingUpdate(&ms.Spec) {
 		limits, _ := rollout.RoleLimits(role, int(ptr.Deref(role.Replicas, 1)))

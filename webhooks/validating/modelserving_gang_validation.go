@@ -51,7 +51,7 @@ var (
 	})
 )
 
-// validateQueue validates the annotation that sets the queue of the PodGroups.
+// validateQueue validates the annotation that selects the Volcano queue for the model's PodGroups.
 func validateQueue(ms *workloadv1alpha1.ModelServing) field.ErrorList {
 	queue := ms.Annotations[names.AnnotationQueue]
 	if queue == "" || len(validation.IsDNS1123Subdomain(queue)) == 0 {

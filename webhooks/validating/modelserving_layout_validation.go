@@ -39,8 +39,8 @@ var (
 	})
 )
 
-// validateLayout compares the flags that divide a model with the Pods of a role replica. It returns at most one error for a
-// template, because each check takes the earlier ones for granted.
+// validateLayout checks that the engine's parallelism flags match the Pods and GPUs of a role replica. It returns at
+// most one error per template, because each check assumes that the earlier checks passed.
 func validateLayout(r engineRole, l roleLayout) (errs field.ErrorList) {
 	for _, s := range r.writtenServers() {
 		err := cmp.Or(nodeCountError(r, s, l), otherSizesError(r, s))
@@ -72,15 +72,16 @@ func otherSizesError(r engineRole, s *engineplugin.Server) *field.Error {
 		"it is %d here but %d in the entry Pod: use the same sizes", layout.WorldSize, ofEntry)
 }
 
-// joinsServers reports whether the flags of a Pod make it one of several servers in its role replica, which the plugin joins. A script
-// can start each Pod in another way.
+// joinsServers reports whether a Pod's flags make it one of several data-parallel servers in its role replica, which
+// the engine plugin then connects. It returns false for a script, which may start each Pod differently.
 func joinsServers(s *engine.Server) bool {
 	return s.Pods > 1 && s.IsDirect() && !s.IsHeadless && s.Ranks().AreOnWorkers()
 }
 
-// separateServersError checks a role replica in which each Pod takes requests for its own data-parallel ranks.
+// separateServersError checks the flags of a role replica in which each Pod accepts requests for its own data-parallel
+// ranks.
 func separateServersError(r engineRole, s *engineplugin.Server) *field.Error {
-	// Workers with the entry's command would repeat its error.
+	// Skip workers that use the entry Pod's command, because they would repeat its error.
 	if !joinsServers(r.entry.Server) || !s.IsDirect() || s.HasCommandOfEntry {
 		return nil
 	}
@@ -115,7 +116,8 @@ func separateServersError(r engineRole, s *engineplugin.Server) *field.Error {
 	}
 }
 
-// isRepeated reports whether several Pods get a number that is written for a server. isZero says that it is the entry's number.
+// isRepeated reports whether several Pods would get the same hard-coded rank from a server's command. isZero is true if
+// that rank is 0, which belongs to the entry Pod.
 func isRepeated(r engineRole, s *engineplugin.Server, isZero bool) bool {
 	isSharedWithWorkers := !s.IsWorker && r.worker != nil && r.worker.HasCommandOfEntry
 	isOwnOfWorkers := s.IsWorker && !s.HasCommandOfEntry
@@ -124,7 +126,7 @@ func isRepeated(r engineRole, s *engineplugin.Server, isZero bool) bool {
 
 func nodesError(r engineRole, s *engineplugin.Server) *field.Error {
 	if !s.IsDirect() {
-		return nil // A script can start each Pod in another way.
+		return nil // A script may start each Pod differently.
 	}
 	layout, args := s.Layout(), r.containerPath(s).Child("args")
 	switch {

@@ -42,7 +42,7 @@ func validateNames(ms *workloadv1alpha1.ModelServing) field.ErrorList {
 	return errs
 }
 
-// shorten returns how many characters to remove so that the longest name is valid.
+// shorten returns advice on how many characters to remove so that the longest derived name becomes valid.
 func shorten(l names.Length) string {
 	where := "this name"
 	if l.Role != "" {
@@ -51,7 +51,7 @@ func shorten(l names.Length) string {
 	return fmt.Sprintf("%q would have %d characters: remove %s from %s", clip(l.Name), len(l.Name), characters(l.Excess), where)
 }
 
-// isDNS1035Shaped returns true for a DNS-1035 label of any length.
+// isDNS1035Shaped reports whether name is a valid DNS-1035 label, ignoring its length.
 func isDNS1035Shaped(name string) bool {
 	for _, msg := range validation.IsDNS1035Label(name) {
 		if msg != validation.MaxLenError(validation.DNS1035LabelMaxLength) {

@@ -13,8 +13,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// maxRequests is the maximum quantity of a resource that Volcano supports. It counts thousandths in 64 bits, and
-// panics if the requests of a gang overflow.
+// maxRequests is the largest resource quantity that Volcano supports. Volcano counts thousandths of a unit in 64 bits,
+// and panics if a gang's requests overflow.
 const maxRequests = math.MaxInt64 / 1000
 
 var ruleRequests = newRule(Rule{
@@ -43,7 +43,8 @@ func validateRequests(ms *workloadv1alpha1.ModelServing, path *field.Path) field
 	return errs
 }
 
-// addRequests adds the requests of all containers. A limit without a request is also the request.
+// addRequests adds the resource requests of all containers in spec, multiplied by pods, to total. A limit without a
+// request counts as the request.
 func addRequests(total corev1.ResourceList, spec *corev1.PodSpec, pods int64) {
 	for _, containers := range [...][]corev1.Container{spec.InitContainers, spec.Containers} {
 		for i := range containers {

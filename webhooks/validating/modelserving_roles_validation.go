@@ -9,7 +9,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// MaxRoleName is the maximum length of a role name, and the maxLength in the CRD.
+// MaxRoleName is the maximum length of a role name. It matches maxLength in the CRD.
 const MaxRoleName = 12
 
 var (
@@ -131,7 +131,7 @@ func validateRole(role *workloadv1alpha1.Role, path *field.Path) field.ErrorList
 	errs = append(errs, notNegative(int64(role.WorkerReplicas), path.Child("workerReplicas"))...)
 	errs = append(errs, validatePodTemplate(&role.EntryTemplate, path.Child("entryTemplate"))...)
 	switch {
-	case role.WorkerReplicas <= 0: // No Pod is created from the template.
+	case role.WorkerReplicas <= 0: // Without workers, the worker template is unused.
 	case role.WorkerTemplate != nil:
 		errs = append(errs, validatePodTemplate(role.WorkerTemplate, path.Child("workerTemplate"))...)
 	default:

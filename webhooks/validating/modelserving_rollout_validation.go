@@ -100,7 +100,8 @@ func validateBudget(maxUnavailable, maxSurge *intstr.IntOrString, replicas *int3
 	return field.ErrorList{ruleNoBudget.invalid(path.Child("maxUnavailable"), *maxUnavailable, "increase this field or maxSurge to 1 or more")}
 }
 
-// validateIntOrPercent accepts nil: all these fields have defaults.
+// validateIntOrPercent validates a rollout setting that is either a count or a percentage. It accepts nil, because all
+// these settings have defaults.
 func validateIntOrPercent(v *intstr.IntOrString, atMost100 bool, path *field.Path) field.ErrorList {
 	if v == nil {
 		return nil
@@ -132,7 +133,7 @@ func isIntZero(v *intstr.IntOrString) bool {
 	return v != nil && v.Type == intstr.Int && v.IntVal == 0
 }
 
-// isZero returns true for nil, 0 and 0%.
+// isZero reports whether v is nil, 0 or 0%.
 func isZero(v *intstr.IntOrString) bool {
 	if v == nil || isIntZero(v) {
 		return true

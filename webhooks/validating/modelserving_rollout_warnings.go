@@ -29,8 +29,8 @@ var (
 	})
 )
 
-// rolloutWarnings returns a warning for each setting that the rollout does not use. Default values get none, because
-// Kthena's schema sets them.
+// rolloutWarnings returns a warning for each setting that the chosen rollout strategy ignores. It does not warn about
+// default values, because Kthena's ModelServing schema fills them in.
 func rolloutWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) []Warning {
 	roles, path := spec.Child("template", "roles"), spec.Child("rolloutStrategy")
 	warnings := coordinationWarnings(ms, roles)

@@ -39,8 +39,9 @@ var ruleMemory = newRule(Rule{
 	Fix:         "decrease replicas, or raise resources.limits.memory of the manager",
 })
 
-// Memory rejects a ModelServing that grows beyond what a manager with so many bytes can hold. old is nil for a new one, and
-// 0 is no limit.
+// Memory rejects a ModelServing that has more Pods than the manager can track with the given memory limit in bytes. A
+// limit of 0 means no limit. A model that already exceeded the limit is accepted if it does not add Pods. old is nil on
+// creation.
 func Memory(ms, old *workloadv1alpha1.ModelServing, bytes int64) field.ErrorList {
 	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), managermemory.Limit(bytes)
 	pods := names.TotalPods(&ms.Spec, replicas)

@@ -23,9 +23,9 @@ func ModelServing(ms *workloadv1alpha1.ModelServing, s ClusterState) (field.Erro
 	return append(errs, refErrs...), withoutPluginRepeats(ms, append(warnings, refWarnings...))
 }
 
-// ModelServingUpdate validates an update. An error that the old object has, too, in a part that the update
-// does not change, becomes a warning, so that labels, finalizers and other parts of old objects can change.
-// An object that is being deleted is not validated.
+// ModelServingUpdate validates an update of a ModelServing. If the old object has the same error in a part that the
+// update does not change, the error becomes a warning, so that the labels, finalizers and other fields of an invalid
+// object can still be changed. An object that is being deleted is not validated.
 func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) (field.ErrorList, []Warning) {
 	if ms.DeletionTimestamp != nil {
 		return nil, nil
@@ -38,7 +38,7 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 	queueErrs, queueWarnings := kueueUpdate(queuedModelServing(ms), queuedModelServing(old), isSameSpec, s)
 	errs, warnings = append(queueErrs, errs...), append(queueWarnings, warnings...)
 	if isSameSpec {
-		return errs, append(warnings, modelServingSchedulerWarnings(s)...) // An annotation selects the queue.
+		return errs, append(warnings, modelServingSchedulerWarnings(s)...) // The queue may still have changed, because an annotation selects it.
 	}
 
 	refErrs, refWarnings := modelServingGateway(engineplugin.Expand(ms), s)
@@ -55,7 +55,7 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 	return modelServingEdit(ms, old, s, errs, withoutPluginRepeats(ms, append(warnings, refWarnings...)))
 }
 
-// modelServingSpec validates the object and its Pod templates, as the plugins complete them.
+// modelServingSpec validates a ModelServing and its Pod templates, after the engine plugins have expanded them.
 func modelServingSpec(written *workloadv1alpha1.ModelServing, templates []PodTemplateResult, state ClusterState) field.ErrorList {
 	ms := engineplugin.Expand(written)
 	spec := field.NewPath("spec")
@@ -96,7 +96,7 @@ func roleNames(ms *workloadv1alpha1.ModelServing) []string {
 	return all
 }
 
-// findRole returns the first role with that name and its index, or nil.
+// findRole returns the first role with the given name and its index, or nil and -1.
 func findRole(ms *workloadv1alpha1.ModelServing, name string) (*workloadv1alpha1.Role, int) {
 	for i := range ms.Spec.Template.Roles {
 		if ms.Spec.Template.Roles[i].Name == name {

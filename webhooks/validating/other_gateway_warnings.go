@@ -14,8 +14,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
-// Gangway's own Gateway knows the names, the port and the weights of each Pod. Another Gateway, or a router, takes all Pods of a
-// model for equal, which they are not during a rollout that changes one of these.
+// These rules warn about rollouts that change a model's served names, port or weights. Gangway's own Gateway tracks
+// these for each Pod. Another Gateway, or a router, treats all of a model's Pods as interchangeable, which they are not
+// during such a rollout.
 
 var (
 	warnOtherGatewayNames = newRule(Rule{
@@ -39,8 +40,9 @@ var (
 	})
 )
 
-// otherGatewayNameWarnings warns if clients ask for a name that either the old or the new Pods refuse. Without models it is
-// unknown what they ask for, and only an edit that both adds and drops a name leaves them no good choice.
+// otherGatewayNameWarnings warns if clients request a model name that either the old or the new Pods reject. Without
+// gatewayRef.models, the requested names are unknown, so it warns only if the edit both adds and drops a name, which
+// leaves clients without a safe choice.
 func otherGatewayNameWarnings(now, before offer) []Warning {
 	oldNames, newNames := before.names(), now.names()
 	added := slices.IndexFunc(now.asked(), func(name string) bool { return oldNames.Refuses(name) && !newNames.Refuses(name) })
@@ -57,8 +59,8 @@ func otherGatewayNameWarnings(now, before offer) []Warning {
 	return []Warning{warnOtherGatewayNames.warn(field.NewPath("spec", "gatewayRef"), "%s", warnOtherGatewayNames.Fix)}
 }
 
-// otherGatewayPortWarnings warns if the route moves to a port that the old Pods do not have. With Envoy as its data plane,
-// Gangway's own control plane still names the port of each Pod.
+// otherGatewayPortWarnings warns if the route moves to a port that the old Pods do not listen on. It does not warn for
+// a Gangway Gateway that runs Envoy, because Gangway's control plane still configures each Pod's port.
 func otherGatewayPortWarnings(now, before offer, s ClusterState) []Warning {
 	port := now.route.Backend.Port
 	oldPodsHaveIt := port == before.route.Backend.Port || before.server.RequestPort(port, now.server) == port
@@ -69,8 +71,9 @@ func otherGatewayPortWarnings(now, before offer, s ClusterState) []Warning {
 		"keep port %d, or first create a copy of the model with port %d, wait until it is available, and then delete this one", before.route.Backend.Port, port)}
 }
 
-// unpairedWeightsWarnings warns if a rollout of roles leaves servers in a group that are no pair, and not Gangway pairs them.
-// Both objects have complete templates.
+// unpairedWeightsWarnings warns if a RoleRollingUpdate would mix incompatible old and new prefill and decode servers in
+// a ServingGroup, and something other than Gangway's proxy pairs them. The engine plugins must already have expanded
+// both objects.
 func unpairedWeightsWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterState) []Warning {
 	isPairedByGangway := prefilldecode.Of(ms).Protocol != "" && !s.hasForeignDataPlane()
 	if isPairedByGangway || !rollout.IsRoleRollingUpdate(&ms.Spec) {
@@ -96,7 +99,7 @@ func unpairedWeightsWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterSt
 	return nil
 }
 
-// handOverRoles returns the roles whose engines pass caches to each other.
+// kvTransferRoles returns the roles whose engines transfer KV caches to each other.
 func handOverRoles(ms *workloadv1alpha1.ModelServing) (roles []string) {
 	model := engine.ModelOf(ms)
 	for i := range model.Roles {

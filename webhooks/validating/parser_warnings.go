@@ -15,8 +15,9 @@ var warnParserDropped = newRule(Rule{
 	Fix:         "keep the flag",
 })
 
-// roleParserWarnings compares each role with the role that had its name. A new role that takes requests is compared with the
-// role that took them before. Plugins have completed both models.
+// roleParserWarnings warns if an update removes a role's tool-calling or parser flags. It compares each role with the
+// old role of the same name. A new role that receives the requests is compared with the role that received them before.
+// The engine plugins must already have expanded both models.
 func roleParserWarnings(ms, old *workloadv1alpha1.ModelServing) (warnings []Warning) {
 	model, oldModel := engine.ModelOf(ms), engine.ModelOf(old)
 	for i := range model.Roles[:min(len(model.Roles), maxErrors)] {
@@ -35,7 +36,8 @@ func roleParserWarnings(ms, old *workloadv1alpha1.ModelServing) (warnings []Warn
 	return warnings
 }
 
-// parserWarnings warns of a server that would pass its probes, and no longer do what its clients ask for.
+// parserWarnings warns if an edit removes a server's tool-calling or parser flags. The server would still pass its
+// probes, but would no longer do what its clients expect.
 func parserWarnings(now, before *engine.Server, args *field.Path) []Warning {
 	dropped := now.DroppedParserFlags(before)
 	if len(dropped) == 0 {

@@ -48,36 +48,38 @@ var (
 
 // PodTemplateResult is the result of the dry runs for one Pod template.
 type PodTemplateResult struct {
-	// Paths are the paths of the template in the object. Equal templates have one result.
+	// Paths are the template's field paths in the object. There are several if identical templates share this result.
 	Paths []string
-	// Causes are the validation errors of the template. Their fields start with "template".
+	// Causes are the template's validation errors. Their field paths start with "template".
 	Causes []metav1.StatusCause
-	// Rejection is the message with which the API server rejects a Pod of the template. The reason is not
-	// the template itself, but the state of the namespace or of the cluster, or a policy.
+	// Rejection is the API server's message if it rejects a Pod from this template because of a policy or the state of
+	// the namespace or cluster, rather than an error in the template itself.
 	Rejection string
-	// NotChecked is the reason why the API server did not validate a Pod of the template.
+	// NotChecked is the reason why the API server could not validate a Pod from this template, such as a timeout.
 	NotChecked string
-	// Warnings are those of the API server for a Pod of the template. Some start with the path of a field.
+	// Warnings are the warnings that the API server returned for a Pod from this template. Some start with a field
+	// path.
 	Warnings []string
 	// Dropped are the paths of the fields that the API server does not store. They start with "spec".
 	Dropped []string
 }
 
-// fieldMapper returns the path in the object for a path in a Pod template.
+// fieldMapper translates a field path within a Pod template into the corresponding path in the model. templatePath is
+// the template's own path in the model.
 type fieldMapper func(templatePath, field string) string
 
-// inPodTemplate is the fieldMapper for objects that contain Pod templates.
+// inPodTemplate is the fieldMapper for objects that embed whole Pod templates, such as a ModelServing.
 func inPodTemplate(templatePath, field string) string {
 	if !strings.HasPrefix(field, "spec.") {
-		field = "metadata." + field // The API server omits it for labels and annotations.
+		field = "metadata." + field // The API server omits this prefix for labels and annotations.
 	}
 	return templatePath + "." + field
 }
 
 const templatePrefix = "template."
 
-// podTemplateErrors returns the validation errors of all templates, at the paths of the object. It omits
-// fields that already have an error in known.
+// podTemplateErrors converts the API server's validation errors for all templates into errors at the model's own field
+// paths. It omits fields that already have an error in known.
 func podTemplateErrors(results []PodTemplateResult, toField fieldMapper, known field.ErrorList) field.ErrorList {
 	invalid := map[string]bool{}
 	for _, err := range known {
@@ -97,8 +99,9 @@ func podTemplateErrors(results []PodTemplateResult, toField fieldMapper, known f
 	return errs[:min(len(errs), maxErrors)]
 }
 
-// oneForEachValue sorts the errors, since the API server lists those of maps in random order. If several rules
-// reject the same value, it keeps the error with the longest message, or the one about a missing value.
+// oneForEachValue sorts the errors and keeps one for each field and value. Sorting is needed because the API server
+// lists the errors of maps in random order. If several rules reject the same value, it prefers the error about a
+// missing value, and then the longest message.
 func oneForEachValue(errs field.ErrorList) field.ErrorList {
 	value := func(err *field.Error) string {
 		if err.Type == field.ErrorTypeRequired {
@@ -121,7 +124,7 @@ func oneForEachValue(errs field.ErrorList) field.ErrorList {
 	return slices.CompactFunc(errs, func(a, b *field.Error) bool { return a.Field == b.Field && value(a) == value(b) })
 }
 
-// fixes are general instructions, since the messages of the API server contain only the rule.
+// fixes contains generic advice for each type of error, because the API server's messages state only the rule.
 var fixes = map[field.ErrorType]string{
 	field.ErrorTypeRequired:     "add it",
 	field.ErrorTypeDuplicate:    "rename or remove one of them",
@@ -133,14 +136,15 @@ var fixes = map[field.ErrorType]string{
 	field.ErrorTypeInvalid:      "correct it",
 }
 
-// rulesWithoutMessage are the rules for which the API server returns only the type of the error.
+// rulesWithoutMessage supplies the rule's text for errors for which the API server returns only the error type.
 var rulesWithoutMessage = map[field.ErrorType]string{
 	field.ErrorTypeRequired:  "must not be empty or 0",
 	field.ErrorTypeDuplicate: "must be unique",
 	field.ErrorTypeNotFound:  "must exist",
 }
 
-// templateError converts a cause.
+// templateError converts a cause from the API server's response into a field error at the model's own path, and adds
+// advice.
 func templateError(cause metav1.StatusCause, templatePath string, toField fieldMapper) *field.Error {
 	kind := field.ErrorType(cause.Type)
 	fix, ok := fixes[kind]
@@ -170,9 +174,9 @@ func splitMessage(message string) (value any, rule string) {
 	return field.OmitValueType{}, message
 }
 
-// podTemplateWarnings returns what the API server reports for Pods of the templates. Equal messages for
-// several templates become one warning. If a template has errors, the rejection of its Pod is not reported: it
-// probably has the same reason.
+// podTemplateWarnings turns the results of the Pod dry runs into warnings. Identical messages for several templates
+// become one warning. If a template has errors, the rejection of its Pod is omitted, because it probably has the same
+// cause.
 func podTemplateWarnings(results []PodTemplateResult, toField fieldMapper, errs field.ErrorList) []Warning {
 	var warnings []Warning
 	seen := map[string]bool{}

@@ -8,9 +8,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// The API server validates Pod templates (see podtemplate_dry_run.go). This file contains the rules that
-// Gangway adds: for values that the API server accepts and that no node can
-// use, and for fields that the API server accepts in a template and rejects in a Pod.
+// The API server validates Pod templates (see podtemplate_dry_run.go). This file adds rules for values that the API
+// server accepts but no node can use, and for fields that the API server accepts in a template but rejects in a Pod.
 var (
 	rulePodImage = newRule(Rule{
 		ID: "pod-image", Effect: Rejects, Field: "*Template.spec.containers[].image",
@@ -47,10 +46,11 @@ func validatePodTemplate(t *workloadv1alpha1.PodTemplateSpec, path *field.Path) 
 	return errs
 }
 
-// maxImage is longer than any valid image: a repository of 255 characters, a tag of 128, and a digest.
+// maxImage is a length limit that exceeds any valid image reference, which has a repository of up to 255 characters, a
+// tag of up to 128, and a digest.
 const maxImage = 1024
 
-// validateImage parses an image like the kubelet. The API server accepts any text.
+// validateImage parses an image reference as the kubelet does, because the API server accepts any text.
 func validateImage(image string, path *field.Path) field.ErrorList {
 	if image == "" {
 		return field.ErrorList{rulePodImage.required(path, "set the image, for example \"registry.example/llm:1\"")}

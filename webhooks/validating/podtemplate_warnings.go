@@ -15,7 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// Pods can run with these values, so they are accepted, as in Kthena.
+// These rules only warn, because Pods can run with these values, and Kthena's implementation of ModelServing accepts
+// them too.
 var (
 	warnPodRestartPolicy = newRule(Rule{
 		ID: "pod-restart-policy", Effect: Warns, Field: "*Template.spec[.containers[]].restartPolicy",

@@ -37,29 +37,36 @@ var (
 	})
 )
 
-// PolicyState is what is known of the namespace of a policy or a ModelAutoscaler. What could not be read is left out, and
-// causes no warning.
+// PolicyState holds the objects in its namespace that a policy or a ModelAutoscaler is checked against. Objects that
+// could not be read are omitted, and do not cause warnings.
 type PolicyState struct {
-	// Targets has an entry for each index of spec.targetRefs, or 0 for spec.scaleTargetRef.
+	// Targets maps an index in spec.targetRefs to the target that was read. A ModelAutoscaler's spec.scaleTargetRef has
+	// index 0.
 	Targets map[int]PolicyTarget
-	// Others are the other policies of the same kind, or the ModelAutoscalers that this one takes the place of.
+	// Others are the other policies of the same kind or, for a ModelAutoscaler, the ModelAutoscalers over which it
+	// takes precedence.
 	Others []metav1.Object
-	// Rival describes the autoscaler that has the say instead of this one.
+	// Rival describes the competing autoscaler that takes precedence over this ModelAutoscaler. It is empty if there is
+	// none.
 	Rival string
-	// Balancing is the BackendLBPolicy of the model that a ModelAutoscaler scales, or nil.
+	// Balancing is the BackendLBPolicy that applies to the model that a ModelAutoscaler scales, or nil if there is
+	// none.
 	Balancing *gangwayv1alpha1.BackendLBPolicy
 }
 
-// PolicyTarget is what a reference leads to. Both fields are nil if that is nothing.
+// PolicyTarget holds the objects that a policy's target reference resolves to. Both fields are nil if the target does
+// not exist.
 type PolicyTarget struct {
-	// Object is the target itself.
+	// Object is the object that the reference names, or nil if that object does not exist.
 	Object metav1.Object
-	// Model is the ModelServing or VLLMService that the target is, or belongs to. Its Service and HTTPRoute may still have to
-	// be created, as when one file has a model and its policies.
+	// Model is the ModelServing or VLLMService that is the target or owns it. It can be set while Object is nil,
+	// because the model's Service and HTTPRoute may not exist yet, as when one file contains both a model and its
+	// policies.
 	Model metav1.Object
 }
 
-// Policy returns the warnings for a policy, an AIService or a ModelAutoscaler. The rules that reject one are in its CRD.
+// Policy returns the warnings for a policy, an AIService or a ModelAutoscaler. The rules that reject these objects are
+// in their CRDs.
 func Policy(policy metav1.Object, s PolicyState) []Warning {
 	var warnings []Warning
 	for i, ref := range policies.TargetsOf(policy) {
@@ -100,7 +107,8 @@ func missingTargetWarnings(ref policies.Target, target PolicyTarget, path *field
 		"%s %q has no %s %q: correct or remove sectionName", ref.Kind, clip(ref.Name), noun, clip(ref.Section))}
 }
 
-// sectionsOf returns what a sectionName can select in an object, and what such a part is called.
+// sectionsOf returns the names that a sectionName can select in the target, and the noun for such a section, such as
+// "rule" or "port".
 func sectionsOf(target metav1.Object) (noun string, sections []gatewayv1.SectionName) {
 	addListener := func(name gatewayv1.SectionName, protocol gatewayv1.ProtocolType) {
 		noun = "HTTP or HTTPS listener"
@@ -136,10 +144,11 @@ func sectionsOf(target metav1.Object) (noun string, sections []gatewayv1.Section
 	return noun, sections
 }
 
-// equivalentTargets returns the ways to name what a reference names, the most specific first.
+// equivalentTargets returns all target references that select the same object as ref, the most specific first. For
+// example, a policy can target either a model or its Service.
 func equivalentTargets(ref policies.Target, target PolicyTarget) []policies.Target {
 	model := modelinfo.Of(target.Model)
-	// A ModelServing has a Service of its own name only with a gatewayRef.
+	// A ModelServing gets a Service with its own name only if it has a gatewayRef.
 	hasService := model.GatewayRef != nil || model.ID.Kind == modelinfo.VLLMService
 	if backend := policies.BackendTargets(model.ID); hasService && slices.Contains(backend, ref) {
 		return backend
@@ -147,7 +156,8 @@ func equivalentTargets(ref policies.Target, target PolicyTarget) []policies.Targ
 	return []policies.Target{ref}
 }
 
-// policyConflictWarnings also warns the winner of a conflict, because nobody is looking at the policy that it turns off.
+// policyConflictWarnings warns if another policy of the same kind has the same target. It warns even if the applied
+// policy wins the conflict, because the user would not otherwise notice that the other policy stops applying.
 func policyConflictWarnings(policy metav1.Object, others []metav1.Object, targets []policies.Target, path *field.Path) []Warning {
 	other := policies.InForce(others, targets...)
 	if other == nil || !policies.Conflict(policy, other) {

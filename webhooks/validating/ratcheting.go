@@ -10,13 +10,13 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// pathNormalizer replaces the list indexes in a field path by names, so that an error has the same path after an
-// item is inserted before it.
+// pathNormalizer replaces the list indexes in a field path with item names, so that an error keeps its path when
+// another item is inserted before it.
 type pathNormalizer func(path string) string
 
-// ratchet splits the errors of an updated object into new errors and errors that the old object has, too. The
-// latter become warnings. Two errors are equal if they have the same rule, path, value and message. The message
-// contains all values that a rule compares, so that a change of one of them makes the error a new one.
+// ratchet splits the errors of an updated object into new errors and errors that the old object also has, and returns
+// the latter as warnings. Two errors are equal if they have the same rule, path, value and message. A message contains
+// all values that its rule compares, so changing any of them makes the error count as new.
 func ratchet(errs, oldErrs field.ErrorList, normalize, normalizeOld pathNormalizer) (field.ErrorList, []Warning) {
 	known := map[string]int{}
 	for _, err := range oldErrs {
@@ -50,10 +50,10 @@ func asWarnings(errs field.ErrorList) []Warning {
 
 func errorKey(err *field.Error, normalize pathNormalizer) string {
 	if err.Origin == ruleEvictionRole.ID {
-		return err.Origin + err.Field // The message lists the other roles, which may change.
+		return err.Origin + err.Field // Ignore the message, which lists the other roles and may change with them.
 	}
 	if err.Origin == ruleCoordinationRole.ID {
-		return fmt.Sprint(err.Origin, err.BadValue) // As above.
+		return fmt.Sprint(err.Origin, err.BadValue) // This message also lists the other roles.
 	}
 	detail := err.Detail
 	if err.Origin == ruleEngineNodes.ID || err.Origin == ruleEngineRanks.ID || err.Origin == ruleEngineGPUs.ID {
@@ -63,16 +63,16 @@ func errorKey(err *field.Error, normalize pathNormalizer) string {
 		err.Origin, normalize(err.Field), err.BadValue, err.Type, roleIndex.ReplaceAllString(detail, "roles[]"))
 }
 
-// These phrases begin the advice in a layout error. A field.Error has no separate field for advice, so the messages and layoutAdvice
-// share them.
+// These phrases begin the advice in an error about the engine's ranks or GPUs. A field.Error has no separate field for
+// advice, so the messages and layoutAdvice share these constants.
 const (
 	adviceSetWorkers = "set workerReplicas"
 	adviceLower      = ", or lower the "
 	adviceAddFlag    = ": add a flag such as"
 )
 
-// layoutAdvice matches the advice at the end of a layout error. errorKey ignores the advice, because an edit to unrelated fields can
-// change it without changing the error.
+// layoutAdvice matches the advice at the end of an error about the engine's ranks or GPUs. errorKey ignores the advice,
+// because an edit to unrelated fields can change it without changing the error.
 var layoutAdvice = regexp.MustCompile(`(, (or )?` + regexp.QuoteMeta(adviceSetWorkers) +
 	`|` + regexp.QuoteMeta(adviceLower) + `|` + regexp.QuoteMeta(adviceAddFlag) + `).*`)
 
@@ -82,7 +82,8 @@ var (
 	containerIndex = regexp.MustCompile(`^(.*\.(entryTemplate|workerTemplate)\.spec\.(containers|initContainers))\[(\d+)\]`)
 )
 
-// modelServingPath returns the pathNormalizer for the roles and containers of ms.
+// modelServingPath returns a pathNormalizer that replaces the role and container indexes in a field path with their
+// names in ms.
 func modelServingPath(ms *workloadv1alpha1.ModelServing) pathNormalizer {
 	return func(path string) string {
 		m := rolePrefix.FindStringSubmatchIndex(path)
@@ -98,7 +99,7 @@ func modelServingPath(ms *workloadv1alpha1.ModelServing) pathNormalizer {
 	}
 }
 
-// containerPath replaces the index of a container by its name.
+// containerPath replaces the container index in a field path with the container's name.
 func containerPath(role *workloadv1alpha1.Role, path string) string {
 	m := containerIndex.FindStringSubmatch(path)
 	if m == nil {

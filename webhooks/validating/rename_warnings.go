@@ -15,11 +15,12 @@ var warnNameDropped = newRule(Rule{
 	Fix:         "list the new name first in models, and keep the old one in aliases",
 })
 
-// renameWarnings warns if an edit gives a model a new name, and drops one that its Pods serve. A name that is only withdrawn,
-// or that another object takes over, is no rename.
+// renameWarnings warns if an edit gives a model a new name and drops a name that its Pods currently serve. It does not
+// warn if a name is only removed, or if another model takes over the name.
 func renameWarnings(now, before offer, s ClusterState) []Warning {
 	oldNames, newNames := before.names(), now.names()
-	// The engine can be renamed without its gatewayRef, whose names it then refuses.
+	// Also consider the engine's own names. An edit can rename the engine without changing the gatewayRef, whose names
+	// the engine then rejects.
 	candidates := slices.Concat(now.asked(), newNames.Base)
 	i := slices.IndexFunc(candidates, func(name string) bool {
 		return !newNames.Refuses(name) && (oldNames.Refuses(name) || len(before.models) > 0 && slices.Contains(now.models, name) && !before.routes(name))

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// Effect is the result if an object breaks a rule.
+// Effect describes what admission does with an object that violates a rule.
 type Effect string
 
 const (
@@ -19,17 +19,17 @@ const (
 	Warns Effect = "warned"
 )
 
-// Rule is a requirement for an object.
+// Rule describes an admission requirement. It supplies the text for both the messages and the documentation.
 type Rule struct {
-	// ID is stable. It is the Origin of each error.
+	// ID is the rule's stable identifier. Errors carry it as their Origin.
 	ID string
-	// Effect is the result if an object breaks the rule.
+	// Effect tells whether a violation causes a rejection or a warning.
 	Effect Effect
 	// Field is the path of the invalid field, without indexes.
 	Field string
 	// Requirement is the text of the rule, as it appears in the message.
 	Requirement string
-	// Example breaks the rule.
+	// Example describes an object that violates the rule.
 	Example string
 	// Fix describes how to correct the object.
 	Fix string
@@ -52,17 +52,17 @@ func Rules() []Rule {
 	return all
 }
 
-// Warning describes something that is valid and probably not intended.
+// Warning describes a setting that is valid but probably unintended.
 type Warning struct {
-	// Rule is the ID of the rule.
+	// Rule is the ID of the rule that produced the warning.
 	Rule string
-	// Field is the path of the field.
+	// Field is the path of the field that the warning is about.
 	Field string
 	// Message describes the consequence and the fix.
 	Message string
 }
 
-// String returns the text for the user.
+// String formats the warning as "field: message" for the user.
 func (w Warning) String() string {
 	return w.Field + ": " + w.Message
 }
@@ -119,7 +119,8 @@ func (r *Rule) notFound(path *field.Path, value any, fix string, args ...any) *f
 	return err
 }
 
-// adopt turns errors of a parser, whose details are the fixes, into those of the rule.
+// adopt attributes a parser's errors to this rule, modifying them in place. Each error's detail must be a fix, and gets
+// the rule's requirement as a prefix.
 func (r *Rule) adopt(errs field.ErrorList) field.ErrorList {
 	errs = errs[:min(len(errs), maxErrors)]
 	for _, err := range errs {

@@ -34,7 +34,7 @@ func Scale(ms *workloadv1alpha1.ModelServing, replicas int32) field.ErrorList {
 	if l.Excess == 0 || l.Excess <= names.Longest(ms).Excess {
 		return nil
 	}
-	// The length increases with the number, so that a binary search finds the maximum.
+	// The name length grows with the replica count, so a binary search finds the largest count that fits.
 	fits, exceeds := now, replicas
 	for exceeds-fits > 1 {
 		middle := fits + (exceeds-fits)/2
@@ -48,7 +48,8 @@ func Scale(ms *workloadv1alpha1.ModelServing, replicas int32) field.ErrorList {
 		"%q would have %d characters: use at most %d replicas", clip(l.Name), len(l.Name), fits)}
 }
 
-// withReplicas returns a shallow copy, to compute the length of names.
+// withReplicas returns a shallow copy of ms with the given replica count, for computing the lengths of its derived
+// names.
 func withReplicas(ms *workloadv1alpha1.ModelServing, replicas int32) *workloadv1alpha1.ModelServing {
 	scaled := *ms
 	scaled.Spec.Replicas = &replicas

@@ -27,7 +27,9 @@ var (
 	})
 )
 
-// schedulerWarnings reports the queue at a field with annotations, and the findings at the fields that toField returns.
+// schedulerWarnings warns about a Volcano queue that does not accept Pods, and about settings that the gang scheduler
+// ignores. annotations is the path of the annotations that select the queue, and toField maps each ignored setting to
+// its path in the model.
 func schedulerWarnings(s ClusterState, annotations string, toField fieldMapper) []Warning {
 	var warnings []Warning
 	if s.QueueRefusal != nil {
@@ -50,7 +52,7 @@ var warnSchedulerSpelling = newRule(Rule{
 	Fix:         "use the name that the message suggests",
 })
 
-// meantSchedulers maps what people call the two usual schedulers, in lower case, to their names.
+// meantSchedulers maps common lowercase spellings of Volcano and the default scheduler to their actual scheduler names.
 var meantSchedulers = map[string]string{
 	names.SchedulerVolcano:      names.SchedulerVolcano,
 	"volcano-scheduler":         names.SchedulerVolcano,

@@ -12,23 +12,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// offer is what one version of a model of either kind offers to clients.
+// servedModel describes what one version of a ModelServing or VLLMService serves to clients: its route, its model names
+// and its engine.
 type offer struct {
-	// route has the port, and the models and aliases of the gatewayRef.
+	// route contains the backend port, and the gatewayRef's model names and aliases.
 	route route.Input
-	// models are those without the aliases. Without any, the route takes requests for all names.
+	// models lists gatewayRef.models, without the aliases. If it is empty, the route accepts requests for any model
+	// name.
 	models []string
 	server *engine.Server
 }
 
 func (o offer) names() engine.Names { return o.server.NamesAt(o.route.Backend.Port) }
 
-// routes reports whether requests for a name reach the model.
+// routes reports whether the Gateway routes requests for the given model name to this model.
 func (o offer) routes(name string) bool {
 	return len(o.models) == 0 || slices.Contains(o.route.Models, name)
 }
 
-// asked returns the names that clients are known to use for the servers: those of the gatewayRef, or else their own.
+// requestedNames returns the model names that clients are known to request: the names in gatewayRef.models, or else the
+// names that the engine serves.
 func (o offer) asked() []string {
 	if len(o.models) > 0 {
 		return o.models
@@ -36,7 +39,8 @@ func (o offer) asked() []string {
 	return o.names().Base
 }
 
-// modelServingEditWarnings warns of an edit after which old and new Pods serve different things.
+// modelServingEditWarnings warns about an edit after which old and new Pods differ in their model names, port, weights
+// or parser flags.
 func modelServingEditWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterState) []Warning {
 	ms, old = engineplugin.Expand(ms), engineplugin.Expand(old)
 	offerOf := func(ms *workloadv1alpha1.ModelServing) (o offer) {
@@ -48,7 +52,8 @@ func modelServingEditWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterS
 	return slices.Concat(editWarnings(offerOf(ms), offerOf(old), s), unpairedWeightsWarnings(ms, old, s), roleParserWarnings(ms, old))
 }
 
-// vllmServiceEditWarnings does the same for a VLLMService.
+// vllmServiceEditWarnings warns about an edit after which a VLLMService's old and new Pods differ in their model names,
+// port or parser flags.
 func vllmServiceEditWarnings(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) []Warning {
 	offerOf := func(v *aiinfrav1alpha1.VLLMService) (o offer) {
 		if ref := v.Spec.GatewayRef; ref != nil {

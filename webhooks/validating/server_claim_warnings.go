@@ -29,7 +29,8 @@ var warnClaimUnused = newRule(Rule{
 	Fix:         "add its name to resources.claims",
 })
 
-// claimUseWarnings reports the first claim of each Pod that no container lists. Such a Pod holds devices that it cannot use.
+// claimUseWarnings reports the first DRA resource claim in each Pod that no container lists. Such a Pod reserves
+// devices that it cannot use.
 func claimUseWarnings(state ClusterState, servers ...server) (warnings []Warning) {
 	for _, s := range servers {
 		used := map[string]bool{}
@@ -39,7 +40,8 @@ func claimUseWarnings(state ClusterState, servers ...server) (warnings []Warning
 			}
 		}
 		for i, claim := range s.pod.ResourceClaims {
-			// The Pods of a ModelServing can also claim network interfaces, which work without a container's reference.
+			// For a ModelServing, report only GPU claims. Its Pods can also claim network interfaces, which work
+			// without a reference from a container.
 			if !used[claim.Name] && (s.service != nil || hasGPUs(claimSpec(s.pod, claim.Name, state))) {
 				warnings = append(warnings, warnClaimUnused.warn(s.podPath.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name)))
 				break
@@ -49,7 +51,7 @@ func claimUseWarnings(state ClusterState, servers ...server) (warnings []Warning
 	return warnings
 }
 
-// hasGPUs reports whether a claim is known to request GPUs.
+// hasGPUs reports whether a DRA resource claim is known to request GPUs.
 func hasGPUs(spec *resourcev1.ResourceClaimSpec) bool {
 	if spec == nil {
 		return false
@@ -58,7 +60,8 @@ func hasGPUs(spec *resourcev1.ResourceClaimSpec) bool {
 	return count > 0
 }
 
-// computeDomainClassPrefix begins the names of NVIDIA's classes for multi-node NVLink, whose devices are not GPUs.
+// computeDomainClassPrefix is the name prefix of NVIDIA's DeviceClasses for multi-node NVLink, whose devices are not
+// GPUs.
 const computeDomainClassPrefix = "compute-domain-"
 
 // claimedGPUs returns the number of GPUs that a server with resource claims gets, including those from a device
@@ -93,7 +96,8 @@ func claimedGPUs(s *engine.Server, state ClusterState) (gpus int, isKnown bool) 
 	return gpus, gpus > 0
 }
 
-// claimSpec returns nil if the Pod has no claim with that name, or if its template or ResourceClaim could not be read.
+// claimSpec returns the device requests behind the Pod's named resource claim. It returns nil if the Pod has no such
+// claim, or if its template or ResourceClaim could not be read.
 func claimSpec(pod *corev1.PodSpec, name string, state ClusterState) *resourcev1.ResourceClaimSpec {
 	for _, claim := range pod.ResourceClaims {
 		switch {
@@ -148,8 +152,9 @@ func claimsGPUs(s server, state ClusterState) bool {
 	return slices.ContainsFunc(s.Container().Resources.Claims, func(use corev1.ResourceClaim) bool { return hasGPUs(claimSpec(s.pod, use.Name, state)) })
 }
 
-// claimFaults compares the parallel sizes with the claimed GPUs. Earlier releases accepted any claim, so a shortage is
-// a warning like every startupFailure, and only an edit that introduces it is rejected.
+// claimedGPUFailures reports a server whose parallel sizes need more GPUs than it gets with its DRA claims. Earlier
+// releases accepted any claim, so a shortage is a warning like every startupFailure, and only an edit that introduces
+// it is rejected.
 func claimFaults(s server, l roleLayout) []startupFailure {
 	gpus, isKnown := claimedGPUs(s.Server, l.state)
 	if !isKnown {
@@ -172,8 +177,8 @@ func claimFaults(s server, l roleLayout) []startupFailure {
 	}}
 }
 
-// addedClaimFaults returns the certain shortages that an edit introduces. A model that already has a shortage can
-// still be changed in other ways.
+// addedClaimedGPUFailures returns the shortages of claimed GPUs that an edit introduces and that are certain to prevent
+// startup. A model that already has a shortage can still be changed in other ways.
 func addedClaimFaults(state ClusterState, servers, old []server) (added []startupFailure) {
 	isOld := map[string]bool{}
 	for _, s := range old {

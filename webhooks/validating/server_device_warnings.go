@@ -32,7 +32,7 @@ var (
 	})
 )
 
-// podsOfRanks returns the number of Pods among which the ranks of a server are divided, or 0 if that is unknown.
+// podsOfRanks returns the number of Pods across which a server's parallel ranks are divided, or 0 if that is unknown.
 func podsOfRanks(s server, layout engine.Layout) int {
 	switch {
 	case s.hasPlugin && layout.WorldSize > 0, s.Pods > 1 && !layout.HasOwnCluster && (s.hasPlugin || layout.Nodes == s.Pods):
@@ -44,7 +44,8 @@ func podsOfRanks(s server, layout engine.Layout) int {
 	}
 }
 
-// neededGPUs returns how many devices one Pod needs at least. It is 1 if ranks can be on other nodes.
+// neededGPUs returns the minimum number of devices that one Pod needs for its ranks. It returns 1 if an unknown number
+// of ranks can run on other nodes.
 func neededGPUs(s server, layout engine.Layout) int {
 	ranks, _ := layout.Sizes.Product()
 	if pods := podsOfRanks(s, layout); pods > 0 {

@@ -29,7 +29,8 @@ var (
 	})
 )
 
-// addedFaults returns the certain faults that an edit adds. A model that has one already can still be changed in other ways.
+// addedFailures returns the startup failures that an edit introduces and that are certain to occur. A model that
+// already has such a failure can still be changed in other ways.
 func addedFaults(servers, old []server) (added []startupFailure) {
 	type identity struct{ rule, value string }
 	isOld := map[identity]bool{}
@@ -49,7 +50,8 @@ func addedFaults(servers, old []server) (added []startupFailure) {
 	return added
 }
 
-// joinedArgumentFaults returns those of argumentWarnings that keep an engine from starting: it knows no such flag.
+// joinedArgumentFailures returns the findings of argumentWarnings that keep an engine from starting. A flag that
+// contains a space or starts with a typographic dash is unknown to the engine.
 func joinedArgumentFaults(s server) (faults []startupFailure) {
 	if !s.IsCertain() {
 		return nil
@@ -61,7 +63,7 @@ func joinedArgumentFaults(s server) (faults []startupFailure) {
 	offset := len(s.Arguments().Words) - len(words)
 	for i, word := range words {
 		isMisspelled := flagWithSpace.MatchString(word) || flagWithDash.MatchString(word)
-		// Python takes all that follows a flag of one letter for its value, so "-O 3" works.
+		// Python treats everything after a one-letter flag as its value, so "-O 3" works.
 		isShortFlag := len(word) > 2 && word[0] == '-' && word[2] == ' '
 		if isMisspelled && !isShortFlag && len(faults) < maxErrors && offset+i >= 0 && s.IsNoValue(offset+i) {
 			warning := argumentWarnings([]string{word}, path)[0]
@@ -72,7 +74,8 @@ func joinedArgumentFaults(s server) (faults []startupFailure) {
 	return faults
 }
 
-// refuse turns the warnings about some faults into errors, whose messages begin with a cause.
+// rejectFailures replaces the warnings for the given startup failures with errors. In each error, cause precedes the
+// failure's own message.
 func refuse(faults []startupFailure, cause string, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
 	for _, fault := range faults {
 		warnings = slices.DeleteFunc(warnings, func(w Warning) bool { return w == fault.Warning })
@@ -84,10 +87,12 @@ func refuse(faults []startupFailure, cause string, errs field.ErrorList, warning
 	return errs, warnings
 }
 
-// modelServingEdit refuses an edit whose Pods cannot start. errs and warnings are those of all other rules.
+// modelServingEdit rejects an edit that would create Pods that cannot start. errs and warnings are the results of all
+// other rules, and are returned with the changes.
 //
-// Releases before 0.4.0 accepted the plugins vllm and sglang as unknown ones. Such a model runs as it is written, until an edit
-// gives it a new revision. What is wrong with the command that the plugin makes is then new, although the old object has it too.
+// Releases before 0.4.0 accepted the vllm and sglang plugins as unknown plugins, and ignored them. Such a model runs as
+// written until an edit gives it a new revision. Any error in the command that the plugin generates then counts as new,
+// even though the old object has it too.
 func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, state ClusterState, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
 	running := old
 	if engineplugin.SourceOf(old) != nil && changesRevision(ms, old) {
@@ -102,28 +107,32 @@ func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, state ClusterState
 	}
 	servers := modelServingServers(running)
 	if running != old {
-		// The entrypoint of an unknown image may have coped with arguments that the plugin now gives to the engine.
+		// An unknown image's entrypoint may have handled arguments that the plugin now passes directly to the engine,
+		// so its old failures do not count.
 		servers = slices.DeleteFunc(servers, func(s server) bool { return !s.IsCertain() })
 	}
 	edited := modelServingServers(ms)
 	return refuse(append(addedFaults(edited, servers), addedClaimFaults(state, edited, servers)...), "", errs, warnings)
 }
 
-// changesRevision reports whether the plugins complete the templates anew. They do not for an edit of the replicas, for example.
+// changesRevision reports whether an edit creates a new revision, which makes the engine plugins expand the templates
+// again. Changing the replica count, for example, does not.
 func changesRevision(ms, old *workloadv1alpha1.ModelServing) bool {
 	now, _, _, errNow := revision.Resolve(ms, nil)
 	before, _, _, errBefore := revision.Resolve(old, nil)
 	return errNow == nil && errBefore == nil && !bytes.Equal(now.Data.Raw, before.Data.Raw)
 }
 
-// ignoresPlugins reports whether the status of a model has the revision that its spec would have without the plugins.
+// ignoresPlugins reports whether a model runs without its engine plugins, that is, whether the update revision in its
+// status equals the revision that its spec would have without them.
 func ignoresPlugins(ms *workloadv1alpha1.ModelServing) bool {
 	plain, _, _, err := revision.Resolve(engineplugin.WithoutPlugins(ms), nil)
 	return err == nil && plain.Labels[names.LabelRevision] == ms.Status.UpdateRevision
 }
 
-// pluginFaults returns the old errors, which have become warnings, that keep a command from starting once a plugin has changed it.
-// Admission refuses them in new objects, so a model that has one has never run with its plugin.
+// pluginFailures selects the warnings for preexisting errors that will keep the engine from starting once a plugin
+// changes its command. Admission rejects these errors in new objects, so a model that has one has never run with its
+// plugin.
 func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults []startupFailure) {
 	for _, r := range engineRoles(ms) {
 		if r.entry == nil {
@@ -151,7 +160,8 @@ func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults
 
 const pluginTakesEffect = "the plugin, which earlier releases ignored, now takes effect; remove it, or correct this: "
 
-// replacesEntrypoint reports whether the plugin gives a container another program than its image starts.
+// replacesEntrypoint reports whether the engine plugin makes a container run a different program than its image's
+// entrypoint.
 func replacesEntrypoint(s *engineplugin.Server) bool {
 	c := s.Container()
 	getsCommand := len(c.Command) == 0 && len(s.Command()) > 0

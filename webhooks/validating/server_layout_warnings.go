@@ -18,14 +18,16 @@ var warnReplicaRanks = newRule(Rule{
 	Fix:         "follow the advice in the message",
 })
 
-// roleLayout is a role as the user wrote it, with the context that the rank and GPU checks need. Before a check suggests another
-// number of workers, all checks run on a trial copy with that number, so that their advice cannot conflict.
+// roleLayout is a role as the user wrote it, with the context that the rank and GPU checks need. Before a check
+// suggests another number of workers, all checks run on a candidate copy with that number, so that their advice cannot
+// conflict.
 type roleLayout struct {
-	// ms is nil for a VLLMService, which has no workers.
+	// ms is the ModelServing that contains the role. It is nil for a VLLMService, which has no workers.
 	ms    *workloadv1alpha1.ModelServing
 	index int
 	state ClusterState
-	// isTrial marks a trial copy, and prevents it from starting trials of its own.
+	// isCandidate marks a copy that tries out another number of workers. Such a copy does not create candidates of its
+	// own.
 	isTrial bool
 }
 
@@ -35,8 +37,8 @@ func (s server) layoutIn(state ClusterState) roleLayout {
 
 func (l roleLayout) role() *workloadv1alpha1.Role { return &l.ms.Spec.Template.Roles[l.index] }
 
-// alone returns the layout in a copy of the model without its other roles, so that the cost of a check does not grow with their
-// number.
+// alone returns the roleLayout for a copy of the model that contains only this role, so that the cost of a check does
+// not grow with the number of roles.
 func (l roleLayout) alone() roleLayout {
 	ms := *l.ms
 	ms.Spec.Template.Roles = []workloadv1alpha1.Role{*l.role()}
@@ -44,7 +46,7 @@ func (l roleLayout) alone() roleLayout {
 	return l
 }
 
-// isBroken reports whether validateLayout or rankFaults finds an error in the role's servers.
+// isBroken reports whether validateLayout or rankFailures finds an error in the role's servers.
 func (l roleLayout) isBroken(servers []server) bool {
 	isRejected := func(r engineRole) bool { return r.entry != nil && len(validateLayout(r, roleLayout{})) > 0 }
 	return servers[0].hasPlugin && slices.ContainsFunc(engineRoles(l.alone().ms), isRejected) ||
@@ -70,7 +72,7 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 			continue
 		}
 		if s := engine.Read(&template.Spec); s.Engine != nil && s.Has(s.Engine.NodesFlag...) {
-			s.Container().Args = append(s.Container().Args, fmt.Sprint("--nnodes=", pods)) // The last flag counts.
+			s.Container().Args = append(s.Container().Args, fmt.Sprint("--nnodes=", pods)) // The last occurrence of a flag wins.
 		}
 	}
 	if trial.works() {
@@ -79,8 +81,8 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 	return ""
 }
 
-// works reports whether a trial copy passes the rank and GPU checks. It ignores warnNoGPU, because changing the number of workers does
-// not add GPUs.
+// passesChecks reports whether a candidate copy, with another number of workers, passes the rank and GPU checks. It
+// ignores warnNoGPU, because changing the number of workers does not add GPUs.
 func (l roleLayout) works() bool {
 	servers := modelServingServers(l.ms)
 	if role := l.role(); role.WorkerReplicas > 0 && role.WorkerTemplate == nil && !servers[0].hasPlugin {
@@ -102,8 +104,9 @@ func layoutWarnings(state ClusterState, servers ...server) (warnings []Warning) 
 	return warnings
 }
 
-// warnings checks the servers of the role's written templates. It compares the ranks with the number of GPUs only if the ranks are
-// consistent, and reports idle GPUs only if no Pod has too few, because each fix changes what the next check sees.
+// warnings checks the ranks and GPUs of the servers in the role's user-written templates. It compares the ranks with
+// the number of GPUs only if the ranks are consistent, and reports idle GPUs only if no Pod has too few, because each
+// fix changes what the next check sees.
 func (l roleLayout) warnings(servers []server) (warnings []Warning) {
 	var shortages []Warning
 	for _, s := range servers {

@@ -25,7 +25,8 @@ var (
 	})
 )
 
-// listenWarnings checks that requests reach a server. Headless workers take none.
+// listenWarnings warns if requests cannot reach a server, because it listens only on localhost or on the wrong port. It
+// skips headless workers, which do not accept requests.
 func listenWarnings(s server) []Warning {
 	port := s.ListenPort()
 	mayHaveProxy := s.hasSidecar() && (port == 0 || port != s.requestPort || s.IsPortOfSidecar(port))
@@ -34,16 +35,16 @@ func listenWarnings(s server) []Warning {
 		return nil
 	case flag != "":
 		return []Warning{warnLocalhost.warn(s.argsPath, "replace %s with --host=0.0.0.0", flag)}
-	case s.ListensLocally() && !s.hasPlugin: // A plugin lists the flags that it cannot add.
+	case s.ListensLocally() && !s.hasPlugin: // For a role with an engine plugin, another warning lists the flags that the plugin cannot add.
 		return []Warning{warnLocalhost.warn(s.argsPath, "this is the default for %s: %s", s.Engine.Name, warnLocalhost.Fix)}
-	case port > 0 && s.requestPort > 0 && port != s.requestPort && s.service == nil: // There, a --port that contradicts the field is an error.
+	case port > 0 && s.requestPort > 0 && port != s.requestPort && s.service == nil: // In a VLLMService, a --port that contradicts spec.port is already an error.
 		return []Warning{warnOtherPort.warn(s.argsPath, "it listens on %d: pass --port=%d", port, s.requestPort)}
 	default:
 		return nil
 	}
 }
 
-// servedModelWarnings checks that the servers know the names of their route.
+// servedModelWarnings warns if a server would reject a model name that is listed in gatewayRef.models.
 func servedModelWarnings(servers []server) (warnings []Warning) {
 	isReported := map[string]bool{}
 	for _, s := range servers {

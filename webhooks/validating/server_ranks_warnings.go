@@ -22,10 +22,10 @@ var (
 	})
 )
 
-// rankFaults checks the flags for data parallelism against each other.
+// rankFailures reports data parallelism flags that conflict with each other or are incomplete.
 func rankFaults(s server) []startupFailure {
 	if s.hasPlugin && joinsServers(s.Server) {
-		return nil // validateLayout refuses them.
+		return nil // validateLayout rejects conflicting flags in this case.
 	}
 	found := s.RankFlagConflict()
 	if found == nil && s.LacksLocalSize() {
@@ -37,8 +37,9 @@ func rankFaults(s server) []startupFailure {
 	return []startupFailure{{Warning: warnRankFlags.warn(s.argsPath, "%s: %s", found.Flags, found.Fix), value: found.Flags, isCertain: s.IsCertain()}}
 }
 
-// unreachedRanksWarnings warns of ranks that a Service does not lead to. With Envoy as its data plane, Gangway's own control plane
-// still names all of their ports.
+// unreachedRanksWarnings warns about data-parallel ranks that a third-party Gateway cannot reach through the model's
+// Service. It does not warn for a Gangway Gateway that runs Envoy, because Gangway's control plane still configures all
+// of the ranks' ports.
 func unreachedRanksWarnings(s ClusterState, servers ...server) []Warning {
 	if s.ControllerName == "" || s.ControllerName == names.GatewayController {
 		return nil

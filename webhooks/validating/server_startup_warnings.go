@@ -51,14 +51,17 @@ var (
 	})
 )
 
-// startupFailure is a reason why a command cannot start. A wrapper, an image or a policy of the cluster can do what nobody here sees, so
-// it leads to a warning. Only an edit that adds a certain one is refused.
+// startupFailure is a reason why an engine's command cannot start. It is normally only a warning, because a wrapper, an
+// image or a cluster policy can change the command in ways that admission cannot see. An edit is rejected only if it
+// introduces a failure that is certain.
 type startupFailure struct {
 	Warning
-	// value is what is wrong. With the rule, it identifies the fault in the old and the new object.
+	// value is the offending value. Together with the rule, it matches a failure in the new object with the same
+	// failure in the old object.
 	value     string
 	isCertain bool
-	// isShownBy can be nil. It reports whether the server that an edit replaces makes the fault certain.
+	// isConfirmedBy reports whether an old server, which the edit replaces, proves that the failure is certain. It can
+	// be nil.
 	isShownBy func(old server) bool
 }
 
@@ -66,7 +69,7 @@ func startFaults(s server) []startupFailure {
 	return slices.Concat(unsetVariableFaults(s), shellVariableFaults(s), numberFaults(s), dtypeFaults(s), shutdownFaults(s), commandFaults(s), rankFaults(s))
 }
 
-// counterparts are the variables of a ModelServing for those of a LeaderWorkerSet.
+// counterparts maps LeaderWorkerSet environment variables to their ModelServing equivalents.
 var counterparts = map[string]string{
 	"LWS_GROUP_SIZE": names.EnvGroupSize, "LWS_WORKER_INDEX": names.EnvWorkerIndex, "LWS_LEADER_ADDRESS": names.EnvEntryAddress,
 }
@@ -80,11 +83,11 @@ func unsetVariableFaults(s server) (faults []startupFailure) {
 			}
 			fault := startupFailure{Warning: warnUnsetVariable.warn(path, "%s is not set: %s", clip(name), variableFix(s, name)), value: name}
 			if commandline.IsOfLeaderWorkerSet(name) {
-				fault.value = "LWS_" // If a policy gives a model one of them, it gives it the others too.
+				fault.value = "LWS_" // Treat them as one failure: a policy that injects one LWS_ variable injects the others too.
 			}
 			if isServer && slices.Contains(vital, name) && len(c.EnvFrom) == 0 {
 				fault.isCertain = commandline.IsOfLeaderWorkerSet(name)
-				// If the old object had to set the variable, nothing else does.
+				// If the old object had to set the variable itself, nothing else injects it.
 				fault.isShownBy = func(old server) bool { return old.sets(name) }
 			}
 			faults = append(faults, fault)
@@ -114,8 +117,8 @@ func variableFix(s server, name string) string {
 	}
 }
 
-// vitalVariables returns those without which the engine certainly does not start: it gets them as a number, as its model, or as
-// the address of the other Pods.
+// vitalVariables returns the environment variables without which the engine certainly cannot start, because they supply
+// a numeric flag, the model, or the address of the other Pods.
 func vitalVariables(s server) (vital []string) {
 	if !s.IsCertain() {
 		return nil
@@ -137,7 +140,7 @@ func vitalVariables(s server) (vital []string) {
 	return vital
 }
 
-// shellVariable matches an argument whose value is a variable that only a shell would replace.
+// shellVariable matches an argument whose value starts with $NAME or ${NAME}, which only a shell would expand.
 var shellVariable = regexp.MustCompile(`^(?:-\S+=)?(\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\})`)
 
 func shellVariableFaults(s server) (faults []startupFailure) {
@@ -149,7 +152,7 @@ func shellVariableFaults(s server) (faults []startupFailure) {
 		}
 		name := match[2] + match[3]
 		if name == weightsmount.EnvModelPath && s.Arguments().Variable(name) != "" {
-			continue // The rules for weights report it.
+			continue // weightsCommandWarnings reports this case.
 		}
 		isNumber := slices.ContainsFunc(numbers, func(flag commandline.Flag) bool { return flag.Index+len(flag.Words)-1 == i })
 		faults = append(faults, startupFailure{
@@ -163,7 +166,7 @@ func shellVariableFaults(s server) (faults []startupFailure) {
 
 func numberFaults(s server) (faults []startupFailure) {
 	if !s.IsDirect() && !s.IsInScript() {
-		return nil // The flags may be those of the wrapper.
+		return nil // The flags may belong to a wrapper program.
 	}
 	for _, flag := range s.NumberFlags() {
 		_, isNumber := commandline.Integer(flag.Value)
@@ -178,7 +181,8 @@ func numberFaults(s server) (faults []startupFailure) {
 	return faults
 }
 
-// isOfficial reports whether it is certain that the Arguments reach the vLLM of its makers, and not that of a vendor.
+// isOfficial reports whether the server's arguments certainly reach an official vLLM image, rather than a vendor's
+// build.
 func (s server) isOfficial() bool {
 	return s.IsCertain() && engine.IsOfficialVLLMImage(s.Container().Image)
 }
@@ -210,10 +214,11 @@ func shutdownFaults(s server) []startupFailure {
 	}}
 }
 
-// anyArgument matches each way in which a script can use its arguments.
+// anyArgument matches a shell script's references to its arguments, such as $@, $* or $1.
 var anyArgument = regexp.MustCompile(`\$\{?[@*\d]`)
 
-// commandFaults checks that the engine gets its arguments. Those of a VLLMService are Gangway's, which its command must pass on.
+// commandFailures reports a command that does not start the engine with its model and arguments. For a VLLMService,
+// Gangway generates the arguments, and spec.command must pass them on.
 func commandFaults(s server) []startupFailure {
 	if s.service != nil {
 		return vllmCommandFaults(s)
@@ -223,7 +228,7 @@ func commandFaults(s server) []startupFailure {
 	}
 	words := slices.Concat(s.Container().Command, s.Container().Args)
 	script, hasShell := afterScriptFlag(words)
-	// The first word after a script is its name, and not an argument.
+	// The shell treats the first word after the script as $0, not as an argument.
 	dropsArguments := hasShell && len(script) > 1 && !anyArgument.MatchString(script[0]) && (len(script) > 2 || commandline.IsFlag(script[1]))
 	switch {
 	case s.Engine != nil && dropsArguments:
@@ -236,13 +241,13 @@ func commandFaults(s server) []startupFailure {
 			"the image starts vLLM, which treats %q as its model: begin args with the model, or move the executable to command", clip(words[0]))
 	case s.LacksEntrypoint() && !s.hasPlugin:
 		faults := fault(false, "the image does not start a server: set command to [%s, serve], or add the %[1]s plugin", s.Engine.Name)
-		// The first argument can also be a program, unless it is a flag or was the model.
+		// The first argument could also be a program to run, unless it is a flag or was the model in the old version.
 		faults[0].isShownBy = func(old server) bool {
 			return old.IsCertain() && (len(words) == 0 || commandline.IsFlag(words[0]) || s.WrittenModel() == old.WrittenModel())
 		}
 		return faults
 	case s.LacksModel() && s.Engine.NeedsModel && !s.hasPlugin:
-		// A word between the flags may be the model, but the module takes none.
+		// A word between the flags may be the model, except that the Python module does not take a positional model.
 		mayHaveModel := !s.IsModule() && slices.ContainsFunc(s.Arguments().Words, func(word string) bool { return !commandline.IsFlag(word) })
 		return fault(s.IsCertain() && !mayHaveModel, "specify a model as the first argument or with %s", s.Engine.ModelFlag[0])
 	default:

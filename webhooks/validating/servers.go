@@ -16,29 +16,34 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
 )
 
-// server is that of one template of either kind of model, with the fields in which a user changes it. The checks of an engine's
-// command read nothing else, so each of them applies to both kinds.
+// server describes the engine in one Pod template of a ModelServing or VLLMService, along with the paths of the fields
+// that configure it. The checks of an engine's command read only this type, so each check applies to both kinds.
 type server struct {
 	*engine.Server
-	// pod is the first one of the template, with all of its variables.
+	// pod is the spec of the first Pod created from the template, including the environment variables that Gangway
+	// adds.
 	pod *corev1.PodSpec
-	// requestPort is where the model's route sends requests, or 0 if it sends none to this server.
+	// requestPort is the port to which the model's route sends requests, or 0 if the route does not send requests to
+	// this server.
 	requestPort int32
-	// models are the names that the route has for it.
+	// models are the model names that the route sends to this server.
 	models []string
-	// hasPlugin says that the rules of the plugins vllm and sglang apply as well.
+	// hasPlugin is true if the vllm or sglang plugin applies to the server, so that the plugin's rules are checked as
+	// well.
 	hasPlugin bool
 
-	// podPath has the containers of the template. containerPath has the server's image and resources, and argsPath its flags.
+	// podPath is the field path of the template's Pod spec. containerPath is the path of the server's image and
+	// resources, and argsPath is the path of its flags.
 	podPath, containerPath, argsPath *field.Path
-	// service is nil for a ModelServing.
+	// service is the VLLMService's spec, or nil for a ModelServing.
 	service *aiinfrav1alpha1.VLLMServiceSpec
 	// model is the ModelServing as the user wrote it, or nil for a VLLMService. roleIndex is the index of the server's role in it.
 	model     *workloadv1alpha1.ModelServing
 	roleIndex int
 }
 
-// modelServingServers returns those of the templates that the user has written, as the plugins complete them.
+// modelServingServers returns a server for each Pod template that the user wrote, after the engine plugins have
+// expanded it.
 func modelServingServers(written *workloadv1alpha1.ModelServing) (servers []server) {
 	ms, source := engineplugin.Expand(written), engineplugin.SourceOf(written)
 	model, routePort := engine.ModelOf(ms), route.ForModelServing(ms).Backend.Port
@@ -74,7 +79,8 @@ func vllmServer(spec *aiinfrav1alpha1.VLLMServiceSpec) server {
 	return s
 }
 
-// extraArgIndex returns the index in extraArgs of one of the Arguments, which end with them. It is negative for any other.
+// extraArgIndex returns the index of a flag in a VLLMService's spec.extraArgs, which form the end of the engine's
+// arguments. It returns -1 for a flag that comes from elsewhere.
 func (s server) extraArgIndex(flag commandline.Flag) int {
 	if s.service == nil {
 		return -1
@@ -86,7 +92,7 @@ func (s server) extraArgIndex(flag commandline.Flag) int {
 	return i
 }
 
-// pathOf returns the field in which a flag is written.
+// pathOf returns the path of the field in which the user wrote a flag.
 func (s server) pathOf(flag commandline.Flag) *field.Path {
 	if i := s.extraArgIndex(flag); i >= 0 {
 		return s.argsPath.Index(i)
@@ -94,17 +100,18 @@ func (s server) pathOf(flag commandline.Flag) *field.Path {
 	return s.argsPath
 }
 
-// sets reports whether the server's container has a variable in env.
+// sets reports whether the server's container sets the named variable in its env list.
 func (s server) sets(name string) bool {
 	return len(s.pod.Containers) > 0 && slices.ContainsFunc(s.pod.Containers[s.Index].Env, func(v corev1.EnvVar) bool { return v.Name == name })
 }
 
-// hasSidecar reports whether another container runs beside the server, and so could pass requests on to it.
+// hasSidecar reports whether the Pod runs another container, which could proxy requests to the server.
 func (s server) hasSidecar() bool {
 	return len(s.pod.Containers) > 1 || slices.ContainsFunc(s.pod.InitContainers, func(c corev1.Container) bool { return c.RestartPolicy != nil })
 }
 
-// serverWarnings checks all that the command of an engine says.
+// serverWarnings returns the warnings about the engines' command lines, such as startup failures, listen addresses and
+// served model names.
 func serverWarnings(servers ...server) (warnings []Warning) {
 	for _, s := range servers {
 		if len(warnings) >= maxErrors {

@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/internal/maxsequences"
 )
 
-// A lower number than that of the engine gets no warning, because it is a way to get faster answers.
+// These rules warn about a limit that exceeds the engine's capacity. A lower limit does not get a warning, because it
+// is a valid way to get faster responses.
 var (
 	warnQueueSize = newRule(Rule{
 		ID: "queue-size", Effect: Warns, Field: "spec.queue.requestsPerServer (BackendLBPolicy)",
@@ -28,8 +29,9 @@ var (
 	})
 )
 
-// ModelSize returns the warnings for a ModelServing or VLLMService whose engines are smaller than its BackendLBPolicy, which
-// can be nil, or its ModelAutoscalers say. Those are by the role that they scale, with "" for the whole model.
+// ModelSize warns if a ModelServing's or VLLMService's engines run fewer concurrent sequences than its BackendLBPolicy
+// or ModelAutoscalers assume. balancing can be nil. scalers is keyed by the role that each autoscaler scales, with ""
+// for the whole model.
 func ModelSize(model metav1.Object, balancing *gangwayv1alpha1.BackendLBPolicy, scalers map[string]*gangwayv1alpha1.ModelAutoscaler) []Warning {
 	path, sizes := field.NewPath("spec"), maxsequences.Of(model)
 	warnings := queueSizeWarnings(balancing, model, path)
@@ -72,7 +74,7 @@ func targetSizeWarnings(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size,
 		replica.Slots, replica.Origin.Describe(), clip(a.Name), a.Spec.TargetRequests, warnTargetSize.Fix)}
 }
 
-// requestsPerServer returns 0 unless there is a policy that sets the field.
+// requestsPerServer returns the policy's queue.requestsPerServer, or 0 if p is nil or does not set it.
 func requestsPerServer(p *gangwayv1alpha1.BackendLBPolicy) int {
 	if p == nil || p.Spec.Queue == nil {
 		return 0

@@ -84,7 +84,7 @@ func tokenPolicyWarnings(p *gangwayv1alpha1.TokenPolicy) (warnings []Warning) {
 	if i := slices.IndexFunc(p.Spec.Clients, hasHeader); i >= 0 && p.Spec.APIKeys == nil {
 		warnings = append(warnings, warnHeaderWithoutKeys.warn(path.Child("clients").Index(i).Child("userHeader"), "%s", warnHeaderWithoutKeys.Fix))
 	}
-	// Any other policy can get its clients and prices from one above it.
+	// Check only a policy for a whole Gateway. Any other policy can get its clients and prices from a policy above it.
 	isWholeGateway := func(t policies.Target) bool { return t.Kind == "Gateway" && t.Section == "" }
 	if slices.ContainsFunc(policies.TargetsOf(p), isWholeGateway) {
 		warnings = append(warnings, topPolicyWarnings(&p.Spec, path)...)
@@ -92,7 +92,8 @@ func tokenPolicyWarnings(p *gangwayv1alpha1.TokenPolicy) (warnings []Warning) {
 	return warnings
 }
 
-// signInWarnings names only the first value that breaks each rule, since a mistake is often in all of them.
+// jwtWarnings warns about mistakes in a TokenPolicy's JWT issuers and claim values. It names only the first claim value
+// that violates each rule, because all values often have the same mistake.
 func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []Warning {
 	hasValues := func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.ClaimValues != nil }
 	if i := slices.IndexFunc(spec.Clients, hasValues); i >= 0 && len(spec.JWT) == 0 {
@@ -117,7 +118,8 @@ func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []W
 		if fault := policies.AuthorityWithoutTLS(&issuer); fault != "" {
 			withoutTLS = append(withoutTLS, warnAuthorityWithoutTLS.warn(path.Child("jwt").Index(i).Child("caConfigMap"), "%s", fault))
 		}
-		// A value without its issuer's name explains why that has no clients.
+		// Skip this warning if a claim value lacks its issuer prefix, which already explains why the issuer has no
+		// clients.
 		if !issuer.AllowUnlisted && !hasClients[issuer.Name] && ofNoIssuer == nil {
 			ofNobody = append(ofNobody, warnIssuerOfNobody.warn(path.Child("jwt").Index(i), "%s has none: %s", clip(issuer.Issuer), warnIssuerOfNobody.Fix))
 		}
@@ -125,7 +127,8 @@ func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []W
 	return slices.Concat(ofNoIssuer, taken, ofNobody, withoutTLS)
 }
 
-// topPolicyWarnings are those for a policy that has none above it.
+// topPolicyWarnings warns about settings that have no effect in a TokenPolicy for a whole Gateway, which cannot inherit
+// authentication or prices from another policy.
 func topPolicyWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) (warnings []Warning) {
 	listsModels := func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.Models != nil }
 	if i := slices.IndexFunc(spec.Clients, listsModels); i >= 0 && !policies.Authenticates(spec) {

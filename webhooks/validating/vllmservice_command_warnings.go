@@ -19,13 +19,13 @@ var warnVLLMCommand = newRule(Rule{
 })
 
 var (
-	// scriptFlag matches the -c of a shell, also among other options as in -ec.
+	// scriptFlag matches a shell's -c option, including in combined options such as -ec.
 	scriptFlag = regexp.MustCompile(`^-[a-z]*c[a-z]*$`)
 	// allArguments matches $@ and $*, with or without braces.
 	allArguments = regexp.MustCompile(`\$\{?[@*]`)
 )
 
-// vllmCommandLineWarnings checks the fields from which the command lines of the Pod are built.
+// vllmCommandLineWarnings checks the VLLMService fields from which the Pod's command lines are built.
 func vllmCommandLineWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Warning {
 	return slices.Concat(
 		commandWarnings(s.Command, spec.Child("command")),
@@ -40,19 +40,21 @@ func vllmCommandFaults(s server) []startupFailure {
 	if fix == "" {
 		return nil
 	}
-	// A script can start a server with arguments of its own.
+	// A shell script may start a server with its own arguments, so the failure is not certain if there is a script.
 	script, hasShell := afterScriptFlag(command)
 	isCertain := hasShell && len(script) == 0 || !hasShell && len(command) == 1
 	return []startupFailure{{Warning: warnVLLMCommand.warn(s.containerPath.Child("command"), "%s", fix), value: fix, isCertain: isCertain}}
 }
 
-// afterScriptFlag returns what follows the -c of a shell: the script, the value of $0, and the arguments.
+// afterScriptFlag returns the words that follow a shell's -c option: the script, the value of $0, and the arguments.
+// found is false if words does not run a shell with -c.
 func afterScriptFlag(words []string) (_ []string, found bool) {
 	i := slices.IndexFunc(words, scriptFlag.MatchString)
 	return words[i+1:], i > 0 && slices.ContainsFunc(words[:i], isShell)
 }
 
-// vllmCommandFix returns how to correct a command that is known not to work with Gangway's arguments, or "".
+// vllmCommandFix returns advice for a spec.command that is known not to work with the arguments that Gangway appends.
+// It returns "" for any other command.
 func vllmCommandFix(command []string) string {
 	if script, hasShell := afterScriptFlag(command); hasShell {
 		return scriptFix(script)
@@ -66,7 +68,8 @@ func vllmCommandFix(command []string) string {
 	return ""
 }
 
-// scriptFix checks what follows the -c of a shell: the script, and the value of $0.
+// scriptFix returns advice if a shell script would lose some of the arguments that Gangway appends, or "". words are
+// the entries after the shell's -c option: the script, and the value of $0.
 func scriptFix(words []string) string {
 	if len(words) == 0 || !allArguments.MatchString(words[0]) {
 		return `the shell drops them: use the form [sh, -c, 'exec vllm serve "$@"', vllm]`

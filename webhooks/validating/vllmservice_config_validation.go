@@ -25,7 +25,8 @@ var (
 	})
 )
 
-// configWarnings reports what keeps a configuration file of vLLM from taking effect. Gangway cannot read the file.
+// configWarnings warns about flags from Gangway that would override the settings in vLLM's --config file. Gangway
+// cannot read the file itself.
 func configWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, extraArgs *field.Path) []Warning {
 	config, found := vllmspec.ExtraArgs(s).Last(func(name string) bool { return name == engine.ConfigFlag })
 	if !found {

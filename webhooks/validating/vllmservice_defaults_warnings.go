@@ -21,13 +21,15 @@ var warnSmallDefaults = newRule(Rule{
 	Fix:         "set your own values, or let vLLM choose with engineArgs.omit",
 })
 
-// smallDefaults say what each of these defaults does. The %s is its value.
+// smallDefaults describes the effect of each engineArgs default that is too low for most workloads. The %s is replaced
+// with the default value.
 var smallDefaults = map[aiinfrav1alpha1.EngineArg]string{
 	aiinfrav1alpha1.EngineArgMaxModelLen: "rejects requests of more than %s tokens (maxModelLen)",
 	aiinfrav1alpha1.EngineArgMaxNumSeqs:  "runs only %s concurrent requests (maxNumSeqs)",
 }
 
-// smallDefaultWarnings warns when a default begins to apply to a manifest that does not name its field. old is nil for a new object.
+// smallDefaultWarnings warns when one of the low engineArgs defaults starts to apply because the manifest omits its
+// field. old is nil for a new object.
 func smallDefaultWarnings(v, old *aiinfrav1alpha1.VLLMService) []Warning {
 	var effects, omit []string
 	for i, arg := range vllmspec.DefaultedArgs(&v.Spec.EngineArgs) {
@@ -49,15 +51,16 @@ func smallDefaultWarnings(v, old *aiinfrav1alpha1.VLLMService) []Warning {
 		"vLLM %s: set your own values, or let vLLM choose with engineArgs: {omit: [%s]}", strings.Join(effects, " and "), strings.Join(omit, ", "))}
 }
 
-// manifestLacks reports whether the user is known to have left out a field of engineArgs. The API server fills in defaults before
-// it calls a webhook, so only the records of apply show what was written: kubectl's annotation, or the fields of a server-side apply.
+// manifestLacks reports whether the user is known to have omitted a field of engineArgs. The API server fills in
+// defaults before it calls a webhook, so only kubectl's last-applied annotation and the managedFields of a server-side
+// apply show what the user wrote.
 func manifestLacks(v *aiinfrav1alpha1.VLLMService, arg aiinfrav1alpha1.EngineArg) bool {
 	manifest, wasApplied := v.Annotations[corev1.LastAppliedConfigAnnotation]
 	isNamed := hasMember([]byte(manifest), "spec", "engineArgs", string(arg))
 	for _, entry := range v.ManagedFields {
 		if entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
 			wasApplied = true
-			fields, _ := entry.FieldsV1.MarshalJSON() // It was read from JSON.
+			fields, _ := entry.FieldsV1.MarshalJSON() // This cannot fail, because the value was decoded from JSON.
 			isNamed = isNamed || hasMember(fields, "f:spec", "f:engineArgs", "f:"+string(arg))
 		}
 	}

@@ -52,7 +52,7 @@ func validateEngine(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.
 		{"maxModelLen", int64(e.MaxModelLen)},
 		{"maxNumSeqs", int64(e.MaxNumSeqs)},
 	} {
-		if n.value < 0 { // 0 means not set.
+		if n.value < 0 { // Zero means that the field is not set.
 			errs = append(errs, ruleEngineNumber.invalid(path.Child(n.field), n.value, "use a positive number, or remove it"))
 		}
 	}
@@ -68,7 +68,7 @@ func validateEngine(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.
 		}
 	}
 	for _, arg := range vllmspec.DefaultedArgs(e) {
-		// The API server fills in the default, so only another value can be the user's.
+		// The API server fills in the default, so only a different value is known to come from the user.
 		if arg.Omitted && arg.Value != arg.Default {
 			errs = append(errs, ruleOmitted.invalid(path.Child(string(arg.Field)), arg.Value, "%s", ruleOmitted.Fix))
 		}
@@ -86,13 +86,13 @@ func isShare(s string) bool {
 	return err == nil && share > 0 && share <= 1
 }
 
-// flagField is a flag of vLLM that Gangway sets from a field of the spec.
+// flagField is a vLLM flag that Gangway sets from a field of the VLLMService's spec.
 type flagField struct {
 	flag, short string
 	field       string
-	// value of the field. If it is empty, extraArgs can contain the flag.
+	// value is the field's value. If it is empty, extraArgs may set the flag.
 	value string
-	// omitAs is its name in engineArgs.omit, if the value is a default.
+	// omitAs is the field's name for engineArgs.omit. It is set only if the field has its default value.
 	omitAs aiinfrav1alpha1.EngineArg
 }
 
@@ -106,7 +106,7 @@ func flagFields(s *aiinfrav1alpha1.VLLMServiceSpec) []flagField {
 		{flag: "--pipeline-parallel-size", short: "-pp", field: "engineArgs.pipelineParallelSize", value: numberOf(e.PipelineParallelSize)},
 		{flag: "--quantization", short: "-q", field: "engineArgs.quantization", value: e.Quantization},
 	}
-	// With weights, --model can name a file below $(MODEL_PATH).
+	// With spec.weights, the user may pass --model to name a file under $(MODEL_PATH).
 	if s.Weights == nil {
 		fields = append(fields, flagField{flag: "--model", field: "modelPath", value: s.ModelPath})
 	}
@@ -157,7 +157,7 @@ func validateExtraArgs(s *aiinfrav1alpha1.VLLMServiceSpec, path *field.Path) fie
 	return errs
 }
 
-// sameArg compares numbers by value: 0.9 is equal to 0.90.
+// sameArg reports whether two flag values are equal. It compares numbers by value, so 0.9 equals 0.90.
 func sameArg(a, b string) bool {
 	if a == b {
 		return true

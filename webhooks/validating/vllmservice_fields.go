@@ -7,10 +7,12 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 )
 
-// fieldPair is a field of the Pod template and that of a VLLMService. One that ends with "." keeps the rest of its path.
+// fieldPair maps a path prefix in the Pod template to the corresponding VLLMService field. If the prefix ends with ".",
+// the remainder of the path is kept.
 type fieldPair struct{ template, vllmService string }
 
-// vllmServiceFields omits the fields of the Pod spec that have the same name in both.
+// vllmServiceFields maps Pod template paths to VLLMService fields. It omits the Pod spec fields that have the same path
+// in both.
 var vllmServiceFields = []fieldPair{
 	{"labels", "spec.labels"},
 	{"annotations", "spec.podAnnotations"},
@@ -23,7 +25,8 @@ var vllmServiceFields = []fieldPair{
 	{"spec.containers[0].", "spec."},
 }
 
-// volumeFields returns the fields of the volumes and mounts that Gangway adds after those of the user.
+// volumeFields maps the volumes and mounts that Gangway appends after the user's own to the VLLMService fields that
+// they come from.
 func volumeFields(s *aiinfrav1alpha1.VLLMServiceSpec) []fieldPair {
 	var fields []fieldPair
 	volume, mount := len(s.Volumes), len(s.VolumeMounts)
@@ -39,13 +42,14 @@ func volumeFields(s *aiinfrav1alpha1.VLLMServiceSpec) []fieldPair {
 	if s.ShmSize != nil {
 		add("spec.shmSize", "spec.shmSize")
 	}
-	if s.Storage.SubPath != "" { // The API server reports it without an index.
+	if s.Storage.SubPath != "" { // The API server reports a subPath error without the mount's index.
 		fields = append(fields, fieldPair{"spec.containers[0].volumeMounts.subPath", "spec.storage.subPath"})
 	}
 	return fields
 }
 
-// inVLLMService returns the fieldMapper for a VLLMService.
+// inVLLMService returns a fieldMapper that translates Pod template paths into the VLLMService fields that they come
+// from.
 func inVLLMService(s *aiinfrav1alpha1.VLLMServiceSpec) fieldMapper {
 	fields := append(volumeFields(s), vllmServiceFields...)
 	return func(_, field string) string {

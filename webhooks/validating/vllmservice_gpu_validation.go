@@ -17,8 +17,9 @@ var ruleGPUCount = newRule(Rule{
 	Fix:         "request that many, or lower the sizes; use a ModelServing for several nodes",
 })
 
-// validateGPUs counts only the sizes that released versions refuse an object for: numbers, after the whole name of the tensor,
-// pipeline or data parallel size, in a field or in extraArgs. The others lead to a warning.
+// validateGPUs rejects a VLLMService that requests fewer GPUs than its parallel sizes need. It counts only the sizes
+// that earlier releases also rejected: literal numbers for the tensor, pipeline or data parallel size, set in a field
+// or with an unabbreviated flag in extraArgs. Other sizes only cause a warning.
 func validateGPUs(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.ErrorList {
 	resource, gpus := vllmServer(s).GPUs()
 	literal := vllmServer(&aiinfrav1alpha1.VLLMServiceSpec{EngineArgs: s.EngineArgs, ExtraArgs: s.ExtraArgs})

@@ -40,8 +40,8 @@ var (
 	})
 )
 
-// validateVLLMPod validates fields of the Deployment and its Pods for which the API server has no rule, or
-// whose rule does not depend on the Pod template.
+// validateVLLMPod validates the VLLMService fields that the Pod template's dry run does not cover, because the API
+// server has no rule for them or they are outside the template.
 func validateVLLMPod(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	if s.ShmSize != nil && s.ShmSize.Sign() <= 0 {
@@ -61,7 +61,7 @@ func validateVLLMPod(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field
 	return append(errs, validateStrategy(s.Strategy, spec.Child("strategy"))...)
 }
 
-// duration matches the format of Prometheus.
+// duration matches a Prometheus duration with units from hours to milliseconds.
 var duration = regexp.MustCompile(`^(\d{1,6}h)?(\d{1,6}m)?(\d{1,6}s)?(\d{1,6}ms)?$`)
 
 func validateMonitoring(m *aiinfrav1alpha1.Monitoring, path *field.Path) field.ErrorList {
@@ -104,7 +104,7 @@ func validateStrategy(s *appsv1.DeploymentStrategy, path *field.Path) field.Erro
 	u := s.RollingUpdate
 	errs := validateIntOrPercent(u.MaxUnavailable, true, rolling.Child("maxUnavailable"))
 	errs = append(errs, validateIntOrPercent(u.MaxSurge, false, rolling.Child("maxSurge"))...)
-	// A Deployment rounds maxUnavailable down, so that 0% is 0. The default of maxSurge is 25%.
+	// A Deployment rounds maxUnavailable down, so 0% is 0. An unset maxSurge is not zero, because it defaults to 25%.
 	if u.MaxUnavailable != nil && isZero(u.MaxUnavailable) && u.MaxSurge != nil && isZero(u.MaxSurge) {
 		errs = append(errs, ruleStrategy.invalid(rolling.Child("maxUnavailable"), *u.MaxUnavailable, "increase this field or maxSurge to 1 or more"))
 	}

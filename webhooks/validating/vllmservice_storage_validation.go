@@ -76,7 +76,7 @@ func validateStorage(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field
 	return append(errs, validateModelPath(s, mountValid, spec.Child("modelPath"))...)
 }
 
-// mountAbove returns an example of a mount path that has the model below it.
+// mountAbove suggests a mount path: the model's parent directory if that is usable, or else /data/models.
 func mountAbove(model string) string {
 	if folder := path.Dir(path.Clean(model)); path.IsAbs(folder) && folder != "/" && !strings.Contains(folder, ":") {
 		return folder
@@ -101,7 +101,7 @@ func validateModelPath(s *aiinfrav1alpha1.VLLMServiceSpec, mountValid bool, mode
 	return errs
 }
 
-// isBelow returns true for the folder itself, too: it may contain a single model.
+// isBelow reports whether p is inside folder. The folder itself counts too, because it may contain a single model.
 func isBelow(folder, p string) bool {
 	folder, p = path.Clean(folder), path.Clean(p)
 	return p == folder || strings.HasPrefix(p, strings.TrimSuffix(folder, "/")+"/")

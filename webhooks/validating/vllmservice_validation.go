@@ -47,7 +47,8 @@ func VLLMService(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorLis
 	return append(errs, refErrs...), append(warnings, refWarnings...)
 }
 
-// VLLMServiceUpdate validates an update, with the same exceptions as ModelServingUpdate.
+// VLLMServiceUpdate validates an update of a VLLMService. As in ModelServingUpdate, unchanged errors become warnings,
+// and an object that is being deleted is not validated.
 func VLLMServiceUpdate(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorList, []Warning) {
 	if v.DeletionTimestamp != nil {
 		return nil, nil
@@ -131,5 +132,5 @@ func vllmRequired(value string, path *field.Path) field.ErrorList {
 	return field.ErrorList{ruleVLLMRequired.required(path, "add it")}
 }
 
-// samePath is the pathNormalizer for kinds without lists of named items.
+// samePath is a pathNormalizer that leaves paths unchanged, for kinds without lists of named items.
 func samePath(path string) string { return path }

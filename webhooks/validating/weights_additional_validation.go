@@ -41,7 +41,7 @@ func validateAdditionalWeights(w *workloadv1alpha1.WeightsSpec) field.ErrorList 
 		a, entry := &w.Additional[i], additionalEntry(i)
 		model := entry.path.Child("model")
 		errs = slices.Concat(errs, validateWeightsModel(a.Model, model, entry), validateChoiceOfFiles(a.Revision, a.Include, entry.path))
-		// The hub ignores the case of a name.
+		// Repository names on the Hugging Face Hub are case-insensitive.
 		first := slices.IndexFunc(w.Additional, func(b workloadv1alpha1.AdditionalWeights) bool { return strings.EqualFold(a.Model, b.Model) })
 		switch shown := withoutCredentials(a.Model); {
 		case !download.IsHubName(a.Model):
@@ -58,7 +58,8 @@ func additionalEntry(i int) weightsEntry {
 	return weightsEntry{weightsPath.Child("additional").Index(i)}
 }
 
-// offlineWarnings finds the repositories that a command names, and that an engine without the hub cannot get.
+// offlineWarnings warns about additional repositories that a command names but that the engine cannot load, because it
+// runs without access to the Hugging Face Hub.
 func offlineWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Command, path *field.Path) []Warning {
 	var warnings []Warning
 	var missing []string
@@ -79,7 +80,8 @@ func offlineWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Comman
 	return warnings
 }
 
-// hubCacheWarnings finds the variables with which an engine would look for weights.additional elsewhere.
+// hubCacheWarnings warns about environment variables that would keep the engine from finding the downloaded
+// weights.additional.
 func hubCacheWarnings(w *workloadv1alpha1.WeightsSpec, env []corev1.EnvVar, path *field.Path) []Warning {
 	var warnings []Warning
 	for i, v := range env {

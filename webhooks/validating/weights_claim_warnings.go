@@ -31,8 +31,9 @@ var (
 	})
 )
 
-// WeightsClaim returns the warnings for the claim that the weights of a ModelServing or VLLMService name. claim is nil if it
-// does not exist. autoscaler describes an autoscaler that can give the model more than one replica, or is empty.
+// WeightsClaim returns the warnings about the PersistentVolumeClaim in a ModelServing's or VLLMService's
+// weights.claimName. claim is nil if it does not exist. autoscaler describes an autoscaler that can scale the model
+// beyond one replica, or is empty if there is none.
 func WeightsClaim(model metav1.Object, name string, claim *corev1.PersistentVolumeClaim, autoscaler string) []Warning {
 	warn := func(rule *Rule, problem string) []Warning {
 		return []Warning{rule.warn(weightsPath.Child("claimName"), "%q %s", clip(name), problem)}
@@ -40,7 +41,7 @@ func WeightsClaim(model metav1.Object, name string, claim *corev1.PersistentVolu
 	if claim == nil {
 		return warn(warnWeightsClaim, "does not exist in this namespace: "+warnWeightsClaim.Fix)
 	}
-	// The status has the modes of the bound volume, which can be more than the claim has asked for.
+	// The status lists the bound volume's access modes, which may be more than the claim requested.
 	modes := sets.New(slices.Concat(claim.Spec.AccessModes, claim.Status.AccessModes)...)
 	switch {
 	case claim.DeletionTimestamp != nil:
@@ -64,7 +65,8 @@ func WeightsClaim(model metav1.Object, name string, claim *corev1.PersistentVolu
 		"or select one node with the label %s", cause, warnWeightsAccess.Fix, corev1.LabelHostname))
 }
 
-// podsOf returns the Pod templates of a model, and what gives it more than one Pod, or "".
+// podsOf returns a model's Pod specs, and the reason why the model can have more than one Pod, such as "2 replicas".
+// The reason is "" for a single Pod.
 func podsOf(model metav1.Object) (pods []*corev1.PodSpec, severalBecauseOf string) {
 	switch m := model.(type) {
 	case *aiinfrav1alpha1.VLLMService:

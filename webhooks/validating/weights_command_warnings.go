@@ -31,17 +31,18 @@ var (
 	})
 )
 
-// shellModelPath matches an argument in which only a shell would replace the variable.
+// shellModelPath matches an argument that uses $MODEL_PATH or ${MODEL_PATH}, which only a shell would expand.
 var shellModelPath = regexp.MustCompile(`^(-\S+=)?\$(MODEL_PATH\b|\{MODEL_PATH\})`)
 
-// weightsCommandWarnings checks the command line of a container whose Pod gets weights.
+// weightsCommandWarnings warns if a container's command line does not use the weights that Gangway downloads, or
+// conflicts with spec.weights.
 func weightsCommandWarnings(w *workloadv1alpha1.WeightsSpec, c *corev1.Container, path *field.Path) []Warning {
 	var warnings []Warning
 	arguments := slices.Concat(c.Command, c.Args)
 	if slices.ContainsFunc(arguments, shellModelPath.MatchString) && !slices.ContainsFunc(arguments, isShell) {
 		warnings = append(warnings, warnWeightsUnused.warn(path, "without a shell, $MODEL_PATH is not expanded: write it with parentheses"))
 	}
-	// Whoever has chosen a value knows what the container can load.
+	// A user who sets this variable explicitly is assumed to know what the container can load.
 	isOffline := !setsVariable(c, "HF_HUB_OFFLINE")
 	for _, command := range commandline.All(c) {
 		if len(warnings) >= maxErrors {
@@ -64,16 +65,17 @@ func setsVariable(c *corev1.Container, name string) bool {
 	return slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == name })
 }
 
-// remoteModel returns the model that a command would load in place of the downloaded one, or "". A container that may use the
-// hub can serve another model on purpose.
+// remoteModel returns the remote model that a command would load instead of the downloaded weights, or "". If the
+// container may access the Hugging Face Hub, another repository does not count, because the container may serve it on
+// purpose.
 func remoteModel(command commandline.Command, downloaded string, isOffline bool) string {
-	// "serve" is read like a flag, because the model follows it. Python has a flag -m of its own.
+	// Treat "serve" as a flag, because the model follows it. Ignore -m, which is also a Python flag.
 	flags := slices.DeleteFunc(append(engine.ModelFlags(), "serve"), func(name string) bool { return name == "-m" })
 	model, isNamed := command.Value(flags...)
 	if !isNamed && len(command.Words) > 0 && command.Words[0] == downloaded {
 		return downloaded // The entrypoint of vLLM's image takes the model as its first argument.
 	}
-	name, _, _ := strings.Cut(model, ":") // llama.cpp takes a quantization after the name.
+	name, _, _ := strings.Cut(model, ":") // llama.cpp accepts a quantization suffix after the name.
 	if name == downloaded || isOffline && engine.IsRepository(name) || objectStorage.MatchString(model) {
 		return withoutCredentials(model)
 	}

@@ -18,7 +18,8 @@ var ruleWeightsJobPod = newRule(Rule{
 	Fix:         "correct the value",
 })
 
-// validateJobPod finds the usual mistakes. The condition WeightsReady reports what else the API server refuses.
+// validateJobPod checks weights.jobPod for common mistakes. If the API server rejects the download Job for another
+// reason, the WeightsReady condition reports it.
 func validateJobPod(pod *workloadv1alpha1.WeightsJobPod) (errs field.ErrorList) {
 	if pod == nil {
 		return nil

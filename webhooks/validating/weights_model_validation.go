@@ -24,15 +24,18 @@ const hubNameForm = "use OWNER/NAME: each part can contain up to 96 letters, dig
 	"cannot start or end with '-' or '.', and cannot contain '--' or '..'"
 
 var (
-	// hubAddress matches what precedes the name in a URL of the hub or of a mirror, and in the spellings of other tools.
+	// hubAddress matches the text before the repository name in a URL of the Hugging Face Hub or a mirror, and in other
+	// tools' notations such as hf://.
 	hubAddress = regexp.MustCompile(`(?i)^(hf://(models/)?|https?://[^/]+/|([^/@]+@|www\.)?(huggingface|hf)\.co[/:])`)
-	// registryAddress matches the start of an image: a scheme, or a host with a dot or a port before two more parts or a tag.
+	// registryAddress matches the start of an OCI image reference: either a scheme, or a host with a dot or port that
+	// is followed by two more path segments or by a name and a tag.
 	registryAddress = regexp.MustCompile(`(?i)^((oci|docker)://|[-\w]+[.:][-\w.:]+/[^/]+[/:])`)
-	// objectStorage matches the URLs from which vLLM loads a model itself.
+	// objectStorage matches the object storage URLs from which vLLM can load a model directly.
 	objectStorage = regexp.MustCompile(`(?i)^(s3|gs|az)://`)
 )
 
-// weightsEntry is the object that names a repository: spec.weights, or an entry of its list additional.
+// weightsEntry identifies the part of the spec that names a repository: spec.weights, or an entry in
+// spec.weights.additional.
 type weightsEntry struct{ path *field.Path }
 
 func (e weightsEntry) String() string { return strings.TrimPrefix(e.path.String(), "spec.") }
@@ -54,7 +57,7 @@ func validateWeightsModel(model string, path *field.Path, entry weightsEntry) fi
 	return field.ErrorList{ruleWeightsModel.invalid(path, shown, "%s", fix)}
 }
 
-// modelFix returns what to write in place of a text that is no name on the hub.
+// modelFix returns advice for a model value that is not a valid Hugging Face repository name.
 func modelFix(text string, entry weightsEntry) string {
 	address := hubAddress.FindString(text)
 	switch {
@@ -78,9 +81,9 @@ func isMirror(address string) bool {
 	return err == nil && strings.HasPrefix(u.Scheme, "http") && !slices.Contains([]string{"huggingface.co", "www.huggingface.co", "hf.co"}, u.Hostname())
 }
 
-// hubReferences match a name and what often follows it.
+// hubReferences match a repository name followed by a common suffix, such as a revision, tag or file.
 var hubReferences = []*regexp.Regexp{
-	// The page of a branch, a commit or a file.
+	// The URL of a branch, commit or file on the Hub's website.
 	regexp.MustCompile(`^(?P<name>.+?)/(tree|blob|resolve|commit)/(?P<revision>refs/\w+/[^/]+|[^/]+)(/(?P<file>.*))?$`),
 	regexp.MustCompile(`^(?P<name>[^@]+)@(?P<revision>.+)$`),
 	regexp.MustCompile(`^(?P<name>[^:]+):(?P<tag>[-.\w]+)$`),
@@ -88,7 +91,8 @@ var hubReferences = []*regexp.Regexp{
 	regexp.MustCompile(`^(?P<name>.+?)(\.git)?/?$`),
 }
 
-// referenceParts returns the named groups of the first of hubReferences that matches.
+// referenceParts splits a model reference into its name, revision, file and tag, using the first pattern in
+// hubReferences that matches.
 func referenceParts(reference string) map[string]string {
 	reference, _, _ = strings.Cut(reference, "?")
 	reference, _, _ = strings.Cut(reference, "#")
@@ -107,7 +111,7 @@ func referenceParts(reference string) map[string]string {
 	return parts
 }
 
-// referenceFix divides a reference to a model among the fields of an entry.
+// referenceFix returns advice on how to split a model reference into the entry's model, revision and include fields.
 func referenceFix(reference string, entry weightsEntry) string {
 	if strings.HasPrefix(reference, "datasets/") || strings.HasPrefix(reference, "spaces/") {
 		return "specify a model, not a dataset or a Space"

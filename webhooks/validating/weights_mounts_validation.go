@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// The folders for caches have no rule: a mount of the user replaces them.
+// These rules reserve the names and the mount path that Gangway uses for the weights. Gangway's cache directories need
+// no rule, because a user's own mount replaces them.
 var (
 	ruleWeightsVolume = newRule(Rule{
 		ID: "weights-volume", Effect: Rejects, Field: "spec.volumes[].name, *Template.spec.volumes[].name",
@@ -32,7 +33,8 @@ var (
 	})
 )
 
-// validateWeightsInPod finds the volumes and mounts that would collide with those of the weights.
+// validateWeightsInPod rejects volumes, mounts and container names that would collide with the ones that Gangway adds
+// for the weights.
 func validateWeightsInPod(pod *corev1.PodSpec, claimName string, path *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	takesName := func(v corev1.Volume) bool {
@@ -64,7 +66,7 @@ func validateMountsBesideWeights(mounts []corev1.VolumeMount, container *field.P
 }
 
 func validatePathBesideWeights(mountPath string, mount *field.Path) field.ErrorList {
-	// The kubelet reads a relative path from the root.
+	// The kubelet resolves a relative mount path against the root directory.
 	if !isBelow(weightsmount.ClaimPath, "/"+mountPath) {
 		return nil
 	}

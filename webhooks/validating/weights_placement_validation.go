@@ -35,15 +35,15 @@ var (
 )
 
 var (
-	// systemParents have folders of the system in them. A Pod mounts the folder that has the name of its namespace, and a
-	// namespace can be named "etc" or "kubelet".
+	// systemParents are directories that contain system directories, and so cannot be a weights.hostPath. A Pod mounts
+	// the subdirectory that is named after its namespace, and a namespace can be named "etc" or "kubelet".
 	systemParents = []string{"/", "/dev", "/home", "/opt", "/root", "/run", "/usr", "/usr/local", "/var", "/var/lib", "/var/lib/kubelet", "/var/log", "/var/run"}
 	systemTrees   = []string{"/bin", "/boot", "/etc", "/lib", "/proc", "/sbin", "/sys", "/usr/bin", "/usr/lib", "/usr/sbin", "/var/lib/kubelet/pods"}
 
 	notInHostPath = regexp.MustCompile(`[\p{C}:\\]|/\.\.(/|$)|^[^/]|\s$`)
 )
 
-// validateWeightsPlace checks where the files go.
+// validateWeightsLocation validates claimName and hostPath, which determine where the weights are stored.
 func validateWeightsPlace(w *workloadv1alpha1.WeightsSpec) (errs field.ErrorList) {
 	if w.ClaimName != "" && !isObjectName(w.ClaimName) {
 		errs = append(errs, ruleClaimName.invalid(weightsPath.Child("claimName"), withoutCredentials(w.ClaimName), "%s", ruleClaimName.Fix))
@@ -64,8 +64,9 @@ func isSystemFolder(folder string) bool {
 	return slices.Contains(systemParents, path.Clean(folder)) || slices.ContainsFunc(systemTrees, hasFolder)
 }
 
-// podSecurityWarnings names the field for a rejection that speaks only of a volume that the user never wrote. The API server
-// is asked, and not the namespace's label, because a cluster can have a default and exemptions.
+// podSecurityWarnings points to weights.hostPath if Pod Security rejects a Pod, because the API server's message only
+// mentions a volume that the user never wrote. It relies on the dry run rather than the namespace's label, because a
+// cluster can have a default level and exemptions.
 func podSecurityWarnings(w *workloadv1alpha1.WeightsSpec, results []PodTemplateResult) []Warning {
 	forbidsVolume := func(r PodTemplateResult) bool {
 		return strings.Contains(r.Rejection, "violates PodSecurity") && strings.Contains(r.Rejection, strconv.Quote(weightsmount.ClaimVolume)) &&

@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// This file applies the rules for weights to the fields that each kind has for its Pods.
+// This file applies the rules for weights to the Pod-related fields of a ModelServing and a VLLMService.
 
 var warnModelPathIgnored = newRule(Rule{
 	ID: "weights-model-path", Effect: Warns, Field: "spec.modelPath",
@@ -53,7 +53,7 @@ func modelServingWeightsWarnings(ms *workloadv1alpha1.ModelServing, s ClusterSta
 	return warnings
 }
 
-// podSpecs yields the specs of the templates from which a ModelServing gets Pods, with their paths.
+// podSpecs yields the field path and Pod spec of each template from which a ModelServing creates Pods.
 func podSpecs(ms *workloadv1alpha1.ModelServing) iter.Seq2[*field.Path, *corev1.PodSpec] {
 	return func(yield func(*field.Path, *corev1.PodSpec) bool) {
 		for i := range ms.Spec.Template.Roles {

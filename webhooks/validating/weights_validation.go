@@ -46,16 +46,19 @@ var (
 	weightsPath = field.NewPath("spec", "weights")
 
 	hubToken = regexp.MustCompile(`\bhf_[A-Za-z0-9]{30,}`)
-	// userInURL matches "//token@", and "user:password@" with or without a scheme. A password can have any character.
+	// userInURL matches credentials in a URL: "//token@", and "user:password@" with or without a scheme. A password can
+	// contain any character.
 	userInURL = regexp.MustCompile(`(//)[^/:]*@|(^|//)[^/:]*:([^/]|/[^/]).*@`)
-	// notInGitRef matches what git check-ref-format refuses in the name of a branch.
+	// notInGitRef matches the characters and sequences that git check-ref-format rejects in a branch name.
 	notInGitRef = regexp.MustCompile(`[\p{C}\p{Z}~^:?*\[\\]|\.\.|@\{|^@$|^[-/.]|/[/.]|[/.]$|\.lock(/|$)`)
-	// foreignPattern matches the syntax of lists, of shells, of .gitignore and of regular expressions.
+	// foreignPattern matches syntax that weights.include does not support: list separators, and shell, .gitignore or
+	// regular expression syntax.
 	foreignPattern = regexp.MustCompile(`[,;|{}]|\s\*|^[!^\s]|[$\s]$`)
 	notInPattern   = regexp.MustCompile(`[\p{C}\\]`)
 )
 
-// withoutCredentials hides tokens, and the user and the query of a URL. Messages end up in the logs of pipelines.
+// withoutCredentials masks Hugging Face tokens, and the user information and query of a URL, because admission messages
+// end up in CI logs.
 func withoutCredentials(text string) string {
 	text = userInURL.ReplaceAllString(hubToken.ReplaceAllString(text, "***"), "${1}${2}***@")
 	if address, query, _ := strings.Cut(text, "?"); strings.Contains(query, "=") {
@@ -64,8 +67,8 @@ func withoutCredentials(text string) string {
 	return text
 }
 
-// validateWeights has the rules for both kinds of models. modelPath is the field from which the model comes. The CRDs limit
-// the lengths.
+// validateWeights validates spec.weights for a ModelServing or VLLMService. modelPath is the path of the field that
+// supplied the model's name. Length limits are left to the CRDs.
 func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) field.ErrorList {
 	errs := validateWeightsModel(w.Model, modelPath, weightsEntry{weightsPath})
 	errs = append(errs, validateChoiceOfFiles(w.Revision, w.Include, weightsPath)...)
@@ -73,10 +76,11 @@ func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) fie
 	errs = append(errs, validateWeightsPlace(w)...)
 	errs = append(errs, validateJobPod(w.JobPod)...)
 	if w.SecretName != "" && !isObjectName(w.SecretName) {
-		// The value is never shown, because the token of a mirror can have any form.
+		// Never show the value. It may be a mirror's token, which can have any format and so cannot be masked.
 		errs = append(errs, ruleWeightsSecret.invalid(weightsPath.Child("secretName"), field.OmitValueType{}, "%s", tokenFix))
 	}
-	// A valid image with a tag and a digest looks like a user with a password, so only an invalid one is hidden.
+	// Mask credentials only in an invalid image, because a valid image with a tag and a digest looks like
+	// user:password@host.
 	if w.Image != "" && len(validateImage(w.Image, nil)) > 0 {
 		errs = append(errs, validateImage(withoutCredentials(w.Image), weightsPath.Child("image"))...)
 	}
@@ -99,7 +103,8 @@ func validateChoiceOfFiles(revision string, include []string, path *field.Path) 
 
 func isObjectName(name string) bool { return len(validation.IsDNS1123Subdomain(name)) == 0 }
 
-// isRelativePattern accepts "folder/", which stands for all files in the folder.
+// isRelativePattern reports whether pattern is a valid file pattern relative to the repository root. It accepts
+// "folder/", which means all files in that folder.
 func isRelativePattern(pattern string) bool {
 	isNoName := func(part string) bool { return strings.TrimSpace(part) == "" || part == "." || part == ".." }
 	parts := strings.Split(strings.TrimSuffix(pattern, "/"), "/")

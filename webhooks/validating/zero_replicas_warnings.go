@@ -18,7 +18,8 @@ var warnZeroLosesRevisions = newRule(Rule{
 	Fix:         "first finish the rollout, or undo it",
 })
 
-// zeroReplicasWarnings warns if a model is scaled to zero whose Pods are not those that its pause or partition would give it.
+// zeroReplicasWarnings warns if an update scales a model to zero while its Pods run other revisions than its pause or
+// partition would give new Pods. The replicas would then come back with different revisions.
 func zeroReplicasWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 	goesToZero := ptr.Deref(ms.Spec.Replicas, 1) == 0 && ptr.Deref(old.Spec.Replicas, 1) > 0
 	if !goesToZero || old.Status.Replicas == 0 || !hasRevisionsOfItsPast(old) {
@@ -30,10 +31,10 @@ func zeroReplicasWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 func hasRevisionsOfItsPast(ms *workloadv1alpha1.ModelServing) bool {
 	st, isPaused := &ms.Status, rollout.IsPaused(&ms.Spec)
 	if !isPaused && meta.IsStatusConditionTrue(st.Conditions, workloadv1alpha1.ConditionUpdateInProgress) {
-		return false // Its old revisions are meant to go.
+		return false // A running rollout is about to replace the old revisions anyway.
 	}
 	if rollout.IsRoleRollingUpdate(&ms.Spec) {
-		// The status does not say how many earlier revisions a role has.
+		// The status does not say how many earlier revisions a role has, so warn if it has any.
 		return slices.ContainsFunc(st.Roles, func(role workloadv1alpha1.RoleStatus) bool {
 			return role.UpdatedReplicas < role.Replicas || role.CurrentRevision != "" && role.CurrentRevision != st.UpdateRevision
 		})

@@ -1,7 +1,9 @@
-// Package advicetest has only tests. They show for each rule of admission that following its advice mends the fault, and not
-// only silences the rule, and that Gangway's own samples get no warning.
+// Package advicetest contains only tests. For each admission rule, they show that following the message's advice fixes
+// the underlying problem, rather than just silencing the rule. They also check that Gangway's own samples do not get
+// warnings.
 //
-// An entry has objects that break a rule, the harm that they do, and an edit for each way out that the message names. The
-// harm is found without the rule: by the planner and its forecast, the translator, the API server, or the Pods and their
-// command lines. It must be there before the edit, and gone after it.
+// Each test entry has objects that violate a rule, the harm that these objects cause, and one edit for each fix that
+// the message suggests. The harm is detected independently of the rule: by the planner and its forecast, the
+// translator, the API server, or the Pods and their command lines. The harm must be present before the edit and gone
+// after it.
 package advicetest

@@ -19,14 +19,17 @@ var warnAliasGuards = validating.Rule{
 	Fix:         "give both models the same TokenPolicy, paths and cors",
 }
 
-// Aliases has the models of one namespace that can share an alias, as they are stored before an object is applied.
+// Aliases holds the models in one namespace that can share an alias, and their TokenPolicies. It reflects the stored
+// objects, before the object under admission is applied.
 type Aliases struct {
 	Models []*aliaspolicydiff.Model
-	// Policies has each policy in that namespace or on a Gateway of the Models.
+	// Policies contains the TokenPolicies in the models' namespace, and the TokenPolicies that target the models'
+	// Gateways.
 	Policies []gangwayv1alpha1.TokenPolicy
 }
 
-// AliasMemberOf returns nil unless an object is a model with a weight. It goes by the HTTPRoute that the model will get.
+// AliasMemberOf describes a model for comparison with the other models behind its aliases, based on the HTTPRoute that
+// the model will get. It returns nil unless o is a model that has a traffic weight and is not being deleted.
 func AliasMemberOf(o metav1.Object) *aliaspolicydiff.Model {
 	in, isModel := route.For(o)
 	if !isModel || in.Ref == nil || o.GetDeletionTimestamp() != nil {
@@ -37,7 +40,8 @@ func AliasMemberOf(o metav1.Object) *aliaspolicydiff.Model {
 	return aliaspolicydiff.Read(desired)
 }
 
-// Warnings returns those for a model or a TokenPolicy that is applied.
+// Warnings returns a warning for each difference in access policies between models that share an alias, when a model or
+// a TokenPolicy is applied.
 func (a Aliases) Warnings(applied metav1.Object) (warnings []validating.Warning) {
 	if policy, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); isPolicy {
 		return a.policyWarnings(policy)
@@ -54,8 +58,9 @@ func (a Aliases) Warnings(applied metav1.Object) (warnings []validating.Warning)
 	return warnings
 }
 
-// policyWarnings has the differences of the routes that a policy names, and those that its edit causes on other routes: when it
-// drops a route from its targets, or takes the keys from a Gateway.
+// policyWarnings warns if models that share an alias would admit different clients once the policy is applied. It
+// reports differences on the routes that the policy targets, and new differences that the edit causes on other routes,
+// such as when it drops a route from its targets or removes a Gateway's API keys.
 func (a Aliases) policyWarnings(policy *gangwayv1alpha1.TokenPolicy) (warnings []validating.Warning) {
 	after := withApplied(slices.Clone(a.Policies), policy)
 	for i, model := range a.Models {

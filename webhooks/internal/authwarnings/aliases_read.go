@@ -20,7 +20,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Aliases reads nothing unless the applied object is a TokenPolicy, or a model with a weight.
+// Aliases reads the models that can share an alias in the applied object's namespace, and their TokenPolicies. It reads
+// nothing unless the applied object is a TokenPolicy or a model with a traffic weight.
 func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, _ error) {
 	if _, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); !isPolicy && AliasMemberOf(applied) == nil {
 		return a, nil
@@ -40,7 +41,7 @@ func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, 
 		if err != nil {
 			return Aliases{}, err
 		}
-		if !slices.ContainsFunc(found, r.ignoresWeights) { // A Gateway that does not exist may be applied next.
+		if !slices.ContainsFunc(found, r.ignoresWeights) { // Keep the models of a missing Gateway, which may be applied next.
 			a.Models = append(a.Models, models...)
 			visible = append(visible, models[0].Gateway())
 			namespaces.Insert(gateway.Namespace)
@@ -80,8 +81,8 @@ func (r Reader) ignoresWeights(g *gatewayv1.Gateway) bool {
 	return !r.MayBeOurs(g) || meta.IsStatusConditionTrue(g.Status.Conditions, names.ConditionEnvoy)
 }
 
-// unknownKeysOn stands in for the policies of a Gateway that the requester may not get. So a team is still warned of its own
-// policies, and cannot learn the clients of the Gateway from which warnings it gets.
+// unknownKeysOn returns a placeholder for the policies of a Gateway that the requester may not get. A team is then
+// still warned about its own policies, but cannot infer the Gateway's clients from the warnings.
 func unknownKeysOn(gateway client.ObjectKey) gangwayv1alpha1.TokenPolicy {
 	target := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: gatewayv1.ObjectName(gateway.Name)}
 	return gangwayv1alpha1.TokenPolicy{

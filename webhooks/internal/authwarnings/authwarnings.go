@@ -1,7 +1,12 @@
-// Package authwarnings warns if API keys guard too much or too little of a Gateway: the challenges with which cert-manager gets its
-// certificates, or not all of its models. Several objects decide that together, so whichever is applied last gets the warning.
-// It also warns of a budget on a Gateway without a store, of the prices and clients of a TokenPolicy that do not fit its
-// PolicyContext, of models that share Aliases but not their guards, and of routes that allow credentials for all origins.
+// Package authwarnings computes admission warnings about a Gateway's authentication and access policies. These problems
+// depend on several objects, so whichever object is applied last gets the warning. The package warns about:
+//   - API keys that block the ACME challenges with which cert-manager obtains certificates.
+//   - Models that are reachable without a key, although other listeners of their Gateway require one.
+//   - A spending budget on a Gateway without Valkey.
+//   - Prices, clients and limits in a TokenPolicy that do not fit the surrounding policies and models (see
+//     PolicyContext).
+//   - Models that share an alias but have different access policies (see Aliases).
+//   - HTTPRoutes whose CORS filter allows credentials for all origins.
 package authwarnings
 
 import (
@@ -43,20 +48,23 @@ func warn(rule validating.Rule, field, detail string, args ...any) validating.Wa
 	return validating.Warning{Rule: rule.ID, Field: field, Message: rule.Requirement + "; " + fmt.Sprintf(detail, args...)}
 }
 
-// State is a Gateway of Gangway with what is attached to it, as it will be when the applied object is stored.
+// State describes one of Gangway's Gateways and the objects attached to it, as they will be once the object under
+// admission is stored.
 type State struct {
 	Gateway *gatewayv1.Gateway
-	// Class is that of the Gateway, or nil if it is not known.
+	// Class is the Gateway's GatewayClass, or nil if it could not be read.
 	Class *gatewayv1.GatewayClass
-	// Policies are those of the namespaces of the Gateway and the Routes.
+	// Policies are the TokenPolicies in the Gateway's namespace, and in the namespaces of the Routes that attach to a
+	// listener without authentication.
 	Policies []gangwayv1alpha1.TokenPolicy
-	// Issuers are the ClusterIssuers, and the Issuers of the Gateway's namespace.
+	// Issuers are cert-manager's ClusterIssuers, and its Issuers in the Gateway's namespace.
 	Issuers []Issuer
-	// Routes lead to models.
+	// Routes are the routes that lead to models.
 	Routes []Route
 }
 
-// Warnings returns those for the object that is applied. The Routes of the State are those that it has a part in.
+// Warnings returns the warnings about one Gateway for the object being applied. s.Routes must contain only the routes
+// that this object affects.
 func Warnings(applied metav1.Object, s State) []validating.Warning {
 	switch o := applied.(type) {
 	case *Issuer:
@@ -72,8 +80,9 @@ func Warnings(applied metav1.Object, s State) []validating.Warning {
 	}
 }
 
-// guardOf returns the name of a policy that asks for keys or tokens on the way to a listener or a rule, or "". A policy that loses
-// a conflict counts too, because it closes its target.
+// authPolicyFor returns the name of a TokenPolicy that requires an API key or token on the given listener or route
+// rule, or on a level above it. It returns "" if there is none. A policy that loses a conflict also counts, because its
+// target then fails closed.
 func (s State) guardOf(stop policies.Level) string {
 	levels := policies.Levels(s.parent().gateway, stop)
 	for i := range s.Policies {
@@ -92,7 +101,7 @@ func isHTTP(l gatewayv1.Listener) bool {
 	return l.Protocol == gatewayv1.HTTPProtocolType || l.Protocol == gatewayv1.HTTPSProtocolType
 }
 
-// listeners returns those for HTTP and HTTPS that need a key, and those that do not.
+// listeners splits the Gateway's HTTP and HTTPS listeners into those that require authentication and those that do not.
 func (s State) listeners() (guarded, open []gatewayv1.Listener) {
 	for _, l := range s.Gateway.Spec.Listeners {
 		switch {

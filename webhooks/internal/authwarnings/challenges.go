@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// Issuer is the part of cert-manager's Issuer or ClusterIssuer that says where challenges arrive.
+// Issuer contains the fields of a cert-manager Issuer or ClusterIssuer that determine where ACME challenges arrive.
 type Issuer struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
@@ -23,7 +23,8 @@ type Issuer struct {
 	} `json:"spec"`
 }
 
-// solverRoutes returns the parents of the routes that the issuer creates for challenges, and whether it creates any.
+// solverRoutes returns the parentRefs of the HTTPRoutes that the issuer creates for ACME challenges, and whether it
+// creates any such routes.
 func (i *Issuer) solverRoutes() (parents []gatewayv1.ParentReference, createsAny bool) {
 	for _, solver := range i.Spec.ACME.Solvers {
 		if route := solver.HTTP01.GatewayHTTPRoute; route != nil {
@@ -33,7 +34,7 @@ func (i *Issuer) solverRoutes() (parents []gatewayv1.ParentReference, createsAny
 	return parents, createsAny
 }
 
-// With these annotations, a Gateway asks an issuer for its certificates.
+// These annotations on a Gateway name the cert-manager issuer that provides its certificates.
 const (
 	annotationIssuer        = "cert-manager.io/issuer"
 	annotationClusterIssuer = "cert-manager.io/cluster-issuer"
@@ -46,20 +47,21 @@ func (i *Issuer) isAskedBy(g *gatewayv1.Gateway) bool {
 	return g.Annotations[annotationIssuer] == i.Name
 }
 
-// challengePort is the only one to which ACME sends challenges over HTTP.
+// challengePort is the only port to which an ACME server sends HTTP challenges.
 const challengePort = 80
 
-// getsChallenges reports whether cert-manager attaches the routes for challenges to a listener.
+// getsChallenges reports whether cert-manager attaches its HTTPRoutes for ACME challenges to the listener.
 func (s State) getsChallenges(l gatewayv1.Listener) bool {
 	if l.Protocol != gatewayv1.HTTPProtocolType || l.Port != challengePort {
 		return false
 	}
-	// An issuer that is yet to come, perhaps with cert-manager itself, is taken for the usual one.
+	// If the Gateway names an issuer that does not exist yet, perhaps because cert-manager is not installed, assume the
+	// usual kind of issuer, which uses HTTP challenges.
 	awaitsIssuer := s.Gateway.Annotations[annotationIssuer] != "" || s.Gateway.Annotations[annotationClusterIssuer] != ""
 	for i := range s.Issuers {
 		parents, createsRoutes := s.Issuers[i].solverRoutes()
 		isAsked := s.Issuers[i].isAskedBy(s.Gateway)
-		// A solver without parents uses the Gateway that has asked.
+		// A solver without parentRefs uses the Gateway that requested the certificate.
 		if s.parent().isSelected(parents, s.Gateway.Namespace, l) || isAsked && createsRoutes && len(parents) == 0 {
 			return true
 		}

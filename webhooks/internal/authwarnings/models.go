@@ -17,20 +17,21 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// Route is a way to a model: its gatewayRef, which becomes an HTTPRoute of the same name, or an HTTPRoute of a user.
+// Route is a route that leads to a model. It represents either a model's gatewayRef, which becomes an HTTPRoute with
+// the model's name, or a user-written HTTPRoute.
 type Route struct {
 	kind, namespace, name string
 	parents               []gatewayv1.ParentReference
-	// hosts is empty for all hosts.
+	// hosts lists the route's hostnames. An empty list matches all hosts.
 	hosts []gatewayv1.Hostname
-	// rules has the name of each rule that leads to a model. It is empty for a rule without one.
+	// rules contains the name of each rule that leads to a model, with "" for an unnamed rule.
 	rules []gatewayv1.SectionName
 }
 
-// modelKinds are the backends that are known to be models. config/webhook has the same list.
+// modelKinds are the backend kinds that are known to be models. The manifests in config/webhook contain the same list.
 var modelKinds = []gatewayv1.Kind{workloadv1alpha1.ModelServingKind, aiinfrav1alpha1.VLLMServiceKind, gangwayv1alpha1.AIServiceKind, "InferencePool"}
 
-// RoutesOf returns those of models and HTTPRoutes. It leaves out the objects that lead to no model.
+// RoutesOf converts models and HTTPRoutes to Routes. It omits objects that do not lead to a model.
 func RoutesOf(objects ...client.Object) (routes []Route) {
 	for _, o := range objects {
 		if r := routeOf(o); len(r.rules) > 0 {
@@ -74,7 +75,8 @@ func (r Route) matchesHostOf(l gatewayv1.Listener) bool {
 	})
 }
 
-// openListenerOf returns a listener without keys that serves a route, or false.
+// openListenerOf returns the name of a listener that serves the route without requiring authentication, or false if
+// there is none.
 func (s State) openListenerOf(r Route) (gatewayv1.SectionName, bool) {
 	_, open := s.listeners()
 	for _, l := range open {
@@ -85,7 +87,9 @@ func (s State) openListenerOf(r Route) (gatewayv1.SectionName, bool) {
 	return "", false
 }
 
-// openModelWarnings names only objects of one namespace, because the user may not be allowed to read others.
+// openModelWarnings warns about models that are reachable without an API key although the Gateway has a protected
+// listener. It names only objects in the given namespace, because the requester may not be allowed to read other
+// namespaces.
 func (s State) openModelWarnings(field, namespace string) (warnings []validating.Warning) {
 	guarded, _ := s.listeners()
 	if len(guarded) == 0 {
@@ -113,7 +117,7 @@ func (s State) openModelWarnings(field, namespace string) (warnings []validating
 	return warnings
 }
 
-// placeAmong returns what attaches the route to one of the listeners.
+// attachmentAdvice returns, for use in a warning, the settings that would attach the route to one of the listeners.
 func (r Route) placeAmong(listeners []gatewayv1.Listener) string {
 	if i := slices.IndexFunc(listeners, r.matchesHostOf); i >= 0 {
 		return fmt.Sprintf("sectionName: %s", listeners[i].Name)

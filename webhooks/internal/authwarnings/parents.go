@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// parent is a Gateway or a ListenerSet.
+// parent is an object that has listeners to which routes attach: a Gateway or a ListenerSet.
 type parent struct {
 	policies.Level
 	gateway   types.NamespacedName
@@ -35,7 +35,8 @@ func (p parent) levelOf(l gatewayv1.Listener) policies.Level {
 	return policies.NewLevel(p.Kind, p.Namespace, p.Name, string(l.Name))
 }
 
-// isSelected reports whether one of the references from a namespace names a listener of the parent.
+// isSelected reports whether one of the parentRefs selects listener l of this parent. namespace is the namespace of the
+// object that contains the references.
 func (p parent) isSelected(refs []gatewayv1.ParentReference, namespace string, l gatewayv1.Listener) bool {
 	return slices.ContainsFunc(refs, func(ref gatewayv1.ParentReference) bool {
 		isThisParent := policies.LevelOfParent(ref, namespace).Whole() == p.Level
@@ -43,14 +44,16 @@ func (p parent) isSelected(refs []gatewayv1.ParentReference, namespace string, l
 	})
 }
 
-// serves reports whether one of the parentRefs of a route attaches it to a listener. A selector of namespaces is taken to match.
+// serves reports whether one of the given parentRefs attaches route r to listener l. It assumes that the listener's
+// namespace selector, if any, matches.
 func (p parent) serves(l gatewayv1.Listener, r Route, refs ...gatewayv1.ParentReference) bool {
 	hasSelector := l.AllowedRoutes != nil && l.AllowedRoutes.Namespaces != nil && l.AllowedRoutes.Namespaces.Selector != nil
 	isAllowed := hasSelector || route.NamespaceNotAllowed(&l, p.Namespace, r.namespace, nil) == ""
 	return isAllowed && p.isSelected(refs, r.namespace, l) && r.matchesHostOf(l)
 }
 
-// parentsNamedBy returns the Gateways or the ListenerSets to which a policy, a ListenerSet, a model or an HTTPRoute refers.
+// parentsNamedBy returns the names of the Gateways or ListenerSets, depending on kind, that referrer refers to.
+// referrer can be a policy, a ListenerSet, a model or an HTTPRoute.
 func parentsNamedBy(referrer client.Object, kind string) (names []types.NamespacedName) {
 	var levels []policies.Level
 	for _, t := range policies.TargetsOf(referrer) {

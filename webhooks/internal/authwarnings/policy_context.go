@@ -17,20 +17,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// PolicyContext is what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
-// neither Secrets nor AIServices, and does not follow GRPCRoutes. The status of the policy covers all cases.
+// PolicyContext holds what admission can see around a TokenPolicy: the policies that apply before it, and the models
+// that it covers. The view is incomplete, because the manager may not read Secrets or AIServices and does not follow
+// GRPCRoutes. The policy's status covers all cases.
 type PolicyContext struct {
 	Policy *gangwayv1alpha1.TokenPolicy
-	// Gateways and ListenerSets are those above the policy's targets that the requester may know of.
+	// Gateways and ListenerSets are the parents of the policy's targets, or are targets themselves. They include only
+	// objects that the requester may see.
 	Gateways     []*gatewayv1.Gateway
 	ListenerSets []*gatewayv1.ListenerSet
-	// Policies come from the namespaces of the policy, the Gateways and the ListenerSets.
+	// Policies are the TokenPolicies in the namespaces of the policy, the Gateways and the ListenerSets.
 	Policies []gangwayv1alpha1.TokenPolicy
-	// Objects are models and HTTPRoutes. A model stands for its own HTTPRoute, which may still have to be created.
+	// Objects are the models and HTTPRoutes that the policy may cover. A model represents its own HTTPRoute, which may
+	// not have been created yet.
 	Objects []client.Object
 }
 
-// objectOf returns the model or HTTPRoute that a target names, or nil.
+// objectOf returns the model or HTTPRoute that a policy target names, or nil if there is none.
 func (s PolicyContext) objectOf(t policies.Target) client.Object {
 	for _, o := range s.Objects {
 		if t.Kind == "HTTPRoute" && o.GetNamespace() == s.Policy.Namespace && o.GetName() == t.Name && len(routeOf(o).parents) > 0 {
@@ -40,7 +43,8 @@ func (s PolicyContext) objectOf(t policies.Target) client.Object {
 	return nil
 }
 
-// parents leaves out a ListenerSet whose Gateway is not known, since the policies above it are not known either.
+// parents returns the known Gateways and their ListenerSets. It omits a ListenerSet whose Gateway is unknown, because
+// the policies above that ListenerSet are unknown too.
 func (s PolicyContext) parents() (all []parent) {
 	for _, g := range s.Gateways {
 		all = append(all, gatewayAsParent(g))
@@ -53,7 +57,8 @@ func (s PolicyContext) parents() (all []parent) {
 	return all
 }
 
-// ways returns those on which requests reach the policy. areAll is false if there may be others.
+// authenticatorChains returns, for each path by which requests reach the policy, the authenticators that run before the
+// policy. isComplete is false if there may be other paths.
 func (s PolicyContext) ways() (ways []tokenpolicycheck.AuthenticatorChain, areAll bool) {
 	paths, areAll := s.paths()
 	for _, levels := range paths {
@@ -62,7 +67,8 @@ func (s PolicyContext) ways() (ways []tokenpolicycheck.AuthenticatorChain, areAl
 	return ways, areAll
 }
 
-// paths returns the levels that requests pass up to each target of the policy. areAll is false if there may be other paths.
+// paths returns the sequences of policy attachment levels (such as Gateway, listener and route) that requests pass
+// through to reach each of the policy's targets. isComplete is false if there may be other paths.
 func (s PolicyContext) paths() (paths [][]policies.Level, areAll bool) {
 	areAll = true
 	parents := s.parents()
@@ -70,7 +76,7 @@ func (s PolicyContext) paths() (paths [][]policies.Level, areAll bool) {
 		target := t.In(s.Policy.Namespace)
 		isTarget := func(p parent) bool { return p.Level == target.Whole() }
 		switch o, i := s.objectOf(t), slices.IndexFunc(parents, isTarget); {
-		case t.Kind == "Gateway": // Nothing is above a Gateway, so it need not exist yet.
+		case t.Kind == "Gateway": // A Gateway is the top level, so its path is known even if it does not exist yet.
 			paths = append(paths, policies.Levels(target.NamespacedName, target))
 		case i >= 0:
 			paths = append(paths, policies.Levels(parents[i].gateway, target))
@@ -87,7 +93,8 @@ func (s PolicyContext) paths() (paths [][]policies.Level, areAll bool) {
 	return paths, areAll
 }
 
-// pathsFrom returns a path for each listener that a parentRef of a route selects.
+// pathsFrom returns one sequence of policy attachment levels, ending at target, for each HTTP or HTTPS listener that
+// the route's parentRef selects.
 func (s PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (paths [][]policies.Level) {
 	for _, p := range s.parents() {
 		for _, l := range p.listeners {
@@ -99,7 +106,8 @@ func (s PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target 
 	return paths
 }
 
-// wayThrough returns the Authenticators that come before the policy.
+// authenticatorsBefore returns the authenticators of the TokenPolicies that apply before this policy on the given
+// levels.
 func (s PolicyContext) wayThrough(levels []policies.Level) (way tokenpolicycheck.AuthenticatorChain) {
 	for _, p := range policies.TokenPoliciesOn(s.Policies, levels...) {
 		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(s.Policy) {
@@ -112,7 +120,7 @@ func (s PolicyContext) wayThrough(levels []policies.Level) (way tokenpolicycheck
 	return way
 }
 
-// losesConflict reports whether another policy takes the place of this one on a target.
+// losesConflict reports whether another TokenPolicy takes precedence over this policy on any of its targets.
 func (s PolicyContext) losesConflict() bool {
 	return slices.ContainsFunc(policies.TargetsOf(s.Policy), func(t policies.Target) bool {
 		inForce := policies.TokenPoliciesOn(s.Policies, t.In(s.Policy.Namespace))
@@ -123,11 +131,12 @@ func (s PolicyContext) losesConflict() bool {
 // backend is an object to which a route sends requests.
 type backend struct {
 	tokenpolicycheck.Model
-	// isModel is false if nothing shows the backend to be a model behind the policy. A price can match it all the same.
+	// isModel is true if the backend is known to be a model that the policy covers. A price can match the backend even
+	// if isModel is false.
 	isModel bool
 }
 
-// backends returns those behind the policy. areAll is false if there may be others.
+// backends returns the backends that the policy covers. isComplete is false if there may be others.
 func (s PolicyContext) backends() (all []backend, areAll bool) {
 	for _, t := range policies.TargetsOf(s.Policy) {
 		isTarget := func(g *gatewayv1.Gateway) bool {
@@ -145,7 +154,8 @@ func (s PolicyContext) backends() (all []backend, areAll bool) {
 	return all, true
 }
 
-// backendsOn returns those of a listener, or for "" those of a whole Gateway.
+// backendsOn returns the backends of the routes on one listener of a Gateway, or on the whole Gateway if listener is
+// "".
 func (s PolicyContext) backendsOn(g *gatewayv1.Gateway, listener string) (all []backend) {
 	isListenerSet := func(ref gatewayv1.ParentReference) bool { return ptr.Deref(ref.Kind, "") == "ListenerSet" }
 	for _, o := range s.Objects {
@@ -162,7 +172,8 @@ func (s PolicyContext) backendsOn(g *gatewayv1.Gateway, listener string) (all []
 	return all
 }
 
-// backendsOf returns a model itself, or the backends of the rule of an HTTPRoute, or for "" those of all its rules.
+// backendsOf returns the backends of a model or an HTTPRoute. A model is its own backend. For an HTTPRoute, section
+// names a rule, and "" selects all rules.
 func backendsOf(o client.Object, section string) (all []backend) {
 	h, isRoute := o.(*gatewayv1.HTTPRoute)
 	if !isRoute {
@@ -177,7 +188,8 @@ func backendsOf(o client.Object, section string) (all []backend) {
 		for _, ref := range rule.BackendRefs {
 			kind, namespace := string(ptr.Deref(ref.Kind, "Service")), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(h.Namespace)))
 			model := tokenpolicycheck.Model{ID: spending.ModelOf(path.Join(kind, namespace, string(ref.Name))), Kind: kind, Names: append([]string{h.Name}, requested...)}
-			// Anyone can refer to a model of another namespace, and must not learn its names without a ReferenceGrant.
+			// Anyone can refer to a model in another namespace, so warnings must not reveal its names without a
+			// ReferenceGrant.
 			all = append(all, backend{model, namespace == h.Namespace && (isModel(ref) || len(requested) > 0)})
 		}
 	}

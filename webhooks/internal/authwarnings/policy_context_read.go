@@ -21,7 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// PolicyContext reads the context of a policy. It leaves out the Gateways and ListenerSets that the requester may not get.
+// PolicyContext reads the policies and models around a TokenPolicy. It omits the Gateways and ListenerSets that the
+// requester may not get.
 func (r Reader) PolicyContext(ctx context.Context, p *gangwayv1alpha1.TokenPolicy) (s PolicyContext, err error) {
 	s.Policy = p
 	s.Objects, err = r.objectsBehind(ctx, p)
@@ -78,7 +79,8 @@ func (r Reader) listenerSets(ctx context.Context, referrers []client.Object) ([]
 	return getAll[gatewayv1.ListenerSet](ctx, r.Live, visible...)
 }
 
-// objectsBehind returns the models and HTTPRoutes that a policy names, and for the prices of a Gateway those of all namespaces.
+// objectsBehind returns the models and HTTPRoutes that a policy targets by name. If the policy targets a Gateway and
+// sets prices, the result also includes the models and user-written HTTPRoutes of all namespaces.
 func (r Reader) objectsBehind(ctx context.Context, p *gangwayv1alpha1.TokenPolicy) (objects []client.Object, err error) {
 	add := func(from client.Reader, option client.ListOption, lists ...client.ObjectList) {
 		for _, all := range lists {
@@ -99,8 +101,9 @@ func (r Reader) objectsBehind(ctx context.Context, p *gangwayv1alpha1.TokenPolic
 	if hasGateway && len(p.Spec.Prices) > 0 {
 		add(r.Live, client.InNamespace(p.Namespace), &workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{})
 		add(r.Cached, client.UnsafeDisableDeepCopy, &workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{})
-		// The cache has only the HTTPRoutes of models.
-		ofUsers, _ := labels.Parse(names.LabelManagedBy + "!=" + names.ManagedByGangway) // The selector is valid.
+		// The cache contains only the HTTPRoutes that Gangway creates for models, so read the others from the API
+		// server.
+		ofUsers, _ := labels.Parse(names.LabelManagedBy + "!=" + names.ManagedByGangway) // This constant selector always parses.
 		add(r.Live, client.MatchingLabelsSelector{Selector: ofUsers}, &gatewayv1.HTTPRouteList{})
 	}
 	return objects, err

@@ -25,18 +25,18 @@ import (
 
 // +kubebuilder:rbac:groups=cert-manager.io,resources=issuers;clusterissuers,verbs=list
 
-// Reader reads the States that an applied object is part of.
+// Reader reads the cluster objects that are needed to compute this package's warnings for an applied object.
 type Reader struct {
-	// Live is for the objects of one namespace, because one kubectl apply creates them within milliseconds. Cached is for
-	// those of all namespaces.
+	// Live reads from the API server. It is used for the objects of a single namespace, because one kubectl apply
+	// creates them within milliseconds. Cached is used for lists across all namespaces.
 	Live, Cached client.Reader
-	// MayGet reports whether the requester may know of a Gateway or a ListenerSet, and so of its policies.
+	// MayGet reports whether the requester may see a Gateway or a ListenerSet, and therefore its policies.
 	MayGet func(resource string, name types.NamespacedName) bool
-	// MayBeOurs is false for the Gateways of other implementations.
+	// MayBeOurs returns false for a Gateway that is known to belong to another Gateway API implementation.
 	MayBeOurs func(*gatewayv1.Gateway) bool
 }
 
-// Gateways returns those on which an object has an effect.
+// Gateways returns the Gateways that the applied object affects.
 func (r Reader) Gateways(ctx context.Context, applied metav1.Object) ([]*gatewayv1.Gateway, error) {
 	switch o := applied.(type) {
 	case *gatewayv1.Gateway:
@@ -49,7 +49,7 @@ func (r Reader) Gateways(ctx context.Context, applied metav1.Object) ([]*gateway
 	return nil, nil
 }
 
-// getAll leaves out the objects that do not exist.
+// getAll reads the named objects, and skips any that do not exist.
 func getAll[T any, P interface {
 	*T
 	client.Object
@@ -90,11 +90,12 @@ func (r Reader) gatewaysOfIssuer(ctx context.Context, issuer *Issuer) (gateways 
 	return gateways, nil
 }
 
-// State reads no more than the policies of a Gateway that has no keys.
+// State reads the policies, issuers and routes around a Gateway, with the applied object replacing its stored version.
+// It skips the issuers and routes if none of the Gateway's listeners requires authentication.
 func (r Reader) State(ctx context.Context, g *gatewayv1.Gateway, applied metav1.Object) (s State, err error) {
 	s.Gateway, s.Class = g, &gatewayv1.GatewayClass{}
 	if r.Cached.Get(ctx, client.ObjectKey{Name: string(g.Spec.GatewayClassName)}, s.Class) != nil {
-		s.Class = nil // It may have been applied a moment ago.
+		s.Class = nil // The class may be too new for the cache.
 	}
 	s.Policies, err = r.policies(ctx, g.Namespace, applied)
 	if err != nil {
@@ -157,7 +158,7 @@ func (r Reader) issuers(ctx context.Context, namespace string, applied metav1.Ob
 	return withApplied(issuers, applied), nil
 }
 
-// routes returns those of the models of all namespaces, and the HTTPRoutes of one.
+// routes returns the Routes of the models in all namespaces, and of the user-written HTTPRoutes in the given namespace.
 func (r Reader) routes(ctx context.Context, namespace string) (routes []Route, err error) {
 	servings, services, own := &workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}, &gatewayv1.HTTPRouteList{}
 	err = errors.Join(
@@ -174,7 +175,7 @@ func (r Reader) routes(ctx context.Context, namespace string) (routes []Route, e
 	return routes, err
 }
 
-// list leaves the list empty if the cluster does not have its kind.
+// list lists objects. If the cluster does not serve their kind, it leaves the list empty and returns no error.
 func list(ctx context.Context, from client.Reader, into client.ObjectList, option client.ListOption) error {
 	if err := from.List(ctx, into, option); err != nil && !modelautoscalers.IsAbsent(err) {
 		return fmt.Errorf("list %T: %w", into, err)
@@ -182,7 +183,8 @@ func list(ctx context.Context, from client.Reader, into client.ObjectList, optio
 	return nil
 }
 
-// withApplied puts the applied object in the place of its stored version, if it has the type of the others.
+// withApplied adds the applied object to stored, replacing its stored version if there is one. It returns stored
+// unchanged if the applied object has a different type.
 func withApplied[T any, P interface {
 	*T
 	metav1.Object

@@ -48,10 +48,10 @@ var (
 	}
 )
 
-// Warnings returns those for the policy.
+// Warnings returns the warnings about the TokenPolicy's prices, clients and per-user limits.
 func (s PolicyContext) Warnings() []validating.Warning {
 	if s.losesConflict() {
-		return nil // The rule policy-conflict says that the policy has no effect.
+		return nil // The policy-conflict rule already warns that the policy has no effect.
 	}
 	return slices.Concat(s.priceWarnings(), s.clientWarnings(), s.notPrivateWarnings(), s.userScopeWarnings())
 }
@@ -63,7 +63,8 @@ func warnOf(rule validating.Rule, mistakes []tokenpolicycheck.Mistake) (warnings
 	return warnings
 }
 
-// priceWarnings is silent while there is no backend at all, since a new Gateway should get its keys before its models.
+// priceWarnings warns about prices that do not match any model. It returns nothing while the policy has no backends,
+// because a new Gateway should get its API keys before its models.
 func (s PolicyContext) priceWarnings() []validating.Warning {
 	backends, areAll := s.backends()
 	if !areAll || len(backends) == 0 {
@@ -76,8 +77,8 @@ func (s PolicyContext) priceWarnings() []validating.Warning {
 	return warnOf(warnPriceOfNoModel, tokenpolicycheck.UnmatchedPrices(&s.Policy.Spec, matching.Has, func() []tokenpolicycheck.Model { return s.modelsAmong(backends) }))
 }
 
-// modelsAmong adds the names that only the servers know. It includes the models that other namespaces have attached to the
-// policy's Gateway, as the status of the policy will.
+// modelsAmong returns the backends that are models, and adds the model names that their engines serve. Like the
+// policy's status, the result includes models that other namespaces have attached to the policy's Gateway.
 func (s PolicyContext) modelsAmong(backends []backend) (models []tokenpolicycheck.Model) {
 	ids := sets.New[string]()
 	for _, b := range backends {
@@ -109,8 +110,9 @@ func (s PolicyContext) clientWarnings() []validating.Warning {
 	return nil
 }
 
-// notPrivateWarnings finds lists of models that can only be meant to grant access, because each has all names of the targets.
-// Other entries of clients have an effect, so for them the status has only a note.
+// notPrivateWarnings warns if clients[].models appears to be meant to make a model private, which it does not do. That
+// is the case if every such list contains all model names of the policy's targets, and so restricts nothing. Other
+// entries in clients do have an effect, so they only get a note in the policy's status.
 func (s PolicyContext) notPrivateWarnings() []validating.Warning {
 	spec := &s.Policy.Spec
 	if len(spec.AllowedClients) > 0 || policies.Authenticates(spec) {

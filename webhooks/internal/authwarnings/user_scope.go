@@ -15,14 +15,15 @@ var warnUnlimitedClient = validating.Rule{
 	Fix:         tokenpolicycheck.LimitBoth,
 }
 
-// userScopeWarnings looks at the policies above and on each listener. Policies on routes do not count for a policy above them,
-// because the next model would be unlimited.
+// userScopeWarnings warns if a policy with scope: user leaves a client's total usage unlimited. It considers the
+// policies above this policy and on each listener. Policies on routes do not count for a policy above them, because the
+// next model to be added would be unlimited.
 func (s PolicyContext) userScopeWarnings() []validating.Warning {
 	if s.Policy.Spec.Scope != tokenpolicy.ScopeUser {
 		return nil
 	}
 	var chains [][]*gangwayv1alpha1.TokenPolicy
-	paths, _ := s.paths() // A path that is not known causes no warning.
+	paths, _ := s.paths() // An unknown path does not cause a warning.
 	for _, path := range paths {
 		for _, levels := range s.toListeners(path) {
 			chains = append(chains, policies.TokenPoliciesOn(s.Policies, levels...))
@@ -31,7 +32,8 @@ func (s PolicyContext) userScopeWarnings() []validating.Warning {
 	return warnOf(warnUnlimitedClient, tokenpolicycheck.UnlimitedClients(s.Policy, chains))
 }
 
-// toListeners extends a path that ends at a whole Gateway or ListenerSet to each of its HTTP listeners.
+// toListeners expands a path that ends at a whole Gateway or ListenerSet into one path per HTTP or HTTPS listener. It
+// returns any other path unchanged.
 func (s PolicyContext) toListeners(path []policies.Level) (extended [][]policies.Level) {
 	for _, p := range s.parents() {
 		for _, l := range p.listeners {

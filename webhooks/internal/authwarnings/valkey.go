@@ -16,7 +16,8 @@ var warnNoStore = validating.Rule{
 	Fix:         conditions.ValkeyAdvice,
 }
 
-// storeWarnings is silent about a Gateway with parameters, because the manager may not read ConfigMaps. The status of the policy
+// valkeyWarnings warns if a policy sets a spending budget on a Gateway that does not use Valkey. It skips a Gateway
+// that has parameters, directly or through its class, because the manager may not read ConfigMaps. The policy's status
 // covers all cases.
 func (s State) storeWarnings(p *gangwayv1alpha1.TokenPolicy) []validating.Warning {
 	if s.Class == nil || s.Class.Spec.ParametersRef != nil || hasParameters(s.Gateway) {

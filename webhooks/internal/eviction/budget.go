@@ -23,13 +23,15 @@ import (
 )
 
 const (
-	// renewAfter is the age at which a repeated eviction renews its record.
+	// renewAfter is how old a record in the ModelServing's status must be before a repeated eviction request refreshes
+	// it.
 	renewAfter = plan.EvictionTimeout / 4
 	// cacheTimeout limits the wait for a cache that has not synced yet.
 	cacheTimeout = 100 * time.Millisecond
 )
 
-// spend checks the evictionStrategy, and adds the eviction to ms.Status if it takes from the budget.
+// spendBudget decides whether the Pod may be evicted, given its in-flight requests and the model's evictionStrategy. If
+// the eviction uses up part of the disruption budget, it records the eviction in ms.Status.
 func (h *handler) spend(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) (evictionResponse, error) {
 	if why := awaitedRequests(ms, pod, now); why != "" {
 		return evictionResponse{result: resultRefused, message: why}, nil
@@ -54,11 +56,14 @@ func (h *handler) spend(ctx context.Context, ms *v1alpha1.ModelServing, pod *cor
 	return evictionResponse{result: resultAllowed}, nil
 }
 
-// check may refuse from the cache, since a drain that waits repeats its requests every few seconds. It allows only
-// with Pods that were read after ms: the cache may still show a Pod as Ready whose record ms no longer has.
+// check reports whether evicting the Pod keeps the model at its minimum availability. It may reject based on the cache,
+// because a waiting node drain repeats its requests every few seconds. It allows an eviction only based on Pods that
+// were read from the API server after ms, because the cache may still show a Pod as Ready whose eviction record is
+// already gone from ms.
 func (h *handler) check(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, minimum plan.EvictionMinimum, now time.Time) (plan.EvictionVerdict, error) {
-	// A PodDisruptionBudget may have refused what was allowed here. Other Pods may have failed since, so a record
-	// gives its role replica no right to the next attempt.
+	// Ignore the eviction records of this Pod's own role replica. A PodDisruptionBudget may have rejected an eviction
+	// that this webhook allowed, and other Pods may have failed since, so an earlier record must not guarantee that the
+	// next attempt succeeds.
 	ms = ms.DeepCopy()
 	ms.Status.Evictions = slices.DeleteFunc(ms.Status.Evictions, func(e v1alpha1.EvictionStatus) bool {
 		return replicaOf(e.Pod) == replicaOf(pod.Name)
@@ -83,7 +88,8 @@ func (h *handler) check(ctx context.Context, ms *v1alpha1.ModelServing, pod *cor
 	return plan.CheckEviction(s, pod.Name, minimum, now), nil
 }
 
-// routeOfHangs returns the HTTPRoute while it reports engines that hang, or else nil. Their Pods are Ready, but do not serve.
+// hungEnginesRoute returns the model's HTTPRoute, which lists the hung engines, if the EnginesHung condition is true.
+// Otherwise, it returns nil. The Pods of hung engines are Ready but do not serve.
 func (h *handler) routeOfHangs(ctx context.Context, ms *v1alpha1.ModelServing) (*gatewayv1.HTTPRoute, error) {
 	if !meta.IsStatusConditionTrue(ms.Status.Conditions, v1alpha1.ConditionEnginesHung) {
 		return nil, nil
@@ -95,7 +101,7 @@ func (h *handler) routeOfHangs(ctx context.Context, ms *v1alpha1.ModelServing) (
 	return route, nil
 }
 
-// replicaOf returns what the names of all Pods of a role replica have in common.
+// replicaOf returns the name prefix that a Pod shares with the other Pods of its role replica.
 func replicaOf(pod string) string { return strings.TrimRight(pod, "0123456789") }
 
 func minimumOf(s evictionstrategy.Strategy, ms *v1alpha1.ModelServing) plan.EvictionMinimum {

@@ -16,16 +16,18 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 )
 
-// kubectl drain lists the Pods of a node once, and repeats the eviction of each name until it succeeds. Meanwhile
-// Gangway may recreate a Pod on another node, because its role replica lost another Pod. The next attempt would
-// evict that replacement, and the model would load again. The request names neither a UID nor a node, so the
-// status remembers which names the drained node had.
+// kubectl drain lists a node's Pods once, and retries the eviction of each name until it succeeds. Meanwhile, Gangway
+// may recreate a Pod on another node, because its role replica lost another Pod. The next attempt would evict that
+// replacement, and the model would have to load again. The request contains neither a UID nor a node, so the
+// ModelServing's status records which Pod names were on the drained node.
 //
-// An admitted eviction can hit a replacement, too: the API server deletes by name, and may wait for seconds at a
-// PodDisruptionBudget before. So the status also has the admitted evictions, and the controller waits for them before it
-// uses their names again. A UID added to the eviction would not do, because kubectl drain fails at the conflict.
+// An admitted eviction can also hit a replacement, because the API server deletes by name and may first wait several
+// seconds for a PodDisruptionBudget. The status therefore also records the admitted evictions, and the controller waits
+// for them before it reuses their Pod names. Adding a UID to the eviction would not work, because kubectl drain fails
+// on the resulting conflict.
 
-// isDraining reads from the API server, because a drain cordons its node just before the first eviction.
+// isDraining reports whether a node is cordoned. It bypasses the cache, because a drain cordons its node just before
+// the first eviction.
 func (h *handler) isDraining(ctx context.Context, name string) (bool, error) {
 	if name == "" {
 		return false, nil
@@ -37,8 +39,8 @@ func (h *handler) isDraining(ctx context.Context, name string) (bool, error) {
 	return nodestate.IsCordoned(node), nil
 }
 
-// recordDrain adds all Pods of ms on the node of pod to ms.Status: another one may be replaced before its first
-// eviction arrives.
+// recordDrain records in ms.Status that the Pod's node is being drained. It lists all of the model's Pods on that node,
+// because any of them may be replaced before its first eviction request arrives.
 func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) error {
 	node, pods := pod.Spec.NodeName, sets.New(pod.Name)
 	var others []v1alpha1.DrainStatus
@@ -66,7 +68,8 @@ func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, po
 	return nil
 }
 
-// recordRefusal tells the controller that the drain of the node of pod waits for the minimum, so that it may surge.
+// recordRefusal records in ms.Status that the drain of the Pod's node is blocked by the model's minimum availability,
+// so that the controller can surge.
 func recordRefusal(ms *v1alpha1.ModelServing, pod *corev1.Pod) {
 	for i := range ms.Status.Drains {
 		if d := &ms.Status.Drains[i]; d.Node == pod.Spec.NodeName {
@@ -75,7 +78,8 @@ func recordRefusal(ms *v1alpha1.ModelServing, pod *corev1.Pod) {
 	}
 }
 
-// recordAdmission tells the controller that the API server may be about to delete a Pod with the name of pod.
+// recordAdmission records in ms.Status that the Pod's eviction was admitted. This tells the controller that the API
+// server may be about to delete a Pod with this name.
 func recordAdmission(ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) {
 	for i := range ms.Status.Drains {
 		if d := &ms.Status.Drains[i]; d.Node == pod.Spec.NodeName {
@@ -85,8 +89,9 @@ func recordAdmission(ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) 
 	}
 }
 
-// answerWithoutPod refuses the eviction of a Pod that has left a drained node and has no replacement yet. The API server
-// would answer the same, unless the replacement came just before it looks.
+// respondWithoutPod handles the eviction of a Pod that does not exist. If the Pod has left a drained node, it responds
+// with NotFound. The API server would normally respond the same way, but would evict a replacement that is created just
+// before its own lookup.
 func (h *handler) answerWithoutPod(ctx context.Context, r request) (evictionResponse, error) {
 	if r.uid != "" {
 		return evictionResponse{result: resultIgnored}, nil
@@ -105,7 +110,8 @@ func (h *handler) answerWithoutPod(ctx context.Context, r request) (evictionResp
 	return evictionResponse{result: resultIgnored}, nil
 }
 
-// drainedFrom returns the node whose drain may still evict an earlier Pod with the name of pod; "" for none.
+// drainedFrom returns another node whose ongoing drain may still try to evict an earlier Pod with the same name as pod.
+// It returns "" if there is none.
 func (h *handler) drainedFrom(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) (string, error) {
 	for _, d := range ms.Status.Drains {
 		if d.Node == pod.Spec.NodeName || now.Sub(d.Time.Time) >= plan.EvictionTimeout || !slices.Contains(d.Pods, pod.Name) {

@@ -1,8 +1,9 @@
-// Package eviction is the webhook for pods/eviction. It enforces the evictionStrategy of a ModelServing, and
-// keeps a drain from evicting the Pods that replace those of its node.
+// Package eviction implements the webhook for pods/eviction. It enforces a ModelServing's evictionStrategy, and
+// prevents a node drain from evicting the replacements of that node's Pods.
 //
-// What it must remember is in the status of the ModelServing, written at the resourceVersion that the decision
-// was based on. So all replicas of the webhook and the controller see what the others have taken.
+// The webhook keeps its state in the ModelServing's status, and writes it at the resourceVersion that the decision was
+// based on. All webhook replicas and the controller therefore see how much of the disruption budget the others have
+// used.
 package eviction
 
 import (
@@ -33,10 +34,11 @@ import (
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=get;list
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings/status,verbs=update
 
-// Path is the path of the webhook in config/webhook.
+// Path is the webhook's URL path. It must match the manifests in config/webhook.
 const Path = "/validate-eviction"
 
-// decisionTimeout leaves time to refuse before the API server gives up on the webhook and evicts the Pod.
+// decisionTimeout limits the time for a decision. It leaves time to reject the eviction before the API server gives up
+// on the webhook and evicts the Pod.
 const decisionTimeout = 3 * time.Second
 
 type handler struct {
@@ -45,9 +47,10 @@ type handler struct {
 	turns  *modelLocks
 }
 
-// NewHandler returns the handler of the webhook.
+// NewHandler returns the admission handler for Pod evictions.
 func NewHandler(mgr ctrl.Manager) (admission.Handler, error) {
-	// A drain sends all its evictions at once. Those that waited for a rate limiter would pass unchecked.
+	// Disable client-side rate limiting. A drain sends all its evictions at once, and evictions that waited for a rate
+	// limiter would pass unchecked.
 	config := rest.CopyConfig(mgr.GetConfig())
 	config.QPS, config.RateLimiter = -1, nil
 	live, err := client.New(config, client.Options{HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
@@ -57,16 +60,17 @@ func NewHandler(mgr ctrl.Manager) (admission.Handler, error) {
 	return &handler{live: live, cached: mgr.GetCache(), turns: newModelLocks()}, nil
 }
 
-// request is an eviction.
+// request holds the fields of an eviction request that the webhook uses.
 type request struct {
 	pod client.ObjectKey
-	// uid is empty if the client names the Pod without a precondition, as kubectl does.
+	// uid is the UID in the eviction's precondition. It is empty if the client identifies the Pod only by name, as
+	// kubectl does.
 	uid    types.UID
 	dryRun bool
 }
 
 func newRequest(req admission.Request) (request, error) {
-	var eviction policyv1.Eviction // policy/v1beta1 has the same fields.
+	var eviction policyv1.Eviction // A policy/v1beta1 Eviction has the same fields.
 	if err := json.Unmarshal(req.Object.Raw, &eviction); err != nil {
 		return request{}, fmt.Errorf("decode the Eviction: %w", err)
 	}
@@ -74,12 +78,12 @@ func newRequest(req admission.Request) (request, error) {
 	return request{
 		pod: client.ObjectKey{Namespace: req.Namespace, Name: req.Name},
 		uid: ptr.Deref(ptr.Deref(options.Preconditions, metav1.Preconditions{}).UID, ""),
-		// kubectl drain --dry-run=server sets only the second.
+		// kubectl drain --dry-run=server sets DryRun only in the delete options.
 		dryRun: ptr.Deref(req.DryRun, false) || len(options.DryRun) > 0,
 	}, nil
 }
 
-// Handle implements admission.Handler.
+// Handle implements admission.Handler. It decides on an eviction and counts the result in a metric.
 func (h *handler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	ctx, cancel := context.WithTimeout(ctx, decisionTimeout)
 	defer cancel()
@@ -116,14 +120,15 @@ func (h *handler) answer(ctx context.Context, r request) (evictionResponse, erro
 	}
 	defer release()
 	a, err := h.attempt(ctx, r, owner.Name)
-	for apierrors.IsConflict(err) { // until ctx ends
+	for apierrors.IsConflict(err) { // Retry until ctx ends.
 		a, err = h.attempt(ctx, r, owner.Name)
 	}
 	return a, err
 }
 
-// attempt returns a conflict if the ModelServing changes meanwhile. It reads the Pod after the ModelServing. So if a record
-// can be written, the controller has not replaced that Pod, and sees the record before it does.
+// attempt makes one attempt to decide on an eviction. It returns a conflict error if the ModelServing changes before
+// the decision is recorded. It reads the Pod after the ModelServing, so a successful write means that the controller
+// has not replaced that Pod, and will see the record before it does.
 func (h *handler) attempt(ctx context.Context, r request, model string) (evictionResponse, error) {
 	ms := &v1alpha1.ModelServing{}
 	if err := h.live.Get(ctx, client.ObjectKey{Namespace: r.pod.Namespace, Name: model}, ms); err != nil {
@@ -137,7 +142,7 @@ func (h *handler) attempt(ctx context.Context, r request, model string) (evictio
 	if err != nil {
 		return evictionResponse{}, fmt.Errorf("get the Pod: %w", err)
 	}
-	namesAnotherPod := r.uid != "" && r.uid != pod.UID // The API server itself refuses that.
+	namesAnotherPod := r.uid != "" && r.uid != pod.UID // The API server rejects a UID mismatch itself.
 	if namesAnotherPod || !metav1.IsControlledBy(pod, ms) || ms.DeletionTimestamp != nil {
 		return evictionResponse{result: resultIgnored}, nil
 	}
@@ -148,7 +153,8 @@ func (h *handler) attempt(ctx context.Context, r request, model string) (evictio
 	return a, err
 }
 
-// decide answers the eviction of a Pod of ms, and writes its records.
+// decide allows or rejects the eviction of one of the model's Pods. Unless the request is a dry run, it writes the
+// resulting drain and eviction records to the ModelServing's status.
 func (h *handler) decide(ctx context.Context, r request, ms *v1alpha1.ModelServing, pod *corev1.Pod) (evictionResponse, error) {
 	now, before := time.Now(), ms.Status.DeepCopy()
 	draining, err := h.isDraining(ctx, pod.Spec.NodeName)
@@ -174,7 +180,7 @@ func (h *handler) decide(ctx context.Context, r request, ms *v1alpha1.ModelServi
 	if err := h.live.Status().Update(ctx, ms); err != nil && (a.result == resultAllowed || apierrors.IsConflict(err)) {
 		return evictionResponse{}, fmt.Errorf("record the eviction in ModelServing %q: %w", ms.Name, err)
 	} else if err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Drain not recorded") // The refusal holds without it.
+		ctrl.LoggerFrom(ctx).Error(err, "Drain not recorded") // The rejection is valid without the record.
 	}
 	return a, nil
 }

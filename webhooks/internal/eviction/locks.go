@@ -8,7 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// modelLocks lets the evictions of one model take turns. This only avoids conflicts, so models may share a lock.
+// modelLocks serializes the evictions of each model. The locks only serve to avoid update conflicts, so it is harmless
+// if several models share a lock.
 type modelLocks [256]chan struct{}
 
 func newModelLocks() *modelLocks {
@@ -19,7 +20,8 @@ func newModelLocks() *modelLocks {
 	return t
 }
 
-// take gives up when ctx ends, unlike a mutex: an answer that comes too late lets the eviction pass.
+// acquire locks the model and returns a function that unlocks it. Unlike a mutex, it gives up when ctx ends, because a
+// late response would let the eviction pass unchecked.
 func (t *modelLocks) take(ctx context.Context, model types.UID) (release func(), err error) {
 	lock := t[crc32.ChecksumIEEE([]byte(model))%uint32(len(t))]
 	select {

@@ -11,10 +11,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// An eviction starts no wait for open requests: the Pod would have to stop serving before a PodDisruptionBudget was asked, and
-// for an eviction that may never be repeated. But it does not end a wait that Gangway has begun.
+// An eviction does not start a Pod drain (a wait for in-flight requests). The Pod would have to stop serving before a
+// PodDisruptionBudget was checked, and for an eviction that may never be retried. However, an eviction does not cut
+// short a Pod drain that Gangway has already started.
 
-// awaitedRequests returns why an eviction has to wait for a drain; "" if it need not. The deadline holds without a controller.
+// awaitedRequests returns a message if the eviction must wait for in-flight requests to finish, and "" otherwise. It
+// checks the deadline itself, so the wait ends even if the controller is not running.
 func awaitedRequests(ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) string {
 	for _, o := range ms.Status.OpenRequests {
 		isAffected := replicaOf(o.Pod) == replicaOf(pod.Name) || o.Group == pod.Labels[names.LabelGroup] && isStopping(&ms.Status, pod)

@@ -42,8 +42,9 @@ type evictionResponse struct {
 	warnings []string
 }
 
-// unchecked allows an eviction whose check has failed, because a fault of Gangway must not block a drain. An overload
-// is no such fault.
+// unchecked returns the response for an eviction whose check failed. It allows the eviction, because a Gangway failure
+// must not block a node drain. After a timeout or overload, it rejects the eviction instead, so that the client
+// retries.
 func unchecked(ctx context.Context, err error) evictionResponse {
 	if isOverload(err) {
 		ctrl.LoggerFrom(ctx).Error(err, "Eviction refused without a check")
@@ -53,13 +54,15 @@ func unchecked(ctx context.Context, err error) evictionResponse {
 	return evictionResponse{result: resultUnchecked, warnings: []string{"Gangway could not check this eviction; see the manager's log for the cause"}}
 }
 
-// isOverload reports whether an error passes by itself, so that a refusal delays a drain and does not block it.
+// isOverload reports whether err is a timeout or throttling error. These errors are temporary, so rejecting the
+// eviction only delays a drain.
 func isOverload(err error) bool {
 	return errors.Is(err, context.DeadlineExceeded) || apierrors.IsTooManyRequests(err) ||
 		apierrors.IsTimeout(err) || apierrors.IsServerTimeout(err)
 }
 
-// response uses the two refusals that do not fail a drain: it retries after 429, and is done with the Pod after 404.
+// response converts the decision to an admission response. It uses the two status codes that do not make kubectl drain
+// fail: the drain retries after 429, and considers the Pod gone after 404.
 func (a evictionResponse) response() admission.Response {
 	resp := admission.Denied(a.message)
 	switch a.result {

@@ -1,4 +1,5 @@
-// Package fallbacklookup finds the fallback of a model among the HTTPRoutes that users have written, such as one to a provider.
+// Package fallbacklookup looks for a model's fallback among user-written HTTPRoutes, such as a route to a provider.
+// This avoids a false warning about a fallback that is not a ModelServing or VLLMService.
 package fallbacklookup
 
 import (
@@ -15,13 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// IsUnknownFallback reports whether a warning says that no model has the name of the fallback. It does not hold if HasFallback does.
+// IsUnknownFallback reports whether w is the warning that no model has the fallback's name. That warning should be
+// dropped if HasFallback is true for some HTTPRoute.
 func IsUnknownFallback(w validating.Warning) bool { return w.Rule == "fallback-unknown" }
 
-// HasFallback reports whether an HTTPRoute matches exactly the name of a model's fallback, in its namespace and on its host.
-// The model must have a gatewayRef.
+// HasFallback reports whether a user-written HTTPRoute serves a model's fallback. The route must match the fallback's
+// name exactly, be in the model's namespace, and cover the model's listener and host. The model must have a gatewayRef.
 func HasFallback(r *gatewayv1.HTTPRoute, model route.Input) bool {
-	// For the route of a model, the spec of that model counts.
+	// Skip a route that belongs to a model, because that model's spec is checked instead.
 	if modelinfo.ControllerOf(r).IsModel() || r.Namespace != model.Owner.Namespace || !isOnHost(r, *model.Ref) {
 		return false
 	}

@@ -1,4 +1,4 @@
-// Package firstpod builds the first Pod that Gangway would create from a template, for admission to check.
+// Package firstpod builds the first Pod that Gangway would create from a template, so that admission can validate it.
 package firstpod
 
 import (
@@ -17,14 +17,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// someCommit stands for that of the weights, which only the download finds out.
+// someCommit is a placeholder for the weights' commit hash, which is not known until the download.
 var someCommit = strings.Repeat("0", 40)
 
-// OfRole returns the entry Pod of a role for index 0, and otherwise a worker. The templates of ms must be complete.
+// OfRole returns a role's entry Pod if index is 0, and a worker Pod otherwise. The templates in ms must already be
+// expanded by engineplugin.Expand.
 func OfRole(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, index int) *corev1.Pod {
 	template := revision.Template{
 		SchedulerName: ms.Spec.SchedulerName,
-		Roles:         append([]workloadv1alpha1.Role{*role}, ms.Spec.Template.Roles...), // The others say which role needs the weights.
+		Roles:         append([]workloadv1alpha1.Role{*role}, ms.Spec.Template.Roles...), // The other roles determine which role needs the weights.
 		Plugins:       plugins.Effective(ms.Spec.Plugins),
 		Weights:       ms.Spec.Weights,
 		Commit:        someCommit,
@@ -33,7 +34,7 @@ func OfRole(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, inde
 	return children.Pod(ms, template, "", children.PodID{Role: role.Name, Index: index})
 }
 
-// OfVLLMService returns the spec of its Pods.
+// OfVLLMService returns the spec of a VLLMService's Pods, including the volumes and init containers for its weights.
 func OfVLLMService(written *aiinfrav1alpha1.VLLMService) *corev1.PodSpec {
 	v, s := new(*written), &written.Spec
 	if s.Weights == nil {

@@ -1,4 +1,5 @@
-// Package maxsequences reads from the spec of a model how many sequences its servers and replicas will run at once.
+// Package maxsequences reads from a model's spec how many sequences its servers and replicas can run at once. Admission
+// compares these numbers with the model's request queue and autoscalers.
 package maxsequences
 
 import (
@@ -13,18 +14,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// Sizes are those that the flags of a model state.
+// Sizes holds the number of concurrent sequences that a model's servers can run, according to their engine flags.
 type Sizes struct {
-	// ByRole has the size of a server of each role whose flags state one. The only role of a VLLMService has no name.
+	// ByRole maps each role to the capacity of one of its servers, if the role's flags specify it. A VLLMService has a
+	// single role with the name "".
 	ByRole map[string]demand.Size
-	// Ports has the number of such servers in a replica of each role whose data-parallel ranks have several ports.
+	// Ports maps each role whose data-parallel ranks listen on several ports to the number of servers in one role
+	// replica.
 	Ports map[string]int
-	// routed is the role that gets the requests, and replicas is how many of them a replica of the model has.
+	// routed is the role that receives the requests, and replicas is the number of its replicas in one replica of the
+	// model.
 	routed   string
 	replicas int
 }
 
-// Of returns those of a ModelServing or VLLMService. Anything else, also nil, has none.
+// Of returns the Sizes of a ModelServing or VLLMService. For any other value, including nil, the result is empty.
 func Of(model metav1.Object) Sizes {
 	s := Sizes{ByRole: map[string]demand.Size{}, Ports: map[string]int{}, replicas: 1}
 	switch m := model.(type) {
@@ -53,10 +57,11 @@ func (s Sizes) add(role string, server *engine.Server) {
 	}
 }
 
-// Server returns the size of the servers that get the requests.
+// Server returns the capacity of one server in the role that receives the requests.
 func (s Sizes) Server() demand.Size { return s.ByRole[s.routed] }
 
-// Replica returns the size of a replica of a role, or for "" of the model. requestsPerServer is that of its queue, or 0.
+// Replica returns the capacity of one replica of a role, or of the whole model if role is "". requestsPerServer is the
+// setting of the model's request queue, or 0 if it is not set.
 func (s Sizes) Replica(role string, requestsPerServer int) demand.Size {
 	if role != "" && role != s.routed {
 		size := s.ByRole[role]
