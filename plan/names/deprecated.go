@@ -2,12 +2,12 @@ package names
 
 import workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 
-// PodsOfGroup was renamed.
+// PodsOfGroup is the former name of PodsPerGroup.
 //
 // Deprecated: Use [PodsPerGroup].
 func PodsOfGroup(spec *workloadv1alpha1.ModelServingSpec) int64 { return PodsPerGroup(spec) }
 
-// Size was renamed.
+// Size is the former name of TotalPods.
 //
 // Deprecated: Use [TotalPods].
 func Size(spec *workloadv1alpha1.ModelServingSpec, replicas int32) int64 {

@@ -8,8 +8,8 @@ import (
 
 const discoverySuffix = "-discovery"
 
-// DiscoveryService returns the name of the headless Service that gives all Pods of a role replica DNS names. Where it would
-// be too long, it is the one that running Pods of Kthena have as their subdomain.
+// DiscoveryService returns the name of the headless Service that gives DNS names to all Pods of a role replica. If the
+// name would be too long, it returns a hashed name, which matches the subdomain of running Pods that Kthena created.
 func DiscoveryService(group, roleReplica string) string {
 	entry := EntryService(group, roleReplica)
 	if name := entry + discoverySuffix; len(name) <= MaxLength {
@@ -18,8 +18,8 @@ func DiscoveryService(group, roleReplica string) string {
 	return fmt.Sprintf("discovery-%.24x", sha256.Sum256([]byte(entry)))
 }
 
-// EntryOfService returns the name of the entry Pod that a headless Service belongs to, and whether it is the discovery
-// Service.
+// EntryOfService returns the name of the entry Pod that a headless Service belongs to, and whether the Service is the
+// role replica's discovery Service.
 func EntryOfService(name string, labels map[string]string) (entry string, discovery bool) {
 	if strings.HasPrefix(name, "discovery-") && name == DiscoveryService(labels[LabelGroup], labels[LabelRoleID]) {
 		return EntryService(labels[LabelGroup], labels[LabelRoleID]), true

@@ -5,13 +5,14 @@ import "strings"
 // RoleField returns the fieldPath of an Event about a role.
 func RoleField(role string) string { return "spec.template.roles{" + role + "}" }
 
-// RecoveryField returns the fieldPath of an Event about the recovery of a role replica or, if
-// roleReplica is "", of a ServingGroup.
+// RecoveryField returns the fieldPath of an Event about the recovery of a role replica or, if roleReplica is "", of a
+// ServingGroup.
 func RecoveryField(group, roleReplica string) string {
 	return "status.recoveries{" + strings.TrimSuffix(group+"/"+roleReplica, "/") + "}"
 }
 
-// UnitField returns the fieldPath of other Events about a role replica or a ServingGroup.
+// UnitField returns the fieldPath of an Event, other than a recovery Event, about a role replica or, if roleReplica is
+// "", about a ServingGroup.
 func UnitField(group, roleReplica string) string {
 	return "status.groups{" + strings.TrimSuffix(group+"/"+roleReplica, "/") + "}"
 }

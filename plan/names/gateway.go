@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Labels of the objects that run the data planes of a Gateway. The Gateway API specifies them.
+// The Gateway API specifies these labels for the objects that run a Gateway's proxy Pods.
 const (
 	LabelGateway      = "gateway.networking.k8s.io/gateway-name"
 	LabelGatewayClass = "gateway.networking.k8s.io/gateway-class-name"
@@ -15,10 +15,11 @@ const (
 // GatewayController is the default controllerName of the GatewayClasses that Gangway implements.
 const GatewayController = "gangway.dev/gateway-controller"
 
-// ConditionIdle is the condition of a model's HTTPRoute by which Gangway's own Gateway lets the model sleep.
+// ConditionIdle is the condition that Gangway's own Gateway sets on a model's HTTPRoute to let the model scale to zero.
 const ConditionIdle = "gangway.dev/Idle"
 
-// ConditionEnvoy is True on a Gateway of Gangway that runs Envoy. Admission cannot read the parameters that say so.
+// ConditionEnvoy is a Gateway condition that is True if Gangway runs Envoy as the Gateway's data plane. It exists
+// because the admission webhooks cannot read the Gateway's parameters.
 const ConditionEnvoy = "gangway.dev/Envoy"
 
 // DataPlane returns the name of the objects that run a Gateway's proxy Pods: GATEWAY-CLASS. A name that is too long or contains a dot

@@ -13,7 +13,7 @@ const (
 	LabelGroup = podmeta.LabelGroup
 	// LabelRole holds the name of the role.
 	LabelRole = podmeta.LabelRole
-	// LabelRoleID holds the id of the role replica, for example prefill-0.
+	// LabelRoleID holds the ID of the role replica, for example prefill-0.
 	LabelRoleID = podmeta.LabelRoleID
 	// LabelRevision holds the hash of the ControllerRevision that the Pod was created from.
 	LabelRevision = podmeta.LabelRevision
@@ -27,30 +27,33 @@ const (
 	// LabelVLLMService holds the name of the VLLMService on its Pods.
 	LabelVLLMService = podmeta.LabelVLLMService
 
-	// EntryValue is the value of LabelEntry.
+	// EntryValue is the value of LabelEntry on entry Pods. LabelServing and LabelCounted use the same value.
 	EntryValue = "true"
 )
 
 // Labels that Gangway adds to and removes from running entry Pods. Their value is "true".
 const (
-	// LabelServing marks the Pods that get requests, in models with a gatewayRef. The Service of the route selects it.
-	// On the prefill servers of gatewayRef.prefillDecode, its value is "prefill".
+	// LabelServing marks the Pods that receive requests, in models with a gatewayRef. The route's Service selects by
+	// this label. On the prefill servers of gatewayRef.prefillDecode, its value is "prefill".
 	LabelServing = "gangway.dev/serving"
-	// LabelCounted marks one Pod of each ServingGroup for autoscalers, while not all groups have a role replica 0.
+	// LabelCounted marks one Pod of each ServingGroup, so that autoscalers can count the groups. It is used only while
+	// some group lacks role replica 0.
 	LabelCounted = "gangway.dev/counted"
 )
 
-// Annotations of Pods.
+// These annotations are set on Pods.
 const (
-	// AnnotationDrainHook marks a Pod whose preStop hook is Gangway's.
+	// AnnotationDrainHook marks a Pod whose preStop hook was added by Gangway.
 	AnnotationDrainHook = "gangway.dev/drain-hook"
-	// AnnotationServedUntil is the time at which a Pod lost LabelServing.
+	// AnnotationServedUntil holds the time at which a Pod lost LabelServing and stopped receiving requests.
 	AnnotationServedUntil = "gangway.dev/served-until"
-	// AnnotationInPlaceUpdate records the last change of the images of a Pod, and the restarts that it causes.
+	// AnnotationInPlaceUpdate records the last change to a Pod's images, and the container restarts that the change
+	// causes.
 	AnnotationInPlaceUpdate = "gangway.dev/in-place-update"
-	// AnnotationIgnoreRestarts lists containers, separated by commas, whose restarts are no failure of the Pod.
+	// AnnotationIgnoreRestarts holds a comma-separated list of containers whose restarts do not count as a failure of
+	// the Pod.
 	AnnotationIgnoreRestarts = "gangway.dev/ignore-restarts"
-	// AnnotationCountRestarts lists sidecar containers whose restarts are a failure of the Pod.
+	// AnnotationCountRestarts lists the sidecar containers whose restarts count as a failure of the Pod.
 	AnnotationCountRestarts = "gangway.dev/count-restarts"
 )
 
@@ -64,9 +67,10 @@ func ReservedLabels() []string {
 
 // Annotations that Volcano's scheduler reads.
 const (
-	// AnnotationGroupName names the PodGroup on a Pod, and the ModelServing on a PodGroup.
+	// AnnotationGroupName holds the PodGroup's name when it is on a Pod, and the ModelServing's name when it is on a
+	// PodGroup.
 	AnnotationGroupName = podmeta.AnnotationGroupName
-	// AnnotationTaskSpec names the task of a Pod in its PodGroup, which is its role.
+	// AnnotationTaskSpec names a Pod's task in its PodGroup. The task is the Pod's role.
 	AnnotationTaskSpec = podmeta.AnnotationTaskSpec
 	// AnnotationQueue on a ModelServing or on its namespace names the Volcano queue.
 	AnnotationQueue = podmeta.AnnotationQueue
@@ -87,13 +91,13 @@ const (
 	EnvWorkerIndex = podmeta.EnvWorkerIndex
 )
 
-// ReservedEnv returns the names of these environment variables.
+// ReservedEnv returns the names of the environment variables that Gangway sets in every container.
 func ReservedEnv() []string {
 	return []string{EnvEntryAddress, EnvGroupSize, EnvWorkerIndex}
 }
 
 const (
-	// SchedulerVolcano is the schedulerName for which ServingGroups get PodGroups.
+	// SchedulerVolcano is the schedulerName that selects Volcano. With it, each ServingGroup gets a Volcano PodGroup.
 	SchedulerVolcano = podmeta.SchedulerVolcano
 	// DefaultPort is the port of a model server whose Pod declares no container port.
 	DefaultPort int32 = podmeta.DefaultPort
@@ -101,5 +105,6 @@ const (
 	DefaultPodDeletionCost = 0
 )
 
-// AnnotationWeightsCommit is set on a ControllerRevision once its weights are on their volume. All its Pods get that commit.
+// AnnotationWeightsCommit is set on a ControllerRevision once its weights are on their volume. It holds the commit of
+// the weights, which all of the revision's Pods use.
 const AnnotationWeightsCommit = "gangway.dev/weights-commit"

@@ -8,24 +8,24 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// MaxLength is the maximum length of a generated name. Names of Services, host names of Pods and
-// label values are DNS labels.
+// MaxLength is the maximum length of a generated name. It is the limit of a DNS label, which applies to Service names,
+// Pod hostnames and label values.
 const MaxLength = validation.DNS1035LabelMaxLength
 
 // Length describes the longest name that Gangway generates for a ModelServing.
 type Length struct {
-	// Name is the longest name, that of a Pod with the highest ordinals. Only names of
-	// ControllerRevisions are longer; they may have 253 characters.
+	// Name is the longest generated name, which belongs to the Pod with the highest ordinals. Only ControllerRevision
+	// names can be longer, and their limit is 253 characters.
 	Name string
-	// Excess is the number of characters above MaxLength. The name of the ModelServing or of Role must
-	// be shortened by it.
+	// Excess is the number of characters by which Name exceeds MaxLength. The name of the ModelServing or of the role
+	// must be shortened by that much.
 	Excess int
-	// Role is the role of that Pod.
+	// Role is the role of the Pod that has the longest name.
 	Role string
 }
 
-// Longest returns the longest name for a spec. It includes the ordinals of a surge, and treats 0
-// replicas as 1, so that scaling up from 0 does not fail.
+// Longest returns the longest name that Gangway would generate for a ModelServing. It includes surge ordinals, and
+// treats 0 replicas as 1, so that scaling up from 0 does not fail.
 func Longest(ms *workloadv1alpha1.ModelServing) Length {
 	group := Group(ms.Name, highestGroup(&ms.Spec))
 	longest := Length{Name: group}

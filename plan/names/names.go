@@ -1,5 +1,5 @@
-// Package names builds and parses the names of all objects that Gangway creates. No other package
-// builds a name, except internal/podmeta for the gangs.
+// Package names builds and parses the names of the objects that Gangway creates, and defines their labels and
+// annotations. No other package builds a name, except internal/podmeta for the gangs.
 package names
 
 import (
@@ -14,7 +14,7 @@ func Group(modelServing string, g int) string {
 	return podmeta.Group(modelServing, g)
 }
 
-// RoleReplica returns the id of the role replica with ordinal r. It is unique in its ServingGroup.
+// RoleReplica returns the ID of the role replica with ordinal r. The ID is unique within its ServingGroup.
 func RoleReplica(role string, r int) string {
 	return podmeta.RoleReplica(role, r)
 }
@@ -35,13 +35,13 @@ func EntryAddress(group, roleReplica, namespace string) string {
 	return EntryService(group, roleReplica) + "." + namespace
 }
 
-// Revision returns the name of the ControllerRevision with a hash.
+// Revision returns the name of a ModelServing's ControllerRevision with the given hash.
 func Revision(modelServing, hash string) string {
 	return modelServing + "-" + hash
 }
 
-// AlternativeRevision returns the n-th name to try when an object of another owner has the name of a
-// ControllerRevision. The hash in it is the same.
+// AlternativeRevision returns the n-th name to try if another owner's object already has a ControllerRevision's name.
+// The alternative name contains the same hash.
 func AlternativeRevision(name string, n int) string {
 	return podmeta.AlternativeRevision(name, n)
 }
@@ -52,7 +52,8 @@ func RevisionHash(modelServing, revision string) string {
 	return hash
 }
 
-// RevisionName returns the name of the ControllerRevision that a field of the status refers to, by name or by hash.
+// RevisionName returns the name of the ControllerRevision that a status field refers to. The field can contain a name
+// or a hash.
 func RevisionName(modelServing, nameOrHash string) string {
 	if nameOrHash == "" || strings.Contains(nameOrHash, "-") {
 		return nameOrHash
@@ -60,7 +61,8 @@ func RevisionName(modelServing, nameOrHash string) string {
 	return Revision(modelServing, nameOrHash)
 }
 
-// GroupOrdinal parses the name of a ServingGroup.
+// GroupOrdinal returns the ordinal in a ServingGroup's name. It returns false if the name does not belong to a group of
+// this ModelServing.
 func GroupOrdinal(modelServing, group string) (int, bool) {
 	return ordinalAfter(modelServing+"-", group)
 }

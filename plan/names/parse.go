@@ -5,8 +5,9 @@ import (
 	"unicode"
 )
 
-// ParsePod parses the name of a Pod. The result is unambiguous, also for roles with dashes and digits,
-// because role names have a letter before their first dash, and ordinals have no leading zeros.
+// ParsePod splits a Pod's name into its group ordinal, role, role replica ordinal and index. The result is unambiguous
+// even for roles with dashes and digits, because role names have a letter before their first dash, and ordinals have no
+// leading zeros.
 func ParsePod(modelServing, pod string) (group int, role string, replica, index int, ok bool) {
 	rest, ok := strings.CutPrefix(pod, modelServing+"-")
 	if !ok {
@@ -30,7 +31,7 @@ func ParsePod(modelServing, pod string) (group int, role string, replica, index 
 	return group, role, replica, index, isGroup && isReplica && isIndex
 }
 
-// startsLikeRole reports whether a letter follows the digits, if any, at the start of a name.
+// startsLikeRole reports whether a name begins with a lowercase letter, optionally preceded by digits.
 func startsLikeRole(name string) bool {
 	rest := strings.TrimLeftFunc(name, unicode.IsDigit)
 	return rest != "" && 'a' <= rest[0] && rest[0] <= 'z'
@@ -44,12 +45,12 @@ func cutLast(s string) (before, after string, ok bool) {
 	return s[:i], s[i+1:], true
 }
 
-// RoleOf returns the role in the id of a role replica.
+// RoleOf returns the role name in a role replica's ID, for example "prefill" for "prefill-0".
 func RoleOf(roleReplica string) string {
 	return roleReplica[:max(0, strings.LastIndexByte(roleReplica, '-'))]
 }
 
-// Containers returns the names in the value of AnnotationIgnoreRestarts or AnnotationCountRestarts.
+// Containers returns the container names in the value of AnnotationIgnoreRestarts or AnnotationCountRestarts.
 func Containers(annotation string) []string {
 	return strings.Fields(strings.ReplaceAll(annotation, ",", " "))
 }

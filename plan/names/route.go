@@ -3,7 +3,7 @@ package names
 // Labels and annotations of the Deployments, Services, HTTPRoutes and ServiceMonitors of a ModelServing
 // or VLLMService.
 const (
-	// LabelManagedBy has the value ManagedByGangway on all of them.
+	// LabelManagedBy marks an object as Gangway's. Its value is ManagedByGangway.
 	LabelManagedBy = "app.kubernetes.io/managed-by"
 	// ManagedByGangway is the value of LabelManagedBy.
 	ManagedByGangway = "gangway"
@@ -13,7 +13,7 @@ const (
 	AnnotationUserLabels = "gangway.dev/user-labels"
 )
 
-// PortHTTP is the name of the port of a Service.
+// PortHTTP is the name of the port in a model's Service.
 const PortHTTP = "http"
 
 // Service returns the name of the Service of a ModelServing or VLLMService.

@@ -2,24 +2,24 @@ package recovery
 
 import "slices"
 
-// Incomplete is a wanted role replica that lacks Pods and is in no removal.
+// Incomplete describes a wanted role replica that lacks Pods and that Gangway is not deleting.
 type Incomplete struct {
-	// DeletionObserved is true if one of its Pods is terminating because another client deleted it.
+	// DeletionObserved is true if one of the role replica's Pods is terminating because another client deleted it.
 	DeletionObserved bool
-	// WasReady is true if one of its existing Pods has been Ready.
+	// WasReady is true if one of the role replica's existing Pods has been Ready.
 	WasReady bool
-	// HasPods is true if some of its Pods exist.
+	// HasPods is true if some of the role replica's Pods exist.
 	HasPods bool
-	// GroupEmpty is true if its group has no Pods.
+	// GroupEmpty is true if the role replica's ServingGroup has no Pods.
 	GroupEmpty bool
-	// New is true if the spec did not have it yet when the status was last written.
+	// New is true if the spec did not include the role replica yet when the status was last written.
 	New bool
 }
 
-// FindDeleted returns the indexes of the role replicas that were complete when the status was last written
-// and have lost a Pod since. All units are of one role, of which had role replicas were complete then and
-// has are now. When more units are incomplete than have lost a Pod, FindDeleted selects the likeliest
-// ones: first those with a Pod that has been Ready, then those with Pods, and last those that are new.
+// FindDeleted returns the indexes of the role replicas in units that had all of their Pods when the status was last
+// written, and have lost a Pod since. All units belong to one role. had is the number of its replicas that had all Pods
+// then, and has is the number now. If more replicas are incomplete than have lost a Pod, FindDeleted selects the
+// likeliest: first those with a Pod that has been Ready, then those with any Pods, and last those that are new.
 func FindDeleted(had, has int, units []Incomplete) []int {
 	missing := had - has
 	var order []int

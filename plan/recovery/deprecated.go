@@ -1,11 +1,11 @@
 package recovery
 
-// Note was renamed.
+// Note is the former name of Event.
 //
 // Deprecated: Use [Event].
 type Note = Event
 
-// Lost was renamed.
+// Lost is the former name of FindDeleted.
 //
 // Deprecated: Use [FindDeleted].
 func Lost(had, has int, units []Incomplete) []int { return FindDeleted(had, has, units) }

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// escalate recreates the whole group if a recreated role replica is not whole at its deadline.
+// escalate recreates the whole group if a recreated role replica is not fully Ready by its deadline.
 func (d *decision) escalate() {
 	var at time.Time
 	var late string
@@ -38,8 +38,9 @@ func (d *decision) escalate() {
 	}
 }
 
-// deadlineOf returns when a role replica must be whole; zero for never. A group that serves is not given up for a replica
-// that waits for capacity, so there the time until the replica got its nodes does not count.
+// deadlineOf returns the time by which a recreated role replica must be fully Ready, or zero if it has no deadline. A
+// serving group is not worth recreating for a replica that is waiting for capacity, so in such a group the time until
+// the replica was scheduled does not count.
 func (d *decision) deadlineOf(r *Replica) time.Time {
 	rec := d.records[r.ID]
 	onlyLacksNodes := d.Serving && r.Unscheduled

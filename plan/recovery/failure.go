@@ -15,26 +15,28 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// resetAfter is how long a unit must be Ready until its recovery records are deleted. A restart that is
-// older, in a Pod that is Ready, is not a failure.
+// resetAfter is how long a ServingGroup or role replica must be Ready before its recovery records are deleted. In a
+// Ready Pod, a restart that is older than this is not a failure.
 const resetAfter = 10 * time.Minute
 
-// failure is a failed Pod.
+// failure describes why a role replica or ServingGroup needs a recovery, usually a failed Pod, and when the recovery is
+// due.
 type failure struct {
 	// what describes the failure and names the Pod, for Events.
 	what string
-	// exit is the exit code and the last error line of its container; "" if the container left no message.
+	// exit holds the failed container's exit code and last error line. It is "" if the container left no message.
 	exit string
-	// hungPod is set if the failure is the escalation of a recovery from that Pod's hang.
+	// hungPod is set if the failure escalates a recovery from a hang. It is the name of the Pod that hung.
 	hungPod string
-	// due is the end of the grace period.
+	// due is when the recovery is due, which is the end of the grace period if one applies.
 	due time.Time
-	// podDeleted is true if another client deleted the Pod. Once the Pod no longer exists, only a record shows the
-	// failure.
+	// podDeleted is true if another client deleted the Pod. Once the Pod no longer exists, only a recovery record shows
+	// the failure.
 	podDeleted bool
 }
 
-// String describes the failure for the Event of its recovery, after which the Pod no longer shows the exit.
+// String describes the failure for the recovery's Event. It includes the container's exit, which is lost when the Pod
+// is recreated.
 func (f *failure) String() string {
 	if f.exit == "" {
 		return f.what
@@ -42,7 +44,8 @@ func (f *failure) String() string {
 	return f.what + ": " + f.exit
 }
 
-// exitOf returns the exit for a failure of a container.
+// exitOf describes a container's last exit for failure.exit. It returns "" unless the container failed and left a
+// message.
 func exitOf(c *corev1.ContainerStatus) string {
 	if t := exitlog.Last(c); t != nil && t.ExitCode != 0 && t.Message != "" {
 		return exitlog.Describe(t)
@@ -50,8 +53,8 @@ func exitOf(c *corev1.ContainerStatus) string {
 	return ""
 }
 
-// earlier returns the failure that is due first; either may be nil. It keeps the deletion of a Pod, which still counts if
-// the other failure heals.
+// earlier returns the failure that is due first. Either argument may be nil. The result has podDeleted set if either
+// failure does, because a deleted Pod still counts if the other failure clears up.
 func earlier(a, b *failure) *failure {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
@@ -64,13 +67,14 @@ func earlier(a, b *failure) *failure {
 	return &first
 }
 
-// unitHistory describes the unit of a Pod.
+// unitHistory describes the past readiness of the unit (ServingGroup or role replica) that a Pod belongs to. It is used
+// to tell a crash from a restart during startup.
 type unitHistory struct {
 	// wasReady is true if all Pods of the unit have been Ready.
 	wasReady bool
-	// allReadySince is as in Input, for the Pods of the unit.
+	// allReadySince is Input.AllReadySince if all of the unit's Pods existed at that time, and zero otherwise.
 	allReadySince time.Time
-	// loadedSince is when its Pods with probes had all become Ready; zero for unknown.
+	// loadedSince is when the last of the unit's Pods with probes became Ready, or zero if that is unknown.
 	loadedSince time.Time
 }
 
@@ -78,10 +82,11 @@ func (d *decision) historyOf(pods []*state.Pod, wasReady bool) unitHistory {
 	return unitHistory{wasReady: wasReady, allReadySince: d.allReadySince(pods), loadedSince: loadedSince(pods)}
 }
 
-// check detects one kind of failure of a Pod; nil for none.
+// check detects one kind of Pod failure. It returns nil if the Pod has not failed in that way.
 type check func(p *state.Pod, unit unitHistory, grace time.Duration, now time.Time) *failure
 
-// checks are in order of precedence: a Pod that was deleted may have restarted before.
+// checks lists the failure checks in order of precedence, which matters because a deleted Pod may also have restarted
+// earlier.
 var checks = []check{checkDeleted, checkFinished, checkRestarted}
 
 func findFailure(p *state.Pod, unit unitHistory, grace time.Duration, now time.Time) *failure {
@@ -104,8 +109,8 @@ func checkDeleted(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *
 	return &failure{what: fmt.Sprintf("Pod %q was deleted", p.Name), due: now, podDeleted: true}
 }
 
-// checkFinished detects Pods in phase Failed or Succeeded, and those with a container that has ended for good. The grace
-// period does not apply to them.
+// checkFinished detects Pods in phase Failed or Succeeded, and Pods with a container that has terminated and will not
+// be restarted. The grace period does not apply to them.
 func checkFinished(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *failure {
 	if !p.IsFinished() {
 		if c := exitedcontainers.Container(p.Pod); c != nil {
@@ -120,10 +125,11 @@ func checkFinished(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) 
 	return f
 }
 
-// checkRestarted detects containers that restarted after all Pods of the unit had been Ready. The grace
-// period starts when the Pod stopped being Ready. A Pod that is Ready again within it has not failed.
+// checkRestarted detects containers that restarted after all Pods of the unit (ServingGroup or role replica) had been
+// Ready. The grace period starts when the Pod stopped being Ready. A Pod that is Ready again within the grace period
+// has not failed.
 func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now time.Time) *failure {
-	// A group that was Ready can have an added role replica that is still at its first start.
+	// A group that was Ready can have a newly added role replica that is still in its first startup.
 	if !unit.wasReady || !p.HasBeenReady() || grace < 0 {
 		return nil
 	}
@@ -146,11 +152,12 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 
 // isRestartFailure reports whether the restart of a container that terminated at end is a failure.
 //
-// If the Pod is not Ready, the restart must be the cause: it happened after the Pod was last Ready.
+// If the Pod is not Ready, the restart must be the cause, so it must have happened after the Pod was last Ready.
 // Otherwise a failed readiness probe today would count as a failure because of a restart yesterday.
 //
-// If the Pod is Ready, the restart counts only without a grace period and while it is recent. In addition,
-// it must not belong to the start of the unit, which one of three things shows.
+// If the Pod is Ready, the restart counts only if it is recent and there is no grace period. It must also have happened
+// after startup, which is the case if the Pod was already Ready, if all groups were Ready, or if the Pod has no probes
+// and the Pods with probes were Ready.
 func isRestartFailure(p *state.Pod, end time.Time, unit unitHistory, grace time.Duration, now time.Time) bool {
 	if !p.Ready {
 		return end.IsZero() || !end.Before(p.ReadySince().Add(-state.ReadinessLag))
@@ -164,13 +171,14 @@ func isRestartFailure(p *state.Pod, end time.Time, unit unitHistory, grace time.
 	return stayedReady || allGroupsWereReady || othersHadLoaded
 }
 
-// hasProbes reports whether a Pod can run without being Ready. One without probes, such as a worker, is Ready again as soon
-// as its container has restarted.
+// hasProbes reports whether a Pod has a readiness or startup probe, and can therefore run without being Ready. A Pod
+// without probes, such as a worker, is Ready again as soon as its container has restarted.
 func hasProbes(p *state.Pod) bool {
 	return slices.ContainsFunc(p.Spec.Containers, func(c corev1.Container) bool { return c.ReadinessProbe != nil || c.StartupProbe != nil })
 }
 
-// loadedSince returns when the last of the Pods with probes became Ready; zero if there is none, or if one is not Ready.
+// loadedSince returns when the last of the Pods with probes became Ready. It returns zero if no Pod has probes, or if
+// one of those Pods is not Ready.
 func loadedSince(pods []*state.Pod) (since time.Time) {
 	for _, p := range pods {
 		if !hasProbes(p) {
@@ -196,8 +204,8 @@ func isRestarting(p *state.Pod, c *corev1.ContainerStatus) bool {
 	return !isInit && exitlog.Last(c) != nil
 }
 
-// lastTermination returns when a container last terminated or, if that is unknown, last started; zero for
-// unknown.
+// lastTermination returns when a container last terminated or, if that is unknown, when it last started. It returns
+// zero if both are unknown.
 func lastTermination(c *corev1.ContainerStatus) time.Time {
 	var at time.Time
 	for _, s := range [...]corev1.ContainerState{c.LastTerminationState, c.State} {
@@ -211,7 +219,7 @@ func lastTermination(c *corev1.ContainerStatus) time.Time {
 	return at
 }
 
-// allReadySince returns Input.AllReadySince if all of the Pods already existed at that time.
+// allReadySince returns Input.AllReadySince if all of the given Pods already existed at that time, and zero otherwise.
 func (d *decision) allReadySince(pods []*state.Pod) time.Time {
 	for _, p := range pods {
 		if p.CreationTimestamp.After(d.AllReadySince) {
@@ -221,7 +229,8 @@ func (d *decision) allReadySince(pods []*state.Pod) time.Time {
 	return d.AllReadySince
 }
 
-// replicaWasReady reports whether all Pods of a role replica have been Ready. An in-place update is a new start.
+// replicaWasReady reports whether all Pods of a role replica have been Ready. An in-place update counts as a new
+// startup.
 func replicaWasReady(pods []*state.Pod, size int) bool {
 	return len(pods) >= size && !slices.ContainsFunc(pods, func(p *state.Pod) bool { return p.Updating || !p.HasBeenReady() })
 }
@@ -257,8 +266,8 @@ func groupWasReady(replicas []Replica) bool {
 	return any
 }
 
-// readyAt returns a time at which a Pod that has been Ready already existed, the latest that is known; zero
-// for a Pod that has never been Ready.
+// readyAt returns a lower bound on when a Pod last became Ready: the time of that transition if the Pod is still Ready,
+// and its creation time otherwise. It returns zero for a Pod that has never been Ready.
 func readyAt(p *state.Pod) time.Time {
 	switch {
 	case !p.HasBeenReady():

@@ -1,30 +1,30 @@
-// Package recovery decides what to recreate when Pods fail. It is the home of these rules; the stage
-// internal/propose only turns its Output into proposals.
+// Package recovery decides what to recreate when Pods fail. The recovery rules live here, and the planner stage
+// internal/propose only turns the Output into proposals.
 //
-// A unit is what the recovery policy recreates: a ServingGroup or a role replica. A recovery consists of
-// many deletions, and the manager can restart between any two of them. A missing Pod does not show
-// whether Gangway deleted it, another client deleted it, or it was never created. The following rules
-// distinguish these cases by the observed objects and the status, without any mark on the Pods:
+// A unit is what the recovery policy recreates: a ServingGroup or a role replica. A recovery consists of many
+// deletions, and the manager can restart between any two of them. A missing Pod does not show whether Gangway deleted
+// it, another client deleted it, or it was never created. The following rules distinguish these cases from the observed
+// objects and the status, without any mark on the Pods:
 //
-//   - Gangway's own deletions (rollout, scaling, recovery) always include all Pods of a unit.
-//     status.removals names the unit from before the first deletion until its last Pod no longer exists.
-//     A Pod in such a unit counts as terminating, whatever the cache shows, and not as failed. A removal
-//     that was interrupted is finished, whatever the policy, and counts once.
-//   - A Pod that terminates and is in no removal was deleted by another client.
-//   - A Pod that no longer exists, and was never observed terminating, must be distinguished from one that
-//     was never created, for example because of a quota. status.roles[].replicas is the number of role
-//     replicas that had all of their Pods when the status was written. When fewer have, not counting
-//     removals, another client deleted Pods of the difference. FindDeleted selects the role replicas.
-//     All other missing Pods were never created.
+//   - Gangway's own deletions (rollout, scaling, recovery) always include all Pods of a unit. status.removals names the
+//     unit from before the first deletion until its last Pod no longer exists. A Pod in such a unit counts as
+//     terminating and not as failed, whatever the cache shows. An interrupted removal is finished, whatever the policy,
+//     and counts once.
+//   - A Pod that is terminating and is not part of a removal was deleted by another client.
+//   - A Pod that no longer exists, and was never seen terminating, must be distinguished from a Pod that was never
+//     created, for example because of a quota. status.roles[].replicas is the number of role replicas that had all of
+//     their Pods when the status was written. If fewer have all of their Pods now, not counting removals, another
+//     client deleted Pods from that many replicas. FindDeleted selects the replicas. All other missing Pods were never
+//     created.
 //
-// A container that restarted while no manager ran may be Ready again. Input.AllReadySince shows that the
-// restart was a failure: all ServingGroups were Ready before it.
+// A container that restarted while no manager was running may be Ready again. Input.AllReadySince shows that the
+// restart was a failure, because all ServingGroups were Ready before it.
 //
-// status.removals and status.recoveries are written, with optimistic locking, before the deletions that
-// they name. A decision based on an outdated status is therefore never carried out.
+// status.removals and status.recoveries are written, with optimistic locking, before the deletions that they name. A
+// decision based on an outdated status is therefore never carried out.
 //
-// The grace period applies only to Pods whose containers restarted. A Pod that was deleted or is in phase
-// Failed cannot become Ready again, so its unit is recreated immediately.
+// The grace period does not apply to a Pod that was deleted or is in phase Failed. Unlike a Pod whose containers
+// restarted, it cannot become Ready again, so its unit is recreated immediately.
 package recovery
 
 import (
@@ -42,78 +42,80 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Input describes a ServingGroup that is kept.
+// Input describes one ServingGroup that is not being deleted, and the recovery settings that apply to it.
 type Input struct {
 	Policy workloadv1alpha1.RecoveryPolicy
-	// Grace is restartGracePeriodSeconds, Deadline progressDeadlineSeconds. A negative Grace never ends.
+	// Grace is restartGracePeriodSeconds, and Deadline is progressDeadlineSeconds. A negative grace period never ends.
 	Grace, Deadline time.Duration
 	// Group is the name of the ServingGroup.
 	Group string
 	// Available is true if all wanted Pods of the group exist and are Ready.
 	Available bool
-	// Serving is true if the group can answer requests.
+	// Serving is true if the group can serve requests.
 	Serving bool
-	// DeferEscalation lets an escalation that is due only set Output.EscalationDue, so that the caller can ask its budget.
+	// DeferEscalation keeps Decide from escalating a role replica's recovery to the whole group. Decide then only sets
+	// Output.EscalationDue, so that the caller can check its budget first.
 	DeferEscalation bool
-	// AllReadySince is a time at which all ServingGroups were Ready; the status reports nothing else
-	// since then. Zero for unknown.
+	// AllReadySince is a time at which all ServingGroups were Ready, and since which the status has reported nothing
+	// else. It is zero if unknown.
 	AllReadySince time.Time
-	// Revision is the name of the ControllerRevision that the group has; "" for unknown.
+	// Revision is the name of the group's ControllerRevision, or "" if it is unknown.
 	Revision string
-	// Replicas are the role replicas that are wanted.
+	// Replicas are the role replicas that the group should have.
 	Replicas []Replica
-	// Records are those of this group in status.recoveries.
+	// Records are this group's entries in status.recoveries.
 	Records []workloadv1alpha1.RecoveryStatus
 	Now     time.Time
 }
 
-// Replica is a role replica that is wanted.
+// Replica describes a role replica that the ServingGroup should have.
 type Replica struct {
 	ID string
-	// Size is the number of Pods that it should have.
+	// Size is the number of Pods that the role replica should have.
 	Size int
-	// Pods are the existing ones.
+	// Pods are the role replica's existing Pods.
 	Pods []*state.Pod
-	// Removing is true if Gangway is deleting it.
+	// Removing is true if Gangway is deleting the role replica.
 	Removing bool
-	// Available is true if all of its Pods exist and are Ready.
+	// Available is true if all of the role replica's Pods exist and are Ready.
 	Available bool
-	// Unscheduled is true if some of its Pods do not exist or have no node.
+	// Unscheduled is true if some of the role replica's Pods do not exist or have no node.
 	Unscheduled bool
-	// PodDeleted is true if another client deleted a Pod of it, which no longer exists.
+	// PodDeleted is true if another client deleted one of the role replica's Pods, and that Pod no longer exists.
 	PodDeleted bool
-	// MissedDeadline is when its in-place update should have been complete; zero if none is late.
+	// MissedDeadline is the time by which the role replica's in-place update should have finished. It is zero unless an
+	// update is overdue.
 	MissedDeadline time.Time
-	// Revision is the name of the ControllerRevision that it has; "" for unknown.
+	// Revision is the name of the role replica's ControllerRevision, or "" if it is unknown.
 	Revision string
 }
 
-// Output is the decision about a ServingGroup.
+// Output says what to delete in a ServingGroup to recover it, and what to record and report.
 type Output struct {
 	// Group is true if the whole group is to be deleted.
 	Group bool
-	// EscalationDue is true if the whole group would be deleted without Input.DeferEscalation.
+	// EscalationDue is true if the whole group would have been deleted, had Input.DeferEscalation not been set.
 	EscalationDue bool
-	// Replicas are the role replicas to delete.
+	// Replicas are the IDs of the role replicas to delete.
 	Replicas []string
-	// Pods are single Pods to delete.
+	// Pods are the Pods to delete individually, without the rest of their role replica.
 	Pods []*state.Pod
-	// Blocked are the failed role replicas that wait for the grace period or the back-off; "" is the
-	// group. No Pods are created in them.
+	// Blocked holds the IDs of the failed role replicas that are waiting for the grace period or the back-off, and ""
+	// for the group itself. No Pods are created in them.
 	Blocked map[string]bool
-	// Records replace those of the group in status.recoveries. They are sorted.
+	// Records is the sorted list that replaces the group's entries in status.recoveries.
 	Records []workloadv1alpha1.RecoveryStatus
 	// Events report the recoveries that start now.
 	Events []Event
-	// Pending describes a recovery that waits, for the status; "" for none.
+	// Pending describes a waiting recovery for the status message. It is "" if no recovery is waiting.
 	Pending string
-	// Next is when to decide again; zero for never.
+	// Next is the time at which Decide must run again. It is zero if no such time is needed.
 	Next time.Time
 	// Waits are the recoveries that are not due yet.
 	Waits []action.Wait
 }
 
-// Event is an Event about a role replica or, with RoleID "", about the group.
+// Event is a Kubernetes Event about a role replica or, if RoleID is "", about the ServingGroup.
 type Event struct{ Reason, Message, RoleID string }
 
 // Decide applies the recovery policy to a group.
@@ -158,8 +160,8 @@ func (d *decision) block(unit, reason string) {
 	}
 }
 
-// cleanUpRecords deletes the records of role replicas that are no longer wanted and of units that have been
-// Ready for resetAfter.
+// cleanUpRecords deletes the recovery records of role replicas that are no longer wanted, and of groups and role
+// replicas that have been Ready for resetAfter.
 func (d *decision) cleanUpRecords() {
 	byID := make(map[string]*Replica, len(d.Replicas))
 	for i := range d.Replicas {
@@ -209,8 +211,8 @@ func readySince(pods []*state.Pod) time.Time {
 	return since
 }
 
-// replacePods implements the policy None. It replaces single Pods that have ended, with the back-off of
-// their role replica. Deleted Pods are created again without a recovery; the kubelet handles restarts.
+// replacePods implements the policy None. It replaces individual Pods that have terminated, subject to their role
+// replica's back-off. Deleted Pods are recreated without a recovery, and the kubelet handles container restarts.
 func (d *decision) replacePods() {
 	for i := range d.Replicas {
 		r := &d.Replicas[i]
@@ -289,7 +291,7 @@ func (d *decision) recreateRoleReplicas() {
 	}
 }
 
-// failureOf returns the failure of a role replica that is due first; nil for none.
+// failureOf returns the role replica's failure whose recovery is due first, or nil if the replica has not failed.
 func (d *decision) failureOf(r *Replica, unit unitHistory) *failure {
 	if r.Removing {
 		return nil
@@ -307,14 +309,15 @@ func (d *decision) failureOf(r *Replica, unit unitHistory) *failure {
 	return first
 }
 
-// hasRecordedLoss reports whether an earlier plan saw that a Pod of a unit was deleted, and had to postpone its recovery.
+// hasRecordedLoss reports whether an earlier plan saw that a Pod was deleted, and had to postpone the recovery. unit is
+// a role replica's ID, or "" for the group.
 func (d *decision) hasRecordedLoss(unit string) bool {
 	rec := d.records[unit]
 	return rec != nil && rec.Lost
 }
 
-// postpone blocks a failed unit whose grace period or back-off is not over, and reports whether it did. It also records a
-// deleted Pod, which later snapshots would not show.
+// postpone blocks a failed role replica, or the group if unit is "", while its grace period or back-off is not over. It
+// reports whether it did so. It also records that a Pod was deleted, which later snapshots would not show.
 func (d *decision) postpone(unit string, f *failure) bool {
 	at, waits, reason := f.due, action.WaitGracePeriod, "it will be recreated after the grace period"
 	if notBefore := d.records.NotBefore(unit); notBefore.After(at) {

@@ -9,15 +9,17 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// hasAdditions reports whether a role has all values that a change from one form of it to another adds.
+// hasAdditions reports whether role contains every value that is in to but not in from. from and to are two versions of
+// the same role.
 func hasAdditions(role, from, to workloadv1alpha1.Role) bool {
 	return valuesOf(role).IsSuperset(valuesOf(to).Difference(valuesOf(from)))
 }
 
-// valuesOf returns each value in the templates of a role with its path, such as ".entryTemplate.spec.containers[vllm].args[]=-tp=2".
-// A path has no indexes, because plugins insert into lists.
+// valuesOf returns each value in a role's templates together with its path, such as
+// ".entryTemplate.spec.containers[vllm].args[]=-tp=2". Paths do not contain indexes, because plugins insert items into
+// lists.
 func valuesOf(role workloadv1alpha1.Role) sets.Set[string] {
-	// Every role was decoded from JSON, so it can be encoded, and decoded again.
+	// Every role was decoded from JSON, so encoding and decoding it again cannot fail.
 	raw, _ := json.Marshal(canonicalRole(&role))
 	var tree any
 	_ = json.Unmarshal(raw, &tree)

@@ -26,7 +26,7 @@ func canonicalTemplate(in *workloadv1alpha1.PodTemplateSpec) *workloadv1alpha1.P
 	if m := out.Metadata; m != nil && len(m.Labels) == 0 && len(m.Annotations) == 0 {
 		out.Metadata = nil
 	}
-	// The schedulerName of the ModelServing replaces it in every Pod.
+	// The ModelServing's schedulerName overrides this field in every Pod.
 	out.Spec.SchedulerName = ""
 	apiserverdefaults.Remove(&out.Spec)
 	return out

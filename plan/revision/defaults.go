@@ -14,29 +14,32 @@ import (
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
-// What the plugins vllm and sglang add changes from release to release. These defaults reach a role only when an edit recreates
-// its Pods anyway.
+// The defaults that the vllm and sglang plugins add change from release to release. New defaults reach a role only when
+// an edit recreates its Pods anyway.
 //
-// A comparison with the stored template cannot tell the edit from the new defaults. So today's plugins complete both specs, the
-// new one and the one that the revision was last used for. Where the results are equal, the edit has not changed the role, and
-// the role keeps its stored template. That needs no knowledge of any release's defaults.
+// Comparing the spec with the stored template cannot tell the user's edit from the new defaults. This release's plugins
+// therefore complete both the new spec and the spec that the revision was last used for. If the results are equal for a
+// role, the edit has not changed that role, and it keeps its stored template. This works without knowing any release's
+// defaults.
 
-// edit is a spec with those plugins, which may have no revision yet.
+// edit is a spec that uses the vllm or sglang plugin, and that may not have a revision yet.
 type edit struct {
 	ms     *workloadv1alpha1.ModelServing
 	source source
-	// today is the template with the defaults of this release.
+	// today is the spec's template with this release's defaults.
 	today Template
 }
 
-// earlier is a revision that an edit is compared with.
+// earlierRevision is an existing revision that an edited spec is compared with.
 type earlier struct {
-	// stored is what its Pods have, and today what this release makes of its source.
+	// stored is the template that the revision's Pods use. today is the template that this release's plugins produce
+	// from the revision's source.
 	stored, today Template
 	source        *engineplugin.Source
 }
 
-// readEarlier returns a value without roles for a revision that cannot be decoded.
+// readEarlier decodes a revision, and completes its source with this release's plugins. If the revision cannot be
+// decoded, the result has no roles.
 func readEarlier(rev *appsv1.ControllerRevision) earlier {
 	stored, err := Decode(rev)
 	if err != nil {
@@ -51,8 +54,8 @@ func readEarlier(rev *appsv1.ControllerRevision) earlier {
 	return e
 }
 
-// findRevision returns a revision whose Pods the spec leaves as they are, or nil. Two revisions can differ only in their defaults,
-// so those that are running come first. inUse is the name of the current update revision.
+// findRevision returns an existing revision whose Pods the spec does not change, or nil. Two revisions can differ in
+// their defaults alone, so running revisions are preferred. inUse is the name of the current update revision.
 func (e edit) findRevision(owned []*appsv1.ControllerRevision, inUse string) *appsv1.ControllerRevision {
 	for _, candidates := range [][]*appsv1.ControllerRevision{e.running(owned), owned} {
 		if rev := e.source.find(e.ms, candidates, inUse); rev != nil {
@@ -65,7 +68,7 @@ func (e edit) findRevision(owned []*appsv1.ControllerRevision, inUse string) *ap
 	return nil
 }
 
-// running returns the revisions that the status names for Pods, beginning with the update revision.
+// running returns the update, current and fallback revisions that the status names, beginning with the update revision.
 func (e edit) running(owned []*appsv1.ControllerRevision) (running []*appsv1.ControllerRevision) {
 	status := &e.ms.Status
 	named := []string{status.UpdateRevision, status.CurrentRevision, status.FallbackRevision}
@@ -88,7 +91,8 @@ func (e edit) keepsRevision(rev *appsv1.ControllerRevision) bool {
 	return slices.EqualFunc(before.stored.Roles, e.today.Roles, hasSameName) && len(e.keptRoles(before, false)) == len(e.today.Roles)
 }
 
-// template returns that of a new revision. It has today's defaults, except in the roles whose Pods stay.
+// template returns the template for a new revision. It uses this release's defaults, except in the roles whose Pods are
+// not recreated.
 func (e edit) template(owned []*appsv1.ControllerRevision) Template {
 	var running []earlier
 	for _, rev := range e.running(owned) {
@@ -110,7 +114,8 @@ func (e edit) template(owned []*appsv1.ControllerRevision) Template {
 }
 
 func (e edit) templateByRole(running []earlier, isInPlace bool) Template {
-	// The last one wins: a role that needs no new image, and among these the role of the update revision.
+	// Later entries overwrite earlier ones. A role that needs no new image is therefore preferred, and among those, the
+	// role from the update revision.
 	roles := map[string]workloadv1alpha1.Role{}
 	for _, takesImages := range []bool{isInPlace, false} {
 		for _, before := range slices.Backward(running) {
@@ -121,14 +126,15 @@ func (e edit) templateByRole(running []earlier, isInPlace bool) Template {
 	e.stayOnNetwork(roles, route.PrefillRole, route.DecodeRole)
 	e.stayOnNetwork(roles, route.DecodeRole, route.PrefillRole)
 	if !sharesTransport(e.today.withRoles(roles), route) && sharesTransport(e.today, route) {
-		// A restart of both roles does less harm than a pair that cannot talk.
+		// Restarting both roles does less harm than a prefill/decode pair that cannot communicate.
 		delete(roles, route.PrefillRole)
 		delete(roles, route.DecodeRole)
 	}
 	return e.today.withRoles(roles)
 }
 
-// keptRoles returns the stored templates of the roles that the edit does not change. With takesImages, it may change their images.
+// keptRoles returns the stored templates of the roles that the edit does not change. If takesImages is true, it also
+// returns the roles in which only the images change, with the new images.
 func (e edit) keptRoles(before earlier, takesImages bool) map[string]workloadv1alpha1.Role {
 	kept := map[string]workloadv1alpha1.Role{}
 	for i := range e.today.Roles {
@@ -143,7 +149,8 @@ func (e edit) keptRoles(before earlier, takesImages bool) map[string]workloadv1a
 		default:
 			continue
 		}
-		// A user who writes one of the new defaults changes nothing for today's plugins, and still wants the Pods to have it.
+		// If a user writes one of the new defaults into the spec, the plugins' output does not change, but the user
+		// still wants the Pods to get that value.
 		if hasAdditions(stored, writtenRole(before.source, name), writtenRole(e.source.spec, name)) {
 			kept[name] = stored
 		}
@@ -151,7 +158,9 @@ func (e edit) keptRoles(before earlier, takesImages bool) map[string]workloadv1a
 	return kept
 }
 
-// stayOnNetwork adds a recreated role to those whose Pods stay, without the use of a network that its partner does not use yet.
+// stayOnNetwork keeps a recreated prefill or decode role compatible with a partner role whose Pods stay. If the
+// partner's stored template does not use their shared network device yet, it adds the recreated role to roles with a
+// template that does not use the device either.
 func (e edit) stayOnNetwork(roles map[string]workloadv1alpha1.Role, recreated, partner string) {
 	_, bothStay := roles[recreated]
 	_, exists := e.today.Role(recreated)
@@ -168,7 +177,7 @@ func (e edit) stayOnNetwork(roles map[string]workloadv1alpha1.Role, recreated, p
 	}
 }
 
-// sharesTransport is false if prefill and decode are known to move the cache in different ways.
+// sharesTransport returns false if the prefill and decode roles are known to transfer the KV cache in different ways.
 func sharesTransport(t Template, route engine.Route) bool {
 	model := modelinfo.Template(t).EngineModel(route)
 	prefill, _ := t.Role(route.PrefillRole)
@@ -182,7 +191,7 @@ func writtenRole(s *engineplugin.Source, name string) workloadv1alpha1.Role {
 	return role
 }
 
-// withRoles returns a copy of the template in which some roles have other Pod templates.
+// withRoles returns a copy of t in which the roles named in others have their Pod templates replaced.
 func (t Template) withRoles(others map[string]workloadv1alpha1.Role) Template {
 	t.Roles = slices.Clone(t.Roles)
 	for i := range t.Roles {

@@ -2,12 +2,12 @@ package revision
 
 import workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 
-// Of was renamed.
+// Of is the former name of TemplateOf.
 //
 // Deprecated: Use [TemplateOf].
 func Of(ms *workloadv1alpha1.ModelServing) Template { return TemplateOf(ms) }
 
-// Data returns the canonical form of a template.
+// Data returns a template's scheduler name and roles, serialized in canonical form.
 //
 // Deprecated: Read the data of its ControllerRevision.
 func Data(t Template) ([]byte, error) {

@@ -38,7 +38,7 @@ func roleHash(t Template, role *workloadv1alpha1.Role) string {
 		EntryTemplate: &role.EntryTemplate, WorkerReplicas: role.WorkerReplicas, WorkerTemplate: role.WorkerTemplate,
 	}}})
 	if err != nil {
-		// Every template was decoded from JSON, so it can be encoded.
+		// Every template was decoded from JSON, so encoding it cannot fail.
 		panic(fmt.Sprintf("serialize role %q: %v", role.Name, err))
 	}
 	return Hash(b, nil)

@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 )
 
-// DiffersOnlyInImages reports whether the running Pods of a role turn into those of another template when the images of
-// their containers change. Init containers do not run again, so their images must be equal.
+// DiffersOnlyInImages reports whether a role's running Pods would match the template next after a change of their
+// container images alone. Init containers do not run again, so their images must be equal.
 func (t Template) DiffersOnlyInImages(next Template, role string) bool {
 	from, had := t.Role(role)
 	to, has := next.Role(role)
@@ -21,7 +21,7 @@ func (t Template) DiffersOnlyInImages(next Template, role string) bool {
 	return roleHash(t, withImages(&from, &to)) == next.RoleHashes[role]
 }
 
-// withImages returns a copy of a role with those images of another one that a running Pod can take.
+// withImages returns a copy of role with the images from next that can be applied to a running Pod.
 func withImages(role, next *workloadv1alpha1.Role) *workloadv1alpha1.Role {
 	patched := role.DeepCopy()
 	copyImages(&patched.EntryTemplate, &next.EntryTemplate)
@@ -39,7 +39,8 @@ func copyImages(into, from *workloadv1alpha1.PodTemplateSpec) {
 			continue
 		}
 		next := &from.Spec.Containers[j]
-		// The default of the pull policy depends on the tag, and a Pod keeps the one it has. Always fits every tag.
+		// The default pull policy depends on the image tag, and a running Pod keeps its policy. The policy Always works
+		// for every tag.
 		policy := cmp.Or(c.ImagePullPolicy, apiserverdefaults.PullPolicy(c.Image))
 		nextPolicy := cmp.Or(next.ImagePullPolicy, apiserverdefaults.PullPolicy(next.Image))
 		areDefaults := c.ImagePullPolicy == "" && next.ImagePullPolicy == ""

@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 )
 
-// annotationInherited holds what the data of a revision, which is immutable, lacks because an earlier manager did not
-// store it. New revisions have the value nothing.
+// annotationInherited holds the values that are missing from a revision's immutable data because an earlier manager did
+// not store them. On new revisions, its value is nothingInherited.
 const (
 	annotationInherited = "gangway.dev/inherited"
 	nothing             = "{}"
@@ -25,9 +25,10 @@ type inherited struct {
 	Plugins       []workloadv1alpha1.PluginSpec `json:"plugins,omitempty"`
 }
 
-// Inherit completes the revisions that Kthena or an earlier Gangway left, so that they do not differ from the spec only by
-// what they never stored: the plugins and, for Kthena before v1.1, the scheduler. It returns owned with copies in the
-// place of these revisions. The caller stores them, and sets status.pluginsRecorded once there are none.
+// Inherit completes the revisions that Kthena or an earlier Gangway release created, so that they do not differ from
+// the spec merely because of values that were never stored: the plugins and, for Kthena before v1.1, the scheduler. It
+// returns owned with those revisions replaced by annotated copies. The caller stores the copies, and sets
+// status.pluginsRecorded once none are left.
 func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevision) []*appsv1.ControllerRevision {
 	if ms.Status.PluginsRecorded {
 		return owned
@@ -43,7 +44,8 @@ func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 	all := slices.Clone(owned)
 	for i, r := range all {
 		in := inherited{Plugins: effective}
-		// Kthena does not let the scheduler change. Gangway does, and then has a revision of its own.
+		// Kthena does not allow the scheduler to change, so its revisions used the spec's scheduler. Gangway allows the
+		// change, but then a Gangway revision exists too.
 		if onlyKthena && decodeKthena(r.Data.Raw).SchedulerName != ms.Spec.SchedulerName {
 			in.SchedulerName = ms.Spec.SchedulerName
 		}
@@ -57,7 +59,8 @@ func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 	return all
 }
 
-// addInherited completes the data with what Inherit has recorded. It ignores a malformed annotation.
+// addInherited completes the data with the values that Inherit recorded on the revision. It ignores a malformed
+// annotation.
 func (d *data) addInherited(rev *appsv1.ControllerRevision) {
 	raw := rev.Annotations[annotationInherited]
 	if raw == "" || raw == nothing {

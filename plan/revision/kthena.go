@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// decodeKthena reads the data of a ControllerRevision that Kthena created. Without it, all Pods would be
+// decodeKthena reads the data of a ControllerRevision that Kthena created. Without this function, all Pods would be
 // recreated when Gangway replaces Kthena. It returns no roles if the data has another format.
 func decodeKthena(raw []byte) data {
 	var k struct {
@@ -18,7 +18,7 @@ func decodeKthena(raw []byte) data {
 			SchedulerName string `json:"schedulerName"`
 			Template      data   `json:"template"`
 		} `json:"spec"`
-		// Data is the format of earlier versions, which do not store the scheduler. See Inherit.
+		// Data is the format of Kthena before v1.1, which does not store the scheduler. See Inherit.
 		Data []roleData `json:"data"`
 	}
 	if err := json.Unmarshal(raw, &k); err != nil {
@@ -30,7 +30,7 @@ func decodeKthena(raw []byte) data {
 	return data{SchedulerName: k.Spec.SchedulerName, Roles: k.Spec.Template.Roles}
 }
 
-// sortRoles returns a copy of the template with its roles in the order of their names, as Kthena stores them.
+// sortRoles returns a copy of the template with its roles sorted by name, as Kthena stores them.
 func sortRoles(t Template) Template {
 	t.Roles = slices.SortedFunc(slices.Values(t.Roles), func(a, b workloadv1alpha1.Role) int {
 		return cmp.Compare(a.Name, b.Name)

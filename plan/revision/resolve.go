@@ -15,12 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// annotationRoleReplicas records the replicas of each role on a ControllerRevision, as JSON. It applies
-// to groups that still have a role that was removed from the spec.
+// annotationRoleReplicas records each role's replica count on a ControllerRevision, as JSON. The count is needed for
+// groups that still have a role that was removed from the spec.
 const annotationRoleReplicas = "gangway.dev/role-replicas"
 
-// Equal reports whether two revisions create equal Pods. Data that cannot be decoded is equal only to
-// the same bytes.
+// Equal reports whether two revisions create equal Pods. A revision that cannot be decoded equals only a revision with
+// identical bytes.
 func Equal(a, b *appsv1.ControllerRevision) bool {
 	if sameBytes(a, b) {
 		return true
@@ -44,17 +44,17 @@ func Equal(a, b *appsv1.ControllerRevision) bool {
 	return err == nil && bytes.Equal(da, db)
 }
 
-// Resolve returns the ControllerRevision of the current spec. owned are the existing revisions of ms.
+// Resolve returns the ControllerRevision for the current spec. owned are the existing revisions of ms.
 //
 //   - If create is true, the caller creates update.
 //   - If create is false and update is a pointer from owned, there is nothing to write.
-//   - If create is false and update is a copy, the caller updates the object: after a rollback, an
-//     older revision gets the highest number, or the number of role replicas changed.
+//   - If create is false and update is a copy, the caller updates the object. For example, a rollback gives an older
+//     revision the highest number, or a role's replica count has changed.
 //
-// The data of an existing revision never changes. A terminating revision is used until it is deleted,
-// and then created again with the same name.
+// The data of an existing revision never changes. A terminating revision is used until it is deleted, and is then
+// created again with the same name.
 //
-// collisionCount is the new value for the status. It increases when a revision with other data has the
+// collisionCount is the new value for the status. It increases when a revision with different data already has the
 // hash.
 func Resolve(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevision) (update *appsv1.ControllerRevision, create bool, collisionCount *int32, err error) {
 	t := TemplateOf(ms)
@@ -127,8 +127,8 @@ func findEqual(owned []*appsv1.ControllerRevision, desired *appsv1.ControllerRev
 	return preferred(owned, inUse, func(r *appsv1.ControllerRevision) bool { return Equal(r, desired) })
 }
 
-// preferred returns one of the revisions that match: the one in use, because Pods have its hash, or
-// else the newest. It prefers revisions that are not terminating.
+// preferred returns the best of the matching revisions, or nil if none matches. It prefers the revision named inUse,
+// because Pods carry its hash, then revisions that are not terminating, and then the newest.
 func preferred(owned []*appsv1.ControllerRevision, inUse string, matches func(*appsv1.ControllerRevision) bool) *appsv1.ControllerRevision {
 	var found *appsv1.ControllerRevision
 	better := func(r *appsv1.ControllerRevision) bool {
@@ -156,7 +156,8 @@ func labels(modelServing, name string) map[string]string {
 	return map[string]string{names.LabelModelServing: modelServing, names.LabelRevision: names.RevisionHash(modelServing, name)}
 }
 
-// RestoreLabels returns rev with its original labels. It returns a copy if another client changed them.
+// RestoreLabels returns rev with the labels that Gangway gave it. The result is a copy if another client changed those
+// labels, and rev itself otherwise.
 func RestoreLabels(modelServing string, rev *appsv1.ControllerRevision) *appsv1.ControllerRevision {
 	restored := maps.Clone(rev.Labels)
 	if restored == nil {
@@ -171,8 +172,8 @@ func RestoreLabels(modelServing string, rev *appsv1.ControllerRevision) *appsv1.
 	return rev
 }
 
-// refresh returns rev with the highest revision number, the current role replicas and its original
-// labels. It returns a copy if these differ.
+// refresh returns rev with the highest revision number, the current role replica counts and its original labels. The
+// result is a copy if any of these had to change.
 func refresh(ms *workloadv1alpha1.ModelServing, rev *appsv1.ControllerRevision, highest int64, replicas string) *appsv1.ControllerRevision {
 	rev = RestoreLabels(ms.Name, rev)
 	if rev.Revision == highest && rev.Annotations[annotationRoleReplicas] == replicas {
@@ -186,7 +187,8 @@ func refresh(ms *workloadv1alpha1.ModelServing, rev *appsv1.ControllerRevision, 
 	return c
 }
 
-// RecordReplicas returns rev with a number of replicas for some of its roles. It returns a copy if they differ.
+// RecordReplicas returns rev with new replica counts recorded for some of its roles. The result is a copy if a count
+// changes, and rev itself otherwise.
 func RecordReplicas(rev *appsv1.ControllerRevision, replicas map[string]int32) *appsv1.ControllerRevision {
 	recorded := RecordedReplicas(rev)
 	updated := maps.Clone(recorded)
@@ -212,8 +214,8 @@ func currentReplicas(t Template) map[string]int32 {
 	return all
 }
 
-// RecordedReplicas returns the replicas of each role from the annotation, or nil if it is absent or
-// malformed.
+// RecordedReplicas returns the replica count of each role as recorded in the revision's annotation, or nil if the
+// annotation is absent or malformed.
 func RecordedReplicas(rev *appsv1.ControllerRevision) map[string]int32 {
 	var all map[string]int32
 	if err := json.Unmarshal([]byte(rev.Annotations[annotationRoleReplicas]), &all); err != nil {

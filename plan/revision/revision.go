@@ -1,8 +1,9 @@
-// Package revision stores the Pod templates of a ModelServing in ControllerRevisions, and reads them.
+// Package revision stores a ModelServing's Pod templates in ControllerRevisions, and reads them back, so that Pods can
+// be created from older versions during a rollout.
 //
-// The hash of a revision must never change: it is in the labels of running Pods, and a different hash
-// restarts them. It is therefore computed on a canonical form without defaults. If a stored revision is
-// semantically equal to the spec, it is used again, even if a newer Gangway computes another hash.
+// A revision's hash must never change, because it is in the labels of running Pods and a different hash would restart
+// them. The hash is therefore computed on a canonical form without defaults. If a stored revision is semantically equal
+// to the spec, it is reused, even if a newer Gangway computes a different hash.
 package revision
 
 import (
@@ -28,7 +29,7 @@ import (
 // The fields are described at [modelinfo.Template].
 type Template modelinfo.Template
 
-// Role returns the role with a name.
+// Role returns the role with the given name, and false if the template has no such role.
 func (t Template) Role(name string) (workloadv1alpha1.Role, bool) {
 	for i := range t.Roles {
 		if t.Roles[i].Name == name {
@@ -38,7 +39,8 @@ func (t Template) Role(name string) (workloadv1alpha1.Role, bool) {
 	return workloadv1alpha1.Role{}, false
 }
 
-// TemplateOf returns the template of the current spec in canonical form, as the plugins vllm and sglang complete it.
+// TemplateOf returns the current spec's template in canonical form, including what the vllm and sglang plugins add to
+// it.
 func TemplateOf(ms *workloadv1alpha1.ModelServing) Template {
 	ms = engineplugin.Expand(ms)
 	t := Template{SchedulerName: ms.Spec.SchedulerName, Plugins: plugins.Effective(ms.Spec.Plugins)}
@@ -65,7 +67,8 @@ func RoleReplicas(ms *workloadv1alpha1.ModelServing, t Template, role string) in
 	return old
 }
 
-// replicasOf avoids copying the roles, because they are large and a plan looks them up several times for each group.
+// replicasOf returns the replica count of the named role. It avoids copying the roles, because they are large and a
+// plan looks them up several times for each group.
 func replicasOf(roles []workloadv1alpha1.Role, name string) (n int, found bool) {
 	for i := range roles {
 		if roles[i].Name == name {
@@ -90,9 +93,9 @@ type roleData struct {
 	WorkerTemplate *workloadv1alpha1.PodTemplateSpec `json:"workerTemplate,omitempty"`
 }
 
-// serialize returns the data that is hashed. The roles must be in canonical form. Semantically equal
-// templates give equal bytes: the order of lists counts; the order of maps, explicit defaults and empty
-// objects do not.
+// serialize returns the bytes from which a revision's hash is computed. The roles must be in canonical form.
+// Semantically equal templates give equal bytes: the order of lists matters, but the order of maps, explicit defaults
+// and empty objects do not.
 func serialize(t Template) ([]byte, error) {
 	d := data{SchedulerName: t.SchedulerName, Plugins: t.Plugins, Weights: t.Weights, Roles: make([]roleData, 0, len(t.Roles))}
 	for i := range t.Roles {
@@ -105,8 +108,8 @@ func serialize(t Template) ([]byte, error) {
 	return canonicalJSON(d)
 }
 
-// Decode reads the template from a ControllerRevision. It returns an error if the data has another
-// format.
+// Decode reads the template from a ControllerRevision that Gangway or Kthena created. It returns an error if the data
+// has another format.
 func Decode(rev *appsv1.ControllerRevision) (Template, error) {
 	var d data
 	if err := json.Unmarshal(rev.Data.Raw, &d); err != nil {

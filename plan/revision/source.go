@@ -18,15 +18,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// annotationSourceHash identifies the spec that a revision was last used for, if that spec has the plugin vllm or sglang.
-// The revision has the templates as the plugin completed them, and another version of Gangway may complete them differently.
-// The spec keeps its revision as long as this hash fits, so an upgrade changes no Pod.
+// annotationSourceHash identifies the spec that a revision was last used for, if that spec uses the vllm or sglang
+// plugin. The revision stores the templates as the plugin completed them, and another Gangway version may complete them
+// differently. The spec keeps its revision as long as this hash matches, so an upgrade does not change any Pods.
 const annotationSourceHash = "gangway.dev/source-hash"
 
-// source is a spec before those plugins have completed it. It is zero for a spec without them.
+// source is a spec as the user wrote it, before the vllm and sglang plugins have completed it. It is the zero value for
+// a spec without those plugins.
 type source struct {
 	spec *engineplugin.Source
-	// written is spec as JSON, and plain the data of a revision that ignores the plugins.
+	// written is spec encoded as JSON. plain is the data that a revision would have if the plugins were ignored.
 	written, plain []byte
 	hash           string
 }
@@ -44,15 +45,15 @@ func sourceOf(ms *workloadv1alpha1.ModelServing) (s source, err error) {
 	if err != nil {
 		return s, err
 	}
-	// With sorted keys, the hash does not depend on the order of the fields in Kubernetes' types.
+	// With sorted keys, the hash does not depend on the order of the fields in the Kubernetes types.
 	both, err := sortKeys(fmt.Appendf(nil, "[%s,%s]", s.written, s.plain))
 	sum := sha256.Sum256(both)
 	s.hash = hex.EncodeToString(sum[:16])
 	return s, err
 }
 
-// storedData returns the data of a new revision. Its member "source" has no effect on Pods or hashes: it lets a rollback
-// restore what the user wrote.
+// storedData returns the data for a new revision: content plus, for a spec with engine plugins, the field "source".
+// That field does not affect Pods or hashes. It lets a rollback restore what the user wrote.
 func (s source) storedData(content []byte) ([]byte, error) {
 	if s.written == nil {
 		return sortKeys(content)
@@ -68,10 +69,12 @@ func (s source) storedData(content []byte) ([]byte, error) {
 	return sortKeys(all)
 }
 
-// find returns the revision that was last used for this very spec, or nil. inUse is the name of the current update revision.
+// find returns the revision that was last used for exactly this spec, or nil. inUse is the name of the current update
+// revision.
 func (s source) find(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevision, inUse string) *appsv1.ControllerRevision {
-	// Earlier releases accepted these plugins as unknown ones, and ignored them. Their status then gives this very spec a
-	// revision without the plugins. A user who adds a plugin today has a spec that no manager has planned yet.
+	// Earlier releases accepted the vllm and sglang plugins as unknown plugins, and ignored them. The status that they
+	// wrote maps exactly this spec to a revision without the plugins. In contrast, a user who adds a plugin now has a
+	// spec that no manager has planned yet.
 	isObserved := wasPlanned(ms) || wasHeldByEarlierRelease(ms)
 	ignoresPlugins := func(r *appsv1.ControllerRevision) bool {
 		return isObserved && r.Name == inUse && Equal(r, &appsv1.ControllerRevision{Data: runtime.RawExtension{Raw: s.plain}})
@@ -81,8 +84,9 @@ func (s source) find(ms *workloadv1alpha1.ModelServing, owned []*appsv1.Controll
 	})
 }
 
-// wasPlanned reports whether the revisions in the status are those of the present spec. A manager that holds a spec, as for
-// lack of memory, raises status.observedGeneration without planning it, but leaves the condition Available as it was.
+// wasPlanned reports whether the revisions in the status belong to the current spec. A manager that rejects a spec, for
+// example because it lacks the memory for it, raises status.observedGeneration without planning the spec, but leaves
+// the Available condition unchanged.
 func wasPlanned(ms *workloadv1alpha1.ModelServing) bool {
 	planned := ms.Status.ObservedGeneration
 	if available := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionAvailable); isHeld(ms) && available != nil {
@@ -91,8 +95,8 @@ func wasPlanned(ms *workloadv1alpha1.ModelServing) bool {
 	return ms.Generation > 0 && planned == ms.Generation
 }
 
-// wasHeldByEarlierRelease reports whether a spec is held, and was last planned by a release that ignored the plugins. Such a
-// release recorded no lastServedRevision for a model that is available.
+// wasRejectedByEarlierRelease reports whether a spec is rejected as invalid, and the model was last planned by a
+// release that ignored the plugins. Such a release did not record a lastServedRevision for an available model.
 func wasHeldByEarlierRelease(ms *workloadv1alpha1.ModelServing) bool {
 	hasLastServed := func(r workloadv1alpha1.RoleStatus) bool { return r.LastServedRevision != "" }
 	recordsLastServed := ms.Status.LastServedRevision != "" || slices.ContainsFunc(ms.Status.Roles, hasLastServed)
@@ -104,11 +108,11 @@ func isHeld(ms *workloadv1alpha1.ModelServing) bool {
 	return ready != nil && ready.Reason == workloadv1alpha1.ReasonInvalidSpec && ready.ObservedGeneration == ms.Generation
 }
 
-// recordOn returns rev with the annotations that describe the source. It returns a copy if that changes it.
+// recordOn returns rev with the annotations that describe the source. The result is a copy if an annotation changes.
 func (s source) recordOn(rev *appsv1.ControllerRevision) *appsv1.ControllerRevision {
 	stored, context := storedSource(rev), contextOf(s.spec)
 	if stored != nil && rev.Annotations[annotationSourceHash] == s.hash {
-		return rev // An upgrade by itself writes nothing. Without the context, the stored source stands in for an equivalent one.
+		return rev // An upgrade alone must not cause a write. Without the context annotation, the stored source is used in place of an equivalent one.
 	}
 	if context == contextOf(stored) {
 		context = ""
@@ -116,20 +120,23 @@ func (s source) recordOn(rev *appsv1.ControllerRevision) *appsv1.ControllerRevis
 	return withAnnotation(withAnnotation(rev, annotationSourceHash, s.hash), podmeta.AnnotationSourceContext, context)
 }
 
-// contextOf returns the value of podmeta.AnnotationSourceContext, or "" for nil.
+// contextOf returns the value of podmeta.AnnotationSourceContext for a source, which is the source without its roles as
+// JSON. It returns "" if s is nil.
 func contextOf(s *engineplugin.Source) string {
 	if s == nil {
 		return ""
 	}
 	context := *s
 	context.Roles = nil
-	// A source was decoded from JSON, so it can be encoded. The configuration of a plugin is stored with sorted keys.
+	// A source was decoded from JSON, so encoding it cannot fail. The keys are sorted because a plugin's configuration
+	// is stored that way.
 	raw, _ := json.Marshal(context)
 	sorted, _ := sortKeys(raw)
 	return string(sorted)
 }
 
-// withAnnotation returns rev with an annotation or, for "", without it. It returns a copy if that changes it.
+// withAnnotation returns rev with the annotation set to value, or removed if value is "". The result is a copy if the
+// annotation changes.
 func withAnnotation(rev *appsv1.ControllerRevision, key, value string) *appsv1.ControllerRevision {
 	if rev.Annotations[key] == value {
 		return rev
@@ -142,7 +149,7 @@ func withAnnotation(rev *appsv1.ControllerRevision, key, value string) *appsv1.C
 	return rev
 }
 
-// storedSource returns the member "source" of a revision's data, or nil.
+// storedSource returns the field "source" of a revision's data, or nil if there is none.
 func storedSource(rev *appsv1.ControllerRevision) *engineplugin.Source {
 	var d struct{ Source *engineplugin.Source }
 	if err := json.Unmarshal(rev.Data.Raw, &d); err != nil {
@@ -151,7 +158,7 @@ func storedSource(rev *appsv1.ControllerRevision) *engineplugin.Source {
 	return d.Source
 }
 
-// lastSource returns the spec that a revision was last used for. stored is its template.
+// lastSource returns the spec that a revision was last used for. stored is the revision's decoded template.
 func lastSource(rev *appsv1.ControllerRevision, stored Template) *engineplugin.Source {
 	last := cmp.Or(storedSource(rev), &engineplugin.Source{Roles: stored.Roles})
 	var context engineplugin.Source

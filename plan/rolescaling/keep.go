@@ -10,13 +10,14 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Keep returns the changes that undo what an update from old to ms does to the replicas of roles that have an adapter,
-// and a warning for each. A client-side apply replaces the list of roles, so even a manifest without the number resets
-// it, and Pods would be deleted before the adapter corrects that.
+// Keep protects the replica counts of roles that an adapter scales. It returns the changes that undo an update's edits
+// to those counts (from old to ms), and a warning for each. A client-side apply replaces the list of roles, so even a
+// manifest that omits the count resets it, and Pods would be deleted before the adapter corrects that.
 //
-// An update may set the number that the adapter asks for, and raise it to minRoleReplicas.
+// An update may set the count that the adapter asks for, and may raise the count to minRoleReplicas.
 func Keep(ms, old *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleScalingAdapter) (changes []Change, warnings []string) {
-	// The number that an adapter asks for depends on the one that the role has, and on the groups that serve.
+	// The count that an adapter asks for depends on the role's current count and on the serving groups, so both are
+	// taken from old.
 	stored := *ms
 	stored.Status, stored.Spec.Template.Roles = old.Status, old.Spec.Template.Roles
 	for _, d := range Compute(&stored, adapters) {

@@ -1,11 +1,10 @@
-// Package rolescaling decides how many replicas the roles of a ModelServing have while RoleScalingAdapters scale
-// them.
+// Package rolescaling decides how many replicas the roles of a ModelServing have while RoleScalingAdapters scale them.
 //
-// An autoscaler multiplies the number of Pods that a selector matches by their load. These are the entry Pods of all
-// ServingGroups, so an adapter counts role replicas in all ServingGroups together. The spec of a ModelServing has the
-// number for each ServingGroup. It is rounded up: with a lower number, the load would stay above the target of the
-// autoscaler. It falls only as far as the groups that serve can make up for, so a group that still loads takes nothing
-// from the others.
+// An autoscaler multiplies the number of Pods that a selector matches by their load. The selector matches the role's
+// entry Pods in all ServingGroups, so an adapter counts the role replicas of all groups together. The ModelServing's
+// spec holds the count per ServingGroup. That count is rounded up, because with a lower count the load would stay above
+// the autoscaler's target. It decreases only as far as the serving groups can still provide the total, so a group that
+// is still loading does not take replicas from the others.
 package rolescaling
 
 import (
@@ -24,22 +23,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Decision is what has to be written for one adapter, in the order of the fields.
+// Decision holds the writes for one RoleScalingAdapter. The caller makes them in the order of the fields.
 type Decision struct {
 	Adapter *gangwayv1alpha1.RoleScalingAdapter
-	// Initial is the current number, for an adapter without spec.replicas. The API server reports no scale
-	// subresource without it.
+	// Initial is the role's current total replica count, to be written to an adapter that has no spec.replicas. Without
+	// that field, the API server does not serve the scale subresource.
 	Initial *int32
-	// Change is the change of the ModelServing.
+	// Change is the change to make to the ModelServing, or nil if none is needed.
 	Change *Change
-	// Replicas and Selector are those of the adapter's status.
+	// Replicas and Selector are the new values for the adapter's status.
 	Replicas int32
 	Selector string
-	// Ready is the condition after these writes, without times.
+	// Ready is the adapter's Ready condition after these writes, without timestamps.
 	Ready metav1.Condition
 }
 
-// Change is a new number of replicas of a role in each ServingGroup.
+// Change is a change to the number of replicas that a role has in each ServingGroup.
 type Change struct {
 	Role string
 	// Index is the position of the role in spec.template.roles.
@@ -47,7 +46,8 @@ type Change struct {
 	From, To int32
 }
 
-// Compute returns a decision for each adapter of a ModelServing, the oldest first. ms is nil if it does not exist.
+// Compute returns a Decision for each of a ModelServing's adapters that is not being deleted, oldest first. ms is nil
+// if the ModelServing does not exist.
 func Compute(ms *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleScalingAdapter) []Decision {
 	var out []Decision
 	for i := range adapters {
@@ -109,7 +109,7 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 		perGroup := func(groups int64) int32 { return int32((int64(*spec.Replicas) + groups - 1) / groups) }
 		serving := cmp.Or(int64(ms.Status.ServingReplicas), groups)
 		whenAllServe = perGroup(groups)
-		// The number rises at once. It falls only as far as the groups that serve still add up to spec.replicas.
+		// The count rises immediately. It falls only as far as the serving groups still add up to spec.replicas.
 		wanted = max(whenAllServe, min(current, perGroup(serving)))
 	}
 	if wanted != current {
@@ -121,7 +121,7 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 	}
 }
 
-// Reject replaces the condition because the API server has rejected the change.
+// Reject sets the Ready condition to False after the API server has rejected d.Change with the given message.
 func (d *Decision) Reject(message string) {
 	d.notReady(gangwayv1alpha1.ReasonUpdateRejected, "role %q keeps %d replicas in each ServingGroup instead of %d: %s",
 		d.Change.Role, d.Change.From, d.Change.To, message)

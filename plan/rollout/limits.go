@@ -9,7 +9,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Limits are the settings of a rollout as numbers of units.
+// Limits holds a rollout's settings with percentages resolved to numbers of ServingGroups or role replicas.
 type Limits struct {
 	// Partition is the lowest ordinal that is updated.
 	Partition int
@@ -18,11 +18,11 @@ type Limits struct {
 	MaxSurge       int
 }
 
-// MinAvailable returns the number of units that must stay available.
+// MinAvailable returns how many of the ServingGroups or role replicas must stay available during the rollout.
 func (l Limits) MinAvailable(replicas int) int { return max(0, replicas-l.MaxUnavailable) }
 
-// GroupLimits returns the limits for a number of ServingGroups. RoleRollingUpdate has neither a partition
-// nor a surge of groups. The error names the malformed field.
+// GroupLimits returns the rollout limits for the given number of ServingGroups. With RoleRollingUpdate, groups have
+// neither a partition nor a surge. An error names the malformed field.
 func GroupLimits(spec *workloadv1alpha1.ModelServingSpec, replicas int) (Limits, error) {
 	s := spec.RolloutStrategy
 	if s == nil || s.RollingUpdateConfiguration == nil {
@@ -35,12 +35,12 @@ func GroupLimits(spec *workloadv1alpha1.ModelServingSpec, replicas int) (Limits,
 	return limits("spec.rolloutStrategy.rollingUpdateConfiguration", replicas, c.Partition, c.MaxUnavailable, c.MaxSurge)
 }
 
-// RoleLimits returns the limits for a number of replicas of a role.
+// RoleLimits returns the rollout limits for a role with the given number of replicas.
 func RoleLimits(role *workloadv1alpha1.Role, replicas int) (Limits, error) {
 	surge := role.MaxSurge
 	if surge != nil {
 		if _, err := intstr.GetScaledValueFromIntOrPercent(surge, replicas, true); err != nil {
-			surge = nil // Earlier versions stored any value.
+			surge = nil // Earlier versions stored maxSurge without validating it.
 		}
 	}
 	return limits(fmt.Sprintf("spec.template.roles[%s]", role.Name), replicas, role.Partition, role.MaxUnavailable, surge)

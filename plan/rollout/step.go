@@ -1,5 +1,5 @@
-// Package rollout turns the settings of a rollout into numbers of units. A unit is a ServingGroup or, with
-// RoleRollingUpdate, a role replica.
+// Package rollout resolves a rollout's settings, which can be percentages, into numbers of units. A unit is a
+// ServingGroup or, with RoleRollingUpdate, a role replica.
 package rollout
 
 import (
@@ -10,8 +10,8 @@ import (
 // Unit is a ServingGroup or role replica that the ModelServing keeps.
 type Unit struct {
 	Ordinal int
-	// Outdated units are replaced. It is false for units below the partition, and for all units while
-	// the rollout is paused.
+	// Outdated is true if the rollout has to replace the unit. It is false for units below the partition, and for all
+	// units while the rollout is paused.
 	Outdated  bool
 	Available bool
 	// ScalingUp is true while role replicas that were added to a serving unit are not Ready. An outdated
@@ -56,10 +56,10 @@ func Step(units []Unit, minAvailable int) []int {
 	return ordinals
 }
 
-// Surge returns the number of surge units, which exist in addition to the replicas. current is the
-// present number, and outdated the number of units to replace. complete is true when all replicas are
-// updated and available. Until then the surge units are kept: if they were removed earlier, a unit that
-// is being replaced could be removed instead.
+// Surge returns how many surge units (ServingGroups or role replicas) should exist in addition to the desired replicas.
+// current is the present number of surge units, and outdated is the number of units to replace. complete is true once
+// all replicas are updated and available. The surge units are kept until then, because an earlier scale-down could
+// remove a unit that is being replaced instead.
 func Surge(current, maxSurge, outdated int, paused, complete bool) int {
 	switch {
 	case complete:

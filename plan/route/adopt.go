@@ -7,8 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// Adopt returns the write that makes o the controller of an object that has none and has the given labels, as after a
-// restore from a backup or a deletion with --cascade=orphan. For other objects it returns nothing.
+// Adopt returns the write that makes o the controller of an orphaned object with the labels in own. Objects are
+// orphaned by a restore from a backup, or by a deletion with --cascade=orphan. For any other object, Adopt returns nil.
 func (o Owner) Adopt(obj action.Object, own map[string]string) []action.Action {
 	isOrphan := metav1.GetControllerOfNoCopy(obj) == nil && obj.GetDeletionTimestamp() == nil
 	if !isOrphan || !labels.SelectorFromValidatedSet(own).Matches(labels.Set(obj.GetLabels())) {
@@ -25,7 +25,7 @@ func (o Owner) Adopt(obj action.Object, own map[string]string) []action.Action {
 	return []action.Action{{Verb: action.Update, Object: adopted, Reason: action.ReasonAdopt}}
 }
 
-// Adoptions returns the writes that adopt the Service and the HTTPRoute.
+// Adoptions returns the writes that adopt the Service and the HTTPRoute, if they are orphaned.
 func (in Input) Adoptions() []action.Action {
 	var all []action.Action
 	if in.Service != nil {

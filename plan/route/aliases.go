@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 )
 
-// addAliases adds the aliases to Models, as further names of the first model. It skips duplicates, and aliases without a
-// model, both of which admission rejects.
+// addAliases appends the aliases to in.Models, and records them as additional names of the first model. It skips
+// duplicates, and does nothing if there is no model. Admission rejects both cases.
 func (in *Input) addAliases(aliases *[]string) {
 	if aliases == nil || len(in.Models) == 0 {
 		return
@@ -28,7 +28,9 @@ func (in *Input) addAliases(aliases *[]string) {
 	}
 }
 
-// withOldNames applies modelnames.ServedRevisions.Names. It adds the old names to Models if the HTTPRoute has room for them.
+// withOldNames returns in with the model names and aliases that older revisions still need during a rename, as
+// modelnames.ServedRevisions.Names decides. The old names are added to Models only if they fit within the HTTPRoute's
+// limit on matches.
 func withOldNames(in Input) Input {
 	if in.Ref == nil || len(in.Models) == 0 {
 		return in
@@ -53,7 +55,7 @@ func withOldNames(in Input) Input {
 	return in
 }
 
-// setAliases records which of the names that the HTTPRoute matches are aliases.
+// setAliases records in an annotation which of the model names that the HTTPRoute matches are aliases.
 func setAliases(r *gatewayv1.HTTPRoute, in Input) {
 	matched := maps.Clone(in.aliases)
 	maps.DeleteFunc(matched, func(alias, _ string) bool { return !slices.Contains(in.Models, alias) })

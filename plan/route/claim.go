@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/hostownership"
 )
 
-// Claim returns what the object asks for. Ref must not be nil.
+// Claim returns the host and model names that the object asks for, in the form in which other objects' plans compare
+// them. in.Ref must not be nil.
 func (in Input) Claim() Claim {
 	past := in.past
 	past.Routed, past.RoutedWeights = routedNames(in), routedWeights(in)
@@ -26,7 +27,8 @@ func (in Input) Claim() Claim {
 	}
 }
 
-// pastOf returns what a status says of the host that the object asks for now.
+// previousStateOf reads from an object's status which model names it already holds on the host that it asks for now,
+// and whether it was rejected because of a conflict.
 func pastOf(tenure Tenure, record *hostownership.Record, observed []metav1.Condition, generation int64) (past hostownership.PreviousState) {
 	ready := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady)
 	switch {
@@ -35,8 +37,8 @@ func pastOf(tenure Tenure, record *hostownership.Record, observed []metav1.Condi
 	case record != nil:
 		past.Record = *record
 	case ready != nil:
-		// The status is from a release without status.host, so the HTTPRoute shows what the object holds. A route that
-		// the listener has not accepted holds nothing.
+		// The status comes from a release without status.host, so the HTTPRoute shows which names the object holds. A
+		// route that the listener has not accepted does not hold any names.
 		past.Unrecorded = ready.Reason != string(NotAllowedByListener) && ready.Reason != string(HostnameMismatch)
 	}
 	past.Refused = ready != nil && ready.Reason == workloadv1alpha1.ReasonHostConflict
@@ -44,7 +46,8 @@ func pastOf(tenure Tenure, record *hostownership.Record, observed []metav1.Condi
 	return past
 }
 
-// routedNames returns the models that the object's HTTPRoute matches on its host.
+// routedNames returns the model names that the object's HTTPRoute currently matches. It returns nil unless the object
+// owns that route, and the route is on the host and listener of the gatewayRef.
 func routedNames(in Input) (names []string) {
 	if !in.ownsRoute() {
 		return nil
@@ -67,8 +70,8 @@ func routedNames(in Input) (names []string) {
 	return slices.Compact(names)
 }
 
-// HostOwner returns the claim that decides who else may use a host: the first of the namespace that came to it first.
-// claims must not be empty.
+// HostOwner returns the claim that decides which other namespaces may use a host: the oldest claim from the namespace
+// that used the host first. claims must not be empty.
 func HostOwner(claims []Claim) Claim {
 	const (
 		ofFirstNamespace = iota
@@ -87,7 +90,7 @@ func HostOwner(claims []Claim) Claim {
 	return slices.MinFunc(claims, func(a, b Claim) int { return cmp.Or(cmp.Compare(precedence(a), precedence(b)), compareAge(a, b)) })
 }
 
-// Allows reports whether the owner of a host shares it with the objects of a namespace.
+// Allows reports whether c, as the owner of a host, lets objects in the given namespace share the host.
 func (c Claim) Allows(namespace string) bool {
 	return namespace == c.Owner.Namespace || slices.Contains(c.AllowedNamespaces, namespace) || slices.Contains(c.AllowedNamespaces, "*")
 }
@@ -99,7 +102,8 @@ func (c Claim) wants() []string {
 	return c.Models
 }
 
-// share returns what the object gets of its host, and, if it does not get everything, the claim that is in its way.
+// allocateHost returns the model names that the object gets on its host. If the object does not get all that it asks
+// for, it also returns the competing claim.
 func share(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation, rival *Claim) {
 	claims := []Claim{in.Claim()}
 	for _, c := range in.Claims {
@@ -108,7 +112,7 @@ func share(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation
 		}
 	}
 	slices.SortStableFunc(claims, compareAge)
-	// A caller that builds its own Claims says nothing of what they hold, so that only their order can count.
+	// Claims that a caller built itself do not say which names they already hold, so only their order can decide.
 	hasPasts := !slices.ContainsFunc(claims, func(c Claim) bool { return c.past == nil })
 	canShare := !ignoresWeights(in)
 	all := make([]hostownership.HostClaim, len(claims))
@@ -132,7 +136,8 @@ func share(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation
 	return got, rival
 }
 
-// competes reports whether a claim can get requests that are for ref.
+// competes reports whether claim c could receive requests that are meant for ref, because it is attached to the same
+// listener with an overlapping host.
 func competes(c Claim, ref Ref, listener *gatewayv1.Listener) bool {
 	host := c.Ref.Host
 	c.Ref.Host = ref.Host
@@ -141,7 +146,8 @@ func competes(c Claim, ref Ref, listener *gatewayv1.Listener) bool {
 	return c.Ref == ref && isAttached && HostsIntersect(host, ref.Host)
 }
 
-// keptRecord is status.host while the host cannot be divided, as without a Gateway. A missing Gateway frees no name.
+// keptRecord returns status.host for when the host's names cannot be allocated, for example because the Gateway is
+// missing. The object keeps the names that it still asks for, so a missing Gateway does not release them.
 func keptRecord(in Input) hostownership.Record {
 	record, wants := *in.past.Record.DeepCopy(), in.Claim().wants()
 	dropped := func(name string) bool { return !slices.Contains(wants, name) }
@@ -149,7 +155,7 @@ func keptRecord(in Input) hostownership.Record {
 	return record
 }
 
-// conflictMessage describes a conflict, and the way out.
+// conflictMessage describes a conflict over a host or model name, and how to fix it.
 func conflictMessage(in Input, c *hostownership.Conflict, rival Claim) string {
 	host := fmt.Sprintf("host %q on listener %q of Gateway %s/%s", in.Ref.Host, in.Ref.SectionName, in.Ref.Namespace, in.Ref.Name)
 	other, field := holder(in, rival), "models"
@@ -179,7 +185,8 @@ func conflictMessage(in Input, c *hostownership.Conflict, rival Claim) string {
 	return fmt.Sprintf("model %q on %s is already served by %s; %s", c.Name, host, other, wayOut)
 }
 
-// compareAge orders claims by their Tenure, then by the age, namespace, name and kind of their objects.
+// compareAge orders claims by how long they have claimed the host (see Tenure), then by the creation time, namespace,
+// name and kind of their objects.
 func compareAge(a, b Claim) int {
 	switch {
 	case a.Tenure.Joining && !b.Tenure.Joining:
@@ -196,8 +203,9 @@ func compareAge(a, b Claim) int {
 	)
 }
 
-// holder names the other object only if it is in the same namespace. Readers of this status may not be
-// allowed to read other namespaces.
+// describeHolder describes, for a conflict message, the other object that holds a host or model name. It names that
+// object only if it is in the same namespace, because readers of this status may not be allowed to read other
+// namespaces.
 func holder(in Input, other Claim) string {
 	rank := "older"
 	if in.Owner.Created.Before(&other.Owner.Created) {

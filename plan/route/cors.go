@@ -10,21 +10,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
-// defaultMaxAge is the default of the HTTPRoute's CRD.
+// defaultMaxAge is the HTTPRoute CRD's default for a CORS filter's maxAge, in seconds.
 const defaultMaxAge = 5
 
-// maxExposeHeaders is the limit of the HTTPRoute's CRD.
+// maxExposeHeaders is the HTTPRoute CRD's limit on the length of a CORS filter's exposeHeaders.
 const maxExposeHeaders = 64
 
-// clientHeaders are the headers of responses that SDKs read.
+// clientHeaders are the response headers that client SDKs read.
 var clientHeaders = []string{
 	"Retry-After", "Retry-After-Ms", "X-Should-Retry", "X-Request-Id",
 	"X-Ratelimit-Limit-Requests", "X-Ratelimit-Remaining-Requests", "X-Ratelimit-Reset-Requests",
 	"X-Ratelimit-Limit-Tokens", "X-Ratelimit-Remaining-Tokens", "X-Ratelimit-Reset-Tokens",
 }
 
-// corsFilters returns the filters of a rule for gatewayRef.cors. With the defaults of the Gateway API, a page could send
-// neither JSON nor a key.
+// corsFilters returns the HTTPRoute filters that implement gatewayRef.cors. It allows all methods and headers by
+// default, because with the Gateway API's defaults a web page could send neither JSON nor an API key.
 func corsFilters(in Input) []gatewayv1.HTTPRouteFilter {
 	c := in.cors
 	if c == nil {
@@ -48,7 +48,8 @@ func corsFilters(in Input) []gatewayv1.HTTPRouteFilter {
 	return []gatewayv1.HTTPRouteFilter{{Type: gatewayv1.HTTPRouteFilterCORS, CORS: filter}}
 }
 
-// withAnswerHeader lets pages read which model has answered.
+// withRespondingModelHeader adds the header that names the responding model to the exposed headers, so that web pages
+// can read it. It leaves the list unchanged if the list already covers that header or is full.
 func withAnswerHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.HTTPHeaderName {
 	coversIt := func(name gatewayv1.HTTPHeaderName) bool {
 		return name == "*" || strings.EqualFold(string(name), modelrouting.RespondingModelHeader)
@@ -59,7 +60,8 @@ func withAnswerHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.HTTPHeader
 	return append(exposed, modelrouting.RespondingModelHeader)
 }
 
-// corsHint ends the message of RouteReady until the HTTPRoute has the filter. Older CRDs refuse the whole write.
+// corsHint returns a hint to append to the RouteReady message until the stored HTTPRoute has its CORS filter. Older
+// CRDs reject the entire write.
 func corsHint(in Input) string {
 	hasFilters := func(r gatewayv1.HTTPRouteRule) bool { return len(r.Filters) > 0 }
 	isStored := in.HTTPRoute != nil && slices.ContainsFunc(in.HTTPRoute.Spec.Rules, hasFilters)
@@ -69,7 +71,7 @@ func corsHint(in Input) string {
 	return "; if this persists, the HTTPRoute CRD rejects gatewayRef.cors: install Gateway API 1.5 or later, or remove the field"
 }
 
-// listOr converts a list, or the defaults if it is empty.
+// listOr converts the strings in list to type T. If list is empty, it converts the defaults instead.
 func listOr[T ~string](list []string, defaults ...string) (converted []T) {
 	if len(list) == 0 {
 		list = defaults

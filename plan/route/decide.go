@@ -13,30 +13,33 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/hostownership"
 )
 
-// retryAfter is when a missing Gateway or listener, or a name conflict, is checked again without an event.
+// retryAfter is how long to wait before checking again for a missing Gateway or listener, or a name conflict, if no
+// watch event arrives.
 const retryAfter = time.Minute
 
-// handoverCheck is when an object looks again whether another object serves or shares a name. It gets no events of that HTTPRoute.
+// handoverCheck is how often an object checks whether another object's HTTPRoute has started to serve or share a model
+// name. It has to poll, because it receives no watch events for that HTTPRoute.
 const handoverCheck = 2 * time.Second
 
-// Reasons of the actions.
+// These are the values of action.Action.Reason for the route's writes.
 const (
 	reasonRoute          = "Route"
 	reasonRouteDrift     = "RouteDrift"
 	reasonRouteWithdrawn = "RouteWithdrawn"
 )
 
-// solutions follow the messages of Resolve in RouteReady. Admission appends its own.
+// solutions holds the advice that the RouteReady condition appends to Resolve's messages. The admission webhook appends
+// its own advice.
 var solutions = map[Reason]string{
 	ListenerProtocolNotHTTP: "; use another listener",
 	NotAllowedByListener:    "; change allowedRoutes, or use another listener",
 	HostnameMismatch:        "; correct gatewayRef.host, or use another listener",
 }
 
-// Decide returns the writes that the route needs, and the condition RouteReady.
+// Decide returns the writes that the route needs, and the RouteReady condition.
 //
-// It reports the first problem in this order: an invalid gatewayRef, a name conflict, a problem of the
-// Gateway's spec, a host or name that another object holds, and what the Gateway controller reports.
+// The condition reports the first problem in this order: an invalid gatewayRef, a name conflict, a problem with the
+// Gateway's spec, a host or model name that another object holds, and whatever the Gateway controller reports.
 func Decide(in Input) Output {
 	in = withOldNames(in)
 	out := decide(in)
@@ -49,7 +52,7 @@ func Decide(in Input) Output {
 	return out
 }
 
-// hostStatus returns the next status.host, which says what host it is about.
+// hostStatus returns the new status.host: the record, marked with the host and listener that it applies to.
 func hostStatus(in Input, record hostownership.Record) *workloadv1alpha1.HostStatus {
 	record.Claim = in.Ref.ClaimKey()
 	return &record
@@ -63,7 +66,7 @@ func decide(in Input) Output {
 		return notReady(in, workloadv1alpha1.ReasonInvalidSpec, in.Invalid, 0, deleteRoute(in))
 	}
 	if in.Service != nil && !in.Owner.Owns(in.Service) {
-		// The HTTPRoute must not send traffic to a Service of another owner.
+		// The HTTPRoute must not send traffic to another owner's Service.
 		return notReady(in, workloadv1alpha1.ReasonNameConflict, in.Owner.ConflictMessage(kindService, in.Service), retryAfter, deleteRoute(in))
 	}
 	var service []action.Action
@@ -87,7 +90,7 @@ func decide(in Input) Output {
 	case IncompleteRef, ListenerProtocolNotHTTP:
 		return notReady(in, reason, message, 0, deleteRoute(in), service)
 	case NotAllowedByListener, HostnameMismatch:
-		// The Gateway can accept the route at any moment, so it must have no names of others.
+		// The Gateway can accept the route at any moment, so the route must not contain names that other objects hold.
 		got, _ := share(in, resolution.Listener)
 		put, _ := sharedRouteActions(in, got)
 		return notReady(in, reason, message, 0, service, put)
@@ -112,8 +115,9 @@ func decide(in Input) Output {
 	return out
 }
 
-// sharedRouteActions is routeActions for the names that the object gets. If another object holds one of its names,
-// the route keeps the remaining names, because clients may be using them.
+// sharedRouteActions calls routeActions with only the model names that were allocated to the object, and deletes the
+// route if there are none. If another object holds one of its names, the route keeps the remaining names, because
+// clients may be using them.
 func sharedRouteActions(in Input, got hostownership.Allocation) ([]action.Action, metav1.Condition) {
 	if len(got.Record.Models)+len(got.Leaving) == 0 {
 		return deleteRoute(in), metav1.Condition{}
@@ -138,7 +142,8 @@ func routeReady(status metav1.ConditionStatus, reason, message string) metav1.Co
 	return metav1.Condition{Type: workloadv1alpha1.ConditionRouteReady, Status: status, Reason: reason, Message: message}
 }
 
-// routeName returns the name of the owned HTTPRoute after the stages; "" when there is none.
+// routeName returns the name that the owned HTTPRoute has after the stages have run, or "" if there will be no such
+// route.
 func routeName(in Input, stages [][]action.Action) string {
 	name := ""
 	if in.ownsRoute() {
@@ -161,7 +166,7 @@ func routeName(in Input, stages [][]action.Action) string {
 // ownsRoute reports whether the HTTPRoute exists and the owner controls it.
 func (in Input) ownsRoute() bool { return in.HTTPRoute != nil && in.Owner.Owns(in.HTTPRoute) }
 
-// deleteRoute deletes the HTTPRoute if the owner controls it.
+// deleteRoute returns the deletion of the HTTPRoute, if the owner controls it.
 func deleteRoute(in Input) []action.Action {
 	if !in.ownsRoute() || in.HTTPRoute.DeletionTimestamp != nil {
 		return nil
@@ -169,7 +174,8 @@ func deleteRoute(in Input) []action.Action {
 	return []action.Action{{Verb: action.Delete, Object: in.HTTPRoute, Reason: reasonRouteWithdrawn}}
 }
 
-// deleteService deletes the Service if it depends on the gatewayRef and the owner controls it.
+// deleteService returns the deletion of the Service, if the Service exists only for the gatewayRef and the owner
+// controls it.
 func deleteService(in Input) []action.Action {
 	isOwned := in.Service != nil && in.Owner.Owns(in.Service)
 	if !in.Backend.Managed || !isOwned || in.Service.DeletionTimestamp != nil {
@@ -178,8 +184,8 @@ func deleteService(in Input) []action.Action {
 	return []action.Action{{Verb: action.Delete, Object: in.Service, Reason: reasonRouteWithdrawn}}
 }
 
-// ServiceActions creates the Service, or updates it when it differs. It does not change a Service of
-// another owner or one that is being deleted.
+// ServiceActions returns the write that creates the Service, or updates it if it differs from the desired Service. It
+// does not change another owner's Service, or a Service that is being deleted.
 func ServiceActions(in Input) []action.Action {
 	switch {
 	case in.Service == nil:
@@ -194,8 +200,8 @@ func ServiceActions(in Input) []action.Action {
 	return []action.Action{{Verb: action.Update, Object: updated, Reason: reasonRouteDrift}}
 }
 
-// routeActions creates the HTTPRoute, or updates it when it differs, and returns RouteReady. The Gateway
-// controller's status is ignored when it is for another spec.
+// routeActions returns the write that creates the HTTPRoute or updates it if it differs, and the RouteReady condition.
+// It ignores a status that the Gateway controller reported for a different spec.
 func routeActions(in Input) ([]action.Action, metav1.Condition) {
 	switch {
 	case in.HTTPRoute == nil:

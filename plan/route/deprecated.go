@@ -8,32 +8,32 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// Answer was renamed.
+// Answer is the former name of Reason.
 //
 // Deprecated: Use [Reason].
 type Answer = Reason
 
-// IsObject was renamed.
+// IsObject is the former name of IsRouteObject.
 //
 // Deprecated: Use [IsRouteObject].
 func IsObject(obj action.Object) bool { return IsRouteObject(obj) }
 
-// PutService was renamed.
+// PutService is the former name of ServiceActions.
 //
 // Deprecated: Use [ServiceActions].
 func PutService(in Input) []action.Action { return ServiceActions(in) }
 
-// Settle was renamed.
+// Settle is the former name of WithFaults.
 //
 // Deprecated: Use [Output.WithFaults].
 func (o Output) Settle(faults []action.Fault) Output { return o.WithFaults(faults) }
 
-// Conflict was renamed.
+// Conflict is the former name of ConflictMessage.
 //
 // Deprecated: Use [Owner.ConflictMessage].
 func (o Owner) Conflict(kind string, obj metav1.Object) string { return o.ConflictMessage(kind, obj) }
 
-// Stamp was renamed.
+// Stamp is the former name of SetMetadata.
 //
 // Deprecated: Use [Owner.SetMetadata].
 func (o Owner) Stamp(obj metav1.Object, own, userLabels map[string]string) {
@@ -50,7 +50,8 @@ func (o Owner) Reference() metav1.OwnerReference { return o.ownerReference() }
 // Deprecated: Use [Decide].
 func NotInstalled() Resolution { return notInstalled() }
 
-// KeeperOf returns the older claim to the same host, if there is one.
+// KeeperOf returns the competing claim that keeps the object from getting its host or one of its model names, or nil if
+// there is none.
 //
 // Deprecated: Use [Decide].
 func KeeperOf(in Input, listener *gatewayv1.Listener) *Claim {
@@ -58,7 +59,8 @@ func KeeperOf(in Input, listener *gatewayv1.Listener) *Claim {
 	return rival
 }
 
-// Overlay adds Gangway's and the user's labels to those of an object.
+// Overlay adds Gangway's labels and the user's labels to an object's labels, and returns the new labels and
+// annotations.
 //
 // Deprecated: Use [Owner.SetMetadata].
 func Overlay(labels, annotations, own, user map[string]string) (map[string]string, map[string]string) {

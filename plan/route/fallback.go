@@ -7,7 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// setFallback records gatewayRef.fallback. The Gateway resolves the name, since it also knows the HTTPRoutes of users.
+// setFallback records gatewayRef.fallback in an annotation on the HTTPRoute. The Gateway resolves the fallback model's
+// name, because it also knows the HTTPRoutes that users wrote.
 func setFallback(r *gatewayv1.HTTPRoute, in Input) {
 	delete(r.Annotations, routerules.AnnotationFallback)
 	if in.fallback != "" {

@@ -19,8 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// For returns the part of an Input that follows from a ModelServing or VLLMService itself, and false for an
-// object of another kind.
+// For returns an Input with the fields that can be derived from a ModelServing or VLLMService alone. It returns false
+// for an object of any other kind.
 func For(obj any) (Input, bool) {
 	switch o := obj.(type) {
 	case *workloadv1alpha1.ModelServing:
@@ -32,7 +32,7 @@ func For(obj any) (Input, bool) {
 	}
 }
 
-// ForModelServing returns the part of an Input that follows from ms itself. The caller adds what it observes
+// ForModelServing returns an Input with the fields that can be derived from ms alone. The caller adds what it observes
 // in the cluster.
 func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 	in := forModel(modelinfo.Of(ms), workloadv1alpha1.GroupVersion, &ms.ObjectMeta)
@@ -59,7 +59,8 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 	return in
 }
 
-// ForVLLMService returns the part of an Input that follows from v itself.
+// ForVLLMService returns an Input with the fields that can be derived from v alone. The caller adds what it observes in
+// the cluster.
 func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 	in := forModel(modelinfo.Of(v), aiinfrav1alpha1.GroupVersion, &v.ObjectMeta)
 	in.Backend = Backend{Selector: map[string]string{names.LabelVLLMService: v.Name}, Port: cmp.Or(v.Spec.Port, names.DefaultPort)}
@@ -67,7 +68,7 @@ func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 	return in
 }
 
-// forModel returns the part of an Input that is the same for both kinds.
+// forModel returns an Input with the fields that are derived in the same way for a ModelServing and a VLLMService.
 func forModel(m modelinfo.View, api schema.GroupVersion, object *metav1.ObjectMeta) Input {
 	in := Input{
 		Owner: Owner{
@@ -100,7 +101,8 @@ func forModel(m modelinfo.View, api schema.GroupVersion, object *metav1.ObjectMe
 	return in
 }
 
-// findRole returns nil if there is no such role, which admission rejects.
+// findRole returns the role with the wanted name, or nil if there is none. Admission rejects a gatewayRef that names a
+// missing role.
 func findRole(ms *workloadv1alpha1.ModelServing, wanted string) *workloadv1alpha1.Role {
 	for i := range ms.Spec.Template.Roles {
 		if wanted == ms.Spec.Template.Roles[i].Name {

@@ -1,9 +1,9 @@
-// Package route plans the Service and the HTTPRoute of an object with a gatewayRef, and computes its
-// condition RouteReady.
+// Package route plans the Service and the HTTPRoute of a model with a gatewayRef, and computes its RouteReady
+// condition.
 //
-// Resolve checks the gatewayRef against the Gateway's spec, and so decides whether there is an HTTPRoute.
-// Whether that route works is reported by the Gateway controller, in status.parents of the HTTPRoute, and
-// RouteReady repeats it. ModelServing and VLLMService share this code: they differ in the values of Input.
+// Resolve checks the gatewayRef against the Gateway's spec, which decides whether there is an HTTPRoute. The Gateway
+// controller reports whether that route works in the HTTPRoute's status.parents, and RouteReady repeats the report.
+// ModelServing and VLLMService share this code, and differ only in the values of Input.
 package route
 
 import (
@@ -25,7 +25,7 @@ import (
 
 // Ref is a gatewayRef with its namespace defaulted.
 type Ref struct {
-	// Namespace and Name of the Gateway.
+	// Namespace and Name identify the Gateway.
 	Namespace, Name string
 	// SectionName is the name of the listener.
 	SectionName string
@@ -39,51 +39,53 @@ func (r Ref) ClaimKey() string {
 	return strings.Join([]string{r.Namespace, r.Name, r.SectionName, strings.ToLower(r.Host)}, "/")
 }
 
-// Owner is the object with the gatewayRef.
+// Owner identifies the ModelServing or VLLMService that has the gatewayRef.
 type Owner struct {
-	// APIVersion and Kind are as in owner references.
+	// APIVersion and Kind have the same format as in an owner reference.
 	APIVersion, Kind string
 	Namespace, Name  string
 	UID              types.UID
-	// Created is the creationTimestamp. Of owners with the same Tenure, the oldest comes first.
+	// Created is the owner's creationTimestamp. Among owners with the same Tenure, the oldest takes precedence.
 	Created metav1.Time
 }
 
-// Backend is the Service that the HTTPRoute refers to. It has the name of the owner.
+// Backend describes the Service that the HTTPRoute sends requests to. The Service has the same name as the owner.
 type Backend struct {
-	// Selector selects the Service's Pods: the entry Pods.
+	// Selector is the Service's selector, which selects the entry Pods.
 	Selector map[string]string
 	// Port is the port of the Service and of the containers.
 	Port int32
-	// ContainerPorts are all ports that the entry template of a ModelServing has. The Service has only one.
+	// ContainerPorts lists all ports in a ModelServing's entry template. The Service exposes only one port.
 	ContainerPorts []int32
 	// Managed is true when the Service exists only with a gatewayRef (ModelServing), and false when it
 	// always exists and another planner creates it (VLLMService).
 	Managed bool
 }
 
-// Claim is the gatewayRef of another ModelServing or VLLMService.
+// Claim is a ModelServing's or VLLMService's request, made in its gatewayRef, for a host and for model names on that
+// host. Claims are compared to resolve conflicts between objects.
 type Claim struct {
 	Owner  Owner
 	Ref    Ref
 	Tenure Tenure
-	// Models and AllowedNamespaces are as in Input.
+	// Models and AllowedNamespaces have the same meaning as in Input.
 	Models, AllowedNamespaces []string
 	// NamespaceLabels are the labels of the owner's namespace. Claims from a namespace that the listener does
 	// not allow are ignored.
 	NamespaceLabels map[string]string
 
-	// past is nil unless the Claim is from Input.Claim.
+	// previous is what the object already holds on the host. It is nil unless Input.Claim built the Claim.
 	past *hostownership.PreviousState
-	// hasServerReport: the status of its HTTPRoute shows that the Gateway runs Gangway's own data plane.
+	// hasServerReport is true if the status of the object's HTTPRoute contains a report on servers, which shows that
+	// the Gateway runs Gangway's own data plane.
 	hasServerReport bool
 	carrier
 }
 
-// carrier has the sharedalias.Offer of a Claim, under a name that is not exported.
+// carrier lets Claim embed its sharedalias.Offer without adding an exported field.
 type carrier = sharedalias.Carrier
 
-// servedRevisions has the modelnames.ServedRevisions of an Input, under a name that is not exported.
+// servedRevisions lets Input embed its modelnames.ServedRevisions without adding an exported field.
 type servedRevisions = modelnames.Carrier
 
 // Input is what was observed for one object's route. The planner treats it as read-only.
@@ -93,84 +95,96 @@ type Input struct {
 	Ref     *Ref
 	Tenure  Tenure
 	Backend Backend
-	// AwaitsWeights is true while Pods of an earlier spec serve because the weights of this one are not there. The HTTPRoute
-	// then keeps the names that these Pods answer to.
+	// AwaitsWeights is true while Pods of an earlier spec are serving because the current spec's weights are not
+	// available yet. The HTTPRoute then keeps the model names that those Pods serve.
 	AwaitsWeights bool
-	// Models are the names that the object asks for on its host, the aliases last; none for the default of the host.
+	// Models are the model names that the object asks for on its host, with the aliases last. If it is empty, the
+	// object asks to be the host's default backend.
 	Models []string
-	// StillAliases are Models that become aliases of themselves, so that each server gets them under its own name.
+	// StillAliases lists names in Models that are routed as aliases of themselves, so that the Gateway rewrites them to
+	// the name that each server knows.
 	//
 	// Deprecated: The planners find these names themselves.
 	StillAliases []string
-	// aliases come from the spec, and nextAliases go to the HTTPRoute. They differ during a rename.
+	// aliases are the aliases in the spec, and nextAliases are those to write to the HTTPRoute. They differ while a
+	// model is being renamed.
 	aliases, nextAliases routerules.Aliases
-	// servedRevisions has the revisions of the model. The planners set it through modelnames.ServedRevisionsIn.
+	// servedRevisions describes the model's revisions and the names that they serve. The planners set it through
+	// modelnames.ServedRevisionsIn.
 	servedRevisions
-	// weight and fallback are those fields of the gatewayRef.
+	// weight and fallback are gatewayRef.weight and gatewayRef.fallback.
 	weight   *int32
 	fallback string
-	// past is what the status says of the host.
+	// previous is what the object already holds on the host, according to its status.
 	past hostownership.PreviousState
-	// AllowedNamespaces may share the host, if the object is the first on it.
+	// AllowedNamespaces lists the namespaces that may share the host. It applies if this object was the first to use
+	// the host.
 	AllowedNamespaces []string
-	// paths are the prefixes that are forwarded; none for all but the operator paths.
+	// paths lists the path prefixes that are forwarded. If it is empty, all paths except the operator paths are
+	// forwarded.
 	paths []string
-	// removeTransferParams is gatewayRef.transferParams.
+	// removeTransferParams is true if gatewayRef.transferParams is Remove.
 	removeTransferParams bool
-	// cors is nil without gatewayRef.cors.
+	// cors is gatewayRef.cors, or nil if that field is not set.
 	cors *workloadv1alpha1.GatewayCORS
-	// Timeouts is nil when those of the Gateway apply.
+	// Timeouts holds gatewayRef.timeouts. It is nil if the Gateway's own timeouts apply.
 	Timeouts *gatewayv1.HTTPRouteTimeouts
-	// ScaleToZero is nil when the model never sleeps, or has no replicas to wake.
+	// ScaleToZero holds the model's scale-to-zero settings. It is nil if the model never scales to zero, or has no
+	// replicas to scale up to.
 	ScaleToZero *workloadv1alpha1.ScaleToZero
-	// Invalid is the error of a gatewayRef that selects no Pods; empty when it is valid.
+	// Invalid is the error message for a gatewayRef that selects no Pods. It is empty if the gatewayRef is valid.
 	Invalid string
-	// Labels are Gangway's labels of the Service and the HTTPRoute, UserLabels those of the owner's spec.
+	// Labels are the labels that Gangway puts on the Service and the HTTPRoute. UserLabels are additional labels from
+	// the owner's spec.
 	Labels, UserLabels map[string]string
 
-	// Installed: the cluster serves the kinds Gateway and HTTPRoute.
+	// Installed is true if the cluster serves the Gateway and HTTPRoute kinds.
 	Installed bool
-	// Gateway is the one that Ref names; nil when it does not exist.
+	// Gateway is the Gateway that Ref names, or nil if it does not exist.
 	Gateway *gatewayv1.Gateway
-	// Unwatched: the Gateway's namespace is not watched, so there are no events of its changes.
+	// Unwatched is true if the manager does not watch the Gateway's namespace, so that changes to the Gateway trigger
+	// no events.
 	Unwatched bool
-	// ControllerName is that of the Gateway's class; empty when the class does not exist. When it is set, the
-	// status that other controllers report is ignored.
+	// ControllerName is the controllerName of the Gateway's class, or empty if the class does not exist. If it is set,
+	// the status that other controllers report is ignored.
 	ControllerName gatewayv1.GatewayController
 	// NamespaceLabels are the labels of the owner's namespace.
 	NamespaceLabels map[string]string
-	// HTTPRoute and Service are the objects with the owner's name in its namespace, also when another owner
-	// controls them; nil when they do not exist.
+	// HTTPRoute and Service are the objects with the owner's name in its namespace, even if another owner controls
+	// them. Each is nil if it does not exist.
 	HTTPRoute *gatewayv1.HTTPRoute
 	Service   *corev1.Service
-	// Claims are those of other objects whose hosts overlap with this one on the same listener, in any order.
+	// Claims are the claims of other objects whose hosts overlap with this object's host on the same listener, in any
+	// order.
 	Claims []Claim
 }
 
 // Output is the plan for the route.
 type Output struct {
-	// Stages are the writes, in order, as in action.Sequence. Without writes there are none.
+	// Stages holds the writes in the order in which they run, as in action.Sequence. It is empty if there is nothing to
+	// write.
 	Stages [][]action.Action
-	// Condition is RouteReady without its lastTransitionTime; nil without a gatewayRef.
+	// Condition is the RouteReady condition without its lastTransitionTime, or nil if there is no gatewayRef.
 	Condition *metav1.Condition
 	// Address is the URL of the model; empty until the route is accepted.
 	Address string
-	// RouteName is the name of the owned HTTPRoute after the Stages; empty when there is none.
+	// RouteName is the name of the owned HTTPRoute after the Stages have run, or empty if there will be no such route.
 	RouteName string
-	// RequeueAfter is when to plan again without an event; 0 means never.
+	// RequeueAfter is how long to wait before planning again if no event arrives. Zero means that no timer is needed.
 	RequeueAfter time.Duration
-	// Host is the next status.host; nil without a gatewayRef.
+	// Host is the new status.host, or nil if there is no gatewayRef.
 	Host *workloadv1alpha1.HostStatus
 }
 
-// Reason is how a gatewayRef resolves. Every value but Resolved is a reason of RouteReady.
+// Reason is the result of checking a gatewayRef against its Gateway. Every value except Resolved is also a reason of
+// the RouteReady condition.
 type Reason string
 
-// Resolution is how a gatewayRef resolves.
+// Resolution is the result of checking a gatewayRef against its Gateway, with details.
 type Resolution struct {
 	Reason Reason
-	// Message is the problem and its solution; empty when resolved.
+	// Message describes the problem and, in some cases, its solution. It is empty if Reason is Resolved.
 	Message string
-	// Listener is the one that the ref names; nil when it does not exist.
+	// Listener is the listener that the gatewayRef names, or nil if it does not exist.
 	Listener *gatewayv1.Listener
 }

@@ -34,7 +34,7 @@ func Service(in Input) *corev1.Service {
 	return svc
 }
 
-// setServiceSpec sets every field of a Service but those that depend on the cluster's network.
+// setServiceSpec sets every field of a Service's spec, except those that depend on the cluster's network.
 func setServiceSpec(spec *corev1.ServiceSpec, b Backend) {
 	spec.Type = corev1.ServiceTypeClusterIP
 	spec.Selector = maps.Clone(b.Selector)
@@ -60,7 +60,7 @@ func setServiceSpec(spec *corev1.ServiceSpec, b Backend) {
 	}}
 }
 
-// serviceUpdate returns the owned Service with the desired fields, and whether that changes it.
+// serviceUpdate returns a copy of the owned Service with the desired fields, and whether the copy differs from current.
 func serviceUpdate(in Input, current *corev1.Service) (updated *corev1.Service, changed bool) {
 	updated = current.DeepCopy()
 	setServiceSpec(&updated.Spec, in.Backend)
@@ -83,7 +83,8 @@ func HTTPRoute(in Input) *gatewayv1.HTTPRoute {
 	return r
 }
 
-// setAnnotations tells Gangway's own Gateway what the spec of an HTTPRoute cannot say.
+// setAnnotations sets the annotations that give Gangway's own Gateway the settings that an HTTPRoute's spec cannot
+// express.
 func setAnnotations(r *gatewayv1.HTTPRoute, in Input) {
 	setReach(r, in)
 	setAliases(r, in)
@@ -107,7 +108,8 @@ func httpRouteSpec(in Input) gatewayv1.HTTPRouteSpec {
 	}
 }
 
-// httpRouteUpdate returns the owned HTTPRoute with the desired fields, and whether that changes it.
+// httpRouteUpdate returns a copy of the owned HTTPRoute with the desired fields, whether the copy differs from current,
+// and whether its spec differs.
 func httpRouteUpdate(in Input, current *gatewayv1.HTTPRoute) (updated *gatewayv1.HTTPRoute, changed, specChanged bool) {
 	updated = current.DeepCopy()
 	updated.Spec = httpRouteSpec(in)

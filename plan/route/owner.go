@@ -31,7 +31,8 @@ func (o Owner) Owns(obj metav1.Object) bool {
 	return ref != nil && ref.UID == o.UID
 }
 
-// ConflictMessage reports that obj has a name that o needs: it names the controller of obj and the solution.
+// ConflictMessage returns the message for an existing object, obj, whose name o needs. The message names obj's
+// controller and says how to fix the conflict.
 func (o Owner) ConflictMessage(kind string, obj metav1.Object) string {
 	controller := "has no controller"
 	if ref := metav1.GetControllerOfNoCopy(obj); ref != nil {
@@ -44,8 +45,8 @@ func (o Owner) ConflictMessage(kind string, obj metav1.Object) string {
 		kind, obj.GetName(), controller, o.Kind)
 }
 
-// SetMetadata sets the labels and the owner reference of an object of o. It keeps other labels, annotations
-// and owner references, and removes the labels of earlier userLabels.
+// SetMetadata sets the labels and the owner reference of an object that belongs to o. It keeps other labels,
+// annotations and owner references, but removes labels that came from an earlier value of userLabels.
 func (o Owner) SetMetadata(obj metav1.Object, own, userLabels map[string]string) {
 	labels, annotations := mergeLabels(obj.GetLabels(), obj.GetAnnotations(), own, userLabels)
 	obj.SetLabels(labels)
@@ -55,8 +56,8 @@ func (o Owner) SetMetadata(obj metav1.Object, own, userLabels map[string]string)
 	}
 }
 
-// mergeLabels adds user labels and Gangway's own to the observed labels; own labels take precedence. An
-// annotation stores the keys of the user labels, so that they can be removed later.
+// mergeLabels adds the user's labels and Gangway's own labels to the observed labels, and Gangway's take precedence. It
+// stores the keys of the user's labels in an annotation, so that they can be removed later.
 func mergeLabels(labels, annotations, own, user map[string]string) (map[string]string, map[string]string) {
 	labels, annotations = maps.Clone(labels), maps.Clone(annotations)
 	if earlier := annotations[names.AnnotationUserLabels]; earlier != "" {

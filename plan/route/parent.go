@@ -18,9 +18,9 @@ func waiting(message string) metav1.Condition {
 	return routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForGatewayController, message)
 }
 
-// gatewayStatus returns RouteReady as the Gateway controller reports it for the parentRef. When the Gateway's
-// class is known, only its controller counts. Otherwise the route is ready when any controller accepts it,
-// and the problem of the first controller by name is reported when none does.
+// gatewayStatus returns the RouteReady condition based on what the Gateway controller reports for the route's
+// parentRef. If the Gateway's class is known, only its controller counts. Otherwise the route is ready if any
+// controller accepts it. If none does, the condition reports the problem from the first controller by name.
 func gatewayStatus(in Input, current *gatewayv1.HTTPRoute) metav1.Condition {
 	var parents []gatewayv1.RouteParentStatus
 	for _, p := range current.Status.Parents {
@@ -87,7 +87,8 @@ func conditionMessage(controller gatewayv1.GatewayController, c *metav1.Conditio
 	return message
 }
 
-// isOwnEntry reports whether p is for the gatewayRef, and can be of the Gateway's controller.
+// isOwnEntry reports whether a parent status entry refers to the gatewayRef's listener, and could have been written by
+// that Gateway's controller.
 func isOwnEntry(p gatewayv1.RouteParentStatus, in Input) bool {
 	return isGatewayRef(p.ParentRef, in) && (in.ControllerName == "" || p.ControllerName == in.ControllerName)
 }
@@ -102,8 +103,9 @@ func isGatewayRef(p gatewayv1.ParentReference, in Input) bool {
 		string(ptr.Deref(p.SectionName, "")) == in.Ref.SectionName
 }
 
-// reported returns a condition that the Gateway has put on the object's HTTPRoute, or nil. The condition may be for an earlier
-// generation of the route, so that a change of the route neither wakes a model nor ends the sharing of an alias.
+// reportedCondition returns a condition that the Gateway has set on the object's HTTPRoute, or nil. It accepts a
+// condition from an earlier generation of the route, so that a change to the route neither triggers a cold start nor
+// ends the sharing of an alias.
 func reported(in Input, conditionType string) *metav1.Condition {
 	if !in.ownsRoute() {
 		return nil

@@ -12,27 +12,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
-// Results of Resolve.
+// These are the results of Resolve.
 const (
-	// Resolved: an HTTPRoute can be created. The Gateway controller decides whether to accept it.
+	// Resolved means that an HTTPRoute can be created. The Gateway controller decides whether to accept it.
 	Resolved Reason = "Resolved"
-	// IncompleteRef: name, sectionName or host is missing. Admission rejects it.
+	// IncompleteRef means that name, sectionName or host is missing. Admission rejects such a gatewayRef.
 	IncompleteRef Reason = workloadv1alpha1.ReasonInvalidSpec
-	// GatewayAPINotInstalled: the cluster does not serve the kinds Gateway and HTTPRoute.
+	// GatewayAPINotInstalled means that the cluster does not serve the Gateway and HTTPRoute kinds.
 	GatewayAPINotInstalled Reason = workloadv1alpha1.ReasonGatewayAPINotInstalled
-	// GatewayNotFound: the Gateway does not exist.
+	// GatewayNotFound means that the Gateway does not exist.
 	GatewayNotFound Reason = workloadv1alpha1.ReasonGatewayNotFound
-	// ListenerNotFound: the Gateway has no listener of that name.
+	// ListenerNotFound means that the Gateway has no listener with the name in sectionName.
 	ListenerNotFound Reason = workloadv1alpha1.ReasonListenerNotFound
-	// ListenerProtocolNotHTTP: the listener's protocol is neither HTTP nor HTTPS.
+	// ListenerProtocolNotHTTP means that the listener's protocol is neither HTTP nor HTTPS.
 	ListenerProtocolNotHTTP Reason = workloadv1alpha1.ReasonListenerProtocolNotHTTP
-	// NotAllowedByListener: allowedRoutes does not include the namespace or the kind HTTPRoute.
+	// NotAllowedByListener means that the listener's allowedRoutes does not include the namespace or the HTTPRoute
+	// kind.
 	NotAllowedByListener Reason = workloadv1alpha1.ReasonNotAllowedByListener
-	// HostnameMismatch: the host does not match the listener's hostname.
+	// HostnameMismatch means that the host does not match the listener's hostname.
 	HostnameMismatch Reason = workloadv1alpha1.ReasonHostnameMismatch
 )
 
-// notInstalled returns the resolution of every ref on a cluster without the Gateway API.
+// notInstalled returns the Resolution of any gatewayRef on a cluster without the Gateway API.
 func notInstalled() Resolution {
 	return Resolution{
 		Reason: GatewayAPINotInstalled,
@@ -41,8 +42,8 @@ func notInstalled() Resolution {
 	}
 }
 
-// Resolve checks ref against the Gateway that it names, for an HTTPRoute in routeNamespace with the labels
-// namespaceLabels. gateway is nil when it does not exist. The result is the first problem.
+// Resolve checks ref against the Gateway that it names, for an HTTPRoute in routeNamespace, whose labels are
+// namespaceLabels. gateway is nil if it does not exist. The result describes the first problem found.
 func Resolve(ref Ref, gateway *gatewayv1.Gateway, routeNamespace string, namespaceLabels map[string]string) Resolution {
 	if missing := missingFields(ref); missing != "" {
 		return Resolution{Reason: IncompleteRef, Message: "gatewayRef must set " + missing}
@@ -124,7 +125,7 @@ func isHTTP(l *gatewayv1.Listener) bool {
 
 func allowsHTTPRoutes(l *gatewayv1.Listener) bool {
 	if l.AllowedRoutes == nil || len(l.AllowedRoutes.Kinds) == 0 {
-		return true // the default for HTTP and HTTPS includes HTTPRoute
+		return true // The default for HTTP and HTTPS listeners includes HTTPRoute.
 	}
 	for _, k := range l.AllowedRoutes.Kinds {
 		if k.Kind == kindHTTPRoute && (k.Group == nil || *k.Group == gatewayv1.GroupName) {
@@ -134,9 +135,9 @@ func allowsHTTPRoutes(l *gatewayv1.Listener) bool {
 	return false
 }
 
-// NamespaceNotAllowed returns why allowedRoutes does not include a namespace; empty when it does.
+// NamespaceNotAllowed returns why a listener's allowedRoutes does not include a namespace, or "" if it does.
 func NamespaceNotAllowed(l *gatewayv1.Listener, gatewayNamespace, namespace string, namespaceLabels map[string]string) string {
-	from := gatewayv1.NamespacesFromSame // the API's default
+	from := gatewayv1.NamespacesFromSame // This is the Gateway API's default.
 	var selector *metav1.LabelSelector
 	if l.AllowedRoutes != nil && l.AllowedRoutes.Namespaces != nil {
 		if f := l.AllowedRoutes.Namespaces.From; f != nil {

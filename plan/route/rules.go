@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// modelHeader is where a Gateway with body-based routing puts the model of a request.
+	// modelHeader is the header in which a Gateway with body-based routing puts a request's model name.
 	modelHeader = "X-Gateway-Model-Name"
 	// These are the limits of an HTTPRoute in Gateway API 1.1.
 	maxRules, matchesPerRule = 16, 8
@@ -40,7 +40,8 @@ func httpRouteRules(in Input) (rules []gatewayv1.HTTPRouteRule) {
 	return rules
 }
 
-// httpRouteMatches returns a match for each path of each model. Without models or paths, it matches all of them.
+// httpRouteMatches returns a match for each combination of model and path. An empty models matches all models, and an
+// empty paths matches all paths.
 func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatch) {
 	if len(paths) == 0 || slices.Contains(paths, routerules.AllPaths) {
 		paths = []string{"/"}
@@ -57,8 +58,9 @@ func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatc
 	return matches
 }
 
-// setReach tells Gangway's own Gateway, in annotations, whether the operator paths are open and whether transfer parameters
-// are removed. The matches cannot say the former: a gatewayRef without paths, which closes them, also matches "/".
+// setRouteRules tells Gangway's own Gateway, in annotations, whether the operator paths are open and whether transfer
+// parameters are removed. The matches cannot show whether the operator paths are open, because a gatewayRef without
+// paths closes them but also matches "/".
 func setReach(r *gatewayv1.HTTPRoute, in Input) {
 	delete(r.Annotations, routerules.AnnotationOperatorPaths)
 	delete(r.Annotations, routerules.AnnotationTransferParams)
@@ -70,7 +72,7 @@ func setReach(r *gatewayv1.HTTPRoute, in Input) {
 	}
 }
 
-// newTimeouts returns nil if both are empty.
+// newTimeouts converts gatewayRef.timeouts to HTTPRoute timeouts. It returns nil if both values are empty.
 func newTimeouts(request, backendRequest string) *gatewayv1.HTTPRouteTimeouts {
 	if request == "" && backendRequest == "" {
 		return nil
@@ -85,7 +87,7 @@ func newTimeouts(request, backendRequest string) *gatewayv1.HTTPRouteTimeouts {
 	return t
 }
 
-// lacksTimeouts reports whether the HTTPRoute has none of the timeouts that it should have.
+// lacksTimeouts reports whether the gatewayRef sets timeouts but no rule of the stored HTTPRoute has any.
 func lacksTimeouts(in Input) bool {
 	return in.Timeouts != nil && !slices.ContainsFunc(in.HTTPRoute.Spec.Rules, func(r gatewayv1.HTTPRouteRule) bool { return r.Timeouts != nil })
 }

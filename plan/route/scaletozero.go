@@ -10,10 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Asleep returns the condition Asleep without its lastTransitionTime, or nil for a model that does not scale to zero.
-// While it is True, the model has no Pods. observed are the conditions in its status.
+// Asleep returns the Asleep (scaled to zero) condition without its lastTransitionTime, or nil for a model that does not
+// scale to zero. While the condition is True, the model has no Pods. observed are the conditions in the model's status.
 //
-// A model does not fall asleep during a rollout: it would lose the Pods that work, and wake with an unproven template.
+// A model does not scale to zero during a rollout, because it would lose its working Pods and later cold start with an
+// unproven template.
 func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Condition {
 	if in.ScaleToZero == nil {
 		return nil

@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// setWeight records gatewayRef.weight, for the Gateway and for the plans of the other models of an alias.
+// setWeight records gatewayRef.weight in an annotation on the HTTPRoute. The Gateway reads it, and so do the plans of
+// the other models that share an alias.
 func setWeight(r *gatewayv1.HTTPRoute, in Input) {
 	delete(r.Annotations, routerules.AnnotationWeight)
 	if in.weight != nil {
@@ -24,7 +25,8 @@ func setWeight(r *gatewayv1.HTTPRoute, in Input) {
 	}
 }
 
-// routedWeights returns the aliases that the object's HTTPRoute has with a weight.
+// routedWeights returns the traffic weight of each alias in the object's stored HTTPRoute, or nil if the route has no
+// weight.
 func routedWeights(in Input) map[string]int32 {
 	if !in.ownsRoute() || in.HTTPRoute.Annotations[routerules.AnnotationWeight] == "" {
 		return nil
@@ -40,7 +42,8 @@ func routedWeights(in Input) map[string]int32 {
 	return weights
 }
 
-// offer returns what the spec says about sharing. Ref must not be nil.
+// offer returns the parts of the spec that decide whether the object can share an alias with other models. in.Ref must
+// not be nil.
 func (in Input) offer() sharedalias.Offer {
 	o := sharedalias.Offer{Namespace: in.Owner.Namespace, Host: in.Ref.Host, HasWeight: in.weight != nil}
 	for _, name := range in.Models {
@@ -53,13 +56,14 @@ func (in Input) offer() sharedalias.Offer {
 	return o
 }
 
-// ignoresWeights reports whether the Gateway is known to run another data plane than Gangway's own. That would give all requests
-// for a shared alias to the oldest HTTPRoute, so the alias stays with the model that has it.
+// ignoresWeights reports whether the Gateway is known to run a data plane other than Gangway's own. Such a data plane
+// would send all requests for a shared alias to the oldest HTTPRoute, so the alias stays with the model that already
+// has it.
 func ignoresWeights(in Input) bool {
 	if meta.IsStatusConditionTrue(in.Gateway.Status.Conditions, names.ConditionEnvoy) {
 		return true
 	}
-	// Gangway's controller can have any name, but only it reports on servers.
+	// Gangway's controller can have any name, but it is the only one that reports on servers.
 	domain, _, _ := strings.Cut(names.GatewayController, "/")
 	hasOtherName := in.ControllerName != "" && !strings.HasPrefix(string(in.ControllerName), domain+"/")
 	return hasOtherName && !hasServerReport(in) && !slices.ContainsFunc(in.Claims, func(c Claim) bool { return c.hasServerReport })
@@ -67,7 +71,8 @@ func ignoresWeights(in Input) bool {
 
 func hasServerReport(in Input) bool { return reported(in, podreport.ConditionType) != nil }
 
-// howToShare says what keeps the object from sharing a name with a rival, or nothing if they are not meant to share it.
+// howToShare explains what keeps the object from sharing a model name with a competing object. It returns "" if they
+// are not meant to share the name.
 func howToShare(in Input, rival Claim, name string) string {
 	if in.weight != nil && ignoresWeights(in) {
 		return "gatewayRef.weight requires Gangway's own Gateway and data plane"

@@ -12,23 +12,27 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/hostownership"
 )
 
-// ConditionHostClaimed records, in its lastTransitionTime, since when an object asks for the host in status.host.claim.
-// It is in the status because tenants cannot write that, and because it must outlast the HTTPRoute and the Gateway.
+// ConditionHostClaimed is the condition whose lastTransitionTime records since when an object has asked for the host in
+// status.host.claim. The time is kept in the status because tenants cannot write there, and because it must outlast the
+// HTTPRoute and the Gateway.
 const ConditionHostClaimed = "HostClaimed"
 
-// Tenure says since when an object claims its host. The zero value means since its creation.
+// Tenure says since when an object has claimed its host, which decides its precedence over other objects on that host.
+// The zero value means since the object's creation.
 type Tenure struct {
 	Since metav1.Time
-	// Joining: it has moved onto the host, and its status does not say so yet. It comes after all others.
+	// Joining is true if the object has just moved to the host, and its status does not record that yet. Such an object
+	// ranks after all others.
 	Joining bool
 }
 
-// claimMessage must keep its wording: earlier releases identify the host by it, also while they run beside this one.
+// claimMessage returns the message of the HostClaimed condition. The wording must not change, because earlier releases
+// identify the host by it, including while they run alongside this release.
 func claimMessage(r *Ref) string {
 	return fmt.Sprintf("asks for host %q on listener %q of Gateway %s/%s", strings.ToLower(r.Host), r.SectionName, r.Namespace, r.Name)
 }
 
-// isStatusFor reports whether status.host and the condition HostClaimed are about the host that the object asks for now.
+// isStatusFor reports whether status.host and the HostClaimed condition refer to the host that the object asks for now.
 func isStatusFor(ref *Ref, record *hostownership.Record, claimed *metav1.Condition) bool {
 	if record != nil && record.Claim != "" {
 		return record.Claim == ref.ClaimKey()
@@ -41,7 +45,8 @@ func tenureOf(o *metav1.ObjectMeta, ref *Ref, record *hostownership.Record, obse
 	claimed := meta.FindStatusCondition(observed, ConditionHostClaimed)
 	switch {
 	case claimed == nil:
-		// RouteReady without HostClaimed is from an earlier release, which gave a host to the oldest object.
+		// A status with RouteReady but without HostClaimed comes from an earlier release, which gave a host to the
+		// oldest object.
 		hadRoute := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady) != nil
 		wasChanged := o.Generation > 1
 		return Tenure{Joining: wasChanged && !hadRoute}
@@ -61,7 +66,7 @@ func (c Claim) since() time.Time {
 	return c.Tenure.Since.Time
 }
 
-// HostClaimed returns that condition with its lastTransitionTime, or nil without a gatewayRef.
+// HostClaimed returns the HostClaimed condition with its lastTransitionTime, or nil if there is no gatewayRef.
 func HostClaimed(in Input, generation int64, now time.Time) *metav1.Condition {
 	if in.Ref == nil {
 		return nil
@@ -69,7 +74,8 @@ func HostClaimed(in Input, generation int64, now time.Time) *metav1.Condition {
 	since := in.Claim().since()
 	if in.Tenure.Joining || since.IsZero() {
 		since = now.Truncate(time.Second)
-		// Times are whole seconds and come from several clocks, but the object must stay behind the others.
+		// Times are whole seconds and come from several clocks, so adjust the time to make the object rank after the
+		// existing claims.
 		for _, c := range in.Claims {
 			if !c.Tenure.Joining && !since.After(c.since()) {
 				since = c.since().Add(time.Second)

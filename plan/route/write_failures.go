@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// WithFaults returns the Output after some writes failed: RouteReady is False with the API server's message.
-// It ignores faults of other objects, and updates that are retried or were overwritten.
+// WithFaults returns the Output as it is after some writes have failed: RouteReady is False with the API server's
+// message. It ignores failed writes of other objects, and updates that will be retried or were overwritten.
 func (o Output) WithFaults(faults []action.Fault) Output {
 	if o.Condition == nil {
 		return o
@@ -49,8 +49,8 @@ func (o Output) createsRoute() bool {
 	return false
 }
 
-// IsRouteObject reports whether an object is an HTTPRoute or the Service of one. Headless Services belong to
-// role replicas.
+// IsRouteObject reports whether an object is an HTTPRoute or an HTTPRoute's backend Service. Headless Services do not
+// count, because they belong to role replicas.
 func IsRouteObject(obj action.Object) bool {
 	switch o := obj.(type) {
 	case *gatewayv1.HTTPRoute:

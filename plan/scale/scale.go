@@ -1,13 +1,13 @@
-// Package scale selects the units to add and to remove when a number of replicas changes. A unit is a
-// ServingGroup or a role replica.
+// Package scale selects the units to add or remove when a replica count changes. A unit is a ServingGroup or a role
+// replica.
 //
-// The selection is repeated while the last one is carried out, and must then select the same units.
-// Otherwise more units than necessary would be deleted. For this reason terminating units are removed
-// before other units of the same rank.
+// The selection is repeated while the previous selection is still being carried out, and must then select the same
+// units. Otherwise more units than necessary would be deleted. For this reason, terminating units are removed before
+// other units of the same rank.
 //
-// Ordinals do not change. If a unit in the middle is removed, its ordinal is free until the next scale-up,
-// which uses the lowest free ordinals first. Surge units of a rollout have the highest ordinals and are
-// removed first, so that a rollout leaves no free ordinals.
+// Ordinals do not change. If a unit in the middle is removed, its ordinal is free until the next scale-up, which uses
+// the lowest free ordinals first. A rollout's surge units have the highest ordinals and are removed first, so that a
+// rollout leaves no gaps.
 package scale
 
 import (
@@ -20,18 +20,20 @@ type Unit struct {
 	Ordinal int
 	// Protected is true for units below the partition of a rollout.
 	Protected bool
-	// Surge is true for units that a rollout may have added to the replicas.
+	// Surge is true for a unit that a rollout may have added on top of the desired replicas.
 	Surge bool
 	// Terminating is true if all Pods of the unit are terminating.
 	Terminating bool
 	Available   bool
-	// Down is true for a unit that answers no requests. It is removed first, even below a partition.
+	// Down is true for a unit that is not serving requests. It is removed first, even if it is below a partition.
 	Down bool
-	// Size is how much of an unavailable unit works or is about to. At equal cost, the smaller is removed first.
+	// Size measures how much of an unavailable unit is working or about to work. At equal cost, the smaller unit is
+	// removed first.
 	Size int
 	// Cost is the sum of its Pods' controller.kubernetes.io/pod-deletion-cost.
 	Cost int64
-	// Work is how many sequences are open on it. Of units that are otherwise equal, the least busy is removed first.
+	// Work is the number of open sequences (responses being generated) on the unit. Among otherwise equal units, the
+	// least busy is removed first.
 	Work int
 }
 
@@ -73,7 +75,7 @@ func firstToRemove(units []Unit, n int) []int {
 	return ordinals
 }
 
-// compareRemoval sorts the units to remove first to the front.
+// compareRemoval orders units by the priority of their removal, so that the unit to remove first sorts first.
 func compareRemoval(a, b Unit) int {
 	return cmp.Or(
 		falseFirst(!a.Down, !b.Down),

@@ -1,36 +1,36 @@
 package state
 
-// Observe was renamed.
+// Observe is the former name of NewView.
 //
 // Deprecated: Use [NewView].
 func Observe(s Snapshot, revisions *Revisions) *View { return NewView(s, revisions) }
 
-// Exists was renamed.
+// Exists is the former name of HasPods.
 //
 // Deprecated: Use [Group.HasPods].
 func (g *Group) Exists() bool { return g.HasPods() }
 
-// Exists was renamed.
+// Exists is the former name of HasPods.
 //
 // Deprecated: Use [Replica.HasPods].
 func (r *Replica) Exists() bool { return r.HasPods() }
 
-// Going was renamed.
+// Going is the former name of IsTerminating.
 //
 // Deprecated: Use [Pod.IsTerminating].
 func (p *Pod) Going() bool { return p.IsTerminating() }
 
-// Taken was renamed.
+// Taken is the former name of IsDeletedExternally.
 //
 // Deprecated: Use [Pod.IsDeletedExternally].
 func (p *Pod) Taken() bool { return p.IsDeletedExternally() }
 
-// Ended was renamed.
+// Ended is the former name of IsFinished.
 //
 // Deprecated: Use [Pod.IsFinished].
 func (p *Pod) Ended() bool { return p.IsFinished() }
 
-// EverReady was renamed.
+// EverReady is the former name of HasBeenReady.
 //
 // Deprecated: Use [Pod.HasBeenReady].
 func (p *Pod) EverReady() bool { return p.HasBeenReady() }

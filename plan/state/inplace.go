@@ -13,13 +13,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// imageChange is the value of names.AnnotationInPlaceUpdate. The status of a container does not show reliably which image of
-// the spec it runs, because runtimes report any name of an image. So the restarts are counted.
+// imageChange is the value of names.AnnotationInPlaceUpdate. It tracks an in-place update by restart counts. A
+// container's status does not reliably show which image it runs, because runtimes can report any of an image's names.
 type imageChange struct {
 	// Revision is the hash of the revision with the new images.
 	Revision string      `json:"revision"`
 	Time     metav1.Time `json:"time"`
-	// Restarts maps each container to its restartCount once it runs the new image.
+	// Restarts maps each container's name to the restartCount that it will have once it runs the new image.
 	Restarts map[string]int32 `json:"restarts,omitempty"`
 }
 
@@ -30,7 +30,8 @@ func (p *Pod) imageChange() (change imageChange) {
 	return change
 }
 
-// Images maps the containers of the Pod with an index in a role replica to their images.
+// Images returns the image of each container, by name, for one of a role's Pods in this revision. index is 0 for the
+// entry Pod, and higher for workers.
 func (r *Revision) Images(role string, index int) map[string]string {
 	templates, _ := r.Template.Role(role)
 	containers := templates.EntryTemplate.Spec.Containers
@@ -44,7 +45,8 @@ func (r *Revision) Images(role string, index int) map[string]string {
 	return images
 }
 
-// WithImagesOf returns a copy of a Pod of a role with the images and the labels of a revision.
+// WithImagesOf returns a copy of p for an in-place update to rev. The copy has the images of rev's role, rev's labels,
+// and an annotation that records the expected restarts.
 func (p *Pod) WithImagesOf(rev *Revision, role string, now time.Time) *corev1.Pod {
 	pod, images, changed := p.DeepCopy(), rev.Images(role, p.Index), map[string]bool{}
 	for i := range pod.Spec.Containers {
@@ -60,19 +62,20 @@ func (p *Pod) WithImagesOf(rev *Revision, role string, now time.Time) *corev1.Po
 			change.Restarts[c.Name] = c.RestartCount + 1
 		}
 	}
-	raw, _ := json.Marshal(change) // It has only strings and numbers.
+	raw, _ := json.Marshal(change) // Encoding cannot fail, because the value contains only strings and numbers.
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationInPlaceUpdate, string(raw))
 	metav1.SetMetaDataLabel(&pod.ObjectMeta, names.LabelRevision, rev.Hash)
 	metav1.SetMetaDataLabel(&pod.ObjectMeta, names.LabelRoleTemplateHash, rev.Template.RoleHashes[role])
 	return pod
 }
 
-// AwaitsRestart reports whether a container has a new image and has not started with it.
+// AwaitsRestart reports whether a container has been given a new image and has not started with it yet.
 func (p *Pod) AwaitsRestart(c corev1.ContainerStatus) bool {
 	return c.RestartCount < p.imageChange().Restarts[c.Name]
 }
 
-// IsPlannedRestart reports whether a container last terminated for an in-place update, or before it.
+// IsPlannedRestart reports whether a container's last termination was caused by an in-place update, or happened before
+// that update.
 func (p *Pod) IsPlannedRestart(c *corev1.ContainerStatus) bool {
 	planned, ok := p.imageChange().Restarts[c.Name]
 	isStillToCome := c.RestartCount < planned
@@ -80,14 +83,16 @@ func (p *Pod) IsPlannedRestart(c *corev1.ContainerStatus) bool {
 	return ok && (isStillToCome || runsSinceThen)
 }
 
-// RunsOldImage reports whether a container has not stopped for its new image yet, and when its grace period ends.
+// RunsOldImage reports whether one of the Pod's containers is still running its old image after an in-place update.
+// until is the end of the grace period in which it must stop.
 func (p *Pod) RunsOldImage() (until time.Time, runs bool) {
 	grace := ptr.Deref(p.Spec.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
 	return p.imageChange().Time.Add(time.Duration(grace) * time.Second),
 		slices.ContainsFunc(p.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running != nil && p.AwaitsRestart(c) })
 }
 
-// StartUpdate takes a role replica out of service for an in-place update. Its Pods count as those of the new revision.
+// StartUpdate marks a role replica as unavailable for an in-place update. From then on, its Pods count as belonging to
+// the new revision.
 func (r *Replica) StartUpdate(update *workloadv1alpha1.InPlaceUpdateStatus, rev *Revision) {
 	r.Update, r.Available = update, false
 	for _, p := range r.Pods {
@@ -98,7 +103,7 @@ func (r *Replica) StartUpdate(update *workloadv1alpha1.InPlaceUpdateStatus, rev 
 	}
 }
 
-// resumeUpdates marks the role replicas whose in-place updates are not complete.
+// resumeUpdates marks the role replicas whose in-place updates, as recorded in the status, have not finished.
 func (g *Group) resumeUpdates(updates []*workloadv1alpha1.InPlaceUpdateStatus, revisions *Revisions) {
 	for _, update := range updates {
 		rev := revisions.Get(revisions.HashOf(update.Revision))

@@ -14,17 +14,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// positionedObject is the position in its group that the name of an object gives it. A PodGroup has no role.
+// positionedObject is an object together with its position in its ServingGroup, as parsed from its name. For a
+// PodGroup, role is empty.
 type positionedObject struct {
 	replica, index int
 	role           string
 	object         any
 }
 
-// discoveryIndex is the index of a discovery Service.
+// discoveryIndex is the positionedObject.index of a discovery Service. It distinguishes that Service from the entry
+// Pod's Service.
 const discoveryIndex = -1
 
-// places returns the positions of all objects by the ordinal of their group, and records the objects without one.
+// positionObjects returns all objects with their positions, keyed by group ordinal. It records the Pods and PodGroups
+// whose names cannot be parsed as unexpected.
 func (v *View) places() map[int][]positionedObject {
 	name, groups := v.ModelServing.Name, max(1, int(ptr.Deref(v.ModelServing.Spec.Replicas, 1)))
 	all, usual := map[int][]positionedObject{}, min(1+(len(v.Pods)+len(v.Services))/groups, 64)
@@ -43,7 +46,7 @@ func (v *View) places() map[int][]positionedObject {
 		}
 	}
 	for _, service := range v.Services {
-		// The name of the route's Service has no ordinals.
+		// The route's Service is skipped here, because its name has no ordinals.
 		entry, discovery := names.EntryOfService(service.Name, service.Labels)
 		if g, role, r, n, ok := names.ParsePod(name, entry); ok && n == 0 {
 			if discovery {
@@ -67,7 +70,8 @@ func (v *View) places() map[int][]positionedObject {
 	return all
 }
 
-// addObjects builds the role replicas of a group in order. Groups share no array, because one can outlive its View.
+// addObjects builds a group's role replicas, in order, from its objects. Groups do not share a backing array, because a
+// group can outlive its View.
 func (g *Group) addObjects(places []positionedObject) {
 	slices.SortFunc(places, func(a, b positionedObject) int {
 		return cmp.Or(strings.Compare(a.role, b.role), cmp.Compare(a.replica, b.replica), cmp.Compare(a.index, b.index))
@@ -77,7 +81,7 @@ func (g *Group) addObjects(places []positionedObject) {
 		isOfNextReplica := r.Role != at.role || r.Ordinal != at.replica
 		if at.role != "" && isOfNextReplica {
 			r = &Replica{Group: g, Ordinal: at.replica, ID: names.RoleReplica(at.role, at.replica)}
-			r.Role = r.ID[:len(at.role)] // Unlike the name of a Pod, the ID is near in memory.
+			r.Role = r.ID[:len(at.role)] // Slicing the ID improves memory locality, because at.role points into the Pod's name.
 			g.Replicas = append(g.Replicas, r)
 		}
 		switch o := at.object.(type) {

@@ -9,24 +9,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// origin identifies the template that a Pod was created from. Two labels of the Pod have this information:
-// the hash of the revision and the hash of the role's template. If another client changed one of them, the
-// other one and the other Pods of the group determine the origin. If both are wrong, the revision of the
-// Pod is unknown, and the planner judges it by its content.
+// origin identifies the template that a Pod was created from. Two of the Pod's labels carry this information: the
+// revision's hash and the role template's hash. If another client changed one of them, the other label and the group's
+// other Pods determine the origin. If both are wrong, the Pod's revision is unknown, and the planner compares the Pod's
+// content instead.
 type origin struct{ revision, roleHash string }
 
-// rolePod is an active Pod of a group, with the name of its role.
+// rolePod is a Pod that is not terminating, together with the name of its role.
 type rolePod struct {
 	*Pod
 	role string
 }
 
-// isOf reports whether both labels match the revision.
+// isOf reports whether both the Pod's revision hash and its role hash match revision r.
 func (m rolePod) isOf(r *Revision) bool {
 	return r != nil && m.Revision() == r.Hash && r.hasRoleHash(m.role, m.RoleHash())
 }
 
-// couldBeOf reports whether at least one of the labels matches the revision.
+// couldBeOf reports whether the Pod's revision hash or its role hash matches revision r.
 func (m rolePod) couldBeOf(r *Revision) bool {
 	return r.hasRoleHash(m.role, m.RoleHash()) || (m.Revision() == r.Hash && r.Workers(m.role) >= 0)
 }
@@ -38,11 +38,11 @@ func (r *Revision) hasRoleHash(role, roleHash string) bool {
 	return roleHash != "" && r.Template.RoleHashes[role] == roleHash
 }
 
-// findOrigins determines the origin of the active Pods whose labels match no revision.
+// findOrigins determines the origin of the group's non-terminating Pods whose labels do not match any revision.
 //
-// Under ServingGroupRollingUpdate, it selects a revision of the other Pods, so that the group does not
-// appear to have one more. Under RoleRollingUpdate (byRole), the Pods of a group can have several revisions,
-// and the hash of the role's template decides.
+// Under ServingGroupRollingUpdate, it selects a revision that the other Pods have, so that the group does not appear to
+// have an additional revision. Under RoleRollingUpdate (byRole), a group's Pods can have several revisions, and the
+// role template's hash decides.
 func (g *Group) findOrigins(revisions *Revisions, byRole bool, recoveries []workloadv1alpha1.RecoveryStatus) {
 	var mismatched []rolePod
 	matched := map[*Revision]bool{}
@@ -89,7 +89,8 @@ func (g *Group) findOrigins(revisions *Revisions, byRole bool, recoveries []work
 	}
 }
 
-// SetOrigins says from which revisions role replicas of a group were created. It skips those with nil.
+// SetOrigins records which revision each of a group's role replicas was created from, and recomputes the group's
+// summary. It skips replicas that have no revision in origins.
 func (v *View) SetOrigins(g *Group, origins map[*Replica]*Revision) {
 	for _, r := range g.Replicas {
 		for _, p := range r.Pods {
@@ -103,8 +104,9 @@ func (v *View) SetOrigins(g *Group, origins map[*Replica]*Revision) {
 	g.summarize(v.Revisions, indexRemovals(v.ModelServing.Status.Removals))
 }
 
-// commonRevision returns the revision that all members can have: that of the PodGroup, or one with exactly
-// their roles and role hashes.
+// commonRevision returns, as a list of at most one, a revision that all of the given Pods could belong to. It tries the
+// PodGroup's revision, then a revision with exactly the Pods' roles and role hashes, and then the revision in a
+// recovery record.
 func (g *Group) commonRevision(revisions *Revisions, members []rolePod, recoveries []workloadv1alpha1.RecoveryStatus) []*Revision {
 	all := func(is func(rolePod) bool) bool {
 		return !slices.ContainsFunc(members, func(m rolePod) bool { return !is(m) })
@@ -124,7 +126,7 @@ func (g *Group) commonRevision(revisions *Revisions, members []rolePod, recoveri
 			return []*Revision{r}
 		}
 	}
-	// A group without a PodGroup can lack whole roles during a recovery, whose record then has the revision.
+	// During a recovery, a group without a PodGroup can lack entire roles. The recovery record then names the revision.
 	for _, record := range recoveries {
 		r := revisions.Get(revisions.HashOf(record.Revision))
 		if record.Group == g.Name && r != nil && all(func(m rolePod) bool { return m.couldBeOf(r) }) {

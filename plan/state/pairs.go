@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 )
 
-// readPairs prepares the questions about pairs, if the model has prefill and decode.
+// readPairs sets up the rule that decides which prefill and decode replicas can work together. It does nothing for a
+// model without prefill and decode roles.
 func (v *View) readPairs() {
 	v.prefillRole = prefilldecode.Of(v.ModelServing).PrefillRole
 	if v.prefillRole == "" {
@@ -23,7 +24,7 @@ func (v *View) readPairs() {
 	})
 }
 
-// hasPair reports false if a group has whole decode replicas, and all of them lack a prefill server.
+// hasPair returns false if a group has fully Ready decode replicas, but all of them lack a compatible prefill server.
 func (v *View) hasPair(g *Group, gone Gone) bool {
 	if v.pairs == nil || !g.Mixed {
 		return true
@@ -33,8 +34,9 @@ func (v *View) hasPair(g *Group, gone Gone) bool {
 	return slices.ContainsFunc(g.Replicas, isPaired) || !slices.ContainsFunc(g.Replicas, isDecode)
 }
 
-// lacksPrefill reports whether a decode replica needs a prefill server, and pairs with none of the whole ones of its group.
-// Whether the group has any is a question of its roles.
+// lacksPrefill reports whether a decode replica needs a prefill server, and is compatible with none of its group's
+// fully Ready prefill replicas. It returns false if the group has no such replicas at all, because hasRoles checks that
+// case.
 func (v *View) lacksPrefill(g *Group, decode *Replica, gone Gone) bool {
 	if v.pairs == nil || !g.Mixed {
 		return false

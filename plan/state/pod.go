@@ -18,17 +18,18 @@ const ReadinessLag = podstate.ReadinessLag
 // Pod is an observed Pod of a role replica.
 type Pod struct {
 	*corev1.Pod
-	// Index is 0 for the entry Pod, 1.. for the workers.
+	// Index is 0 for the entry Pod, and 1 or more for the workers.
 	Index int
 	// Removing is true if Gangway is deleting the Pod, even if the cache does not show that yet.
 	Removing bool
 	// Ready is true if the Pod has the condition Ready with status True, and is not Updating.
 	Ready bool
-	// Updating is true if its role replica is being updated in place.
-	// AwaitsImages is true if the Pod has not been changed for that yet.
+	// Updating is true if the Pod's role replica is being updated in place. AwaitsImages is true if that update has not
+	// changed this Pod's images yet.
 	Updating, AwaitsImages bool
 
-	// origin is set in a View. It differs from the labels of the Pod if these are wrong.
+	// origin identifies the Pod's template, and is set for Pods in a View. It differs from the Pod's labels if those
+	// are wrong.
 	origin origin
 }
 
@@ -59,7 +60,8 @@ func (p *Pod) IsFinished() bool {
 	return p.Status.Phase == corev1.PodFailed || p.Status.Phase == corev1.PodSucceeded
 }
 
-// ReadySince returns the last transition time of the Ready condition; zero without the condition.
+// ReadySince returns the last transition time of the Ready condition, whether it is True or False. It returns zero if
+// the Pod has no such condition.
 func (p *Pod) ReadySince() time.Time {
 	if c := p.Condition(corev1.PodReady); c != nil {
 		return c.LastTransitionTime.Time
@@ -67,8 +69,8 @@ func (p *Pod) ReadySince() time.Time {
 	return time.Time{}
 }
 
-// HasBeenReady reports whether the Pod is Ready or was so before. A Pod that was never Ready has no
-// transition of that condition after it was initialized.
+// HasBeenReady reports whether the Pod is Ready now or has been Ready before. In a Pod that was never Ready, the Ready
+// condition has not changed since the Pod was initialized.
 func (p *Pod) HasBeenReady() bool {
 	if p.Ready || p.Updating && IsReady(p.Pod) {
 		return true
@@ -79,7 +81,7 @@ func (p *Pod) HasBeenReady() bool {
 		ready.LastTransitionTime.After(initialized.LastTransitionTime.Time)
 }
 
-// Condition returns the condition of that type; nil for none.
+// Condition returns the Pod's condition of type t, or nil if it has none.
 func (p *Pod) Condition(t corev1.PodConditionType) *corev1.PodCondition { return condition(p.Pod, t) }
 
 // IsReady reports whether a Pod has the condition Ready with status True.
@@ -94,7 +96,8 @@ func condition(pod *corev1.Pod, t corev1.PodConditionType) *corev1.PodCondition 
 	return nil
 }
 
-// deletionCost returns the Pod's deletion cost; the default if the annotation is missing or invalid.
+// deletionCost returns the value of the Pod's deletion cost annotation, or the default if the annotation is missing or
+// invalid.
 func deletionCost(pod *corev1.Pod) int64 {
 	v, ok := pod.Annotations[corev1.PodDeletionCost]
 	if !ok {
@@ -107,8 +110,8 @@ func deletionCost(pod *corev1.Pod) int64 {
 	return cost
 }
 
-// GroupSize returns the number of Pods in the Pod's role replica, as its environment variable states; 0 for
-// unknown.
+// GroupSize returns the number of Pods in the Pod's role replica, according to the environment variable
+// names.EnvGroupSize. It returns 0 if that is unknown.
 func (p *Pod) GroupSize() int {
 	for i := range p.Spec.Containers {
 		for _, e := range p.Spec.Containers[i].Env {

@@ -11,23 +11,22 @@ import (
 
 // Revision is a decoded ControllerRevision.
 type Revision struct {
-	// Hash is part of its name and a label of its Pods.
+	// Hash is part of the ControllerRevision's name, and the value of the revision label on its Pods.
 	Hash string
-	// Name of the ControllerRevision.
+	// Name is the name of the ControllerRevision.
 	Name string
 	// Number increases with each new update revision.
 	Number   int64
 	Template revision.Template
 }
 
-// Matches reports whether a Pod with these hashes matches the revision: it was created from it, or from
-// another revision with an equal template of the role.
+// Matches reports whether a Pod with these hashes matches the revision. That is the case if the Pod was created from
+// this revision, or from another revision with an equal template for the role.
 func (r *Revision) Matches(role, hash, roleHash string) bool {
 	return hash == r.Hash || (roleHash != "" && roleHash == r.Template.RoleHashes[role])
 }
 
-// Workers returns the number of workers of each replica of a role; -1 for a role that is not in the
-// revision.
+// Workers returns the number of worker Pods in each replica of a role, or -1 if the revision has no such role.
 func (r *Revision) Workers(role string) int {
 	for i := range r.Template.Roles {
 		if r.Template.Roles[i].Name == role {
@@ -47,8 +46,8 @@ type Revisions struct {
 	decoded      map[string]*Revision
 }
 
-// NewRevisions returns the owned revisions and the update revision, which may be new. It returns an error
-// if the update revision cannot be decoded.
+// NewRevisions returns an index of the owned revisions and the update revision, which may not exist in the cluster yet.
+// It returns an error if the update revision cannot be decoded.
 func NewRevisions(modelServing string, owned []*appsv1.ControllerRevision, update *appsv1.ControllerRevision) (*Revisions, error) {
 	r := &Revisions{
 		modelServing: modelServing,
@@ -76,7 +75,7 @@ func (r *Revisions) HashOf(name string) string {
 	return names.RevisionHash(r.modelServing, name)
 }
 
-// NameOf returns the name of the ControllerRevision with that hash; "" for "".
+// NameOf returns the name of the ControllerRevision with the given hash, or "" if hash is empty.
 func (r *Revisions) NameOf(hash string) string {
 	if hash == "" {
 		return ""
@@ -87,7 +86,7 @@ func (r *Revisions) NameOf(hash string) string {
 	return names.Revision(r.modelServing, hash)
 }
 
-// Get returns nil for a revision that does not exist or cannot be decoded.
+// Get returns the revision with the given hash, or nil if it does not exist or cannot be decoded.
 func (r *Revisions) Get(hash string) *Revision {
 	if known, ok := r.decoded[hash]; ok {
 		return known
@@ -114,8 +113,8 @@ func (r *Revisions) add(hash string, o *appsv1.ControllerRevision, t revision.Te
 	return rev
 }
 
-// setRemovedRoles sets the replicas of roles that are no longer in the spec to the last number in the spec. The
-// number that their own revision recorded is older if the role was scaled while another revision was the update
+// setRemovedRoles sets the replica count of each role that is no longer in the spec to the last count that the spec
+// had. The count in the role's own revision is outdated if the role was scaled while another revision was the update
 // revision.
 func (r *Revisions) setRemovedRoles(roles []workloadv1alpha1.Role) {
 	for i := range roles {

@@ -10,19 +10,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// Three words describe the health of a model:
+// Three terms describe a model's health:
 //
-//   - A role replica is whole if its entry Pod and all of its workers are Ready and not terminating.
-//   - A ServingGroup is serving if it has a whole replica of every role that it needs. With prefill and decode, two of
-//     these must be a pair.
-//   - A ServingGroup is available if all of its wanted role replicas are whole.
+//   - A role replica is fully Ready if its entry Pod and all of its workers are Ready and not terminating. The manual
+//     calls this state complete, and exported names here call it whole.
+//   - A ServingGroup is serving if it has a fully Ready replica of every role that it needs. With prefill and decode
+//     roles, two of these replicas must be a compatible pair.
+//   - A ServingGroup is available if all of its wanted role replicas are fully Ready.
 
-// Gone selects role replicas that count as deleted, to find out what a deletion would leave. Nil selects none.
+// Gone selects role replicas to treat as deleted, so that a caller can find out what a deletion would leave. A nil Gone
+// selects none.
 type Gone func(*Replica) bool
 
 func (gone Gone) selects(r *Replica) bool { return gone != nil && gone(r) }
 
-// IsWhole reports whether a role replica is whole and stays so.
+// IsWhole reports whether all of a role replica's Pods exist and are Ready, and gone does not select the replica for
+// deletion.
 func (r *Replica) IsWhole(gone Gone) bool { return r.Available && !gone.selects(r) }
 
 func (r *Replica) hasReadyEntry() bool {
@@ -30,7 +33,7 @@ func (r *Replica) hasReadyEntry() bool {
 	return entry != nil && entry.Ready && !entry.IsTerminating()
 }
 
-// Entry returns the entry Pod; nil if it does not exist.
+// Entry returns the role replica's entry Pod, or nil if it does not exist.
 func (r *Replica) Entry() *Pod {
 	if len(r.Pods) == 0 || r.Pods[0].Index != 0 {
 		return nil
@@ -38,7 +41,7 @@ func (r *Replica) Entry() *Pod {
 	return r.Pods[0]
 }
 
-// WholeReplicas returns the number of whole replicas of a role.
+// WholeReplicas returns the number of a role's replicas in the group that are fully Ready and not selected by gone.
 func (g *Group) WholeReplicas(role string, gone Gone) int {
 	n := 0
 	for _, r := range g.OfRole(role) {
@@ -49,7 +52,8 @@ func (g *Group) WholeReplicas(role string, gone Gone) int {
 	return n
 }
 
-// IsAvailable reports whether each role of a revision has the wanted number of whole replicas.
+// IsAvailable reports whether the group has the wanted number of fully Ready replicas for each role in rev, and is not
+// being deleted.
 func (g *Group) IsAvailable(rev *Revision, wanted func(role string) int, gone Gone) bool {
 	for i := range rev.Template.Roles {
 		if role := rev.Template.Roles[i].Name; g.WholeReplicas(role, gone) < wanted(role) {
@@ -59,11 +63,12 @@ func (g *Group) IsAvailable(rev *Revision, wanted func(role string) int, gone Go
 	return !g.Removing
 }
 
-// IsServing reports whether a group can answer requests.
+// IsServing reports whether a group can serve requests without the role replicas that gone selects.
 func (v *View) IsServing(g *Group, gone Gone) bool { return v.hasRoles(g, gone) && v.hasPair(g, gone) }
 
-// hasRoles reports whether a group has the roles that it needs. With several revisions, those of one of them are enough, so
-// that it keeps serving while a rollout adds or removes a role.
+// hasRoles reports whether a group has a fully Ready replica of each role that it needs. If the group has several
+// revisions, the roles of any one of them are enough, so that the group keeps serving while a rollout adds or removes a
+// role.
 func (v *View) hasRoles(g *Group, gone Gone) bool {
 	var tried *Revision
 	for _, r := range g.Replicas {
@@ -80,7 +85,7 @@ func (v *View) hasRoles(g *Group, gone Gone) bool {
 	return tried != nil && v.byRole && v.hasNeededRoles(g, v.Revisions.Update, gone)
 }
 
-// rolesOf returns the revision that says which other roles a role replica works with.
+// rolesOf returns the revision that determines which other roles a role replica needs in order to serve.
 func (v *View) rolesOf(r *Replica) *Revision {
 	own, update := v.Revisions.Get(r.Revision), v.Revisions.Update
 	mayMixRevisions := v.byRole || r.Group.Mixed
@@ -99,13 +104,13 @@ func (v *View) hasNeededRoles(g *Group, rev *Revision, gone Gone) bool {
 	return true
 }
 
-// NeedsRole reports whether a group of a revision cannot serve without a role: the role wants replicas, and
-// minRoleReplicas does not set it to 0.
+// NeedsRole reports whether a group in revision rev cannot serve without a role. That is the case if the role should
+// have replicas, and minRoleReplicas does not set its minimum to 0.
 func (v *View) NeedsRole(g *Group, rev *Revision, role string) bool {
 	if gang.IsOptional(v.ModelServing, role) || revision.RoleReplicas(v.ModelServing, rev.Template, role) <= 0 {
 		return false
 	}
-	// A role that got its first replicas with a later revision is not missing from this one.
+	// If the role got its first replicas in a later revision, this revision does not lack it.
 	recorded, _ := rev.Template.Role(role)
 	if hadReplicas := ptr.Deref(recorded.Replicas, 1) > 0; hadReplicas {
 		return true
@@ -113,8 +118,8 @@ func (v *View) NeedsRole(g *Group, rev *Revision, role string) bool {
 	return !v.byRole && slices.ContainsFunc(g.OfRole(role), (*Replica).HasPods)
 }
 
-// IsFront reports whether a role replica is of the role that gets requests. If a rollout renames that role, so are those
-// of the role that had its position.
+// IsFront reports whether a role replica belongs to the role that receives requests. While a rollout renames that role,
+// replicas of the old role at the same position in the list of roles count too.
 func (v *View) IsFront(r *Replica) bool { return v.isOfRole(r, v.RequestRole) }
 
 func (v *View) isOfRole(r *Replica, name string) bool {
@@ -131,9 +136,9 @@ func (v *View) isOfRole(r *Replica, name string) bool {
 	return at < len(own.Template.Roles) && own.Template.Roles[at].Name == r.Role
 }
 
-// RequestTargets returns the role replicas whose entry Pods get requests: the whole ones in serving groups, unless they
-// lack a prefill server. If there are none, it returns all with a Ready entry Pod, so that a wrong probe on one role does not
-// become an outage.
+// RequestTargets returns the role replicas whose entry Pods receive requests: the fully Ready replicas in serving
+// groups, unless they lack a prefill server. If there are none, it returns all of the request role's replicas with a
+// Ready entry Pod, so that a wrong probe on one role does not become an outage.
 func (v *View) RequestTargets(gone Gone) []*Replica {
 	var serving, ready []*Replica
 	for _, g := range v.Groups {

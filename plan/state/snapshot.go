@@ -1,8 +1,8 @@
-// Package state holds the observed objects of a ModelServing: a snapshot of all of them, and a view that
-// sorts them into ServingGroups, roles and role replicas and says which of them serve.
+// Package state holds a ModelServing's observed objects. A Snapshot contains all of them, and a View sorts them into
+// ServingGroups, roles and role replicas, and determines which of those are serving.
 //
-// These are the types that the planner shares with its callers. What it concludes from them, with the clock and the
-// history, is in internal/facts. New questions belong there.
+// The planner shares these types with its callers. What the planner derives from them, using the clock and the revision
+// history, is in internal/facts. New queries belong there.
 package state
 
 import (
@@ -23,38 +23,38 @@ import (
 
 // Snapshot is the input of the planner, which treats it as read-only.
 type Snapshot struct {
-	// ModelServing is the object, with defaults applied by the API server.
+	// ModelServing is the object to plan for, with the API server's defaults applied.
 	ModelServing *workloadv1alpha1.ModelServing
 
-	// Revisions, Pods, Services and PodGroups are those whose controller is ModelServing (by UID),
-	// in no particular order.
+	// Revisions, Pods, Services and PodGroups are the objects that the ModelServing controls (matched by UID), in no
+	// particular order.
 	Revisions []*appsv1.ControllerRevision
 	Pods      []*corev1.Pod
 	Services  []*corev1.Service
 	PodGroups []*schedulingv1beta1.PodGroup
 
-	// Orphans are the objects of these kinds that have the label of the ModelServing and no controller.
+	// Orphans are the ControllerRevisions, Pods, Services and PodGroups that have the ModelServing's label but no
+	// controller.
 	Orphans []metav1.Object
 
-	// Nodes are those of terminating Pods, status.drains and status.standIns. If one is missing here, it does
-	// not exist. The Node of any other Pod is here if it may go away. If such a Node is unreachable, all Nodes are here.
-	// A replica that may move after failed starts also has one other Node here on which it could run, if there is one.
-	// An annotation on that Node says whether the cluster has capacity for the move.
+	// Nodes holds the Nodes of terminating Pods, status.drains and status.standIns. If one of those is missing here, it
+	// does not exist. Any other Pod's Node is included if it may be disrupted. If such a Node is unreachable, all Nodes
+	// are included. For a replica that may move after failed startups, one other Node on which it could run is
+	// included, if there is one. An annotation on that Node says whether the cluster has capacity for the move.
 	Nodes map[string]*corev1.Node
 
-	// Gang is what the installed Volcano supports.
+	// Gang describes the gang scheduling that the cluster supports.
 	Gang GangSupport
 
 	// Route holds the objects that the gatewayRef refers to.
 	Route route.Input
 
-	// Weights is what was observed for spec.weights.
+	// Weights holds the observed state of the download for spec.weights.
 	Weights weightsjob.Observed
 }
 
-// MissingRevisions returns the names of the ControllerRevisions that the status and the objects refer to,
-// and that are not in the snapshot. They were deleted, or lost the label that the cache selects by. The
-// result is sorted.
+// MissingRevisions returns the sorted names of the ControllerRevisions that the status or the objects refer to, but
+// that are not in the snapshot. Those revisions were deleted, or lost the label that the cache selects by.
 func (s *Snapshot) MissingRevisions() []string {
 	ms := s.ModelServing
 	known := make(map[string]bool, len(s.Revisions)+1)
@@ -93,16 +93,18 @@ func (s *Snapshot) MissingRevisions() []string {
 	return missing
 }
 
-// GangSupport is what the installed Volcano supports. The zero value means that it is not installed.
+// GangSupport describes which features the installed Volcano supports, and what is known about the gang scheduler. The
+// zero value means that Volcano is not installed.
 type GangSupport struct {
 	// PodGroups is true if the CRD podgroups.scheduling.volcano.sh is served.
 	PodGroups bool
-	// SubGroups is true if its schema has spec.subGroupPolicy (Volcano 1.14 and later).
+	// SubGroups is true if the PodGroup schema has spec.subGroupPolicy (Volcano 1.14 and later).
 	SubGroups bool
-	// NamespaceQueue is the queue that an annotation of the namespace names; "" for none.
+	// NamespaceQueue is the Volcano queue named in the namespace's annotation, or "" if there is none.
 	NamespaceQueue string
-	// NoNetworkTopology is true if the schema has no spec.networkTopology (Volcano before 1.12).
+	// NoNetworkTopology is true if the PodGroup schema lacks spec.networkTopology (Volcano before 1.12).
 	NoNetworkTopology bool
-	// Scheduler has the queue and the configuration, and the gangs of other schedulers; nil if none were read.
+	// Scheduler holds the gang scheduler's queue and configuration, and the gangs of schedulers other than Volcano. It
+	// is nil if none of these were read.
 	Scheduler gang.Scheduler
 }

@@ -21,16 +21,17 @@ import (
 type View struct {
 	Snapshot
 	Revisions *Revisions
-	// Groups are the ServingGroups with at least one object, by ordinal.
+	// Groups are the ServingGroups that have at least one object, sorted by ordinal.
 	Groups []*Group
-	// UnexpectedPods and UnexpectedPodGroups are owned objects whose names Gangway does not use.
+	// UnexpectedPods and UnexpectedPodGroups are owned objects whose names do not follow Gangway's naming scheme.
 	UnexpectedPods      []*corev1.Pod
 	UnexpectedPodGroups []*schedulingv1beta1.PodGroup
-	// RequestRole is the role whose entry Pods get requests: that of the gatewayRef, or the first one.
+	// RequestRole is the role whose entry Pods receive requests: the role in the gatewayRef, or else the first role.
 	RequestRole string
 
 	byRole bool
-	// pairs is nil, and prefillRole "", for a model without prefill and decode.
+	// pairs decides which prefill and decode replicas are compatible. For a model without those roles, pairs is nil and
+	// prefillRole is "".
 	pairs       *pairing.Rule
 	prefillRole string
 }
@@ -39,25 +40,26 @@ type View struct {
 type Group struct {
 	Ordinal int
 	Name    string
-	// Replicas are the role replicas with at least one object, by role and ordinal.
+	// Replicas are the role replicas that have at least one object, sorted by role and ordinal.
 	Replicas []*Replica
-	// PodGroup is Volcano's; nil for none.
+	// PodGroup is the group's Volcano PodGroup, or nil if it has none.
 	PodGroup *schedulingv1beta1.PodGroup
-	// Removing is true if Gangway is deleting the whole group, and some of its objects still exist. Nothing is
-	// created in the group until then.
+	// Removing is true if Gangway is deleting the whole group, and some of its objects still exist. Nothing is created
+	// in the group until they are gone.
 	Removing bool
-	// PodGroupRemoving is true if a gang of any scheduler is one of the objects that Gangway is deleting.
+	// PodGroupRemoving is true if the objects that Gangway is deleting include one of the group's gangs, for any
+	// scheduler.
 	PodGroupRemoving bool
-	// TerminatingPods is the number of Pods for which Pod.IsTerminating is true, ActivePods that of the
-	// others.
+	// TerminatingPods counts the Pods for which Pod.IsTerminating is true, and ActivePods counts the other Pods.
 	ActivePods, TerminatingPods int
-	// Revision is the hash of the first active Pod. Mixed: other active Pods have another one.
+	// Revision is the revision hash of the first active Pod. Mixed is true if other active Pods have a different
+	// revision.
 	Revision string
 	Mixed    bool
 	// HasUnknownPods is true if the labels of some active Pods do not show their revision.
 	HasUnknownPods bool
 
-	// gangs are PodGroup and the gangs of other schedulers.
+	// gangs holds the Volcano PodGroup and the gang objects of other schedulers.
 	gangs []gang.Object
 }
 
@@ -66,31 +68,33 @@ type Replica struct {
 	Group   *Group
 	Role    string
 	Ordinal int
-	// ID is unique in the group.
+	// ID identifies the role replica within its group, for example prefill-0.
 	ID string
 	// Pods are sorted by index.
 	Pods []*Pod
-	// Service is the headless Service; nil for none.
+	// Service is the entry Pod's headless Service, or nil if there is none.
 	Service *corev1.Service
-	// DiscoveryService is that of the plugin headless-service; nil for none.
+	// DiscoveryService is the Service that the headless-service plugin asks for, or nil if there is none.
 	DiscoveryService *corev1.Service
 	// Removing is true if Gangway is deleting the role replica or its group, and some of its objects still exist.
 	Removing bool
-	// ActivePods is as in Group.
+	// ActivePods is the number of Pods that are not terminating.
 	ActivePods int
-	// Revision and RoleHash are those of the first active Pod or, without any, of the first Pod.
+	// Revision and RoleHash are the hashes of the first active Pod or, if no Pod is active, of the first Pod.
 	Revision, RoleHash string
-	// Complete is true if the entry and all workers that its revision wants exist, and none is terminating.
+	// Complete is true if the entry Pod and all workers that the revision calls for exist, and none is terminating.
+	// They need not be Ready.
 	Complete bool
-	// Available is true if the role replica is whole: it is complete, and all of its Pods are Ready.
+	// Available is true if Complete is true and all of the role replica's Pods are Ready.
 	Available bool
-	// Update is its unfinished in-place update; nil for none.
+	// Update is the role replica's unfinished in-place update, or nil if there is none.
 	Update *workloadv1alpha1.InPlaceUpdateStatus
 	// Cost is the sum of the Pods' deletion costs.
 	Cost int64
 }
 
-// NewView sorts a snapshot.
+// NewView sorts a snapshot's objects into ServingGroups and role replicas, and determines the revision and health of
+// each.
 func NewView(s Snapshot, revisions *Revisions) *View {
 	v := &View{Snapshot: s, Revisions: revisions}
 	ms := s.ModelServing
@@ -103,7 +107,7 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	v.byRole = ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.Type == workloadv1alpha1.RoleRollingUpdate
 	v.readPairs()
 	set := schedulers.Of(gang.Support(s.Gang))
-	// A large model does not fit into the cache of the CPU, so each group is finished before the next.
+	// A large model does not fit into the CPU cache, so each group is processed completely before the next.
 	for _, ordinal := range slices.Sorted(maps.Keys(places)) {
 		g := &Group{Ordinal: ordinal, Name: names.Group(ms.Name, ordinal)}
 		v.Groups = append(v.Groups, g)
@@ -119,7 +123,7 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	return v
 }
 
-// Group returns nil for a group without objects.
+// Group returns the ServingGroup with the given ordinal, or nil if that group has no objects.
 func (v *View) Group(ordinal int) *Group {
 	if i, ok := slices.BinarySearchFunc(v.Groups, ordinal, func(g *Group, ordinal int) int { return cmp.Compare(g.Ordinal, ordinal) }); ok {
 		return v.Groups[i]
@@ -130,7 +134,7 @@ func (v *View) Group(ordinal int) *Group {
 // HasPods reports whether the group has any Pods, including terminating ones.
 func (g *Group) HasPods() bool { return g.ActivePods+g.TerminatingPods > 0 }
 
-// Replica returns nil for a role replica without objects.
+// Replica returns the role replica with the given role and ordinal, or nil if that replica has no objects.
 func (g *Group) Replica(role string, ordinal int) *Replica {
 	for _, r := range g.Replicas {
 		if r.Ordinal == ordinal && r.Role == role {
@@ -140,7 +144,7 @@ func (g *Group) Replica(role string, ordinal int) *Replica {
 	return nil
 }
 
-// OfRole returns the role replicas of a role.
+// OfRole returns the group's replicas of one role, sorted by ordinal.
 func (g *Group) OfRole(role string) []*Replica {
 	first := 0
 	for first < len(g.Replicas) && g.Replicas[first].Role != role {
@@ -156,7 +160,7 @@ func (g *Group) OfRole(role string) []*Replica {
 // HasPods reports whether the role replica has any Pods, including terminating ones.
 func (r *Replica) HasPods() bool { return len(r.Pods) > 0 }
 
-// UnreadyPod returns the first Pod that is not Ready but can become so; nil for none.
+// UnreadyPod returns the first Pod that is not Ready but can still become Ready, or nil if there is none.
 func (r *Replica) UnreadyPod() *Pod {
 	for _, p := range r.Pods {
 		isEnding := p.IsFinished() || p.IsTerminating() || p.AwaitsImages
@@ -198,7 +202,7 @@ func (g *Group) summarize(revisions *Revisions, removals removals) {
 	}
 }
 
-// markRemovals sets Removing.
+// markRemovals sets Removing on the role replica and on its Pods, according to status.removals.
 func (r *Replica) markRemovals(removals removals) {
 	if len(removals) == 0 {
 		return
@@ -243,8 +247,8 @@ func (r *Replica) summarize(revisions *Revisions) {
 	r.Available = r.Complete && ready == r.ActivePods
 }
 
-// removals maps status.removals, without the times and reasons, to CreatedUntil: the creation time of the newest object
-// in the removal.
+// removals is an index of status.removals. Each key is an entry without its time and reason. The value is the entry's
+// CreatedUntil, which is the creation time of the newest object in the removal.
 type removals map[workloadv1alpha1.RemovalStatus]metav1.Time
 
 func indexRemovals(list []workloadv1alpha1.RemovalStatus) removals {
@@ -265,8 +269,8 @@ func (m removals) get(group, roleID, pod string) (until metav1.Time, ok bool) {
 	return until, ok
 }
 
-// isRemoving reports whether Gangway is deleting a Pod, and whether it is deleting the role replica of the
-// Pod. A newer Pod, which is not in the removal, does not end the removal of the role replica.
+// isRemoving reports whether Gangway is deleting a Pod, and whether it is deleting the Pod's role replica. A newer Pod,
+// which is not part of the removal, does not end the role replica's removal.
 func (m removals) isRemoving(r *Replica, p *Pod) (pod, replica bool) {
 	replica = r.Removing
 	for _, key := range [...][2]string{{"", ""}, {r.ID, ""}, {r.ID, p.Name}} {

@@ -26,7 +26,7 @@ func (r *report) setConditions() {
 		found = r.roleSurgeWithoutNodes()
 	}
 	update := r.updateInProgress(found)
-	// During a rollout the transient problems are those of the rollout itself.
+	// During a rollout, transient problems are caused by the rollout itself, so they are not reported separately.
 	if found != nil && found.Transient && r.rollout.rolling {
 		found = nil
 	}
@@ -40,12 +40,12 @@ func (r *report) setConditions() {
 	r.setOptional(workloadv1alpha1.ConditionWeightsReady, r.Weights)
 	r.setOptional(route.ConditionHostClaimed, r.HostClaimed)
 	if r.HostClaimed != nil {
-		// Its time changes with the host, although its status does not.
+		// The condition's lastTransitionTime must change with the host, although its status stays True.
 		*meta.FindStatusCondition(r.st.Conditions, route.ConditionHostClaimed) = *r.HostClaimed
 	}
 	r.setOptional(workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, r.Coordination)
 	r.setOptional(workloadv1alpha1.ConditionRolloutStalled, r.rollout.hold)
-	r.setOptional(podreport.ConditionScaleDownPending, nil) // A plan that waits for the Gateway does not come this far.
+	r.setOptional(podreport.ConditionScaleDownPending, nil) // A plan that is still waiting for the Gateway does not get this far.
 	r.set(r.withHold(r.ready(found, update), found))
 }
 
@@ -59,7 +59,7 @@ func (r *report) setOptional(conditionType string, c *metav1.Condition) {
 
 func (r *report) set(c metav1.Condition) { set(r.st, r.ModelServing.Generation, r.Now, c) }
 
-// set replaces a condition. Its lastTransitionTime changes only with its status.
+// set adds or replaces a condition in st. The condition's lastTransitionTime changes only if its status does.
 func set(st *workloadv1alpha1.ModelServingStatus, generation int64, now time.Time, c metav1.Condition) {
 	c.ObservedGeneration = generation
 	c.LastTransitionTime = metav1.NewTime(now.Truncate(time.Second))
@@ -67,11 +67,12 @@ func set(st *workloadv1alpha1.ModelServingStatus, generation int64, now time.Tim
 	meta.SetStatusCondition(&st.Conditions, c)
 }
 
-// TruncateMessage shortens a message to the limit of the API schema.
+// TruncateMessage shortens a condition's message to the API schema's length limit.
 func TruncateMessage(message string) string {
 	const limit = 32768
 	if len(message) > limit {
-		// The API server would replace half a character, and the next pass would write the status again.
+		// The API server would replace a partial UTF-8 character, and every reconciliation would then write the status
+		// again.
 		return strings.ToValidUTF8(message[:limit-len("...")], "") + "..."
 	}
 	return message
@@ -85,7 +86,7 @@ func condition(conditionType string, status bool, reason, message string) metav1
 	return c
 }
 
-// updateInProgress gets the first problem of the groups, or nil.
+// updateInProgress returns the UpdateInProgress condition. found is the first problem in the groups, or nil.
 func (r *report) updateInProgress(found *podproblem.Problem) metav1.Condition {
 	const t = workloadv1alpha1.ConditionUpdateInProgress
 	if !r.rollout.updating {
@@ -101,7 +102,7 @@ func (r *report) updateInProgress(found *podproblem.Problem) metav1.Condition {
 		obstacle, r.st.UpdatedReplicas, r.Replicas, r.st.UpdateRevision))
 }
 
-// obstacle says why a rollout has not ended.
+// obstacle returns the reason and message that explain why a rollout has not finished.
 func (r *report) obstacle(found *podproblem.Problem) (reason, message string) {
 	switch refusal := r.scheduler().Refusal(); {
 	case r.rollout.hold != nil:
@@ -125,12 +126,12 @@ func (r *report) obstacle(found *podproblem.Problem) (reason, message string) {
 	}
 }
 
-// awaited says what a rollout waits for that is within its deadline.
+// describeWait describes what a rollout is waiting for while it is within its progress deadline.
 func (r *report) awaited(found *podproblem.Problem) string {
 	starting := slices.IndexFunc(r.Groups, func(g Group) bool { return g.isComingBack() })
 	switch {
 	case found != nil && found.Transient && found.Reason == workloadv1alpha1.ReasonWeightsPending:
-		return "the rollout is waiting: " + found.Message // It can take hours.
+		return "the rollout is waiting: " + found.Message // A download is named first, because it can take hours.
 	case len(r.st.OpenRequests) > 0:
 		return fmt.Sprintf("the rollout is waiting: Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
 	case starting >= 0:
@@ -146,7 +147,7 @@ func (r *report) availability() string {
 	return fmt.Sprintf("%d of %d ServingGroups are available", r.st.AvailableReplicas, r.Replicas)
 }
 
-// surplusPod reports a Pod whose group is no longer desired; "" when there is none.
+// surplusPod returns a message about a Pod whose group is no longer desired, or "" if there is no such Pod.
 func (r *report) surplusPod() string {
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -262,7 +263,8 @@ func (r *report) gangScheduling() metav1.Condition {
 	return condition(t, true, workloadv1alpha1.ReasonGangScheduled, "the gangs of all ServingGroups are scheduled")
 }
 
-// schedulingSupported sets or removes the condition SchedulingSupported.
+// schedulingSupported sets the SchedulingSupported condition to False if the scheduler is certain to ignore a feature
+// that the spec uses, and removes the condition otherwise.
 func (r *report) schedulingSupported() {
 	const t = workloadv1alpha1.ConditionSchedulingSupported
 	var ignored []string

@@ -13,9 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// count returns a status with every field but the conditions. Groups and role replicas that this pass deletes are not
-// counted. Those that it creates are counted once they are observed: a role replica that was counted
-// and no longer exists was deleted by another client (plan/recovery).
+// count returns the new status with every field except the conditions. Groups and role replicas that this plan deletes
+// are not counted. Those that it creates are counted only once they are observed, because plan/recovery assumes that
+// another client deleted a role replica that was counted and no longer exists.
 func count(in *Input) workloadv1alpha1.ModelServingStatus {
 	ms, st := in.ModelServing, in.Base
 	st.ObservedGeneration = ms.Generation
@@ -80,9 +80,9 @@ func countRoles(in *Input) []workloadv1alpha1.RoleStatus {
 	return counts
 }
 
-// AllAvailableSince returns the time since which the status has reported every ServingGroup as available,
-// and zero when it does not. During a rollout or with surge groups it returns zero too: a group may then
-// start while enough others are available.
+// AllAvailableSince returns the time since which the status has reported every ServingGroup as available, or zero if it
+// does not report that. It also returns zero during a rollout or while there are surge groups, because a group may then
+// be starting while enough others are available.
 func AllAvailableSince(st *workloadv1alpha1.ModelServingStatus) time.Time {
 	available := meta.FindStatusCondition(st.Conditions, workloadv1alpha1.ConditionAvailable)
 	update := meta.FindStatusCondition(st.Conditions, workloadv1alpha1.ConditionUpdateInProgress)
@@ -96,8 +96,8 @@ func AllAvailableSince(st *workloadv1alpha1.ModelServingStatus) time.Time {
 	return available.LastTransitionTime.Time
 }
 
-// CountedRole returns the role by whose first replica the scale subresource counts the ServingGroups: the
-// first role that has replicas, or else the first role.
+// CountedRole returns the role whose first replica in each ServingGroup is counted by the scale subresource. That is
+// the first role with replicas, or else the first role.
 func CountedRole(ms *workloadv1alpha1.ModelServing) string {
 	roles := ms.Spec.Template.Roles
 	for i := range roles {
@@ -111,7 +111,8 @@ func CountedRole(ms *workloadv1alpha1.ModelServing) string {
 	return roles[0].Name
 }
 
-// scaleSelector selects one Pod of each group, so that the number of Pods is the number of groups.
+// scaleSelector returns the scale subresource's label selector. It selects one Pod in each group, so that the number of
+// Pods equals the number of groups.
 func scaleSelector(ms *workloadv1alpha1.ModelServing) string {
 	return facts.ScaleSelector(ms.Name, CountedRole(ms))
 }

@@ -20,7 +20,8 @@ import (
 // diagnoser finds out why groups are not available.
 type diagnoser struct {
 	*Input
-	// nextCheck is the earliest time at which an answer changes without an event, or zero.
+	// nextCheck is the earliest time at which the diagnosis can change without an event, or zero if there is no such
+	// time.
 	nextCheck time.Time
 }
 
@@ -30,11 +31,11 @@ func (d *diagnoser) requeueAt(t time.Time) {
 	}
 }
 
-// check returns one kind of problem of a group; nil when the group does not have it.
+// check looks for one kind of problem in a group. It returns nil if the group does not have that problem.
 type check func(*diagnoser, *Group) *podproblem.Problem
 
-// checks start with the most specific problem. The first check that finds one, in the group with the
-// lowest ordinal, is reported.
+// checks lists the diagnoses, beginning with the most specific. The status reports the first check that finds a
+// problem, for the affected group with the lowest ordinal.
 var checks = []check{
 	(*diagnoser).lacksWeights,
 	(*diagnoser).queueRefuses,
@@ -60,7 +61,8 @@ var checks = []check{
 	(*diagnoser).withheld,
 }
 
-// diagnose returns the result of firstProblem, with the recovery that its group is waiting for.
+// diagnose returns the first problem in the groups, or nil. If the problem's group is waiting for a recovery, the
+// message says so too.
 func (d *diagnoser) diagnose(groups []Group) *podproblem.Problem {
 	p, g := d.firstProblem(groups)
 	// A problem with the reason Recovering already describes the pending recovery.
@@ -71,7 +73,8 @@ func (d *diagnoser) diagnose(groups []Group) *podproblem.Problem {
 	return p
 }
 
-// firstProblem returns the first problem of the groups that are desired and not available, and the group that has it.
+// firstProblem returns the first problem among the groups that are desired but not available, and the group that has
+// it.
 func (d *diagnoser) firstProblem(groups []Group) (*podproblem.Problem, *Group) {
 	var unavailable []*Group
 	for i := range groups {
@@ -100,12 +103,14 @@ func (d *diagnoser) firstProblem(groups []Group) (*podproblem.Problem, *Group) {
 	return nil, nil
 }
 
-// replacesFailingReplica reports whether a replacement waits to take over from a replica that fails to start.
+// replacesFailingReplica reports whether a replacement replica is waiting to take over from a replica that fails to
+// start.
 func (d *diagnoser) replacesFailingReplica() bool {
 	return slices.ContainsFunc(d.Base.StandIns, func(s workloadv1alpha1.StandInStatus) bool { return isForFailedStarts(&d.Base, s) })
 }
 
-// noPair explains a group that has all of its replicas and does not serve, for which there is no other cause.
+// noPair reports a group whose replicas are all Ready, but that is not serving because its prefill and decode replicas
+// come from incompatible revisions.
 func (d *diagnoser) noPair(g *Group) *podproblem.Problem {
 	roles := prefilldecode.Of(d.ModelServing)
 	if roles.Protocol == "" || g.Serving || !g.Mixed || facts.Count(g.Replicas, func(r *state.Replica) bool { return r.IsWhole(g.ToDelete) }) < g.DesiredReplicas {
@@ -115,7 +120,7 @@ func (d *diagnoser) noPair(g *Group) *podproblem.Problem {
 		"ServingGroup %q has no matching pair: its %s and %s replicas have weights from different revisions", g.Name, roles.PrefillRole, roles.DecodeRole)}
 }
 
-// withheld explains a group that lacks Pods only because another model takes its turn.
+// withheld reports a group whose missing Pods are not created because another model is being swapped in.
 func (d *diagnoser) withheld(g *Group) *podproblem.Problem {
 	isOfGroup := func(unit string) bool { return unit == g.Name || strings.HasPrefix(unit, g.Name+"/") }
 	if d.Base.Turn == nil || !slices.ContainsFunc(d.Base.Turn.Withheld, isOfGroup) {
@@ -127,7 +132,7 @@ func (d *diagnoser) withheld(g *Group) *podproblem.Problem {
 	}
 }
 
-// eachPod checks those Pods of a group that are neither Ready nor being deleted.
+// eachPod returns a check that applies checkPod to each Pod in a group that is neither Ready nor being deleted.
 func eachPod(checkPod func(*state.Pod) *podproblem.Problem) check {
 	return func(_ *diagnoser, g *Group) *podproblem.Problem {
 		for _, r := range g.Replicas {
@@ -144,11 +149,11 @@ func eachPod(checkPod func(*state.Pod) *podproblem.Problem) check {
 	}
 }
 
-// stuckAfter is the time after the end of its grace period at which a terminating object is reported as
-// stuck.
+// stuckAfter is how long after the end of its grace period a terminating object is reported as stuck.
 const stuckAfter = 30 * time.Second
 
-// stuckTerminating reports an object that is not removed, and whose name its replacement needs.
+// stuckTerminating reports an object that is stuck in Terminating, which blocks its replacement because that needs the
+// same name.
 func (d *diagnoser) stuckTerminating(g *Group) *podproblem.Problem {
 	for _, pg := range d.schedulers().OfGroup(g.Name, g.PodGroup) {
 		if facts.IsEnding(pg, g.Group) && d.isStuck(pg) {
@@ -182,7 +187,8 @@ func (d *diagnoser) isStuck(o metav1.Object) bool {
 	return true
 }
 
-// stuckProblem reports an object that is stuck because of its finalizers or, without any, because of why.
+// stuckProblem returns the problem for an object that is stuck in Terminating. The message blames the object's
+// finalizers if it has any, and gives why as the cause otherwise.
 func stuckProblem(kind string, o metav1.Object, why string) *podproblem.Problem {
 	if f := o.GetFinalizers(); len(f) > 0 {
 		why = "it still has the finalizers " + strings.Join(f, ", ")
@@ -226,7 +232,8 @@ func creating(_ *diagnoser, g *Group) *podproblem.Problem {
 	}
 }
 
-// leaving says what the Pods of a group do that Gangway is deleting.
+// describeTermination returns the end of a sentence about a Pod that Gangway is deleting from a group: the Pod is
+// either waiting for open requests or terminating.
 func (d *diagnoser) leaving(g *Group) string {
 	if facts.IsAwaited(d.Base.OpenRequests, g.Name) {
 		return "is waiting for its ServingGroup's open requests to finish"

@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gangScheduled returns how many Pods of a group have a node, and how many its gang requires.
+// gangScheduled returns how many of a group's Pods have been scheduled to a node, and how many its gang requires.
 func (d *diagnoser) gangScheduled(g *Group) (scheduled, required int) {
 	main, scheduler := d.gangOf(g)
 	if main == nil {
@@ -33,11 +33,11 @@ func (d *diagnoser) gangScheduled(g *Group) (scheduled, required int) {
 	return scheduled, scheduler.State(main).MinPods
 }
 
-// evaluationTime is longer than Volcano needs to evaluate a gang after a Pod was added.
+// evaluationTime is an upper bound on the time that Volcano needs to evaluate a gang after a Pod is added.
 const evaluationTime = 3 * time.Second
 
-// awaitsEvaluation reports whether Volcano may not have evaluated the complete gang yet, because a Pod was
-// created a moment ago. Volcano reports an incomplete gang as unschedulable, which is not a problem.
+// awaitsEvaluation reports whether Volcano may not have evaluated the complete gang yet, because a Pod was created a
+// moment ago. Volcano reports an incomplete gang as unschedulable, which is not a real problem.
 func (d *diagnoser) awaitsEvaluation(g *Group) bool {
 	if !d.hasGang(g) {
 		return false
@@ -103,7 +103,8 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 		"ServingGroup %q: %d of the %d Pods that its gang requires are scheduled: %s", g.Name, scheduled, required, message)}
 }
 
-// claimsExist returns the first thing to check for a Pod with resourceClaims, because a scheduler ignores it until they exist.
+// resourceClaimsAdvice returns a clause that tells the user to check a Pod's ResourceClaims, or "" if the Pod has none.
+// They are the first thing to check, because a scheduler ignores the Pod until they exist.
 func claimsExist(p *state.Pod) string {
 	if len(p.Spec.ResourceClaims) == 0 {
 		return ""
@@ -111,12 +112,13 @@ func claimsExist(p *state.Pod) string {
 	return "the ResourceClaims were created, and that "
 }
 
-// withNeed puts what Pods request before the scheduler's reason, which often names no resource.
+// withNeed prefixes the scheduler's reason with the resources that the Pods request, because the reason often does not
+// name a resource.
 func withNeed(reason string, pods []*corev1.Pod) string {
 	return podproblem.PrependNeed(reason, capacity.Need(pods), pods...)
 }
 
-// isComplete reports whether a group has all of its desired role replicas.
+// isComplete reports whether all of a group's desired role replicas exist with all of their Pods.
 func isComplete(g *Group) bool {
 	complete := 0
 	for _, r := range g.Replicas {
@@ -127,11 +129,11 @@ func isComplete(g *Group) bool {
 	return g.DesiredReplicas > 0 && complete >= g.DesiredReplicas
 }
 
-// schedulerTimeout is how long a scheduler may take to set the condition PodScheduled of a new Pod.
+// schedulerTimeout is how long a scheduler may take to set the PodScheduled condition on a new Pod.
 const schedulerTimeout = 30 * time.Second
 
-// notProcessed returns a Pod that no scheduler has processed in time: no scheduler of that name is
-// running, or the queue of its gang does not exist or is closed.
+// notProcessed returns a Pod that no scheduler has processed within schedulerTimeout, or nil. This happens if no
+// scheduler with that name is running, or if the gang's queue does not exist or is closed.
 func (d *diagnoser) notProcessed(g *Group) *state.Pod {
 	for _, replica := range g.Replicas {
 		for _, p := range replica.Pods {
@@ -148,7 +150,7 @@ func (d *diagnoser) notProcessed(g *Group) *state.Pod {
 	return nil
 }
 
-// unschedulable reports a Pod that its scheduler cannot place. Pods of an incomplete gang are ignored.
+// unschedulable reports a Pod for which the scheduler cannot find a node. It ignores the Pods of an incomplete gang.
 func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 	found := eachPod(podproblem.Unschedulable)(d, g)
 	if p := d.notProcessed(g); found == nil && p != nil {
@@ -168,7 +170,8 @@ func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 	return found
 }
 
-// roleSurgeWithoutNodes reports the further replica of a role that a rollout waits for. Its group is available without it.
+// roleSurgeWithoutNodes reports a role's surge replica that a rollout is waiting for, and that lacks quota or a node.
+// The other checks miss it, because its group is available without it.
 func (d *diagnoser) roleSurgeWithoutNodes() *podproblem.Problem {
 	for i := range d.Groups {
 		if g := &d.Groups[i]; g.Kept && g.AwaitsUpdate {

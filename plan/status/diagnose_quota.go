@@ -44,7 +44,8 @@ func (d *diagnoser) awaitsQuota(g *Group) *podproblem.Problem {
 	return nil
 }
 
-// kueueAdmissionTime is how long Kueue can take to admit a Pod that fits before the Pod is reported as waiting.
+// kueueAdmissionTime is how long Kueue may take to admit a Pod that fits the quota. After that time, the Pod is
+// reported as waiting.
 const kueueAdmissionTime = 5 * time.Second
 
 // gatedByKueue reports a Pod that Kueue has gated although Gangway did not submit it, for example because the namespace has a
@@ -67,7 +68,8 @@ func (d *diagnoser) gatedByKueue(g *Group) *podproblem.Problem {
 	})(d, g)
 }
 
-// whyOutsideQuota returns why some Pods do not count against the quota that the model asks for, or nil.
+// whyOutsideQuota returns why some Pods do not count against the quota that the model asks for, or nil if all of them
+// do.
 func (d *diagnoser) whyOutsideQuota() *gang.Refusal {
 	kept := func(yield func(*corev1.Pod) bool) {
 		for i := range d.Groups {
@@ -86,8 +88,8 @@ func (d *diagnoser) whyOutsideQuota() *gang.Refusal {
 	return nil
 }
 
-// admission is the GangSchedulingReady condition of a model whose scheduler grants quota. It is true once all Pods are admitted,
-// whether or not they have nodes.
+// admission returns the GangSchedulingReady condition for a model whose scheduler grants quota, such as Kueue. The
+// condition is True once all Pods are admitted, whether or not they have nodes.
 func (r *report) admission() metav1.Condition {
 	const t = workloadv1alpha1.ConditionGangSchedulingReady
 	if refusal := r.scheduler().Refusal(); refusal != nil {

@@ -15,7 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// transitionEvents reports what is new in a status. The planner reports recoveries, creations and deletions itself.
+// transitionEvents returns the Events for what has changed between the stored status and the new status st. The planner
+// reports recoveries, creations and deletions itself.
 func transitionEvents(in *Input, st *workloadv1alpha1.ModelServingStatus, progress rolloutState) []action.Event {
 	return slices.Concat(sleepEvents(in), rolloutEvents(in, st, progress.updating), warnings(&in.ModelServing.Status, st), roleEvents(in, st))
 }
@@ -24,7 +25,7 @@ func normalEvent(reason, message string) []action.Event {
 	return []action.Event{{Type: corev1.EventTypeNormal, Reason: reason, Message: message}}
 }
 
-// warningReasons get an Event when their condition had another reason before.
+// warningReasons lists the condition reasons that cause a Warning Event when a condition changes to them.
 var warningReasons = []struct{ condition, reason string }{
 	{workloadv1alpha1.ConditionUpdateInProgress, workloadv1alpha1.ReasonRolloutStalled},
 	{workloadv1alpha1.ConditionRolloutStalled, workloadv1alpha1.ReasonNewRevisionFails},
@@ -66,14 +67,14 @@ func rolloutEvents(in *Input, st *workloadv1alpha1.ModelServingStatus, updating 
 	}
 }
 
-// runsUpdate reports whether a group keeps a whole replica of the update revision.
+// runsUpdate reports whether a group keeps a fully Ready role replica that is on the update revision.
 func (in *Input) runsUpdate(g Group) bool {
 	return g.Kept && slices.ContainsFunc(g.Replicas, func(replica *state.Replica) bool {
 		return replica.IsWhole(g.ToDelete) && replica.Revision == in.Update.Hash
 	})
 }
 
-// roleEvents reports each role whose replicas have all become Ready.
+// roleEvents returns an Event for each role whose replicas have all just become Ready.
 func roleEvents(in *Input, st *workloadv1alpha1.ModelServingStatus) (events []action.Event) {
 	old := &in.ModelServing.Status
 	for i := range st.Roles {

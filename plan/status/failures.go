@@ -18,7 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// InvalidSpec returns the status of a ModelServing whose spec is invalid, so that nothing is planned for it.
+// InvalidSpec returns the status and Events for a ModelServing whose spec is invalid, and for which nothing is
+// therefore planned.
 func InvalidSpec(ms *workloadv1alpha1.ModelServing, message string, now time.Time) (workloadv1alpha1.ModelServingStatus, []action.Event) {
 	st := ms.Status.DeepCopy()
 	st.ObservedGeneration = ms.Generation
@@ -32,8 +33,8 @@ func InvalidSpec(ms *workloadv1alpha1.ModelServing, message string, now time.Tim
 	return *st, events
 }
 
-// WithFaults returns the planned status after some writes failed: the conditions repeat the API server's
-// message. routed is the route's output with the same faults.
+// WithFaults returns the planned status as it is after some writes have failed, with the API server's message in the
+// conditions. routed is the route's output with the same failures applied.
 func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.ModelServingStatus, faults []action.Fault, routed route.Output, now time.Time) (workloadv1alpha1.ModelServingStatus, []action.Event) {
 	st := planned.DeepCopy()
 	if routed.Condition != nil {
@@ -94,7 +95,8 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 	return *st, []action.Event{{Type: corev1.EventTypeWarning, Reason: reason, Message: message}}
 }
 
-// onlyReplacementsExceedQuota reports whether each fault is a quota's rejection of a Pod that would replace a failing replica.
+// onlyReplacementsExceedQuota reports whether every reportable failed write is a quota's rejection of a Pod that would
+// replace a replica that fails to start.
 func onlyReplacementsExceedQuota(st *workloadv1alpha1.ModelServingStatus, faults []action.Fault) bool {
 	return !slices.ContainsFunc(faults, func(f action.Fault) bool {
 		pod, isPod := f.Action.Object.(*corev1.Pod)
@@ -117,13 +119,14 @@ func isReadyButForRoute(st *workloadv1alpha1.ModelServingStatus) bool {
 	return c != nil && (c.Status == metav1.ConditionTrue || c.Reason == workloadv1alpha1.ReasonRouteNotReady)
 }
 
-// isDefeatedGang reports whether a policy changes the minimum of a gang. The model may serve all the same.
+// isGangOverwritten reports whether a write failed because an admission policy changes a PodGroup's minimum size. The
+// model may still be serving.
 func isDefeatedGang(f *action.Fault) bool {
 	return f.Kind == foreignmutations.KindHarmfulChange && action.KindOf(f.Action.Object) == "PodGroup"
 }
 
-// restore replaces a planned condition with the observed one, so that lastTransitionTime does not change when
-// a fault keeps the observed status.
+// restore replaces a planned condition with the stored condition, so that lastTransitionTime does not change if a
+// failed write leaves the condition's status as it was.
 func restore(st *workloadv1alpha1.ModelServingStatus, ms *workloadv1alpha1.ModelServing, conditionType string) {
 	was := meta.FindStatusCondition(ms.Status.Conditions, conditionType)
 	now := meta.FindStatusCondition(st.Conditions, conditionType)
@@ -132,9 +135,9 @@ func restore(st *workloadv1alpha1.ModelServingStatus, ms *workloadv1alpha1.Model
 	}
 }
 
-// worstFault returns the first of the most severe faults, and the number of faults of that severity: name
-// conflicts first, then rejected objects, then creates that are retried. Other writes that are retried are
-// not reported, and RouteReady reports those of the route.
+// worstFault returns the first of the most severe failed writes, and the number of failures with that severity. Name
+// conflicts are the most severe, then rejected objects, then creations that will be retried. Other writes that will be
+// retried are not reported, and RouteReady reports the route's failures.
 func worstFault(faults []action.Fault) (worst *action.Fault, count int) {
 	highest := 0
 	for i := range faults {
@@ -164,14 +167,14 @@ func severity(f *action.Fault) int {
 	}
 }
 
-// hasCollision reports whether the name of the update revision is taken. The next pass then uses another
-// hash, as StatefulSet does.
+// hasCollision reports whether the update revision's name is already taken. The next reconciliation then uses a
+// different hash, as the StatefulSet controller does.
 func hasCollision(faults []action.Fault) bool {
 	return slices.ContainsFunc(faults, func(f action.Fault) bool { return isCollision(&f) })
 }
 
-// isCollision reports whether a ControllerRevision could not be created because one with other content has
-// the same hash.
+// isCollision reports whether a ControllerRevision could not be created because another revision with different content
+// has the same hash.
 func isCollision(f *action.Fault) bool {
 	if _, is := f.Action.Object.(*appsv1.ControllerRevision); !is {
 		return false

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/rolloutanalysis"
 )
 
-// holdCondition returns the condition RolloutStalled, or nil unless the update revision or one of its Pods fails requests.
+// holdCondition returns the RolloutStalled condition if the rollout is held because the update revision or one of its
+// Pods fails requests. Otherwise it returns nil.
 func holdCondition(in *Input) *metav1.Condition {
 	reason, evidence := rolloutanalysis.Blame(in.Base.JudgedRevisions, in.Update.Name)
 	if reason == "" {
@@ -17,7 +18,8 @@ func holdCondition(in *Input) *metav1.Condition {
 	return new(condition(workloadv1alpha1.ConditionRolloutStalled, true, reason, "the rollout is held: "+evidence))
 }
 
-// withHold lets the condition Ready name a hold, unless a group is down for a reason that needs a person too.
+// withHold makes the Ready condition report a held rollout, unless a group is down for a reason that also needs a
+// user's action.
 func (r *report) withHold(ready metav1.Condition, found *podproblem.Problem) metav1.Condition {
 	hasLastingProblem := !r.allAvailable() && found != nil && !found.Transient
 	if r.rollout.hold == nil || hasLastingProblem {

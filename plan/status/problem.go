@@ -4,21 +4,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 )
 
-// Problem is why a ServingGroup is not available.
+// Problem explains why a ServingGroup is not available.
 type Problem struct {
-	// Reason is that of the condition Ready.
+	// Reason is the reason to report in the Ready condition.
 	Reason string
-	// Message contains the message of the kubelet or the scheduler.
+	// Message describes the problem, and includes the message from the kubelet or the scheduler if there is one.
 	Message string
-	// Transient: it is a normal step of a start, a rollout or a recovery, and ends without an action.
+	// Transient is true if the problem is a normal step of a startup, rollout or recovery, and ends without a user's
+	// action.
 	Transient bool
 }
 
-// problemCollector passes the typed causes of Problems to the rest of the planner.
+// problemCollector is embedded in Input to pass the structured causes of Problems to the rest of the planner.
 type problemCollector = podproblem.Collector
 
-// Problems returns the first problem of each group that is desired and not available, by the name of the group. The
-// conditions report only one of them. The messages do not describe recoveries that are not due yet.
+// Problems returns the first problem of each group that is desired but not available, keyed by group name. The
+// conditions report only one of these problems. The messages do not describe recoveries that are not due yet.
 func Problems(in Input) map[string]Problem {
 	problems := map[string]Problem{}
 	d := &diagnoser{Input: &in}

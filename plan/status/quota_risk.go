@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// quotaAtRisk returns the condition that warns about a loss of Kueue's quota, or nil.
+// quotaAtRisk returns the QuotaAtRisk condition, which warns that the model may lose its Kueue quota. It returns nil if
+// there is no such risk.
 func (r *report) quotaAtRisk() *metav1.Condition {
 	if _, grantsQuota := r.scheduler().(gang.QuotaScheduler); !grantsQuota {
 		return nil
@@ -28,7 +29,7 @@ func (r *report) quotaAtRisk() *metav1.Condition {
 	switch reason, message := r.evictionRisk(); {
 	case reason == "":
 	case c != nil:
-		// The reason stays, because admission needs it to warn about a change of the rollout strategy.
+		// Keep the reason, because the admission webhook needs it to warn about a change of the rollout strategy.
 		c.Status, c.Message = metav1.ConditionTrue, c.Message+"; "+message
 	default:
 		c = new(condition(kueue.ConditionQuotaAtRisk, true, reason, message))
@@ -36,8 +37,8 @@ func (r *report) quotaAtRisk() *metav1.Condition {
 	return c
 }
 
-// evictionRisk describes the first Workload that Kueue may evict although it has replicas that serve. A running waitForPodsReady timer
-// takes precedence over unused nodes. The reason is "" if there is no such Workload.
+// evictionRisk describes the first Workload that Kueue may evict although it has serving replicas. A running
+// waitForPodsReady timer takes precedence over unused nodes. The reason is "" if there is no such Workload.
 func (r *report) evictionRisk() (reason, message string) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -46,7 +47,7 @@ func (r *report) evictionRisk() (reason, message string) {
 		}
 		for _, w := range r.workloadsOf(g) {
 			isServing := func(r *state.Replica) bool { return r.Available && kueue.API.GangOf(r.Pods[0].Pod) == w.Name }
-			// A deadline means that all Pods have just become Ready, and Kueue has yet to notice.
+			// A readiness deadline means that all Pods have just become Ready, and Kueue has not noticed yet.
 			if timeout := kueue.PendingTimeout(w); timeout != "" && slices.ContainsFunc(g.Replicas, isServing) && kueue.ReadinessDeadline(w, g.pods).IsZero() {
 				return kueue.ReasonPodsReadyTimeout, timeout
 			}
@@ -71,7 +72,8 @@ func isStarted(r *state.Replica) bool {
 	return r.ActivePods > 0 && !kueue.API.AwaitsQuota(r.Pods[0].Pod)
 }
 
-// hasOutdatedLabels reports whether a started replica has another queue or priority than the model. Even a recovery then loses its quota.
+// hasOutdatedLabels reports whether a replica that Kueue has admitted has a different queue or priority than the model.
+// In that case, even a recovery loses the replica's quota.
 func (r *report) hasOutdatedLabels() bool {
 	isOutdated := func(replica *state.Replica) bool {
 		return isStarted(replica) && kueue.ChangedLabel(replica.Pods[0], r.ModelServing) != ""
@@ -79,7 +81,8 @@ func (r *report) hasOutdatedLabels() bool {
 	return slices.ContainsFunc(r.Groups, func(g Group) bool { return (g.Kept || g.Recreating) && slices.ContainsFunc(g.Replicas, isOutdated) })
 }
 
-// rolesNeedingNewQuota returns the roles with a started replica whose successor has to queue.
+// rolesNeedingNewQuota returns the roles with an admitted replica whose successor in the rollout will have to queue for
+// quota.
 func (r *report) rolesNeedingNewQuota() (roles []string) {
 	// The result for a role and a revision is the same in all groups, and building Pods is expensive.
 	keepsQuota := map[[2]string]bool{}
@@ -118,8 +121,8 @@ func (r *report) updateKeepsQuota(replica *state.Replica) bool {
 	})
 }
 
-// lacksRequiredQuota reports whether the spec requires more replicas than a group has quota for. Such a group gives up its quota and
-// queues as a whole once its last replica has stopped.
+// lacksRequiredQuota reports whether the spec requires more replicas than a group has quota for. Such a group releases
+// its quota and queues as a whole once its last replica has stopped.
 func (r *report) lacksRequiredQuota(g *Group) bool {
 	workloads := slices.DeleteFunc(r.workloadsOf(g), func(w *kueue.Workload) bool { return !kueue.API.State(w).Running })
 	if len(workloads) == 0 {
@@ -137,9 +140,9 @@ func (r *report) lacksRequiredQuota(g *Group) bool {
 	return false
 }
 
-// stopsFirst reports whether a rollout stops a replica of a role before its replacement is Ready.
+// stopsFirst reports whether a rollout stops a replica of the named role before its replacement is Ready.
 func (r *report) stopsFirst(name string) bool {
-	// The planner has rejected malformed limits.
+	// The errors can be ignored, because the planner has already rejected malformed limits.
 	spec := &r.ModelServing.Spec
 	limits, _ := rollout.GroupLimits(spec, r.Replicas)
 	for i := range spec.Template.Roles {

@@ -12,30 +12,33 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// rolloutState is how a rollout stands.
+// rolloutState describes a rollout's progress, from which the conditions are computed.
 type rolloutState struct {
-	// updating is true while groups wait for the update revision, or have it and are not available yet.
+	// updating is true while groups are waiting for the update revision, or are on it but not available yet.
 	updating bool
-	// waitsFor names what was scaled to zero and has thereby frozen the rollout, or is "".
+	// waitsFor names what was scaled to zero and thereby stopped the rollout: the ServingGroups or a role's replicas.
+	// It is "" otherwise.
 	waitsFor string
-	// rolling is true if the rollout is in progress and may take steps: it is neither paused nor frozen, and has its weights.
+	// rolling is true if the rollout is in progress and may take steps: it is neither paused nor stopped by scaling to
+	// zero, and its weights are available.
 	rolling bool
 	// resumed is the new status.rolloutResumeTime.
 	resumed *metav1.Time
-	// deadline is when a rolling rollout must have made progress again. It is stalled from then on.
+	// deadline is the time by which an active rollout must make progress again. From then on, it is stalled.
 	deadline time.Time
 	stalled  bool
-	// hold is the condition RolloutStalled, or nil. A held rollout is not rolling.
+	// hold is the RolloutStalled condition if the rollout is held because requests to the new revision fail, and nil
+	// otherwise. If it is set, rolling is false.
 	hold *metav1.Condition
 }
 
-// haltReasons are those of the condition UpdateInProgress during which the progress deadline does not run.
+// haltReasons are the reasons of the UpdateInProgress condition during which the progress deadline does not run.
 var haltReasons = []string{
 	workloadv1alpha1.ReasonScaledToZero, workloadv1alpha1.ReasonRolloutPaused, workloadv1alpha1.ReasonNewRevisionFails,
 	workloadv1alpha1.ReasonNewPodFails, workloadv1alpha1.ReasonWeightsPending, workloadv1alpha1.ReasonWeightsFailed,
 }
 
-// observeRollout returns the state of the rollout. roles are those of the new status.
+// observeRollout returns the state of the rollout. roles are the role statuses in the new status.
 func observeRollout(in *Input, roles []workloadv1alpha1.RoleStatus) rolloutState {
 	if hold := holdCondition(in); hold != nil {
 		return rolloutState{updating: true, hold: hold}
@@ -43,7 +46,7 @@ func observeRollout(in *Input, roles []workloadv1alpha1.RoleStatus) rolloutState
 	return observeProgress(in, roles)
 }
 
-// observeProgress returns the state of a rollout that is not held.
+// observeProgress returns the state of a rollout that is not held because of failing requests.
 func observeProgress(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutState) {
 	was := meta.FindStatusCondition(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress)
 	wasUpdating := was != nil && was.Status == metav1.ConditionTrue
@@ -54,10 +57,10 @@ func observeProgress(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutS
 		}
 	}
 	if in.awaitsWeights() {
-		// The rollout has not begun, so it has no deadline, and scaling cannot freeze it.
+		// The rollout has not begun, so it has no deadline, and scaling to zero cannot stop it.
 		return s
 	}
-	// A rollout does not end only because scaling has removed its old Pods.
+	// A rollout is not finished merely because scaling has removed its old Pods.
 	if wasUpdating {
 		s.waitsFor = frozenBy(in, roles, s.updating, wasFrozen)
 		s.updating = s.updating || s.waitsFor != "" || in.isPausedWithoutOldGroups()
@@ -69,7 +72,8 @@ func observeProgress(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutS
 
 	progress := in.Now
 	if wasUpdating {
-		// A pause is no lack of progress. The condition stays True throughout, so its own time cannot show the new start.
+		// A pause does not count as a lack of progress. The condition stays True throughout the pause, so its
+		// lastTransitionTime cannot show when the rollout resumed.
 		s.resumed = in.ModelServing.Status.RolloutResumeTime.DeepCopy()
 		if slices.Contains(haltReasons, was.Reason) || in.hasNewRevision() {
 			s.resumed = new(metav1.NewTime(in.Now.Truncate(time.Second)))
@@ -81,25 +85,28 @@ func observeProgress(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutS
 	return s
 }
 
-// hasStepsLeft reports whether the rollout is deleting a group, or has yet to replace Pods of it.
+// hasStepsLeft reports whether the rollout is deleting a group, or has yet to replace some of its Pods.
 func (g *Group) hasStepsLeft() bool {
 	isDeletedForUpdate := g.Recreating && !g.Recovering && g.Outdated
 	return isDeletedForUpdate || g.Kept && g.AwaitsUpdate
 }
 
-// isComingBack reports whether a group that may have been replaced is not yet as available as it can be.
+// isComingBack reports whether a group is being recreated, or is up to date but not yet as available as the cluster's
+// capacity allows.
 func (g *Group) isComingBack() bool {
 	isBack := g.Available || g.Settled
 	return g.Recreating || g.Kept && !g.Outdated && !isBack
 }
 
-// isPausedWithoutOldGroups reports whether a pause would give added groups the current revision, although none has it now.
+// isPausedWithoutOldGroups reports whether a rollout is paused and unfinished although no outdated groups are left. A
+// scale-up would then still create groups with the current revision.
 func (in *Input) isPausedWithoutOldGroups() bool {
 	isUnfinished := !in.hasNewRevision() && in.CurrentRevision != in.Update.Name
 	return in.Paused && isUnfinished && in.outdatedGroups() == 0
 }
 
-// frozenBy names what a rollout needs more than zero of in order to go on, or returns "".
+// frozenBy returns what was scaled to zero and must be scaled up before a rollout can continue, such as
+// "ServingGroups". It returns "" if nothing blocks the rollout in that way.
 func frozenBy(in *Input, roles []workloadv1alpha1.RoleStatus, hasOtherWork, wasFrozen bool) string {
 	isSameRollout := !in.hasNewRevision()
 	if isSameRollout && in.Replicas == 0 {
@@ -116,12 +123,12 @@ func frozenBy(in *Input, roles []workloadv1alpha1.RoleStatus, hasOtherWork, wasF
 	return ""
 }
 
-// needsRole reports whether the rollout can do nothing more before a role at zero has replicas again.
+// needsRole reports whether the rollout cannot make progress until a role with zero replicas is scaled up again.
 func needsRole(in *Input, role workloadv1alpha1.RoleStatus, hasOtherWork, wasFrozen bool) bool {
 	isUnproven := role.FallbackRevision != ""
 	switch {
 	case role.CurrentRevision == "":
-		return isUnproven // Whole groups are replaced, and none of them proves anything without the role.
+		return isUnproven // The rollout replaces entire groups, and a group without this role cannot prove that the new revision works.
 	case hasOtherWork:
 		return false
 	case isUnproven:

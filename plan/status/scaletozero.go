@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// setAsleep sets the condition Asleep, after the others.
+// setAsleep sets or removes the Asleep (scaled to zero) condition. It must run after the other conditions are set,
+// because it replaces the message of those with the reason ScaledToZero.
 func (r *report) setAsleep() {
 	if r.Asleep == nil {
 		meta.RemoveStatusCondition(&r.st.Conditions, workloadv1alpha1.ConditionAsleep)
@@ -26,7 +27,8 @@ func (r *report) setAsleep() {
 	}
 }
 
-// sleepEvents reports that the model falls asleep, wakes, fails to start, or begins to wait for its turn.
+// scaleToZeroEvents returns an Event if the model scales to zero, scales up from zero, fails to start, or begins to
+// wait to be swapped in.
 func sleepEvents(in *Input) []action.Event {
 	if in.Asleep == nil {
 		return nil

@@ -12,12 +12,12 @@ func (d *diagnoser) schedulers() schedulers.Set {
 	return schedulers.Of(gang.Support{Scheduler: d.Scheduler})
 }
 
-// scheduler returns the one that the spec names.
+// scheduler returns the gang scheduler that the spec selects.
 func (d *diagnoser) scheduler() gang.Scheduler {
 	return d.schedulers().ForSpec(d.ModelServing)
 }
 
-// gangOf returns the main gang of a group with its scheduler; nil for none.
+// gangOf returns a group's main gang object and its scheduler. Both are nil if the group has no gang.
 func (d *diagnoser) gangOf(g *Group) (gang.Object, gang.Scheduler) {
 	main := d.schedulers().Main(g.Name, g.PodGroup)
 	if main == nil {
@@ -28,14 +28,14 @@ func (d *diagnoser) gangOf(g *Group) (gang.Object, gang.Scheduler) {
 
 func (d *diagnoser) hasGang(g *Group) bool { return d.schedulers().Main(g.Name, g.PodGroup) != nil }
 
-// whyNoGangs returns nil if the groups of the spec have gangs.
+// whyNoGangs returns why the spec's ServingGroups are not gang scheduled, or nil if they are.
 func (d *diagnoser) whyNoGangs() *gang.Refusal {
 	installed := d.schedulers()
 	installed.Scheduler = schedulers.Of(gang.Support{PodGroups: d.GangInstalled}).Scheduler
 	return installed.ForSpec(d.ModelServing).WhyNoGangs(d.ModelServing)
 }
 
-// queueRefuses reports a group that needs nodes while its queue takes no Pods.
+// queueRejects reports a group that needs nodes while its scheduler's queue does not accept Pods.
 func (d *diagnoser) queueRefuses(g *Group) *podproblem.Problem {
 	refusal := d.scheduler().Refusal()
 	if refusal == nil {

@@ -1,11 +1,11 @@
-// Package status computes the status of a ModelServing: counts, conditions and the Events that report
-// their transitions. It makes no decisions, and no decision depends on its messages. It is the home of
-// these rules; the stage internal/report only translates a plan into an Input, and adds what that type cannot carry.
+// Package status computes a ModelServing's status: the counts, the conditions, and the Events that report their
+// transitions. It makes no decisions, and no decision depends on its messages. The status rules live here. The planner
+// stage internal/report only translates a plan into an Input, and adds what that type cannot carry.
 //
-// A condition's message names the first problem, the most specific one first, and repeats the message
-// of the kubelet or the scheduler. It contains no times and nothing else that changes from pass to pass
-// while the cluster does not, so that a steady cluster causes no writes. lastTransitionTime changes
-// only with the status of a condition, and an Event is reported only when a reason is new.
+// A condition's message names the first and most specific problem, and repeats the message from the kubelet or the
+// scheduler. It contains no times, or anything else that changes between reconciliations while the cluster does not, so
+// that a steady cluster causes no writes. lastTransitionTime changes only with a condition's status, and an Event is
+// reported only when a reason is new.
 package status
 
 import (
@@ -26,34 +26,35 @@ type Input struct {
 	Now          time.Time
 	// Base holds the fields of the new status that the planner sets itself, such as removals.
 	Base workloadv1alpha1.ModelServingStatus
-	// Update is the update revision, CurrentRevision the name of the one before it.
+	// Update is the update revision. CurrentRevision is the name of the revision that a rollout starts from.
 	Update          *state.Revision
 	CurrentRevision string
 	CollisionCount  *int32
 
-	// Replicas is the desired number of ServingGroups, without those of a surge.
+	// Replicas is the desired number of ServingGroups, not counting surge groups.
 	Replicas int
 	Groups   []Group
 	Paused   bool
 	// ProgressDeadline is how long a rollout may make no progress before it is reported as stalled.
 	ProgressDeadline time.Duration
-	// CountByLabel: names.LabelCounted marks the Pods by which an autoscaler counts the groups.
+	// CountByLabel is true if names.LabelCounted marks the Pods by which an autoscaler counts the groups.
 	CountByLabel bool
 
-	// GangInstalled: the cluster serves Volcano's PodGroups.
+	// GangInstalled is true if the cluster serves Volcano's PodGroups.
 	GangInstalled bool
 	// Scheduler is the gang scheduler; nil if nothing is known about it.
 	Scheduler gang.Scheduler
-	// Route is the condition RouteReady, nil without a gatewayRef.
+	// Route is the RouteReady condition, or nil if there is no gatewayRef.
 	Route   *metav1.Condition
 	Address string
-	// Coordination is the condition CoordinatedRoleRolloutBlocked, nil without a roleCoordination.
+	// Coordination is the CoordinatedRoleRolloutBlocked condition, or nil if there is no roleCoordination.
 	Coordination *metav1.Condition
-	// HostClaimed is that condition with its lastTransitionTime, nil without a gatewayRef.
+	// HostClaimed is the HostClaimed condition with its lastTransitionTime, or nil if there is no gatewayRef.
 	HostClaimed *metav1.Condition
-	// Asleep is that condition, nil if the model does not scale to zero.
+	// Asleep is the Asleep (scaled to zero) condition, or nil if the model does not scale to zero.
 	Asleep *metav1.Condition
-	// Weights is the condition WeightsReady, nil without spec.weights. WeightsFailed is true if it reports an error.
+	// Weights is the WeightsReady condition, or nil if there is no spec.weights. WeightsFailed is true if that
+	// condition reports an error.
 	Weights       *metav1.Condition
 	WeightsFailed bool
 
@@ -63,40 +64,42 @@ type Input struct {
 // Group is a ServingGroup that is desired or still has objects.
 type Group struct {
 	*state.Group
-	// Kept: the group is desired, and this pass does not delete it.
+	// Kept is true if the group is desired and this plan does not delete it.
 	Kept bool
-	// Recreating: the group is desired, and is deleted to be created again, in this pass or since an
-	// earlier one.
+	// Recreating is true if the group is desired, and this plan or an earlier plan deletes it in order to create it
+	// again.
 	Recreating bool
 	// RevisionName is the name of the group's revision.
 	RevisionName string
-	// Outdated: some Pods are not of the update revision. AwaitsUpdate: the rollout will replace them.
+	// Outdated is true if some Pods are not on the update revision. AwaitsUpdate is true if the rollout will replace
+	// them.
 	Outdated, AwaitsUpdate bool
-	// Updated: the group has Pods, and all of them are of the update revision.
+	// Updated is true if the group has Pods, and all of them are on the update revision.
 	Updated   bool
 	Available bool
-	// Serving: it can answer requests. Settled: it serves, and lacks only role replicas for which there is no room.
+	// Serving is true if the group can serve requests. Settled is true if it is serving, and lacks only role replicas
+	// for which the cluster has no capacity.
 	Serving, Settled bool
 	// DesiredReplicas is the number of role replicas that the group should have.
 	DesiredReplicas int
-	// ToDelete reports whether this pass deletes a role replica.
+	// ToDelete reports whether this plan deletes a role replica.
 	ToDelete func(*state.Replica) bool
-	// Creates is the number of objects that this pass creates.
+	// Creates is the number of objects that this plan creates in the group.
 	Creates int
-	// PendingRecovery is what a recovery waits for, ActiveRecovery what is being recreated. Both are
-	// empty when there is none.
+	// PendingRecovery describes what a recovery is waiting for, and ActiveRecovery describes what is being recreated.
+	// Each is empty if there is no such recovery.
 	PendingRecovery, ActiveRecovery string
-	// LacksWeights is true if the group gets no Pods until the weights are there.
+	// LacksWeights is true if the group's Pods cannot be created until the weights have been downloaded.
 	LacksWeights bool
-	// Recovering: this pass deletes the group to recover it.
+	// Recovering is true if this plan deletes the group in order to recover it.
 	Recovering bool
 }
 
-// Output is the new status, and what follows from it.
+// Output holds the new status, the Events that report its changes, and when to compute it again.
 type Output struct {
 	Status workloadv1alpha1.ModelServingStatus
 	Events []action.Event
-	// RequeueAt is when the status must be computed again without an event; zero for never.
+	// RequeueAt is when the status must be computed again even if no event arrives. It is zero if that is not needed.
 	RequeueAt time.Time
 }
 
@@ -118,7 +121,7 @@ func Report(in Input) Output {
 type report struct {
 	diagnoser
 	rollout rolloutState
-	// download is why the weights of the spec are not there, or nil.
+	// download explains why the spec's weights are not available yet. It is nil if there is no such problem.
 	download *podproblem.Problem
 	old, st  *workloadv1alpha1.ModelServingStatus
 }

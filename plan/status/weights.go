@@ -13,8 +13,9 @@ func (in *Input) awaitsWeights() bool {
 	return in.Weights != nil && in.Weights.Status != metav1.ConditionTrue
 }
 
-// weightsProblem returns why the weights of the spec are not there, or nil. WeightsReady has the exact cause. The other
-// conditions only tell a download that runs from one that has failed, which is what deployment tools need to know.
+// weightsProblem returns why the spec's weights are not available, or nil if they are. The WeightsReady condition has
+// the exact cause. The other conditions only distinguish a running download from a failed one, which is what deployment
+// tools need to know.
 func (in *Input) weightsProblem() *podproblem.Problem {
 	switch {
 	case !in.awaitsWeights():
@@ -33,7 +34,8 @@ func (d *diagnoser) lacksWeights(g *Group) *podproblem.Problem {
 	return d.weightsProblem()
 }
 
-// downloadProgress is podproblem.Downloading for the one Pod whose progress is known.
+// downloadProgress reports a Pod that is downloading weights, as podproblem.Downloading does, and adds the download's
+// progress. It matches only the one Pod whose progress is known.
 func (d *diagnoser) downloadProgress(g *Group) *podproblem.Problem {
 	return eachPod(func(p *state.Pod) *podproblem.Problem {
 		found := podproblem.Downloading(p)

@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
-// arguments returns the arguments of vLLM's OpenAI-compatible server, which is the entrypoint of its images.
-// extraArgs come last because vLLM uses the last of two equal flags.
+// arguments returns the arguments for vLLM's OpenAI-compatible server, which is the entrypoint of vLLM's images.
+// extraArgs come last, because vLLM uses the last value of a repeated flag.
 func arguments(v *aiinfrav1alpha1.VLLMService, end termination, version defaultsVersion) []string {
 	e := v.Spec.EngineArgs
 	args := []string{

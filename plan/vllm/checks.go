@@ -23,9 +23,9 @@ type result struct {
 	status  metav1.ConditionStatus
 	reason  string
 	message string
-	// exists: the VLLMService has the checked object, or will have it after the writes.
+	// exists is true if the VLLMService has the checked object, or will have it after the writes.
 	exists bool
-	// permanent: a user must change something before the condition can be True.
+	// permanent is true if a user must change something before the condition can become True.
 	permanent bool
 }
 
@@ -41,7 +41,8 @@ func failed(reason, message string) result {
 	return result{status: metav1.ConditionFalse, reason: reason, message: message, exists: true, permanent: true}
 }
 
-// nameConflict reports that obj has a name that the VLLMService needs, and is not controlled by it.
+// nameConflict returns the result for an object that has a name that the VLLMService needs, but is not controlled by
+// the VLLMService.
 func nameConflict(s Snapshot, kind string, obj metav1.Object) result {
 	return result{
 		status: metav1.ConditionFalse, reason: v1alpha1.ReasonNameConflict,
@@ -49,7 +50,8 @@ func nameConflict(s Snapshot, kind string, obj metav1.Object) result {
 	}
 }
 
-// checkFaults reports the first failed write of an object of the given kind; false when there is none.
+// checkFaults returns the result for the first failed write of an object of the given kind, and false if there is none
+// to report. exists says whether the object already exists.
 func checkFaults(faults []action.Fault, kind string, exists bool) (result, bool) {
 	for _, f := range faults {
 		if kindOf(f.Action.Object) != kind {
@@ -64,7 +66,7 @@ func checkFaults(faults []action.Fault, kind string, exists bool) (result, bool)
 		case action.Refused:
 			r.permanent = true
 		case action.Transient:
-			if exists { // an update, which is retried
+			if exists { // The write was an update, which will be retried.
 				continue
 			}
 		case action.Overwritten:
@@ -75,15 +77,15 @@ func checkFaults(faults []action.Fault, kind string, exists bool) (result, bool)
 	return result{}, false
 }
 
-// isOverwritten reports whether an update of an object of the given kind was overwritten. Another update
-// would not change it.
+// isOverwritten reports whether an update to an object of the given kind was overwritten. Repeating the update would
+// not change the object.
 func isOverwritten(faults []action.Fault, kind string) bool {
 	return slices.ContainsFunc(faults, func(f action.Fault) bool {
 		return f.Kind == action.Overwritten && kindOf(f.Action.Object) == kind
 	})
 }
 
-// kindOf returns the kind by the Go type: observed objects have an empty kind.
+// kindOf returns an object's kind based on its Go type, because the kind field of observed objects is empty.
 func kindOf(obj action.Object) string {
 	switch o := obj.(type) {
 	case *appsv1.Deployment:
@@ -146,7 +148,7 @@ func checkRollout(d *appsv1.Deployment, desired int32) result {
 			return failed(v1alpha1.ReasonProgressDeadlineExceeded, fmt.Sprintf("the rollout of Deployment %q is not progressing: %s", d.Name, c.Message))
 		}
 	}
-	// The counts come last, because "1 of 1" reads as success, also if that replica never starts.
+	// The counts come last, because "1 of 1" reads as success even if that replica never starts.
 	obstacle := "is not finished"
 	if d.Spec.Paused {
 		obstacle = "is paused: resume it with kubectl rollout resume deployment/" + d.Name
@@ -156,8 +158,8 @@ func checkRollout(d *appsv1.Deployment, desired int32) result {
 		d.Name, obstacle, st.UpdatedReplicas, desired, st.AvailableReplicas, st.Replicas-st.UpdatedReplicas))
 }
 
-// blockingProblem returns the deployment's result if no Pods can be created, and else True: this problem is
-// reported before those of Pods and storage.
+// blockingProblem returns the Deployment's result if it means that no Pods can be created, and a True result otherwise.
+// Such a problem is reported before Pod and storage problems.
 func blockingProblem(deployment result) result {
 	switch deployment.reason {
 	case v1alpha1.ReasonNameConflict, v1alpha1.ReasonCreateFailed, v1alpha1.ReasonReplicaFailure, workloadv1alpha1.ReasonOverwritten:
@@ -166,7 +168,8 @@ func blockingProblem(deployment result) result {
 	return result{status: metav1.ConditionTrue}
 }
 
-// checkService checks the Service, which has no condition of its own: Ready and RouteReady report it.
+// checkService checks the Service. The Service has no condition of its own, so Ready and RouteReady report its
+// problems.
 func checkService(s Snapshot, faults []action.Fault) result {
 	svc := s.Route.Service
 	if svc != nil && !s.Route.Owner.Owns(svc) {
@@ -181,7 +184,8 @@ func checkService(s Snapshot, faults []action.Fault) result {
 	return passed("", "")
 }
 
-// checkAvailable reports how many replicas are Ready and, when some are not, the first problem of the Pods.
+// checkAvailable returns the Available condition's result: how many replicas are Ready and, if some are not, the first
+// problem among the Pods.
 func checkAvailable(s Snapshot, deployment result) result {
 	desired, ready := s.replicas(), int32(0)
 	if s.ownsDeployment() {

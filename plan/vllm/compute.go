@@ -12,15 +12,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Reasons of the actions.
+// These are the values of action.Action.Reason for a VLLMService's writes.
 const (
 	reasonCreate    = "Create"
 	reasonDrift     = "Drift"
 	reasonNotWanted = "NotWanted"
 )
 
-// Compute returns the plan for a VLLMService. There is nothing to do for one that is being deleted: the
-// garbage collector deletes its objects, and its status stays as it is.
+// Compute returns the plan for a VLLMService. The plan is empty for a VLLMService that is being deleted, because the
+// garbage collector deletes its objects and its status stays as it is.
 func Compute(s Snapshot, now time.Time) Plan {
 	if s.VLLMService.DeletionTimestamp != nil {
 		return Plan{Status: *s.VLLMService.Status.DeepCopy()}
@@ -58,7 +58,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 	p.Status = newStatus(s, routed, nil, now)
 	p.Events = conditionEvents(s.VLLMService.Status.Conditions, p.Status.Conditions)
 	if slices.ContainsFunc(p.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonNameConflict }) {
-		// There may be no event of the other object: not all kinds and labels are watched.
+		// A change to the conflicting object may not trigger an event, because not all kinds and labels are watched.
 		p.requeueWithin(conflictRetry)
 	}
 	return p
@@ -69,7 +69,7 @@ func decide(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 	return withAdmission(withLineup(withTurn(withSleep(withWeights(withoutQueue(s), faults, now)))), now)
 }
 
-// adopt returns the writes for the objects that have the labels of the VLLMService and no controller.
+// adopt returns the writes that adopt orphaned objects, which have the VLLMService's labels but no controller.
 func adopt(s Snapshot) []action.Action {
 	all := s.Route.Adoptions()
 	if s.Deployment != nil {
@@ -81,10 +81,10 @@ func adopt(s Snapshot) []action.Action {
 	return all
 }
 
-// conflictRetry is when a name conflict is checked again without an event.
+// conflictRetry is how long to wait before checking a name conflict again if no watch event arrives.
 const conflictRetry = time.Minute
 
-// StatusAfter returns the status and the Events after the plan was carried out for s, and the writes in faults
+// StatusAfter returns the status and the Events after the plan for s was carried out. faults lists the writes that
 // failed.
 func (p Plan) StatusAfter(s Snapshot, faults []action.Fault, now time.Time) (v1alpha1.VLLMServiceStatus, []action.Event) {
 	if len(faults) == 0 || s.VLLMService.DeletionTimestamp != nil {
@@ -95,7 +95,7 @@ func (p Plan) StatusAfter(s Snapshot, faults []action.Fault, now time.Time) (v1a
 	return st, conditionEvents(s.VLLMService.Status.Conditions, st.Conditions)
 }
 
-// requeueWithin asks for another pass after d at the latest. It ignores a time that has already passed.
+// requeueWithin requests another reconciliation after d at the latest. It ignores a duration that is zero or negative.
 func (p *Plan) requeueWithin(d time.Duration) {
 	isEarlier := p.RequeueAfter == 0 || d < p.RequeueAfter
 	if d > 0 && isEarlier {

@@ -17,41 +17,44 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// defaultsVersion selects Gangway's defaults for the Pod template. A Deployment keeps its version until the user
-// changes the template, so that an upgrade restarts no Pod.
+// defaultsVersion selects a version of Gangway's defaults for the Pod template. A Deployment keeps its version until
+// the user changes the template, so that an upgrade does not restart Pods.
 //
-// To add or change a default, add two versions, one of which waits for open requests, and apply the default only from
-// the first on. The template of a released version never changes.
+// To add or change a default, add two versions, of which the second also waits for open requests. Apply the default
+// only from the first of them on. The template of a released version must never change.
 type defaultsVersion int32
 
 const (
-	// defaultsInitial are those of Gangway 0.1.0.
+	// defaultsInitial is the set of defaults in Gangway 0.1.0.
 	defaultsInitial defaultsVersion = iota
-	// defaultsDrain lets open requests finish when a Pod terminates.
+	// defaultsDrain adds a delay that lets open requests finish when a Pod terminates.
 	defaultsDrain
-	// defaultsStart adds shared memory and writable directories, and avoids the deprecated --model.
+	// defaultsStart adds shared memory and writable directories, and avoids the deprecated --model flag.
 	defaultsStart
-	// defaultsExitLog puts the end of the log of a failed container into the status of its Pod.
+	// defaultsExitLog puts the end of a failed container's log into the Pod's status.
 	defaultsExitLog
-	// defaultsOpenRequests delays SIGTERM while vLLM has open requests. Only some models get it; see newestDefaults.
+	// defaultsOpenRequests delays SIGTERM while vLLM has open requests. Only some models get this delay; see
+	// newestDefaults.
 	defaultsOpenRequests
-	// defaultsEngine is defaultsExitLog with the report of cached tokens, and with time for data-parallel ranks to start.
-	// With weights, each node has its own compile caches, and adapters can name the model as the hub does.
+	// defaultsEngine builds on defaultsExitLog. It makes vLLM report cached tokens, and gives data-parallel ranks time
+	// to start. With spec.weights, each node gets its own compile caches, and LoRA adapters can refer to the model by
+	// its Hugging Face Hub name.
 	defaultsEngine
-	// defaultsEngineOpenRequests is defaultsEngine with the delay of defaultsOpenRequests.
+	// defaultsEngineOpenRequests is defaultsEngine plus a delay of SIGTERM while vLLM has open requests.
 	defaultsEngineOpenRequests
-	// defaultsNoShell is defaultsEngine with init containers that need no shell, and with all of the engine's access to the
-	// hub for the download.
+	// defaultsNoShell builds on defaultsEngine. Its init containers do not need a shell, and the download gets all of
+	// the engine's settings for accessing the Hugging Face Hub.
 	defaultsNoShell
-	// defaultsNoShellOpenRequests is defaultsNoShell with the delay of defaultsOpenRequests.
+	// defaultsNoShellOpenRequests is defaultsNoShell plus a delay of SIGTERM while vLLM has open requests.
 	defaultsNoShellOpenRequests
-	// defaultsNoSubPath is defaultsNoShell without subPath mounts of the weights' hostPath, which do not work on Talos.
-	// It also starts faster: the startup probe runs every second, and the caches include bytecode and FlashInfer's kernels.
+	// defaultsNoSubPath builds on defaultsNoShell. It avoids subPath mounts of the weights' hostPath, which do not work
+	// on Talos. It also starts faster: the startup probe runs every second, and the caches include bytecode and
+	// FlashInfer's kernels.
 	defaultsNoSubPath
-	// defaultsNoSubPathOpenRequests is defaultsNoSubPath with the delay of defaultsOpenRequests.
+	// defaultsNoSubPathOpenRequests is defaultsNoSubPath plus a delay of SIGTERM while vLLM has open requests.
 	defaultsNoSubPathOpenRequests
 
-	// latestDefaults is the latest version that all models get.
+	// latestDefaults is the latest version that suits every model, whichever Gateway it uses.
 	latestDefaults = defaultsNoSubPath
 )
 
@@ -59,39 +62,44 @@ func (v defaultsVersion) waitsForOpenRequests() bool {
 	return v == defaultsOpenRequests || v == defaultsEngineOpenRequests || v == defaultsNoShellOpenRequests || v >= defaultsNoSubPathOpenRequests
 }
 
-// includes reports whether a version has all defaults of another one.
+// includes reports whether version v contains all the defaults of version other.
 func (v defaultsVersion) includes(other defaultsVersion) bool {
 	return v >= other && (v.waitsForOpenRequests() || !other.waitsForOpenRequests())
 }
 
-// annotationDefaults repeats the version on the Deployment, because a status can be lost.
+// annotationDefaults records the defaults version on the Deployment as well as in the status, because a status can be
+// lost.
 const annotationDefaults = "gangway.dev/pod-defaults"
 
-// annotationLeftDefaults has the status.podDefaults that an edit has left behind, as VERSION/HASH. If the user takes that edit
-// back, the Deployment returns to the very template that it had, and so its old Pods stay.
+// annotationPreviousDefaults records, as VERSION/HASH, the status.podDefaults from before an edit that moved the
+// Deployment to newer defaults. If the user reverts that edit, the Deployment returns to exactly its previous template,
+// so its old Pods stay.
 const annotationLeftDefaults = "gangway.dev/left-pod-defaults"
 
-// recordLeftDefaults sets that annotation if the Deployment gets a later version than the recorded one.
+// recordPreviousDefaults sets annotationPreviousDefaults if the Deployment gets a later defaults version than the
+// status has recorded.
 func recordLeftDefaults(d *appsv1.Deployment, recorded v1alpha1.PodDefaultsStatus, version defaultsVersion) {
 	if recorded.TemplateHash != "" && version > defaultsVersion(recorded.Version) {
 		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationLeftDefaults, itoa(recorded.Version)+"/"+recorded.TemplateHash)
 	}
 }
 
-// returnsToLeftDefaults reports whether the spec is that of annotationLeftDefaults, and returns its version.
+// returnsToPreviousDefaults reports whether the spec has been reverted to the template that annotationPreviousDefaults
+// records, and returns that template's defaults version.
 func returnsToLeftDefaults(d *appsv1.Deployment, v *v1alpha1.VLLMService) (defaultsVersion, bool) {
 	number, hash, _ := strings.Cut(d.Annotations[annotationLeftDefaults], "/")
 	version, err := strconv.ParseInt(number, 10, 32)
 	return defaultsVersion(version), err == nil && hash == templateHash(v, defaultsVersion(version))
 }
 
-// newestDefaults returns the version for a new template. Another Gateway may send new requests to a terminating Pod, whose wait
-// for them would then never end, so that wait is only for Gangway's own. A model that leaves that Gateway keeps
-// the wait, so that no Pod restarts.
+// newestDefaults returns the defaults version for a new template. The wait for open requests is added only for
+// Gangway's own Gateway. Another Gateway may keep sending requests to a terminating Pod, and the wait would then never
+// end. A model that leaves Gangway's Gateway keeps the wait, so that its Pods do not restart.
 func newestDefaults(s Snapshot) defaultsVersion {
 	isBehindOwnGateway := s.Route.ControllerName == names.GatewayController || podreport.Read(s.Route.HTTPRoute, s.VLLMService.UID) != nil
 	waitsAlready := defaultsVersion(s.VLLMService.Status.PodDefaults.Version).waitsForOpenRequests() || annotatedDefaults(s.Deployment).waitsForOpenRequests()
-	// The objects of one kubectl apply arrive in any order. A needless wait does less harm than a cut stream.
+	// The objects of one kubectl apply arrive in any order, so the Gateway may still appear. An unnecessary wait does
+	// less harm than an interrupted stream.
 	precedesGateway := s.Deployment == nil && s.Route.Installed && s.Route.Ref != nil && s.Route.Gateway == nil
 	if isBehindOwnGateway || precedesGateway || waitsAlready {
 		return defaultsNoSubPathOpenRequests
@@ -99,7 +107,8 @@ func newestDefaults(s Snapshot) defaultsVersion {
 	return latestDefaults
 }
 
-// annotatedDefaults returns the version in the annotation of a Deployment, which can be nil.
+// annotatedDefaults returns the defaults version in a Deployment's annotation. It returns defaultsInitial if d is nil
+// or has no valid annotation.
 func annotatedDefaults(d *appsv1.Deployment) defaultsVersion {
 	if d == nil {
 		return defaultsInitial
@@ -111,12 +120,13 @@ func annotatedDefaults(d *appsv1.Deployment) defaultsVersion {
 	return defaultsVersion(version)
 }
 
-// defaultsFor returns the version for an existing Deployment.
+// defaultsFor returns the defaults version to use for an existing Deployment. The Deployment keeps its version unless
+// the user has edited the template.
 func defaultsFor(s Snapshot) defaultsVersion {
 	v, d, newest := s.VLLMService, s.Deployment, newestDefaults(s)
 	recorded := v.Status.PodDefaults
 	version := min(defaultsVersion(recorded.Version), newest)
-	// Later versions can have the same template, and an upgrade by itself should not change the record.
+	// Later versions can produce the same template, and an upgrade alone should not change the recorded version.
 	if version > defaultsInitial && hasTemplate(d, v, version) {
 		return version
 	}
@@ -131,7 +141,7 @@ func defaultsFor(s Snapshot) defaultsVersion {
 	if left, returns := returnsToLeftDefaults(d, v); returns {
 		return left
 	}
-	// The template differs because of the user, an admission policy or another client. Only the user changes
+	// The template differs because of the user, an admission policy or another client. Only an edit by the user changes
 	// the hash.
 	if recorded.TemplateHash != "" && recorded.TemplateHash != templateHash(v, version) {
 		if reverted, isRevert := revertedDefaults(s); isRevert {
@@ -155,20 +165,21 @@ func templateHash(v *v1alpha1.VLLMService, version defaultsVersion) string {
 	}
 	data, err := json.Marshal(parts)
 	if err != nil {
-		panic(err) // All values were decoded from JSON.
+		panic(err) // Encoding cannot fail, because all values were decoded from JSON.
 	}
 	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:8])
 }
 
-// podDefaultsStatus returns what defaultsFor needs in the next pass.
+// podDefaultsStatus returns the new status.podDefaults, which defaultsFor needs in the next reconciliation.
 func podDefaultsStatus(s Snapshot) v1alpha1.PodDefaultsStatus {
 	if !s.ownsDeployment() {
-		// An old Deployment may still appear: from a backup, or when it gets its label or owner back.
+		// Keep the record, because an old Deployment may still appear: from a backup, or when it gets its label or
+		// owner back.
 		return s.VLLMService.Status.PodDefaults
 	}
 	if s.awaitsWeights() {
-		return s.VLLMService.Status.PodDefaults // The template is still that of an earlier spec.
+		return s.VLLMService.Status.PodDefaults // The template still belongs to an earlier spec.
 	}
 	version := defaultsFor(s)
 	status := v1alpha1.PodDefaultsStatus{Version: int32(version), TemplateHash: templateHashForQueue(s, version)}

@@ -27,10 +27,12 @@ import (
 // containerName is the name of the container that runs vLLM.
 const containerName = "vllm"
 
-// annotationPodAnnotations has the keys of spec.podAnnotations, so that they can be removed later.
+// annotationPodAnnotations lists the keys of spec.podAnnotations on the Deployment, so that they can be removed from
+// the Pod template later.
 const annotationPodAnnotations = "gangway.dev/pod-annotations"
 
-// Deployment returns the desired Deployment, without the weights and the defaults that depend on the Gateway.
+// Deployment returns the desired Deployment, without the mounts for spec.weights and without the defaults that depend
+// on the Gateway.
 func Deployment(v *aiinfrav1alpha1.VLLMService) *appsv1.Deployment {
 	return newDeployment(v, latestDefaults)
 }
@@ -54,11 +56,12 @@ func newDeployment(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *app
 	return d
 }
 
-// deploymentUpdate returns the owned Deployment with the desired fields, and whether that changes it.
+// deploymentUpdate returns a copy of the owned Deployment with the desired fields, and whether the copy differs from
+// the stored Deployment.
 func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 	updated = s.Deployment.DeepCopy()
 	if s.awaitsWeights() {
-		// The rest of the spec may only suit the new weights, so the Deployment scales with the template that it has.
+		// The rest of the spec may work only with the new weights, so the Deployment scales with its existing template.
 		updated.Spec.Replicas = new(s.replicas())
 		updated.Spec.Strategy = strategy(s.VLLMService.Spec.Strategy)
 	} else {
@@ -77,8 +80,8 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 	return updated, !equality.Semantic.DeepEqual(s.storedDeployment(), updated)
 }
 
-// setDeployment sets every field but those of other clients: the status, spec.paused and their annotations of
-// the Pod template.
+// setDeployment sets all of a Deployment's fields except those that belong to other clients: the status, spec.paused,
+// and their annotations on the Pod template.
 func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, version defaultsVersion) {
 	in := route.ForVLLMService(v)
 	in.Owner.SetMetadata(d, in.Labels, in.UserLabels)
@@ -103,8 +106,8 @@ func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, version
 	}
 }
 
-// podAnnotations returns the annotations of the Pod template: spec.podAnnotations, and what other clients have added,
-// such as kubectl rollout restart.
+// podAnnotations returns the Pod template's annotations: spec.podAnnotations, plus those that other clients have added,
+// for example with kubectl rollout restart.
 func podAnnotations(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService) map[string]string {
 	annotations := maps.Clone(d.Spec.Template.Annotations)
 	if annotations == nil {

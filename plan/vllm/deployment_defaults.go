@@ -12,12 +12,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 )
 
-// This file sets the defaults of the API server in the fields that users set (Kubernetes,
-// pkg/apis/core/v1/defaults.go and pkg/apis/apps/v1/defaults.go). Without them each pass would find a
-// difference and update the Deployment.
+// This file applies the API server's defaults to the fields that users set (see pkg/apis/core/v1/defaults.go and
+// pkg/apis/apps/v1/defaults.go in Kubernetes). Without these defaults, every reconciliation would find a difference and
+// update the Deployment.
 
-// equalPods compares two specs. Volumes and init containers have too many defaults to set, so these are ignored.
-// So are the resources of Gangway's init containers, which the writer has fitted to the namespace.
+// equalPods reports whether two Pod specs are equivalent. It ignores defaulted values in volumes and init containers,
+// which have too many defaults to set. It also ignores the download script, and the resources of Gangway's init
+// containers, which are adjusted to the namespace when the Deployment is written.
 func equalPods(a, b corev1.PodSpec) bool {
 	a, b = initcontainer.WithoutScript(a), initcontainer.WithoutScript(b)
 	for _, s := range []*corev1.PodSpec{&a, &b} {
@@ -54,7 +55,7 @@ func defaultEnv(env []corev1.EnvVar) []corev1.EnvVar {
 	return env
 }
 
-// defaultResources rounds quantities up to thousandths.
+// defaultResources rounds resource quantities up to thousandths, as the API server does.
 func defaultResources(r corev1.ResourceRequirements) corev1.ResourceRequirements {
 	for _, list := range []corev1.ResourceList{r.Requests, r.Limits} {
 		for name, quantity := range list {
@@ -65,8 +66,8 @@ func defaultResources(r corev1.ResourceRequirements) corev1.ResourceRequirements
 	return r
 }
 
-// strategy returns s with its defaults. maxSurge is 0 by default because a surge Pod does not fit on a full GPU
-// node, and 1 when maxUnavailable is 0.
+// strategy returns s with its defaults applied. maxSurge defaults to 0, because a surge Pod does not fit on a full GPU
+// node. If maxUnavailable is 0, maxSurge defaults to 1.
 func strategy(s *appsv1.DeploymentStrategy) appsv1.DeploymentStrategy {
 	if s == nil {
 		s = &appsv1.DeploymentStrategy{}

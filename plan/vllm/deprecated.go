@@ -12,7 +12,7 @@ import (
 // Deprecated: Read it from the Deployment.
 const ContainerName = containerName
 
-// Settle was renamed.
+// Settle is the former name of StatusAfter.
 //
 // Deprecated: Use [Plan.StatusAfter].
 func (p Plan) Settle(s Snapshot, faults []action.Fault, now time.Time) (v1alpha1.VLLMServiceStatus, []action.Event) {

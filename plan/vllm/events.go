@@ -16,14 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// conditionEvents reports every condition with a new status or reason. A problem that several conditions share is
-// reported once, by the first of them. So Ready has an Event when it becomes True, and for a problem that has no
-// condition of its own, such as one of the Service.
+// conditionEvents returns an Event for each condition with a new status or reason, except for routine changes. A
+// problem that several conditions share is reported once, by the first of them. Ready therefore gets an Event when it
+// becomes True, and for a problem that has no condition of its own, such as a problem with the Service.
 func conditionEvents(before, after []metav1.Condition) []action.Event {
 	var events []action.Event
 	described := map[string]bool{}
 	for _, c := range after {
-		// HostClaimed only repeats the spec, and each deletion for EnginesHung has an Event of its own.
+		// HostClaimed only repeats the spec, and each deletion of a hung engine has its own Event.
 		if c.Type == route.ConditionHostClaimed || c.Type == workloadv1alpha1.ConditionEnginesHung {
 			continue
 		}
@@ -42,7 +42,8 @@ func hasChanged(c metav1.Condition, before []metav1.Condition) bool {
 	return old == nil || old.Status != c.Status || old.Reason != c.Reason
 }
 
-// isRoutine is true for the normal changes of the replicas, which the Deployment reports itself.
+// isRoutine reports whether a condition only reflects a normal change in the replicas, which needs no Event because the
+// Deployment reports it.
 func isRoutine(c metav1.Condition) bool {
 	if c.Type == podreport.ConditionScaleDownPending || c.Type == kueue.ConditionQuotaAtRisk {
 		return true
@@ -53,7 +54,7 @@ func isRoutine(c metav1.Condition) bool {
 	return c.Type == v1alpha1.ConditionAvailable && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonReplicasNotReady)
 }
 
-// eventType returns Warning for conditions that need an action by a user.
+// eventType returns Warning for a condition that needs a user's action, and Normal otherwise.
 func eventType(c metav1.Condition) string {
 	if c.Type == gatewayconditions.ModelGuardsDiffer || c.Reason == swapstate.ReasonFailedToStart {
 		return corev1.EventTypeWarning

@@ -17,19 +17,22 @@ import (
 
 const (
 	reasonHung = "Hung"
-	// scheduleTime is how long a replacement may wait for the node of its predecessor.
+	// scheduleTime is how long a Pod that is unschedulable or draining delays the deletion of the next hung Pod. It
+	// gives a replacement time to get its predecessor's node.
 	scheduleTime = time.Minute
-	// hungGraceSeconds is short because the requests of a hung engine never end.
+	// hungGraceSeconds is the grace period for deleting a hung Pod. It is short, because a hung engine's requests never
+	// finish.
 	hungGraceSeconds = 1
 )
 
-// hangs are the Pods whose engines hang. They are deleted one at a time, so that a wrong report cannot stop
+// hangs describes the Pods whose engines are hung. They are deleted one at a time, so that a wrong report cannot stop
 // the whole model.
 type hangs struct {
 	pods []*corev1.Pod
-	// awaited is a Pod that starts or stops, and so holds up the next deletion; "" for none.
+	// awaited names a Pod that is starting or stopping, and therefore delays the next deletion. It is "" if there is
+	// none.
 	awaited string
-	// until is when the report of the Gateway expires; zero if there is none.
+	// until is when the Gateway's report expires, or zero if there is no report.
 	until time.Time
 }
 
@@ -46,9 +49,10 @@ func findHangs(s Snapshot, now time.Time) hangs {
 	return h
 }
 
-// holdsUntil returns until when a Pod that starts or stops delays the next deletion. An unschedulable Pod does so only
-// briefly: autoscalers add Pods when an engine hangs, and the new Pod may be waiting for the GPUs of that very engine.
-// So does a Pod that drains, since a long answer can keep it for many minutes.
+// delaysDeletionUntil returns the time until which a starting or stopping Pod delays the deletion of the next hung Pod.
+// An unschedulable Pod delays it only briefly, because autoscalers add Pods when an engine hangs, and the new Pod may
+// be waiting for that engine's GPUs. A draining Pod also delays it only briefly, because a long response can keep that
+// Pod running for many minutes.
 func holdsUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
 	graceSeconds := ptr.Deref(pod.DeletionGracePeriodSeconds, 0)
 	switch scheduled := (&state.Pod{Pod: pod}).Condition(corev1.PodScheduled); {
@@ -76,7 +80,7 @@ func (h hangs) actions() []action.Action {
 	}}}
 }
 
-// describe sets the condition EnginesHung if any engine hangs.
+// describe sets the EnginesHung condition if any engine is hung.
 func (h hangs) describe(all *conditions) {
 	if len(h.pods) == 0 {
 		return

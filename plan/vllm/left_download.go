@@ -12,22 +12,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// A Deployment keeps the download's script of an earlier release until the user edits its Pods. This release cannot write that
-// script, so an annotation saves it. Otherwise an edit that is taken back would lead to a third template, and each Pod would
-// download the weights again.
+// A Deployment keeps an earlier release's download script until the user edits its Pod template. This release cannot
+// generate that script, so an annotation saves it. Otherwise, reverting the edit would produce a third template, and
+// every Pod would download the weights again.
 
 const (
-	// annotationLeftPod has, in JSON, the spec of the Pods with the earlier script.
+	// annotationPreviousPod holds, as JSON, the Pod spec that had the earlier release's download script.
 	annotationLeftPod = "gangway.dev/left-pod"
-	// annotationLeftDownload is written by Gangway 0.6.0. It has only the command, for the template of annotationLeftDefaults.
+	// annotationPreviousDownload is the older form of annotationPreviousPod, written by Gangway 0.6.0. It holds only
+	// the download command of the template that annotationPreviousDefaults records.
 	annotationLeftDownload = "gangway.dev/left-download"
 )
 
-// carryLeftDownload saves the earlier script when a Deployment leaves it, and puts it back when the Deployment returns.
+// preservePreviousDownload saves an earlier release's download script when an edit removes it from the Deployment, and
+// restores the script when the edit is reverted.
 func carryLeftDownload(updated *appsv1.Deployment, s Snapshot) {
 	before := s.Deployment
 	if equality.Semantic.DeepEqual(before.Spec, updated.Spec) {
-		return // A write only for an annotation would make the model look outdated for a moment.
+		return // A write that only changes an annotation would make the model look outdated for a moment.
 	}
 	from, to := &before.Spec.Template.Spec, &updated.Spec.Template.Spec
 	command := leftCommand(to, s)
@@ -40,12 +42,13 @@ func carryLeftDownload(updated *appsv1.Deployment, s Snapshot) {
 	case command != nil:
 		initcontainer.Of(to).Command = command
 	case hasEarlierScript(from) && !hasEarlierScript(to):
-		left, _ := json.Marshal(from) // API types always have a JSON form.
+		left, _ := json.Marshal(from) // Encoding an API type cannot fail.
 		metav1.SetMetaDataAnnotation(&updated.ObjectMeta, annotationLeftPod, string(left))
 	}
 }
 
-// leftCommand returns the saved command of the download if the Deployment returns to the Pods that had it, and otherwise nil.
+// previousCommand returns the saved download command if the Deployment is returning to the Pod spec that used it, and
+// nil otherwise.
 func leftCommand(to *corev1.PodSpec, s Snapshot) (command []string) {
 	if initcontainer.Of(to) == nil {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// ServiceMonitorKind returns the kind ServiceMonitor of the Prometheus operator.
+// ServiceMonitorKind returns the group, version and kind of the Prometheus operator's ServiceMonitor.
 func ServiceMonitorKind() schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: "monitoring.coreos.com", Version: "v1", Kind: "ServiceMonitor"}
 }
@@ -44,8 +44,8 @@ func serviceMonitorUpdate(v *aiinfrav1alpha1.VLLMService, current *unstructured.
 	return updated, !equality.Semantic.DeepEqual(current.Object, updated.Object)
 }
 
-// setServiceMonitor sets Gangway's fields. It keeps other fields of spec and of the endpoint: they may be
-// defaults of the operator's CRD, which depend on its release.
+// setServiceMonitor sets the fields that Gangway manages. It keeps the other fields of the spec and of the endpoint,
+// because they may be defaults from the operator's CRD, which vary by release.
 func setServiceMonitor(m *unstructured.Unstructured, v *aiinfrav1alpha1.VLLMService) {
 	in := route.ForVLLMService(v)
 	userLabels := map[string]string{}

@@ -18,15 +18,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// During a rollout, old Pods can have another name and another port than the spec. They get requests until they are drained.
+// During a rollout, old Pods can serve a different model name, on a different port, than the spec says. They receive
+// requests until they are drained.
 
-// withLineup tells the route which names the Pods know. Each Pod counts as one of an earlier revision, because it does not show
-// whether its Deployment is about to replace it.
+// withServedRevisions tells the route which model names the Pods serve. Every Pod is counted as belonging to an earlier
+// revision, because a Pod does not show whether its Deployment is about to replace it.
 func withLineup(s Snapshot) Snapshot {
 	if len(s.models()) == 0 {
 		return s
 	}
-	// Until the rollout ends, an old Pod that is down or has ended stands for the successor that its ReplicaSet creates.
+	// Until the rollout ends, an old Pod that is down or has terminated still counts, because its ReplicaSet will
+	// create a successor with the same template.
 	isRolledOut := s.ownsDeployment() && hasRecovered(s)
 	var replicas []modelnames.Replica[*corev1.PodSpec]
 	templates := map[string]*corev1.PodSpec{}
@@ -51,7 +53,8 @@ func (s Snapshot) models() []string {
 
 func namesOf(pod *corev1.PodSpec) engine.Names { return engine.Read(pod).NamesAt(portOfPod(pod)) }
 
-// checkNames fails if the engine refuses a name of gatewayRef.models. It has no condition of its own: Ready reports it.
+// checkNames fails if the engine rejects one of the names in gatewayRef.models. This check has no condition of its own,
+// so Ready reports it.
 func checkNames(s Snapshot) result {
 	if refusal := modelnames.ServedRevisionsIn(&s.Route).FindRefused(s.models()...); refusal != "" {
 		return pending(v1alpha1.ReasonNameNotServed, refusal)
@@ -59,15 +62,15 @@ func checkNames(s Snapshot) result {
 	return passed("", "")
 }
 
-// livePods returns the Pods that have not ended.
+// livePods returns the Pods that are not in phase Failed or Succeeded.
 func (s Snapshot) livePods() []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(s.Pods), func(p *corev1.Pod) bool {
 		return p.Status.Phase == corev1.PodFailed || p.Status.Phase == corev1.PodSucceeded
 	})
 }
 
-// serviceActions is route.ServiceActions, except that the Service calls its target port by name while a Pod has another
-// port than the Service. Kubernetes then looks the number up in each Pod.
+// serviceActions returns the Service's writes, like route.ServiceActions. While some Pod listens on a different port
+// than the Service, it sets the target port by name, so that Kubernetes looks up the number in each Pod.
 func serviceActions(s Snapshot) []action.Action {
 	actions, current := route.ServiceActions(s.Route), s.Route.Service
 	hasOtherPort := func(p *corev1.Pod) bool {
@@ -91,7 +94,7 @@ func serviceActions(s Snapshot) []action.Action {
 	return actions
 }
 
-// portOfPod returns the port on which a Pod serves; 0 if another client has removed it.
+// portOfPod returns the port on which a Pod serves requests, or 0 if another client has removed that port.
 func portOfPod(pod *corev1.PodSpec) int32 {
 	for i := range pod.Containers {
 		if c := &pod.Containers[i]; c.Name == containerName && len(c.Ports) > 0 {

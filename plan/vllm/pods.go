@@ -19,25 +19,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// This file removes the Pods that a Deployment leaves behind. It replaces a Pod that a node has rejected or evicted, but
-// never deletes it, and a node with a broken GPU rejects several Pods in a second. A Pod on a lost node stays Terminating,
-// keeps its volumes, and blocks a rollout with the strategy Recreate.
+// This file removes the Pods that a Deployment leaves behind. A Deployment replaces a Pod that a node has rejected or
+// evicted, but never deletes it, and a node with a broken GPU can reject several Pods per second. A Pod on a lost node
+// stays Terminating, keeps its volumes, and blocks a rollout with the Recreate strategy.
 
 const (
 	reasonFinished = "Finished"
 	reasonStuck    = "StuckTerminating"
-	// nodeCheck is how often the node of a terminating Pod is checked. Changes of nodes start no pass for a VLLMService.
+	// nodeCheck is how often a terminating Pod's node is checked. Polling is needed because node changes do not trigger
+	// the reconciliation of a VLLMService.
 	nodeCheck = 30 * time.Second
 )
 
-// ownsPod reports whether a Pod belongs to the Deployment of the VLLMService. Its label alone does not prove that.
+// ownsPod reports whether a Pod belongs to the VLLMService's Deployment. The Pod's label alone does not prove that.
 func (s Snapshot) ownsPod(pod *corev1.Pod) bool {
 	return s.ownsDeployment() && podstate.IsOfDeployment(pod, s.Deployment.Name)
 }
 
 func isFinished(pod *corev1.Pod) bool { return (&state.Pod{Pod: pod}).IsFinished() }
 
-// currentPods returns the Pods that run, or that still can.
+// currentPods returns the Pods that are running or can still run, which excludes those in phase Failed or Succeeded.
 func currentPods(s Snapshot) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(s.Pods), isFinished)
 }
@@ -56,7 +57,8 @@ func finishedPods(s Snapshot) []*corev1.Pod {
 	return finished
 }
 
-// diagnosePods explains why replicas are missing. A finished Pod is the answer only until its replacement exists.
+// diagnosePods explains why replicas are not Ready. It reports a finished Pod only if the other Pods show no problem,
+// as before its replacement exists.
 func diagnosePods(s Snapshot) (reason, message string, transient bool) {
 	reason, message, transient = diagnoseCurrentPods(s)
 	if finished := finishedPods(s); reason == "" && len(finished) > 0 {
@@ -65,18 +67,20 @@ func diagnosePods(s Snapshot) (reason, message string, transient bool) {
 	return reason, message, transient
 }
 
-// contextTooLong is a part of the error with which vLLM exits if --max-model-len is more than the model has.
+// contextTooLong is part of the error with which vLLM exits if --max-model-len exceeds the model's context window.
 const contextTooLong = "is greater than the derived max_model_len"
 
-// diagnoseCurrentPods names the field behind an error of vLLM that users do not expect, because a default causes it. Most
-// models for embeddings have a shorter context. The advice comes first, because that of vLLM gives wrong answers.
+// diagnoseCurrentPods returns the first problem among the Pods that have not finished. If vLLM exits because the
+// context window is too long, it names the field to change. Users do not expect that error, because a default causes
+// it: most embedding models have a shorter context window. Gangway's advice comes first, because following vLLM's
+// advice leads to wrong responses.
 func diagnoseCurrentPods(s Snapshot) (reason, message string, transient bool) {
 	pods := currentPods(s)
 	if why := s.admission.why; why != nil {
 		return why.Reason, why.Message, false
 	}
 	if s.admission.hasGated {
-		pods = slices.DeleteFunc(pods, kueue.IsGated) // Kueue is about to admit them, or to give a reason.
+		pods = slices.DeleteFunc(pods, kueue.IsGated) // Kueue is about to admit these Pods, or to report why it cannot.
 	}
 	reason, message, transient = status.DiagnosePods(pods)
 	args := &s.VLLMService.Spec.EngineArgs
@@ -88,8 +92,8 @@ func diagnoseCurrentPods(s Snapshot) (reason, message string, transient bool) {
 	return reason, message, transient
 }
 
-// deleteFinishedPods deletes the finished Pods of the Deployment. The newest one stays until all replicas are available,
-// so that people can read its status and its log.
+// deleteFinishedPods returns the deletions of the Deployment's finished Pods. The newest finished Pod stays until all
+// replicas are available, so that users can read its status and its log.
 func deleteFinishedPods(s Snapshot) []action.Action {
 	finished := slices.DeleteFunc(finishedPods(s), func(pod *corev1.Pod) bool { return !s.ownsPod(pod) })
 	if len(finished) > 0 && !hasRecovered(s) {
@@ -106,8 +110,8 @@ func deleteFinishedPods(s Snapshot) []action.Action {
 	return deletions
 }
 
-// hasRecovered reports whether all replicas are Ready. It counts Pods, because the status of the Deployment still has the
-// old number just after a failure.
+// hasRecovered reports whether all replicas are updated and Ready. It counts the Pods too, because the Deployment's
+// status still has the old count just after a failure.
 func hasRecovered(s Snapshot) bool {
 	ready := int32(0)
 	for _, pod := range currentPods(s) {
@@ -118,8 +122,8 @@ func hasRecovered(s Snapshot) bool {
 	return ready >= s.replicas() && isRolledOut(s.Deployment, s.replicas())
 }
 
-// forceDeleteLostPods force deletes the terminating Pods of lost nodes, by the same rule as for a ModelServing. recheck is
-// when to look at the other terminating Pods again; 0 if there are none.
+// forceDeleteLostPods returns force deletions for the terminating Pods on lost nodes, using the same rule as for a
+// ModelServing. recheck is how long to wait before checking the other terminating Pods again, or 0 if there are none.
 func forceDeleteLostPods(s Snapshot, now time.Time) (deletions []action.Action, recheck time.Duration) {
 	if s.Nodes == nil {
 		return nil, 0

@@ -20,7 +20,8 @@ func startupProbe(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *core
 		return nil
 	}
 	own, period := ptr.Deref(p, aiinfrav1alpha1.Probe{}), engine.ProbePeriodSeconds
-	// With a shorter period, the user's failureThreshold would allow less time.
+	// A user's own failureThreshold keeps the longer period, because a shorter period would allow less time for
+	// startup.
 	if version >= defaultsNoSubPath && own.FailureThreshold == nil {
 		period = engine.StartupPeriodSeconds
 	}
@@ -36,9 +37,9 @@ func readinessProbe(v *aiinfrav1alpha1.VLLMService) *corev1.Probe {
 	return probe(v.Spec.ReadinessProbe, 0, engine.ProbeFailureThreshold)
 }
 
-// livenessProbe returns the liveness probe, which is disabled by default. The kubelet starts it after the
-// startup probe has succeeded. Without a startup probe it starts after the startup budget, because it would
-// otherwise restart the container while the model loads.
+// livenessProbe returns the liveness probe, which is disabled by default. The kubelet starts it after the startup probe
+// has succeeded. Without a startup probe, it is delayed by the time allowed for startup, because it would otherwise
+// restart the container while the model loads.
 func livenessProbe(v *aiinfrav1alpha1.VLLMService) *corev1.Probe {
 	if !enabled(v.Spec.LivenessProbe, false) {
 		return nil
@@ -69,11 +70,11 @@ func probe(p *aiinfrav1alpha1.Probe, initialDelay, failureThreshold int32) *core
 	return out
 }
 
-// progressDeadlineSeconds returns how long a rollout of the Deployment may make no progress: the startup budget
-// and ten minutes for scheduling and pulling the image.
+// progressDeadlineSeconds returns how long the Deployment's rollout may go without progress: the time allowed for
+// startup, plus ten minutes for scheduling and pulling the image.
 func progressDeadlineSeconds(v *aiinfrav1alpha1.VLLMService) int32 {
 	const beforeStart = 10 * 60
-	p := startupProbe(v, latestDefaults) // All versions allow the same time.
+	p := startupProbe(v, latestDefaults) // All defaults versions allow the same startup time.
 	if p == nil {
 		return engine.StartupSeconds + beforeStart
 	}

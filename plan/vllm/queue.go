@@ -20,7 +20,8 @@ import (
 //
 // The rest of the planner sees the Deployment without Kueue's metadata (withoutQueue), and setQueue adds it to the result.
 
-// withoutQueue moves a Deployment that has Kueue's metadata to s.submitted, and leaves a copy without it.
+// withoutQueue replaces s.Deployment with a copy without Kueue's metadata, if it has any, and keeps the original in
+// s.submitted.
 func withoutQueue(s Snapshot) Snapshot {
 	if !s.ownsDeployment() {
 		return s
@@ -32,8 +33,8 @@ func withoutQueue(s Snapshot) Snapshot {
 	return s
 }
 
-// isSubmitted reports whether a template has Kueue's metadata. A gated template keeps its gate after Kueue is disabled, because that
-// must not restart Pods either.
+// isSubmitted reports whether a Pod template has Kueue's metadata. A gated template keeps its gate after Kueue is
+// disabled, because disabling Kueue must not restart Pods either.
 func isSubmitted(t *corev1.PodTemplateSpec, s Snapshot) bool {
 	return kueue.HasGate(&t.Spec) || s.Kueue.Enabled && kueue.IsRewritten(t)
 }
@@ -42,10 +43,10 @@ func withdraw(t *corev1.PodTemplateSpec, s Snapshot) {
 	kueue.Withdraw(t, &metav1.ObjectMeta{Labels: s.VLLMService.Spec.Labels, Annotations: s.VLLMService.Spec.PodAnnotations})
 }
 
-// storedDeployment returns the Deployment as the cluster has it.
+// storedDeployment returns the Deployment as it is stored in the cluster, including Kueue's metadata.
 func (s Snapshot) storedDeployment() *appsv1.Deployment { return cmp.Or(s.submitted, s.Deployment) }
 
-// wantedQueue returns the queue to which Gangway submits new templates, or "".
+// wantedQueue returns the Kueue queue to which Gangway submits new templates, or "" if there is none.
 func (s Snapshot) wantedQueue() string {
 	if !s.Kueue.Enabled {
 		return ""
@@ -59,21 +60,21 @@ func (s Snapshot) wantedPriorityClass() string {
 	return class
 }
 
-// submit adds the wanted queue to a Deployment that has none of Kueue's metadata in its template.
+// submit adds the wanted Kueue queue to a Deployment whose template does not have Kueue's metadata yet.
 func submit(d *appsv1.Deployment, s Snapshot) {
 	queue := s.wantedQueue()
 	if queue == "" {
 		return
 	}
 	kueue.Submit(&d.Spec.Template.ObjectMeta, &d.Spec.Template.Spec, queue, s.wantedPriorityClass())
-	// Kueue would move a Deployment without its own queue label to the default queue. In other namespaces, Gangway avoids that label,
-	// because Kueue never allows it to be removed.
+	// In a namespace with a default queue, Kueue would move a Deployment without its own queue label to that queue. In
+	// other namespaces, Gangway avoids the label, because Kueue never allows it to be removed.
 	if s.Kueue.HasDefaultQueue || kueue.QueueOf(d) != "" {
 		metav1.SetMetaDataLabel(&d.ObjectMeta, kueue.LabelQueue, queue)
 	}
 }
 
-// setQueue completes the update of a Deployment with either its present queue or the wanted one.
+// setQueue adds Kueue's metadata to an updated Deployment, for either its present queue or the wanted queue.
 func setQueue(updated *appsv1.Deployment, s Snapshot) {
 	if own := kueue.QueueOf(s.Deployment); own != "" && s.wantedQueue() != "" {
 		// The label may have come from spec.labels, and Kueue would reject its removal.
@@ -92,7 +93,8 @@ func setQueue(updated *appsv1.Deployment, s Snapshot) {
 	}
 }
 
-// isQueueOutdated reports whether a new Deployment would be submitted differently from the existing one.
+// isQueueOutdated reports whether a new Deployment could be submitted to Kueue differently from the existing
+// Deployment. It is always true for a model with a queue in a namespace that has a default queue.
 func isQueueOutdated(s Snapshot) bool {
 	template := &s.storedDeployment().Spec.Template
 	if s.wantedQueue() == "" {
@@ -125,8 +127,9 @@ func areAllPodsGated(s Snapshot) bool {
 	return len(pods) > 0 && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !kueue.IsGated(pod) })
 }
 
-// hasUnappliedEdit reports whether the user has changed the Pod template, and the Deployment does not have that change yet. It
-// needs the recorded hash, because an admission policy can make the two templates differ permanently.
+// hasUnappliedEdit reports whether the user has changed the Pod template, and the Deployment does not have that change
+// yet. It relies on the hash in the status, because an admission policy can make the desired and stored templates
+// differ permanently.
 func hasUnappliedEdit(s Snapshot) bool {
 	v, recorded := s.VLLMService, s.VLLMService.Status.PodDefaults
 	if s.awaitsWeights() || recorded.TemplateHash == "" || recorded.TemplateHash == templateHash(v, defaultsVersion(recorded.Version)) {
@@ -137,8 +140,8 @@ func hasUnappliedEdit(s Snapshot) bool {
 	return !equality.Semantic.DeepEqual(edited.Spec.Template, s.Deployment.Spec.Template)
 }
 
-// templateHashForQueue returns the hash that hasUnappliedEdit needs in the next pass, or "" if Kueue is not in use. It keeps the old
-// hash while an edit is being written with a new queue, because that write can fail.
+// templateHashForQueue returns the hash that hasUnappliedEdit needs in the next reconciliation, or "" if Kueue is not
+// in use. It keeps the old hash while an edit is being written with a new queue, because that write can fail.
 func templateHashForQueue(s Snapshot, version defaultsVersion) string {
 	switch {
 	case !s.Kueue.Enabled && s.submitted == nil:

@@ -18,20 +18,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// admission is what Kueue has done with the Pods of a model.
+// admission describes the state of a model's Pods in Kueue's queue.
 type admission struct {
-	// queue is empty if Kueue is not enabled, or the model has no queue.
+	// queue is the name of the model's Kueue queue. It is empty if Kueue is not enabled, or the model has no queue.
 	queue    string
 	hasGated bool
-	// why is the reason why a Pod is gated. It is nil while Kueue is still expected to act.
+	// why explains why a Pod is gated. It is nil if no Pod is gated, or while Kueue is still expected to act.
 	why *gang.Refusal
-	// isLoading is true while a Pod that had to wait for its quota is within its own progress deadline.
+	// isLoading is true while a Pod that Kueue has admitted is not Ready yet, and is within a progress deadline that
+	// excludes its time in the queue.
 	isLoading bool
-	// recheck is when this changes without an event, or zero.
+	// recheck is when this state can change without an event, or zero if there is no such time.
 	recheck time.Time
 }
 
-// withAdmission sets s.admission.
+// withAdmission returns s with s.admission set to the state of the model's Pods in Kueue.
 func withAdmission(s Snapshot, now time.Time) Snapshot {
 	if !s.Kueue.Enabled {
 		return s
@@ -66,8 +67,8 @@ func withAdmission(s Snapshot, now time.Time) Snapshot {
 	return s
 }
 
-// checkQueue returns the condition GangSchedulingReady. As for a ModelServing, it is True once Kueue has admitted all Pods. It
-// does not affect Ready, because Pods outside their queue still serve.
+// checkQueue returns the GangSchedulingReady condition. As for a ModelServing, it is True once Kueue has admitted all
+// Pods. It does not affect Ready, because Pods outside their queue still serve.
 func checkQueue(s Snapshot) result {
 	a := &s.admission
 	var unavailable *gang.Refusal
@@ -130,8 +131,9 @@ func whyOutsideQueue(s Snapshot) *gang.Refusal {
 	}
 }
 
-// explainDenial returns the cause and the fix if Kueue rejects every update of a Deployment that is older than its namespace's default
-// queue, or "". Gangway does not recreate that Deployment itself, because Kueue's changes to the template would restart the model.
+// explainDenial returns the cause and the fix if Kueue rejects every update to a Deployment that is older than its
+// namespace's default queue. Otherwise it returns "". Gangway does not recreate that Deployment itself, because Kueue's
+// changes to the template would restart the model.
 func explainDenial(s Snapshot, message string) string {
 	if !kueue.IsDenial(message) || s.Deployment == nil || kueue.QueueOf(s.storedDeployment()) != "" {
 		return ""

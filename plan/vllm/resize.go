@@ -7,21 +7,22 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// When the replica count changes during a rollout, the Deployment controller resizes all ReplicaSets in proportion, until they have
-// replicas + maxSurge Pods in total. It ignores which Pods are Ready. If a Deployment with 2 old Pods that serve and 2 new Pods
-// that crash goes from 3 replicas to 2, it loses an old Pod even with maxUnavailable: 0.
+// When the replica count changes during a rollout, the Deployment controller resizes all ReplicaSets in proportion,
+// until they have replicas + maxSurge Pods in total. It ignores which Pods are Ready. If a Deployment with 2 old Pods
+// that serve and 2 new Pods that crash goes from 3 replicas to 2, it loses an old Pod even with maxUnavailable: 0.
 //
 // Gangway avoids this step with two writes:
-//  1. It changes the replica count, and raises maxSurge so that replicas + maxSurge is the current total. The controller then accepts
-//     the new count without resizing any ReplicaSet. The same write pauses the Deployment, because the rollout would
-//     otherwise use the higher maxSurge to create Pods.
-//  2. Once the controller has observed that, Gangway restores maxSurge and resumes the Deployment. The rolling update then removes
-//     the surplus. It starts with the old Pods that are not Ready, and it respects maxUnavailable.
+//  1. It changes the replica count, and raises maxSurge so that replicas + maxSurge is the current total. The
+//     controller then accepts the new count without resizing any ReplicaSet. The same write pauses the Deployment,
+//     because the rollout would otherwise use the higher maxSurge to create Pods.
+//  2. Once the controller has observed that, Gangway restores maxSurge and resumes the Deployment. The rolling update
+//     then removes the surplus. It starts with the old Pods that are not Ready, and it respects maxUnavailable.
 //
-// The controller repeats the proportional step for as long as a Deployment is paused. If the user has paused it, the second write
-// therefore waits until the user resumes it or all Pods are Ready.
+// The controller repeats the proportional step for as long as a Deployment is paused. If the user has paused it, the
+// second write therefore waits until the user resumes it or all Pods are Ready.
 
-// annotationResizing marks a Deployment that Gangway has paused, so that Gangway never resumes one that the user has paused.
+// annotationResizing marks a Deployment that Gangway has paused, so that Gangway never resumes a Deployment that the
+// user has paused.
 const annotationResizing = "gangway.dev/paused-for-scaling"
 
 // protectReadyPods changes the desired Deployment so that proportional scaling cannot remove Ready Pods in place of failing Pods.
@@ -60,7 +61,7 @@ func pauseForScaling(d *appsv1.Deployment) {
 
 // maxSurge returns the absolute maxSurge of a Deployment with the strategy RollingUpdate.
 func maxSurge(d *appsv1.Deployment, replicas int32) int32 {
-	// The API server has validated the value.
+	// The error can be ignored, because the API server has validated the value.
 	surge, _ := intstr.GetScaledValueFromIntOrPercent(d.Spec.Strategy.RollingUpdate.MaxSurge, int(replicas), true)
 	return int32(surge)
 }

@@ -43,8 +43,8 @@ func revertedDefaults(s Snapshot) (defaultsVersion, bool) {
 	return version, template != nil
 }
 
-// findRunningTemplate returns the first running template and version of the defaults that matches accepts. It passes each template to
-// matches inside a Deployment, without Kueue's metadata.
+// findRunningTemplate returns the first combination of a running template and a defaults version that the matches
+// function accepts. It passes each template to matches inside a Deployment, without Kueue's metadata.
 func findRunningTemplate(s Snapshot, matches func(*appsv1.Deployment, defaultsVersion) bool) (*corev1.PodTemplateSpec, defaultsVersion) {
 	templates := s.RunningTemplates
 	for i := range templates {
@@ -52,7 +52,7 @@ func findRunningTemplate(s Snapshot, matches func(*appsv1.Deployment, defaultsVe
 		if isSubmitted(&old.Spec.Template, s) {
 			withdraw(&old.Spec.Template, s)
 		}
-		// The annotations of other clients count too, so that a revert does not undo a restart.
+		// Annotations from other clients are compared too, so that a revert does not undo a restart.
 		if !maps.Equal(old.Spec.Template.Annotations, podAnnotations(s.Deployment, s.VLLMService)) {
 			continue
 		}
@@ -65,7 +65,7 @@ func findRunningTemplate(s Snapshot, matches func(*appsv1.Deployment, defaultsVe
 	return nil, 0
 }
 
-// candidateDefaults returns the versions that the model can have, newest first.
+// candidateDefaults returns the defaults versions that the model can have, newest first.
 func candidateDefaults(s Snapshot) (versions []defaultsVersion) {
 	newest := newestDefaults(s)
 	for version := newest; version >= defaultsInitial; version-- {

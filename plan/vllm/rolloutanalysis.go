@@ -16,10 +16,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// A Deployment keeps rolling if its new Pods fail. So a VLLMService only reports a version that fails requests, and does
-// so for as long as the Deployment has that template.
+// A Deployment keeps rolling out even if its new Pods fail requests. A VLLMService therefore only reports a revision
+// that fails requests, for as long as the Deployment has that template.
 
-// judgedRevisions returns the new status.judgedRevisions. The entry of the Deployment's template, if there is one, comes last.
+// analyzedRevisions returns the new status.judgedRevisions, which records the revisions that fail requests or are being
+// compared with older Pods. If the Deployment's template has an entry, it comes last.
 func judgedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
 	v := s.VLLMService
 	if v.Spec.GatewayRef == nil || !s.ownsDeployment() {
@@ -40,11 +41,12 @@ func judgedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
 	if i := slices.IndexFunc(failed, func(e rolloutanalysis.Entry) bool { return e.Revision == deployed }); i >= 0 {
 		return slices.Concat(failed[:i], failed[i+1:], failed[i:i+1])
 	}
-	// A suspect stays on record after the last old Pod has gone, so that it still gets no requests.
+	// A suspect (a new Pod that is blamed for failed requests) stays on record after the last old Pod has gone, so that
+	// it still receives no requests.
 	if open != nil && judge.Compares() && len(rolloutanalysis.Suspects([]rolloutanalysis.Entry{*open}, deployed)) > 0 {
 		return append(failed, *open)
 	}
-	// No version is compared with Pods that fail requests, or the return to an earlier manifest could be blamed.
+	// Pods that fail requests are not used as a baseline, because a return to an earlier manifest could then be blamed.
 	if !judge.Compares() || len(byReplicaSet(slices.DeleteFunc(pods, belongsTo(failed...)))) < 2 {
 		return failed
 	}
@@ -57,7 +59,8 @@ func judgedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
 	return append(failed, *open)
 }
 
-// deployedRevision identifies the template of a Deployment.
+// deployedRevision returns a revision name for a Deployment's Pod template: the Deployment's name and a hash of the
+// template.
 func deployedRevision(d *appsv1.Deployment) string {
 	template, _ := json.Marshal(&d.Spec.Template) //nolint:errchkjson // It was decoded from the API.
 	return d.Name + "-" + revision.Hash(template, nil)
@@ -68,7 +71,7 @@ func belongsTo(entries ...rolloutanalysis.Entry) func(*corev1.Pod) bool {
 	return func(p *corev1.Pod) bool { return pods.Include(p.Labels) }
 }
 
-// byReplicaSet maps each pod-template-hash to its Pods.
+// byReplicaSet groups Pods by their pod-template-hash label.
 func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 	sets := map[string][]*corev1.Pod{}
 	for _, p := range pods {
@@ -78,11 +81,12 @@ func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 	return sets
 }
 
-// openComparison returns an entry for the Pods of the Deployment's template, or nil while it is unclear which Pods these are.
+// openComparison returns a new status.judgedRevisions entry for the Pods of the Deployment's current template, or nil
+// while it is unclear which Pods those are.
 //
-// The manager may not be allowed to read ReplicaSets, and Kubernetes' hash of a template differs between its releases. But the
-// Deployment counts its updated Pods, and earlier entries rule out the Pods of other templates. Of the ReplicaSets that still fit, the
-// new ReplicaSet is the last to have got its first Pod.
+// The manager may not be allowed to read ReplicaSets, and Kubernetes' template hash differs between its releases.
+// However, the Deployment counts its updated Pods, and earlier entries rule out the Pods of other templates. Among the
+// ReplicaSets that still fit, the new ReplicaSet is the one whose oldest Pod was created last.
 func openComparison(s Snapshot, judge rolloutanalysis.Analyzer) *rolloutanalysis.Entry {
 	d, active := s.Deployment, activePods(s)
 	if isStatusStale(d) || int(d.Status.Replicas) != len(active) {
@@ -107,7 +111,8 @@ func openComparison(s Snapshot, judge rolloutanalysis.Analyzer) *rolloutanalysis
 	return entry
 }
 
-// checkRequests fails if the Deployment's template or one of its Pods fails requests. It has no condition of its own: Ready reports it.
+// checkRequests fails if the Deployment's template or one of its Pods fails requests. This check has no condition of
+// its own, so Ready reports it.
 func checkRequests(s Snapshot, entries []rolloutanalysis.Entry) result {
 	if len(entries) == 0 {
 		return passed("", "")

@@ -19,15 +19,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A ReplicaSet that shrinks deletes the Pods that are not Ready, and then those with the lowest deletion cost. So Gangway
-// chooses Pods by giving them the lowest costs, just before it lowers the replicas of the Deployment. A chosen Pod that
-// survives gets back the cost that it had.
+// When a ReplicaSet scales down, it deletes the Pods that are not Ready, and then those with the lowest deletion cost.
+// Gangway therefore chooses which Pods to remove by giving them the lowest costs, just before it lowers the
+// Deployment's replicas. A chosen Pod that survives gets its previous cost back.
 
-// scaleDown is the state of that choice.
+// scaleDown holds what is needed to choose the Pods that a scale-down removes.
 type scaleDown struct {
-	// excess is how many replicas the Deployment loses. It is 0 if there is nothing to choose, or no Gateway to ask.
+	// excess is the number of replicas that the Deployment loses. It is 0 if there is no choice to make, or no Gateway
+	// to ask for the Pods' load.
 	excess int
-	// ready are the Pods to choose from.
+	// ready are the Ready Pods to choose from.
 	ready  []*corev1.Pod
 	hung   []*corev1.Pod
 	survey loadquery.Query
@@ -49,12 +50,12 @@ func findScaleDown(s Snapshot, now time.Time) scaleDown {
 	}
 }
 
-// activePods returns the Pods that count as replicas of the Deployment.
+// activePods returns the Deployment's Pods that count as replicas, because they are neither finished nor terminating.
 func activePods(s Snapshot) []*corev1.Pod {
 	return slices.DeleteFunc(currentPods(s), func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || !s.ownsPod(pod) })
 }
 
-// costActions returns the changes of deletion costs that must precede the update of the Deployment.
+// costActions returns the updates to Pod deletion costs that must happen before the Deployment is updated.
 func (d *scaleDown) costActions(s Snapshot) (actions []action.Action) {
 	if d.excess == 0 && !hasShrunk(s) {
 		return nil
@@ -67,19 +68,21 @@ func (d *scaleDown) costActions(s Snapshot) (actions []action.Action) {
 			deletioncost.Override(updated, cost)
 		}
 		if !maps.Equal(updated.Annotations, pod.Annotations) {
-			// A policy that refuses updates of Pods must not keep the model from shrinking.
+			// The write is optional, because an admission policy that rejects Pod updates must not keep the model from
+			// scaling down.
 			actions = append(actions, action.Action{Verb: action.Update, Object: updated, Reason: deletioncost.Reason, Optional: true})
 		}
 	}
 	return actions
 }
 
-// hasShrunk reports whether the ReplicaSets have deleted all Pods that the Deployment has too many of.
+// hasShrunk reports whether a scale-down is complete, so that the Deployment has no more active Pods than desired
+// replicas.
 func hasShrunk(s Snapshot) bool { return len(activePods(s)) <= int(s.replicas()) }
 
-// choose returns the costs of the Pods that should go first. During a rollout the Deployment decides how many Pods each of
-// its ReplicaSets loses, so enough are chosen in each. If all servers are alike, the ReplicaSet chooses, and spreads the
-// remaining Pods over the nodes.
+// choose returns the deletion costs for the Pods that should be removed first. During a rollout, the Deployment decides
+// how many Pods each of its ReplicaSets loses, so enough Pods are chosen in each. If nothing distinguishes the servers,
+// it returns nil and leaves the choice to the ReplicaSet, which spreads the remaining Pods over the nodes.
 func (d *scaleDown) choose() map[*corev1.Pod]int32 {
 	if d.survey.IsEmpty() && len(d.hung) == 0 {
 		return nil
@@ -94,7 +97,7 @@ func (d *scaleDown) choose() map[*corev1.Pod]int32 {
 	return costs
 }
 
-// compareRemoval sorts the Pods to remove first to the front, as for a ModelServing.
+// compareRemoval orders Pods so that the Pod to remove first sorts first, by the same priorities as for a ModelServing.
 func (d *scaleDown) compareRemoval(a, b *corev1.Pod) int {
 	worth := func(pod *corev1.Pod) int64 {
 		if d.survey.Of(pod).Unresponsive || slices.Contains(d.hung, pod) {

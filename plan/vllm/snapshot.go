@@ -1,14 +1,14 @@
-// Package vllm plans the objects of a VLLMService and computes its status. The objects are a Deployment, a
-// Service, an HTTPRoute if there is a gatewayRef, and a ServiceMonitor if monitoring is enabled.
+// Package vllm plans the objects of a VLLMService and computes its status. The objects are a Deployment, a Service, an
+// HTTPRoute if there is a gatewayRef, and a ServiceMonitor if monitoring is enabled.
 //
-// Observed and desired objects are compared field by field, without a hash or an annotation. The constructors
-// set every field that the API server would default, so an object that no client changed compares equal and
-// causes no write, and a change by another client is reverted. Some fields belong to other clients and are
-// kept: annotations of the Pod template (kubectl rollout restart), additional labels and annotations of the
-// objects, and spec.paused of the Deployment, except for the short pause in resize.go.
+// Observed and desired objects are compared field by field, without a hash or an annotation. The constructors set every
+// field that the API server would default, so an unchanged object compares equal and causes no write, and a change by
+// another client is reverted. Some fields belong to other clients and are kept: annotations on the Pod template
+// (kubectl rollout restart), additional labels and annotations on the objects, and the Deployment's spec.paused, except
+// for the short pause in resize.go.
 //
-// A change of the Pod template in this package would restart all models of all clusters at the next
-// upgrade. The golden files show such a change. A new default therefore needs a new defaultsVersion.
+// Changing the Pod template in this package would restart every model in every cluster at the next upgrade. The golden
+// files reveal such a change. A new default therefore needs a new defaultsVersion.
 package vllm
 
 import (
@@ -30,46 +30,47 @@ import (
 
 // Snapshot is what was observed for one VLLMService. The planner treats it as read-only.
 type Snapshot struct {
-	// VLLMService is the object, with defaults applied by the API server.
+	// VLLMService is the object to plan for, with the API server's defaults applied.
 	VLLMService *aiinfrav1alpha1.VLLMService
 
-	// Deployment and ServiceMonitor are the objects with its name in its namespace, also when another owner
-	// controls them; nil when they do not exist.
+	// Deployment and ServiceMonitor are the objects with the VLLMService's name in its namespace, even if another owner
+	// controls them. Each is nil if it does not exist.
 	Deployment     *appsv1.Deployment
 	ServiceMonitor *unstructured.Unstructured
 
-	// PVC is the one that spec.storage names; nil when it does not exist.
+	// PVC is the PersistentVolumeClaim that spec.storage names, or nil if it does not exist.
 	PVC *corev1.PersistentVolumeClaim
 
-	// Pods are those that match the Deployment's selector, in any order.
+	// Pods are the Pods that match the Deployment's selector, in any order.
 	Pods []*corev1.Pod
 
-	// Nodes are the nodes of the terminating Pods; a node that is missing does not exist. If the map is nil, nothing is
-	// known about nodes, and no Pod is force deleted.
+	// Nodes holds the nodes of the terminating Pods. A node that is missing from the map does not exist. If the map is
+	// nil, nothing is known about nodes, and no Pod is force deleted.
 	Nodes map[string]*corev1.Node
 
-	// ServiceMonitorInstalled: the cluster serves the kind ServiceMonitor.
+	// ServiceMonitorInstalled is true if the cluster serves the ServiceMonitor kind.
 	ServiceMonitorInstalled bool
 
 	// Route is what was observed for the gatewayRef. Its Service is the VLLMService's Service.
 	Route route.Input
 
-	// Weights is what was observed for spec.weights.
+	// Weights holds the observed state of the download for spec.weights.
 	Weights weightsjob.Observed
 
-	// Kueue is what was observed of Kueue.
-	// Since: Gangway 0.8.0.
+	// Kueue holds the observed Kueue state that concerns the model. Since: Gangway 0.8.0.
 	Kueue kueue.ForDeployment
-	// RunningTemplates has the templates of the ReplicaSets that have Pods. It is empty unless a rollout is in progress.
-	// Since: Gangway 0.9.0.
+	// RunningTemplates holds the templates of the ReplicaSets that have Pods. It is empty unless a rollout is in
+	// progress. Since: Gangway 0.9.0.
 	RunningTemplates []corev1.PodTemplateSpec
 
-	// submitted is the stored Deployment if withoutQueue has replaced it, and admission is what withAdmission has found.
+	// submitted is the stored Deployment, if withoutQueue has replaced Deployment with a copy without Kueue's metadata.
+	// admission is the Pods' state in Kueue, set by withAdmission.
 	submitted *appsv1.Deployment
 	admission admission
-	// download is what withWeights has decided.
+	// download is the plan for the weights download, set by withWeights.
 	download weights.Output
-	// turn and withheld are what withTurn has decided. The Deployment lacks the withheld replicas.
+	// swap is the new status.turn (the model swapping state). withheld is the number of replicas left out of the
+	// Deployment while another model is swapped in. withSwapStatus sets both.
 	turn     *workloadv1alpha1.TurnStatus
 	withheld int32
 }
@@ -82,14 +83,15 @@ func (s Snapshot) ownsDeployment() bool {
 // replicas returns the desired number of Pods.
 func (s Snapshot) replicas() int32 { return ptr.Deref(s.VLLMService.Spec.Replicas, 1) }
 
-// Plan is what one pass over a VLLMService does.
+// Plan holds the writes, the status and the Events for one reconciliation of a VLLMService.
 type Plan struct {
-	// Sequences are independent of one another: workload, weights, route, monitoring, recovery, cleanup.
+	// Sequences holds the writes, in sequences that are independent of one another: workload, weights, route,
+	// monitoring, recovery and cleanup.
 	Sequences []action.Sequence
 	// Status is the complete status after all actions have succeeded.
 	Status aiinfrav1alpha1.VLLMServiceStatus
 	// Events report transitions in Status. They are recorded after Status was written.
 	Events []action.Event
-	// RequeueAfter is when to plan again without an event; 0 means never.
+	// RequeueAfter is how long to wait before planning again if no event arrives. Zero means that no timer is needed.
 	RequeueAfter time.Duration
 }

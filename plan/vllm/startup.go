@@ -21,16 +21,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The rules for a start are in package swapstartup. This file only describes a VLLMService to it.
+// Package swapstartup decides whether a swapped-in model has failed to start. This file only describes a VLLMService to
+// that package.
 
 func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), state.IsReady) }
 
-// judgeStart also returns when to judge again; 0 for never.
+// analyzeStartup checks whether a model that uses model swapping, and is not serving yet, is failing to start. It also
+// returns how long to wait before checking again, or 0 if no timer is needed.
 func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (swapstartup.Analysis, time.Duration) {
 	if s.turn == nil || serves(s) {
 		return swapstartup.Analysis{}, 0
 	}
-	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // All of it was decoded from JSON.
+	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // Encoding cannot fail, because all values were decoded from JSON.
 	template = append(template, restartedAt(s)...)                       // Failures from before a restart do not count.
 	active, rejection := activePods(s), findRejection(s, faults)
 	seen := swapstartup.Observed{
@@ -66,8 +68,9 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (swapstartup.A
 	return verdict, clock.RequeueAfter
 }
 
-// restartedAt returns status.restartedAt, which tells the control plane about a restart because it does not read Deployments. It is
-// empty if the annotation comes from spec.podAnnotations, where a new value is an ordinary edit.
+// restartedAt returns the new status.restartedAt. That field tells the control plane about a restart, because the
+// control plane does not read Deployments. It is empty for a model without model swapping, and if the annotation comes
+// from spec.podAnnotations, where a new value is an ordinary edit.
 func restartedAt(s Snapshot) string {
 	_, isInSpec := s.VLLMService.Spec.PodAnnotations[podmeta.AnnotationRestartedAt]
 	if isInSpec || !s.ownsDeployment() || !modelinfo.UsesSwapping(s.Route.ScaleToZero) {
@@ -76,7 +79,8 @@ func restartedAt(s Snapshot) string {
 	return podAnnotations(s.Deployment, s.VLLMService)[podmeta.AnnotationRestartedAt]
 }
 
-// findRejection returns the message with which the API server refuses the Deployment or its Pods, or "".
+// findRejection returns the message with which the API server rejects the Deployment or its Pods, or "" if it rejects
+// neither.
 func findRejection(s Snapshot, faults []action.Fault) string {
 	if fault, found := checkFaults(faults, "Deployment", s.Deployment != nil); found {
 		return fault.message
@@ -84,7 +88,8 @@ func findRejection(s Snapshot, faults []action.Fault) string {
 	if !s.ownsDeployment() || isStatusStale(s.Deployment) {
 		return ""
 	}
-	// A Deployment that this plan wakes or edits still has the refusal of its earlier Pods.
+	// If this plan scales the Deployment up from zero or edits it, its status still shows the rejection of earlier
+	// Pods.
 	if _, changed := deploymentUpdate(s); changed && !isOverwritten(faults, "Deployment") {
 		return ""
 	}

@@ -114,7 +114,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	return st
 }
 
-// phase returns the phase of the Pods. It ignores the route, which has its own condition.
+// phase returns status.phase, which describes the Pods. It ignores the route, which has its own condition.
 func phase(available result, causes ...result) v1alpha1.VLLMServicePhase {
 	for _, r := range causes {
 		if r.permanent {
@@ -127,7 +127,8 @@ func phase(available result, causes ...result) v1alpha1.VLLMServicePhase {
 	return v1alpha1.PhasePending
 }
 
-// firstProblem returns the condition Ready: the first result that is not True.
+// firstProblem returns the result for the Ready condition: the first of the results that is not True or, if there is
+// none, a True result.
 func firstProblem(results []result, available result) result {
 	for _, r := range results {
 		if r.status != metav1.ConditionTrue {
@@ -138,8 +139,8 @@ func firstProblem(results []result, available result) result {
 	return result{status: metav1.ConditionTrue, reason: v1alpha1.ReasonReady, message: available.message}
 }
 
-// conditions builds the list of conditions in a fixed order. A lastTransitionTime changes only with the
-// status of its condition.
+// conditions builds the list of conditions in a fixed order. A condition's lastTransitionTime changes only when its
+// status does.
 type conditions struct {
 	observed   []metav1.Condition
 	generation int64

@@ -14,29 +14,33 @@ import (
 const (
 	// endpointSeconds is the time that a Gateway needs to remove the endpoint of a terminating Pod.
 	endpointSeconds = 5
-	// defaultDrainSeconds is the time for open requests where vLLM is not known to wait for them.
+	// defaultDrainSeconds is how long a Pod sleeps before SIGTERM if its vLLM version is not known to wait for open
+	// requests.
 	defaultDrainSeconds = 30
-	// defaultMaxDrainSeconds is the same as for a ModelServing.
+	// defaultMaxDrainSeconds is the default for gatewayRef.maxDrainSeconds, which is the same as for a ModelServing.
 	defaultMaxDrainSeconds = 600
-	// frozenSeconds is how long drainHook waits for an engine that does no work. The requests of such an engine never end.
+	// frozenSeconds is how long drainHook waits for an engine that makes no progress. The requests of such an engine
+	// never finish.
 	frozenSeconds = 60
 )
 
-// drainHook is a preStop hook that ends when vLLM's metrics show no open requests. The Pod has to do that itself: a Deployment
-// deletes Pods without asking, and a kubelet does not cut a running hook short when the grace period is lowered.
+// drainHook is a preStop hook script that exits when vLLM's metrics show no open requests. The Pod has to check that
+// itself, because a Deployment deletes Pods without asking Gangway, and the kubelet does not cut a running hook short
+// when the grace period is lowered.
 //
-// Its text is part of the Pod template, so any change of it needs a new defaultsVersion.
+// The script is part of the Pod template, so any change to it needs a new defaultsVersion.
 //
 //go:embed drain_hook.py
 var drainHook string
 
-// termination is how a Pod ends: it sleeps, waits for open requests, gets SIGTERM, and lets vLLM wait for those that are left.
+// termination describes how a Pod shuts down. The Pod sleeps, waits for open requests, receives SIGTERM, and then lets
+// vLLM wait for the remaining requests.
 type termination struct {
 	sleepSeconds int64
-	// maxDrainSeconds limits the time until SIGTERM, if it is more than sleepSeconds.
+	// maxDrainSeconds limits the time until SIGTERM. It has no effect unless it exceeds sleepSeconds.
 	maxDrainSeconds int64
 	shutdownSeconds int64
-	// inExtraArgs: the user passes the flag.
+	// inExtraArgs is true if the user passes vLLM's shutdown timeout flag in extraArgs.
 	inExtraArgs bool
 }
 
@@ -55,8 +59,8 @@ func newTermination(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) termin
 	case engine.VLLMShutdownSupport(s.Image) == engine.Supported:
 		t.shutdownSeconds = engine.ShutdownSeconds
 	default:
-		// This vLLM may not wait for its requests, so the Pod sleeps longer. It does so without a gatewayRef too, so that
-		// adding one restarts no Pod.
+		// This vLLM version may not wait for its requests, so the Pod sleeps longer. It does so even without a
+		// gatewayRef, so that adding one does not restart Pods.
 		t.sleepSeconds = defaultDrainSeconds
 	}
 	if ref := s.GatewayRef; ref != nil && ref.DrainSeconds != nil {
@@ -81,7 +85,8 @@ func (t termination) env() []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: podstate.EnvPodIP, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "status.podIP"}}}}
 }
 
-// arguments omits a timeout of 0, which is vLLM's default, so that it works with every version.
+// arguments returns vLLM's shutdown timeout flag, unless the user already passes it. It omits a timeout of 0, which is
+// vLLM's default, so that the arguments work with every vLLM version.
 func (t termination) arguments() []string {
 	if t.inExtraArgs || t.shutdownSeconds <= 0 {
 		return nil
@@ -89,7 +94,8 @@ func (t termination) arguments() []string {
 	return []string{engine.VLLMShutdownFlag, itoa(int32(t.shutdownSeconds))}
 }
 
-// lifecycle omits a sleep of 0, which older API servers reject.
+// lifecycle returns the container's preStop hook, which is either the drain script or a sleep. It omits a sleep of 0,
+// which older API servers reject.
 func (t termination) lifecycle(port int32) *corev1.Lifecycle {
 	if t.hasDrainHook() {
 		command := []string{"python3", "-c", drainHook, itoa(port), itoa(int32(t.sleepSeconds)), itoa(int32(t.maxDrainSeconds)), itoa(frozenSeconds)}

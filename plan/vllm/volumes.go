@@ -10,8 +10,8 @@ import (
 
 const volumeModel = "model"
 
-// addVolumes adds Gangway's volumes, mounts and variables after those of the user, which thus keep their indexes in the
-// errors of the API server.
+// addVolumes adds Gangway's volumes, mounts and environment variables after the user's, so that the user's entries keep
+// their indexes in the API server's error messages.
 func addVolumes(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) {
 	pod := &corev1.PodSpec{Volumes: s.Volumes, SecurityContext: s.PodSecurityContext}
 	c := &corev1.Container{Image: s.Image, Env: s.Env, VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext}
@@ -32,7 +32,7 @@ func addVolumes(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) {
 	s.Volumes, s.Env, s.VolumeMounts = pod.Volumes, c.Env, c.VolumeMounts
 }
 
-// storageVolumes returns the volume of spec.storage, or none.
+// storageVolumes returns the volume for spec.storage as a list, which is empty if no PVC is named.
 func storageVolumes(s *v1alpha1.VLLMServiceSpec) []corev1.Volume {
 	if s.Storage.PVCName == "" {
 		return nil

@@ -21,11 +21,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 )
 
-// annotationWeights repeats the commit on the Deployment, because a status can be lost. Its form is SOURCE-HASH/COMMIT.
+// annotationWeights records the weights' commit on the Deployment as well as in the status, because a status can be
+// lost. Its format is SOURCE-HASH/COMMIT.
 const annotationWeights = "gangway.dev/weights"
 
-// withWeights decides on the download. Once that is complete, all other decisions see a spec that mounts the weights
-// and has their folder as its modelPath.
+// withWeights plans the weights download. Once the download is complete, it changes the snapshot's spec to mount the
+// weights and use their directory as modelPath, so that all later decisions see that spec.
 func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 	v, owner := s.VLLMService, s.Route.Owner
 	in := weights.Input{
@@ -36,7 +37,7 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 		s.VLLMService = v.DeepCopy()
 		in.Spec = s.VLLMService.Spec.Weights
 		in.Spec.Model = cmp.Or(in.Spec.Model, v.Spec.ModelPath)
-		in.Spec.Additional = weights.Source(in.Spec).Additional // Another order must not change the Pods.
+		in.Spec.Additional = weights.Source(in.Spec).Additional // Normalize the list, because a change in its order must not change the Pods.
 		in.Pod = &corev1.PodTemplateSpec{Spec: podSpec(v, latestDefaults)}
 		in.Pod.Labels, in.Pod.Annotations = v.Spec.Labels, v.Spec.PodAnnotations
 		in.KnownCommit, in.Pods = deployedCommit(s), s.Pods
@@ -56,19 +57,22 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 	return s
 }
 
-// keepsReleasedPods reports whether the Deployment has a template of Gangway 0.4.0 that the user has not changed since.
+// hasTemplateFromEarlyRelease reports whether the Deployment has a template from Gangway 0.4.0 (before defaultsEngine)
+// that the user has not changed since.
 func keepsReleasedPods(s Snapshot, commit string) bool {
 	s.VLLMService = s.VLLMService.DeepCopy()
 	mountWeights(s.VLLMService, &weights.Output{Commit: commit})
 	return defaultsFor(s) < defaultsEngine
 }
 
-// awaitsWeights reports whether the spec can have no Pods yet.
+// awaitsWeights reports whether Pods cannot be created from the current spec yet, because its weights are not
+// available.
 func (s Snapshot) awaitsWeights() bool {
 	if s.download.Condition == nil {
 		return false
 	}
-	// The files of a known commit, or their claim, may have been deleted. Pods that serve are not replaced then.
+	// The files of a known commit, or their PersistentVolumeClaim, may have been deleted. Serving Pods must not be
+	// replaced in that case.
 	risksServers := s.Deployment != nil && s.download.Condition.Status != metav1.ConditionTrue
 	return s.download.Commit == "" || risksServers
 }
@@ -76,7 +80,8 @@ func (s Snapshot) awaitsWeights() bool {
 func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
 	s := &v.Spec
 	files := weightsmount.Files{Spec: s.Weights, Namespace: v.Namespace, Commit: decided.Commit, Format: decided.Choice.Found, Additional: decided.Choice.Additional}
-	// spec.storage may name the same claim, so Mount must see its volume. addVolumes adds that one to the spec later.
+	// spec.storage may name the same PersistentVolumeClaim, so the code that mounts the weights must see its volume.
+	// addVolumes adds that volume to the spec later.
 	storage := storageVolumes(s)
 	pod := corev1.PodSpec{
 		Volumes: slices.Concat(storage, s.Volumes), InitContainers: s.InitContainers, SecurityContext: s.PodSecurityContext,
@@ -94,7 +99,8 @@ func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
 	s.ModelPath = files.ModelPath()
 }
 
-// deployedCommit returns the commit of the Deployment, if that has the weights of the spec.
+// deployedCommit returns the commit of the weights that the Deployment uses, if they are the weights that the spec asks
+// for. Otherwise it returns "".
 func deployedCommit(s Snapshot) string {
 	if !s.ownsDeployment() {
 		return ""
@@ -107,11 +113,12 @@ func deployedCommit(s Snapshot) string {
 	return commit
 }
 
-// slowDownload is the rate in bytes per second for which the progress deadline of a Deployment allows. Its controller
-// takes a Pod that downloads for one that makes no progress.
+// slowDownload is the slowest download rate, in bytes per second, that a Deployment's progress deadline allows for. The
+// Deployment controller treats a Pod that is downloading as making no progress.
 const slowDownload = 10e6
 
-// recordWeights adds what follows from the download to a Deployment that has all else.
+// recordWeights completes an otherwise finished Deployment: it extends the progress deadline by the download time, and
+// records the weights in annotations.
 func recordWeights(d *appsv1.Deployment, s Snapshot) {
 	deadline := int64(*d.Spec.ProgressDeadlineSeconds) + s.download.Bytes/slowDownload
 	d.Spec.ProgressDeadlineSeconds = new(int32(min(deadline, math.MaxInt32)))
@@ -123,7 +130,8 @@ func recordWeights(d *appsv1.Deployment, s Snapshot) {
 	}
 }
 
-// checkWeights returns what the condition Ready says about the weights.
+// checkWeights returns the weights' contribution to the Ready condition, which is False while the download is pending
+// or has failed.
 func checkWeights(s Snapshot) result {
 	c := s.download.Condition
 	switch {

@@ -14,22 +14,26 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// A VLLMService withholds its additional replicas by lowering the replicas of its Deployment. A ReplicaSet that shrinks deletes the
-// Pods without nodes first. The control plane does not read Deployments, so status.turn tells it how many Pods stay.
+// While another model is being swapped in, a VLLMService withholds its additional replicas by lowering its Deployment's
+// replica count. A ReplicaSet that scales down deletes unscheduled Pods first. The control plane does not read
+// Deployments, so status.turn tells it how many Pods stay.
 
-// withTurn counts the urgent replicas of an awake model with yieldSeconds, and withholds the others if the route says so.
+// withSwapStatus counts the urgent replicas of a running model that uses model swapping (yieldSeconds). Those are the
+// replicas that the model requests even while another model is swapped in. It withholds the other replicas if the
+// route's status asks for that.
 func withTurn(s Snapshot) Snapshot {
 	if !modelinfo.UsesSwapping(s.Route.ScaleToZero) || s.replicas() == 0 {
 		return s
 	}
 	last, active := s.lastTurn(), activePods(s)
-	// A Pod does not show that it replaces another, so each replica that has had a node stays urgent.
+	// A Pod does not show that it replaces another Pod, so every replica that has ever been scheduled stays urgent.
 	placed := min(max(last.PlacedReplicas, int32(facts.Count(active, podstate.HasNode))), s.replicas())
 	urgent, floor := max(1, placed), int32(0)
 	switch {
 	case len(active) == 0:
 	case isRollingOut(s):
-		// maxUnavailable is subtracted from the replicas, so with fewer replicas the rollout would stop more Pods that serve.
+		// maxUnavailable is subtracted from the replica count, so with fewer replicas the rollout would stop more
+		// serving Pods.
 		urgent = s.replicas() + surgeOf(s)
 	case isStatusStale(s.Deployment):
 		// A rollout may have begun that the Deployment does not show yet.
@@ -48,7 +52,8 @@ func (s Snapshot) lastTurn() workloadv1alpha1.TurnStatus {
 
 func isStatusStale(d *appsv1.Deployment) bool { return d.Status.ObservedGeneration < d.Generation }
 
-// isRollingOut reports whether the Deployment, which must exist, has Pods of an earlier template or gets a new template now.
+// isRollingOut reports whether the Deployment, which must exist, has Pods from an earlier template or gets a new
+// template in this plan.
 func isRollingOut(s Snapshot) bool {
 	d, active := s.Deployment, activePods(s)
 	differsFromFirst := func(pod *corev1.Pod) bool {
@@ -61,7 +66,8 @@ func isRollingOut(s Snapshot) bool {
 	return changed && !equality.Semantic.DeepEqual(d.Spec.Template, updated.Spec.Template)
 }
 
-// surgeOf returns how many Pods a rollout asks for beyond the replicas. It adds at most one Pod for each old Pod.
+// surgeOf returns how many Pods a rollout requests beyond the replica count. A rollout adds at most one Pod for each
+// old Pod.
 func surgeOf(s Snapshot) int32 {
 	d := s.Deployment
 	if d.Spec.Strategy.RollingUpdate == nil || d.Spec.Paused {

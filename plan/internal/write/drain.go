@@ -16,26 +16,30 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Pods are deleted, or get new images, in the order in which a request passes them, so that open requests can finish: the
-// entry Pods that get requests, then the entry Pods of the roles behind them, and each worker after its entry. A Pod waits
-// until those before it no longer exist or their grace period is over. The status has all of them from the start.
+// Pods are deleted, or updated in place, in the order in which a request passes through them, so that open requests can
+// finish. The entry Pods that receive requests go first, then the entry Pods of the roles behind them, and each worker
+// goes after its entry Pod. A Pod waits until the Pods before it are gone or their grace period is over. The status
+// records the removal or update of all these Pods from the start.
 //
-// A prefill server gets requests itself, and drains as they do. It still comes after the decode servers, which read from it.
+// A prefill server receives requests directly, and drains like other Pods that do. It still goes after the decode
+// servers, which read from it.
 
-// drainer answers whose turn it is among the Pods of a group that have to stop. It changes nothing.
+// drainer decides which of a group's Pods that have to stop can stop now, and which must wait for requests to finish.
+// It does not change anything.
 type drainer struct {
 	o         *arbiter.Outcome
 	g         *arbiter.Group
 	selection *Selection
-	// earlier are the removals that earlier plans have started.
+	// earlier holds the removals that earlier plans started.
 	earlier removals
 }
 
-// deletions is the next step in the deletion of the units of a group.
+// deletions is the next step in deleting a ServingGroup or some of its role replicas.
 type deletions struct {
-	// conditional deletions fail if their Pod has changed, which then stops all others. due are those others.
+	// conditional holds the deletions that fail if their Pod has changed since it was observed. A failure stops all
+	// other deletions. due holds the unconditional deletions that can happen now.
 	conditional, due []action.Action
-	// awaited are the Pods for whose requests the remaining deletions wait.
+	// awaited names the Pods whose open requests the remaining deletions are waiting for.
 	awaited []string
 }
 
@@ -65,22 +69,24 @@ func (d *drainer) nextDeletions() (next deletions) {
 	return next
 }
 
-// reason returns why this plan or an earlier one deletes a Pod with its unit; "" if none does.
+// reason returns why this plan or an earlier plan deletes a Pod along with its ServingGroup or role replica. It returns
+// "" if no plan does.
 func (d *drainer) reason(r *state.Replica, p *state.Pod) string {
 	if !p.Removing {
 		return d.g.Reason(r)
 	}
 	keys := keysOf(r, p)
-	// Gangway 0.1 recorded no reasons.
+	// Gangway 0.1 did not record reasons, so a default is needed.
 	return cmp.Or(d.earlier[keys[0]].Reason, d.earlier[keys[1]].Reason, d.earlier[keys[2]].Reason, reasonFinishRemoval)
 }
 
-// gracePeriod cuts Gangway's hook short where no request is left, because it would only delay the replacement. If the Pod
-// becomes Ready meanwhile, the removal of its label fails with a conflict, which stops the deletion. An engine that hangs
-// would use up any grace period.
+// gracePeriod returns the grace period in seconds for a Pod's deletion, or 0 to keep the Pod's own. It cuts Gangway's
+// preStop hook short if no requests can finish, because the hook would only delay the replacement. If the Pod becomes
+// Ready in the meantime, the removal of its serving label fails with a conflict, which stops the deletion. A hung
+// engine also gets the shortest period, because it would use up any grace period.
 //
-// A report of no requests does not shorten it: a Service that ignores the label sends some until the deletion, and a shorter
-// grace period would also take the time after SIGTERM.
+// A report of zero open requests does not shorten the period. A Service that ignores the label keeps sending requests
+// until the deletion, and a shorter period would also cut the time after SIGTERM.
 func (d *drainer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64 {
 	hasHook := p.Annotations[names.AnnotationDrainHook] != ""
 	const shortest, unchanged = 1, 0
@@ -96,17 +102,18 @@ func (d *drainer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64
 	}
 }
 
-// isIdleAtItsTurn reports whether a Pod has no requests left once the Pods before it have drained: it never had any, or
-// gets them only through those Pods.
+// isIdleAfterPredecessors reports whether a Pod has no requests left once the Pods before it in the drain order have
+// drained. That is the case if it never received requests, or receives them only through those Pods.
 func (d *drainer) isIdleAtItsTurn(r *state.Replica, p *state.Pod) bool {
 	return !p.HasBeenReady() || p.Index > 0 || !d.o.View.IsFront(r) && !d.g.IsKept()
 }
 
-// deletionWaitsFor returns the Pod for which the deletion of a Pod waits; "" for none.
+// deletionWaitsFor returns the name of the Pod that the deletion of p must wait for, which can be p itself. It returns
+// "" if p can be deleted now.
 func (d *drainer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, failed bool) string {
 	switch {
 	case d.o.FreesCapacity && d.reason(r, p) == arbiter.ReasonRollout && facts.HasNode(p):
-		// Its node would go to one of the pending Pods that this plan deletes.
+		// The freed node would go to one of the pending Pods that this plan deletes.
 		return p.Name
 	case !failed && front != "" && !d.o.View.IsFront(r):
 		return front
@@ -115,16 +122,17 @@ func (d *drainer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string,
 	case d.judge(r, p) == awaited:
 		return p.Name
 	case d.selection.serving[p] != "":
-		// It keeps getting requests until its successor has the label.
+		// The Pod keeps receiving requests until its successor has the serving label.
 		return p.Name
 	case !failed && !children.Drains(d.o.ModelServing, p.Pod) && d.mayHaveRequests(r, p):
-		// Without a hook, the Pod must finish its requests before it is deleted.
+		// Without a drain hook, the Pod must finish its requests before it is deleted.
 		return p.Name
 	}
 	return ""
 }
 
-// drainingFront returns the first entry Pod of the group that gets no more requests, and may still finish some; "" for none.
+// drainingFront returns the name of the group's first entry Pod that has stopped receiving client requests but may
+// still be finishing some. It returns "" if there is no such Pod.
 func (d *drainer) drainingFront() (first string) {
 	for _, r := range d.g.Replicas {
 		if d.o.View.IsFront(r) && (d.isDraining(r) || d.hasLeftService(r)) && first == "" {
@@ -134,7 +142,8 @@ func (d *drainer) drainingFront() (first string) {
 	return first
 }
 
-// hasLeftService reports whether an entry Pod that stays has just lost its label, because the group no longer serves.
+// hasLeftService reports whether a role replica's entry Pod, which is not being deleted, has recently lost its serving
+// label and may still have open requests. That happens when its group stops serving.
 func (d *drainer) hasLeftService(r *state.Replica) bool {
 	p := r.Entry()
 	if p == nil || p.IsTerminating() {
@@ -143,7 +152,8 @@ func (d *drainer) hasLeftService(r *state.Replica) bool {
 	return d.selection.valueOf(p) == "" && !d.hasFailed(r) && d.mayHaveRequests(r, p)
 }
 
-// isDraining reports whether the entry Pod of a role replica is being deleted, by anyone, or updated, and may still finish requests.
+// isDraining reports whether a role replica's entry Pod is being deleted (by any client) or updated in place, and may
+// still be finishing requests.
 func (d *drainer) isDraining(r *state.Replica) bool {
 	switch p := r.Entry(); {
 	case p == nil || !p.HasBeenReady() || d.hasFailed(r):
@@ -162,7 +172,7 @@ func (d *drainer) isDraining(r *state.Replica) bool {
 	}
 }
 
-// hasFailed reports whether a role replica cannot finish any request. A failed probe alone does not show that.
+// hasFailed reports whether a role replica is unable to finish any request. A failed probe alone does not prove that.
 func (d *drainer) hasFailed(r *state.Replica) bool {
 	if d.hangs(r) {
 		return true
@@ -171,7 +181,8 @@ func (d *drainer) hasFailed(r *state.Replica) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
-		// The end of another container than the engine's does not show that the server has ended.
+		// Only the engine's container counts, because the exit of another container does not show that the server has
+		// stopped.
 		switch c := exitedcontainers.Container(p.Pod); {
 		case p.IsFinished(), c != nil && c.Name == engine.Read(&p.Spec).Container().Name:
 			return true
@@ -186,7 +197,8 @@ func (d *drainer) hasFailed(r *state.Replica) bool {
 	})
 }
 
-// hangs reports whether the engine of a role replica hangs. The report of that ends when the data planes no longer check it.
+// isHung reports whether a role replica's engine is hung. The Gateway's report of a hang ends when the proxy Pods stop
+// checking the Pod, so the recovery records are consulted too.
 func (d *drainer) hangs(r *state.Replica) bool {
 	p := r.Entry()
 	isCause := func(record workloadv1alpha1.RecoveryStatus) bool { return record.HungPod == p.Name }
@@ -194,16 +206,18 @@ func (d *drainer) hangs(r *state.Replica) bool {
 	return d.o.IsHung(r) || isRecovered && slices.ContainsFunc(d.g.Recoveries, isCause)
 }
 
-// mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago, or the Gateway may still have some.
+// mayHaveRequests reports whether a Pod may have open requests that are worth waiting for: it received requests less
+// than gatewayRef.drainSeconds ago, or the Gateway may still have some open on it.
 func (d *drainer) mayHaveRequests(r *state.Replica, p *state.Pod) bool {
 	if d.cannotLoseLabel(p) {
-		return false // New requests keep coming, so a wait for them would never end.
+		return false // New requests keep arriving, so waiting for them would never end.
 	}
 	last, hasServed := d.servedUntil(p)
 	return hasServed && d.o.Clock.IsBefore(last.Add(d.drainTime())) || d.judge(r, p) == awaited
 }
 
-// servedUntil returns when a Pod last got requests.
+// servedUntil returns the last time at which a Pod could receive requests, which is now if it still can. hasServed is
+// false if no such time is recorded.
 func (d *drainer) servedUntil(p *state.Pod) (last time.Time, hasServed bool) {
 	if getsRequests(p) {
 		return d.o.Clock.Now, true

@@ -18,17 +18,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// History has the writes of ControllerRevisions that precede and follow the sequences, and the new current revision.
+// History holds a plan's ControllerRevision writes, which run before and after its sequences, and the new current
+// revision.
 type History struct {
 	Before, After []action.Action
 	Current       *state.Revision
 }
 
-// Revisions returns the new History.
+// Revisions plans the ControllerRevision writes: it stores the update revision, updates older revisions, and deletes
+// those beyond the history limit.
 func Revisions(o *arbiter.Outcome) History {
 	h := History{Current: o.NextCurrent("")}
 	used := sync.OnceValue(func() map[string]bool { return usedRevisions(o, h.Current) })
-	// The update revision shows that a role was scaled only until it is written, and a new one ends the inheritance.
+	// In these cases the older revisions must be written first. The update revision shows that a role was scaled only
+	// until it is written, and a new revision stops older ones from inheriting the spec's values (see
+	// revision.Inherit).
 	if len(o.History.Rescaled) > 0 || !o.History.IsStored() {
 		h.Before = slices.Concat(updateOlder(o, used, false), storeUpdate(o, h.Current))
 	} else {
@@ -41,8 +45,8 @@ func Revisions(o *arbiter.Outcome) History {
 	return h
 }
 
-// ReasonProgress is the reason of a write that only copies information to the update revision: the status for backups, and the
-// rest of the spec for rollbacks.
+// ReasonProgress is the reason of a write that only copies information to the update revision: the rollout's status for
+// backups, and the spec's other settings for rollbacks.
 const ReasonProgress = "Progress"
 
 func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
@@ -54,8 +58,8 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 		}
 	}
 	update := facts.RecordProgress(o.History.Update, progress)
-	// Upgrading Gangway must not cause writes, so a revision from an earlier release gets these annotations with the model's next
-	// edit.
+	// Upgrading Gangway must not cause writes, so a revision from an earlier release gets these annotations with the
+	// model's next edit.
 	isEdited := o.Status.ObservedGeneration != o.Generation
 	hasSettings := o.History.Update.Annotations[undosettings.Annotation] != ""
 	if isEdited || hasSettings || o.History.IsNew {
@@ -64,7 +68,8 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 	keepsRecord := facts.HasProgress(o.History.Update) || hasSettings || isEdited
 	switch {
 	case o.History.IsNew:
-		// With Pods of this revision, the object was deleted by another client. The Pods do not depend on it.
+		// If Pods of this revision exist, another client deleted the ControllerRevision. The write is then optional,
+		// because the Pods do not depend on it.
 		hasPods := slices.ContainsFunc(o.View.Pods, func(p *corev1.Pod) bool { return p.Labels[names.LabelRevision] == o.Update.Hash })
 		return []action.Action{{Verb: action.Create, Object: update, Reason: reasonRevision, Optional: hasPods}}
 	case !slices.Contains(o.History.Stored, o.History.Update):
@@ -75,9 +80,10 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 	return nil
 }
 
-// updateOlder restores the labels of the other revisions in use. It also records in them the replicas of roles that were
-// scaled, so that their groups scale while they wait for the rollout, and of those that were removed from the spec, because
-// the revision that has this number may be deleted.
+// updateOlder returns the updates of older ControllerRevisions. It stores what they inherit from the spec, and restores
+// the labels of those in use. It also records replica counts in them: for roles that were scaled, so that their groups
+// scale while they wait for the rollout, and for roles that were removed from the spec, because the revision that holds
+// the count may be deleted.
 func updateOlder(o *arbiter.Outcome, used func() map[string]bool, optional bool) (updates []action.Action) {
 	for _, r := range slices.SortedFunc(slices.Values(o.History.Objects), byName) {
 		inherits := !slices.Contains(o.History.Stored, r)
@@ -97,7 +103,7 @@ func updateOlder(o *arbiter.Outcome, used func() map[string]bool, optional bool)
 
 func byName(a, b *appsv1.ControllerRevision) int { return cmp.Compare(a.Name, b.Name) }
 
-// removedRoles returns the replicas of the roles that a revision has and the update revision does not.
+// removedRoles returns the replica count of each role that is in rev but not in the update revision.
 func removedRoles(rev, update *state.Revision) map[string]int32 {
 	removed := map[string]int32{}
 	for i := range rev.Template.Roles {
@@ -108,7 +114,8 @@ func removedRoles(rev, update *state.Revision) map[string]int32 {
 	return removed
 }
 
-// truncate deletes the oldest ControllerRevisions beyond revisionHistoryLimit. Revisions in use do not count.
+// truncate returns the deletions of the oldest ControllerRevisions beyond revisionHistoryLimit. Revisions in use do not
+// count towards the limit.
 func truncate(o *arbiter.Outcome, used func() map[string]bool) (deletes []action.Action) {
 	limit := int(ptr.Deref(o.Spec.RevisionHistoryLimit, 10))
 	if len(o.History.Objects) <= limit {
@@ -124,8 +131,8 @@ func truncate(o *arbiter.Outcome, used func() map[string]bool) (deletes []action
 	return deletes
 }
 
-// usedRevisions returns the names of the revisions that the status names, and of those that objects and recoveries
-// have or get.
+// usedRevisions returns the names of the ControllerRevisions that must not be deleted: those that the status refers to,
+// and those that objects and recoveries use now or are about to use.
 func usedRevisions(o *arbiter.Outcome, current *state.Revision) map[string]bool {
 	used := map[string]bool{o.Update.Name: true, current.Name: true}
 	use := func(rev *state.Revision) {

@@ -11,11 +11,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A kubelet starts the new container as soon as the old one has stopped. If a new entry then meets an old worker, it fails
-// when that worker stops, and loads the model again. So workers stop as early as the requests of their entry allow.
+// In an in-place update, the kubelet starts the new container as soon as the old container has stopped. If a new entry
+// Pod then connects to an old worker, it fails when that worker stops, and has to load the model again. Workers
+// therefore stop as early as their entry Pod's open requests allow.
 
-// nextImageUpdates returns the updates of the Pods whose turn it is. waits maps the other role replicas to the Pod that
-// they wait for.
+// nextImageUpdates returns the in-place updates of the Pods that can get their new images now. waits maps the ID of
+// each role replica that must wait to the name of the Pod that it waits for.
 func (d *drainer) nextImageUpdates() (updates []action.Action, waits map[string]string) {
 	if !d.g.IsUpdating() {
 		return nil, nil
@@ -37,7 +38,7 @@ func (d *drainer) nextImageUpdates() (updates []action.Action, waits map[string]
 	return updates, waits
 }
 
-// updateWaitsFor returns the Pod for which the new images of a Pod wait; "" for none.
+// updateWaitsFor returns the name of the Pod that p's image update must wait for, or "" if p can be updated now.
 func (d *drainer) updateWaitsFor(r *state.Replica, p *state.Pod, front string) string {
 	switch {
 	case front != "" && !d.o.View.IsFront(r):
@@ -50,12 +51,14 @@ func (d *drainer) updateWaitsFor(r *state.Replica, p *state.Pod, front string) s
 	return ""
 }
 
-// needsWorkers reports whether an entry Pod may still finish requests with them.
+// needsWorkers reports whether a role replica's entry Pod may still be finishing requests, for which it needs its
+// workers.
 func (d *drainer) needsWorkers(r *state.Replica) bool {
 	return d.isDraining(r) && !hasStopped(r.Entry()) && !d.isDrained(r.Entry())
 }
 
-// isDrained reports whether an entry Pod has got its images after a drain, and has no hook that gives its requests more time.
+// isDrained reports whether an entry Pod received its new images after a drain, and has no preStop hook that gives its
+// requests more time.
 func (d *drainer) isDrained(p *state.Pod) bool {
 	waitsLonger := func(c corev1.Container) bool {
 		if c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
@@ -70,12 +73,13 @@ func (d *drainer) isDrained(p *state.Pod) bool {
 	return hadDrain && hasNewImages && !slices.ContainsFunc(p.Spec.Containers, waitsLonger)
 }
 
-// hasStopped reports whether a container of a Pod has stopped for an earlier update, and has not started again.
+// hasStopped reports whether one of a Pod's containers stopped for an earlier in-place update and has not started
+// again.
 func hasStopped(p *state.Pod) bool {
 	return slices.ContainsFunc(p.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running == nil && p.AwaitsRestart(c) })
 }
 
-// oldWorker returns a worker that has not stopped for its new images; "" for none.
+// oldWorker returns the name of a worker Pod that has not yet stopped for its new images, or "" if there is none.
 func (d *drainer) oldWorker(r *state.Replica) string {
 	for _, p := range r.Pods {
 		if until, runs := p.RunsOldImage(); p.Index > 0 && (p.AwaitsImages || runs && d.o.Clock.IsBefore(until)) {

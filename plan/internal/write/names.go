@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// addRoute plans the route, and notes what the status says of its names.
+// addRoute plans the model's Service and HTTPRoute, and records what the status reports about the routed model names.
 func (w *Writes) addRoute(o *arbiter.Outcome) {
 	in := w.Selection.routeInput(o.View.Route)
 	if len(in.Models) == 0 {
@@ -22,7 +22,7 @@ func (w *Writes) addRoute(o *arbiter.Outcome) {
 	*modelnames.ServedRevisionsIn(&in), in.AwaitsWeights = lineup, o.Interim != nil
 	w.Route = route.Decide(in)
 
-	// Aliases are left out, because each Pod gets them under its own name.
+	// Aliases are left out, because the Gateway rewrites an alias to the name that each Pod serves.
 	old := slices.DeleteFunc(slices.Clone(w.Route.Host.Models), func(name string) bool { return slices.Contains(in.Models, name) })
 	routed := slices.Concat(engine.RouteOf(o.ModelServing).Models, old)
 	w.NameSplit, w.UnservedName = lineup.Split(routed), lineup.FindUnserved(routed, o.Paused)
@@ -31,7 +31,7 @@ func (w *Writes) addRoute(o *arbiter.Outcome) {
 	}
 }
 
-// server is a role at a revision.
+// roleRevision identifies a role's template in one revision, which determines the model names that its servers accept.
 type server struct {
 	revision *state.Revision
 	role     string
@@ -44,13 +44,14 @@ func readLineup(o *arbiter.Outcome, selection *Selection) modelnames.ServedRevis
 	replicas, newestServes := frontReplicas(o, selection)
 	lineup := modelnames.NewServedRevisions(server{o.Update, o.View.RequestRole}, replicas, namesOf)
 	lineup.NewestServes = newestServes
-	if o.Interim != nil { // The route has the names of that revision, even if a partition has kept it from all replicas.
+	if o.Interim != nil { // The route uses the interim revision's names, even if a partition has kept that revision from every replica.
 		lineup.AddWithoutReplicas(namesOf(server{o.Interim, o.View.RequestRole}))
 	}
 	return lineup
 }
 
-// frontReplicas describes the replicas of the role that gets requests.
+// frontReplicas describes the existing and wanted replicas of the role that receives requests. newestServes is true if
+// an updated replica is available and has the serving label.
 func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []modelnames.Replica[server], newestServes bool) {
 	add := func(rev *state.Revision, role string, r modelnames.Replica[server]) {
 		if rev != nil && (rev != o.Update || role == o.View.RequestRole) {
@@ -71,7 +72,7 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []modelna
 			}
 		}
 	}
-	// A name that the route has lost does not come back, so the revisions with which the model would wake count too.
+	// A name that the route has dropped does not come back, so the revisions that a cold start would use count too.
 	sleeps := o.Pool.Wanted == 0 && o.View.Route.ScaleToZero != nil
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
 		add(rev, o.View.RequestRole, modelnames.Replica[server]{IsWanted: sleeps})

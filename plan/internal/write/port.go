@@ -13,15 +13,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A Service has one port, and while a rollout moves the engine to another, the Pods have two. Gangway's own Gateway calls
-// each Pod on its own port. Any other reaches only the Pods that have the port of the Service.
+// A Service has one port, but while a rollout moves the engine to another port, the Pods use two. Gangway's own Gateway
+// calls each Pod on that Pod's port. Any other Gateway reaches only the Pods that listen on the Service's port.
 
-// choosePort sets the port of the model's Service and HTTPRoute. That is the one of the spec as soon as one of the targets
-// has it. Until then it is that of the old Pods, because a download or a pause can hold the new ones back for days.
+// choosePort sets the port of the model's Service and HTTPRoute. It chooses the spec's port as soon as one of the
+// targets uses it. Until then it keeps the old Pods' port, because a download or a pause can delay the new Pods for
+// days.
 func (s *Selection) choosePort(o *arbiter.Outcome, targets []*state.Replica) {
 	ofSpec, isForeign := o.View.Route.Backend.Port, hasOtherGateway(o)
 	if prefilldecode.Of(o.ModelServing).Protocol != "" && !isForeign {
-		return // The Gateway knows a pair by the port of the spec.
+		return // The Gateway identifies a prefill/decode pair by the spec's port.
 	}
 	byRevision, anyHasIt := map[string]int32{}, false
 	for _, r := range targets {
@@ -46,21 +47,22 @@ func (s *Selection) choosePort(o *arbiter.Outcome, targets []*state.Replica) {
 	}
 }
 
-// Reaches reports false for a group whose servers all have another port than the Gateway calls.
+// Reaches reports whether the Gateway can reach a group. It returns false if all of the group's servers listen on a
+// different port than the Gateway calls.
 func (s *Selection) Reaches(g *state.Group) bool {
 	isReached, isInDoubt := s.reached[g]
 	return isReached || !isInDoubt
 }
 
-// hasOtherGateway reports whether the Gateway is known not to be Gangway's own. The controller of that one can have any name,
-// but only it reports on servers.
+// hasOtherGateway reports whether the Gateway is known not to be Gangway's own. Gangway's controller can have any name,
+// but it is the only one that reports on servers.
 func hasOtherGateway(o *arbiter.Outcome) bool {
 	domain, _, _ := strings.Cut(names.GatewayController, "/")
 	controller := string(o.View.Route.ControllerName)
 	return controller != "" && !strings.HasPrefix(controller, domain+"/") && o.Servers == nil
 }
 
-// portOf returns the port on which the entry Pods of a revision take requests.
+// portOf returns the port on which a role's entry Pods accept requests in the given revision.
 func portOf(o *arbiter.Outcome, rev *state.Revision, role string) int32 {
 	in := &o.View.Route
 	own, newest := modelnames.Entry(o.ModelServing, rev.Template, role), modelnames.Entry(o.ModelServing, o.Update.Template, o.View.RequestRole)
@@ -72,10 +74,10 @@ func portOf(o *arbiter.Outcome, rev *state.Revision, role string) int32 {
 	case hasPortsOfSpec && own.ListenPort() == newest.ListenPort(), declares(in.Backend.Port):
 		return in.Backend.Port
 	case in.Service != nil && len(in.Service.Spec.Ports) > 0 && declares(in.Service.Spec.Ports[0].Port):
-		// A revision does not say which of its ports the gatewayRef had chosen, but the Service does.
+		// A revision does not record which of its ports the gatewayRef chose, but the Service does.
 		return in.Service.Spec.Ports[0].Port
 	case rev == o.Update:
-		// An earlier release has ignored the plugin that gives the spec its port.
+		// The revision comes from an earlier release, which ignored the plugin that gives the spec its port.
 		return own.RequestPort(names.DefaultPort, nil)
 	default:
 		return own.RequestPort(in.Backend.Port, newest)

@@ -18,16 +18,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Records are the part of the status that another manager needs in order to finish this plan after a restart.
+// Records holds the part of the status that another manager needs in order to finish this plan after a restart.
 type Records struct {
 	Status workloadv1alpha1.ModelServingStatus
-	// Changed: they must be written before the sequences run.
+	// Changed is true if the records must be written before the plan's sequences run.
 	Changed bool
-	// Events report in-place updates, and drains that have reached their limit.
+	// Events report in-place updates, and drains that have reached their time limit.
 	Events []action.Event
 }
 
-// Record returns the records of the rulings.
+// Record returns the status records for the arbiter's decisions and their writes, such as removals, recoveries and
+// in-place updates.
 func Record(o *arbiter.Outcome, w *Writes) Records {
 	var r Records
 	old, st := &o.Status, &r.Status
@@ -50,7 +51,7 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 	st.Weights = o.Download.Records
 	st.JudgedRevisions = o.AnalyzedRevisions
 	st.StandIns, st.OrdinalPartitions = o.Replacements, o.OrdinalPartitions
-	// Until this is set, Pods can still be recognized by their content.
+	// Until PluginsRecorded is set, a Pod's revision can still be recognized from the Pod's content.
 	st.PluginsRecorded = o.History.IsStored() && (o.Status.PluginsRecorded || !o.Recognized)
 	st.FallbackRevision, st.LastServedRevision = nameOf(o.Unproven.Fallback), nameOf(o.Unproven.LastServed(""))
 	for i := range o.Spec.Template.Roles {
@@ -62,7 +63,8 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 	}
 	r.keepEvictions(o)
 	r.recordUpdates(o)
-	// Once the update revision is written, only the status shows that a role on trial was scaled to zero.
+	// Once the update revision is written, only the status shows that a role with an unproven revision was scaled to
+	// zero.
 	r.Changed = recordsDiffer(old, st) || len(o.History.Rescaled) > 0 && o.Unproven.Fallback != nil
 	return r
 }
@@ -97,8 +99,9 @@ func groupRecords(o *arbiter.Outcome) (records []workloadv1alpha1.GroupStatus) {
 	return records
 }
 
-// keepEvictions keeps the records of evictions until their Pods no longer exist, or they expire. Those of drains
-// are about the replacements, so they only expire.
+// keepEvictions copies the eviction and node drain records that still apply to the new status. An eviction record ends
+// when its Pod no longer exists or when it expires. A node drain record protects the replacement Pods, so it ends only
+// when it expires.
 func (r *Records) keepEvictions(o *arbiter.Outcome) {
 	for _, d := range o.Status.Drains {
 		if o.Clock.IsBefore(d.Time.Add(facts.EvictionTimeout)) {
@@ -147,7 +150,7 @@ func (r *Records) continueUpdate(o *arbiter.Outcome, g *arbiter.Group, old *work
 		return
 	}
 	if waitEnds := facts.IsAwaited(o.Status.OpenRequests, g.Name) && !facts.IsAwaited(r.Status.OpenRequests, g.Name); waitEnds && !old.TimedOut {
-		u.Time = metav1.NewTime(o.Clock.Now.Truncate(time.Second)) // The wait for requests does not count towards the deadline.
+		u.Time = metav1.NewTime(o.Clock.Now.Truncate(time.Second)) // Time spent waiting for open requests does not count towards the deadline.
 	}
 	u.TimedOut = !o.Clock.IsBefore(deadline)
 	if u.TimedOut && !old.TimedOut {

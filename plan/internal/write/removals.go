@@ -13,13 +13,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// removals is status.removals: the ServingGroups, role replicas and Pods that Gangway is deleting and that still have
-// objects. It distinguishes Gangway's deletions from those of other clients, and records those that the cache does not show yet.
+// removals is an index of status.removals: the ServingGroups, role replicas and Pods that Gangway is deleting and that
+// still have objects. It distinguishes Gangway's deletions from deletions by other clients, and records deletions that
+// the cache does not show yet.
 type removals map[removalKey]workloadv1alpha1.RemovalStatus
 
 type removalKey struct{ group, roleID, pod string }
 
-// keysOf returns the removals that can include a Pod.
+// keysOf returns the keys of the three removals that can include a Pod: the removal of the Pod itself, of its role
+// replica, and of its ServingGroup.
 func keysOf(r *state.Replica, p *state.Pod) [3]removalKey {
 	return [...]removalKey{{r.Group.Name, r.ID, p.Name}, {r.Group.Name, r.ID, ""}, {r.Group.Name, "", ""}}
 }
@@ -32,14 +34,15 @@ func indexRemovals(list []workloadv1alpha1.RemovalStatus) removals {
 	return l
 }
 
-// add records the removal of all objects of a unit that were created at until or before.
+// add records the removal of a ServingGroup, role replica or Pod. The removal covers all of its objects that were
+// created at or before until.
 func (l removals) add(key removalKey, until metav1.Time, reason string) {
 	if old := l[key].CreatedUntil; old.Before(&until) || old.IsZero() {
 		l[key] = workloadv1alpha1.RemovalStatus{Group: key.group, RoleID: key.roleID, Pod: key.pod, CreatedUntil: until, Reason: reason}
 	}
 }
 
-// addDeletions records what this plan deletes of a group.
+// addDeletions records the removals that this plan starts in a group.
 func (l removals) addDeletions(o *arbiter.Outcome, g *arbiter.Group) {
 	if g.IsDeleted() {
 		for _, pg := range g.Gangs {
@@ -60,7 +63,7 @@ func (l removals) addDeletions(o *arbiter.Outcome, g *arbiter.Group) {
 	}
 }
 
-// keepUnfinished keeps the earlier removals of a group that still have objects.
+// keepUnfinished copies a group's earlier removals to l if some of their objects still exist.
 func (l removals) keepUnfinished(g *arbiter.Group, earlier removals) {
 	keep := func(key removalKey, created metav1.Time) {
 		if r, ok := earlier[key]; ok && !created.After(r.CreatedUntil.Time) {
@@ -92,7 +95,8 @@ func (l removals) list(modelServing string) (out []workloadv1alpha1.RemovalStatu
 	return out
 }
 
-// Withdraw returns a planned status without the removals that did not start because a Pod had changed.
+// Withdraw returns the planned status without the removals that did not start because a conditional deletion found that
+// its Pod had changed.
 func Withdraw(ms *workloadv1alpha1.ModelServing, st workloadv1alpha1.ModelServingStatus, sequences []action.Sequence, faults []action.Fault) workloadv1alpha1.ModelServingStatus {
 	changed, l := map[action.Object]bool{}, indexRemovals(st.Removals)
 	for _, f := range faults {
@@ -101,7 +105,7 @@ func Withdraw(ms *workloadv1alpha1.ModelServing, st workloadv1alpha1.ModelServin
 		}
 	}
 	for _, sequence := range sequences {
-		// One without stages has succeeded, and its memory was freed.
+		// A sequence without stages has succeeded, and its stages were freed to save memory.
 		if len(sequence.Stages) == 0 || !slices.ContainsFunc(sequence.Stages[0], func(a action.Action) bool { return changed[a.Object] }) {
 			continue
 		}
@@ -125,7 +129,7 @@ func (l removals) withdraw(ms *workloadv1alpha1.ModelServing, sequence action.Se
 		case changed[a.Object]:
 			delete(l, key)
 		case ofGroup:
-			l.add(key, whole.CreatedUntil, whole.Reason) // This Pod is deleted, and must not count as a failure.
+			l.add(key, whole.CreatedUntil, whole.Reason) // This Pod was deleted, and must not count as a failure.
 		}
 	}
 	for _, r := range ms.Status.Removals {

@@ -18,29 +18,34 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Gangway's own Gateway reports the open requests of the entry Pods that have lost their label. Such a Pod, and all that
-// come after it, wait until none is left. The time of that loss is on the Pod, so another manager goes on with the same limit.
+// Gangway's own Gateway reports the open requests of entry Pods that have lost their serving label. Such a Pod, and all
+// Pods after it in the drain order, wait until no requests are left. The time at which the label was removed is
+// recorded on the Pod, so another manager continues with the same time limit.
 
 const (
-	// reportGap is how long a drain outlasts a silent control plane or data plane. A new leader reports well within it.
+	// reportGap is how long a drain keeps waiting when the control plane or a proxy Pod stops reporting. A new leader
+	// reports well within this time.
 	reportGap = 45 * time.Second
-	// firstReport is how long a drain waits to hear from the other data planes, if one has long been silent.
+	// firstReport is how long a drain waits for reports from the other proxy Pods if one of them has been silent for a
+	// long time.
 	firstReport = 5 * time.Second
 )
 
-// drainState is what the reports mean for the drain of a Pod.
+// drainState says what the Gateway's reports of open requests mean for a Pod's drain.
 type drainState int
 
 const (
-	// byTimer: no request is open, or the reports do not apply, or are missing or old. Only gatewayRef.drainSeconds counts.
+	// byTimer means that only gatewayRef.drainSeconds counts, because no requests are open, or the reports do not
+	// apply, are missing or are stale.
 	byTimer drainState = iota
-	// awaited: requests are open, or the data planes have not confirmed yet that none is.
+	// awaited means that the drain continues, because requests are open or the proxy Pods have not yet confirmed that
+	// none are.
 	awaited
-	// timedOut: requests are open, and gatewayRef.maxDrainSeconds is over.
+	// timedOut means that requests are still open, but gatewayRef.maxDrainSeconds has passed.
 	timedOut
 )
 
-// judge returns the verdict for a Pod of a role replica.
+// drainStateOf evaluates the Gateway's reports of open requests for one of a role replica's Pods.
 func (d *drainer) judge(r *state.Replica, p *state.Pod) drainState {
 	if !d.followsReports(r, p) {
 		return byTimer
@@ -59,8 +64,9 @@ func (d *drainer) judge(r *state.Replica, p *state.Pod) drainState {
 	}
 }
 
-// followsReports reports whether a Pod is out of service, and its requests are worth the wait. In a recovery they are not:
-// they may depend on the Pod that has failed, and the model lacks capacity meanwhile.
+// followsReports reports whether a Pod's drain depends on the Gateway's reports: the Pod is out of service, and its
+// requests are worth waiting for. During a recovery they are not, because they may depend on the failed Pod, and the
+// model lacks capacity in the meantime.
 func (d *drainer) followsReports(r *state.Replica, p *state.Pod) bool {
 	if d.o.DrainLimit == 0 || p.DeletionTimestamp != nil || d.selection.valueOf(p) != "" {
 		return false
@@ -69,14 +75,16 @@ func (d *drainer) followsReports(r *state.Replica, p *state.Pod) bool {
 	return hasServed && d.reason(r, p) != arbiter.ReasonRecovery && !d.hasFailed(r) && !d.cannotLoseLabel(p)
 }
 
-// cannotLoseLabel reports whether the last pass could not take a Pod out of service, so that its requests would never end.
-// A policy that is newer than a Pod can refuse each update of it, and a rollout is the way out.
+// cannotLoseLabel reports whether the last reconciliation failed to take a Pod out of service, so that the Pod would
+// keep receiving requests forever. An admission policy that is newer than the Pod can reject every update to it, and
+// the fix for that is a rollout.
 func (d *drainer) cannotLoseLabel(p *state.Pod) bool {
 	_, isListed := slices.BinarySearch(d.o.Status.UndrainablePods, p.Name)
 	return isListed && (isSelected(p) || isStandby(p))
 }
 
-// UndrainablePods returns status.undrainablePods after some writes have failed. The result is sorted.
+// UndrainablePods returns the new status.undrainablePods after some writes have failed: the sorted names of the Pods
+// whose serving label could not be removed because of a lasting error.
 func UndrainablePods(faults []action.Fault) (pods []string) {
 	lasting := []action.FaultKind{action.Refused, action.QuotaExceeded, foreignmutations.KindHarmfulChange}
 	for _, f := range faults {
@@ -89,7 +97,8 @@ func UndrainablePods(faults []action.Fault) (pods []string) {
 	return pods
 }
 
-// trustedUntil returns how long the report can hold a drain that began at since, unless a newer one arrives.
+// trustedUntil returns the time until which the Gateway's current report can prolong a drain that began at since,
+// unless a newer report arrives.
 func (d *drainer) trustedUntil(since time.Time, open int) time.Time {
 	report := d.o.Servers
 	if open == 0 && report.Missing != "" {
@@ -100,8 +109,8 @@ func (d *drainer) trustedUntil(since time.Time, open int) time.Time {
 
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// openRequests returns the entries of the group in status.openRequests, and an Event for each drain whose time has just
-// ended. waits is true if a deletion or an update in the group waits.
+// openRequests returns the group's entries in status.openRequests, and an Event for each drain that has just timed out.
+// waits is true if a deletion or an in-place update in the group is waiting.
 func (d *drainer) openRequests(waits bool) (requests []workloadv1alpha1.OpenRequestsStatus, timeouts []action.Event) {
 	if !waits && !facts.IsAwaited(d.o.Status.OpenRequests, d.g.Name) {
 		return nil, nil
@@ -126,7 +135,7 @@ func (d *drainer) openRequests(waits bool) (requests []workloadv1alpha1.OpenRequ
 	return requests, timeouts
 }
 
-// lastCount returns the open requests of a Pod as the status has them.
+// lastCount returns the number of open requests that the stored status records for a Pod.
 func (d *drainer) lastCount(p *state.Pod) int {
 	for _, o := range d.o.Status.OpenRequests {
 		if o.Pod == p.Name {
@@ -136,9 +145,9 @@ func (d *drainer) lastCount(p *state.Pod) int {
 	return 0
 }
 
-// cancelableRemovals returns the units that were scaled down, are wanted again, and are still intact. If their removal
-// went on, the replacements would wait for the open requests, and then load the model. A unit that fails requests is not
-// worth keeping.
+// cancelableRemovals returns the removals of the group and its role replicas that were scaled down, are wanted again,
+// and are still intact. If those removals continued, the replacements would have to wait for the open requests and then
+// load the model. A group or replica that fails requests is not worth keeping, and is left out.
 func (d *drainer) cancelableRemovals() (keys []removalKey) {
 	if d.g.LosesReplicas() || !d.g.Wanted {
 		return nil

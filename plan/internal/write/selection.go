@@ -23,21 +23,24 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// Selection holds the entry Pods that should have the labels by which others select them.
+// Selection says which entry Pods should have the labels that the Service, the Gateway and autoscalers select by.
 type Selection struct {
-	// serving get requests, and have this value of names.LabelServing.
+	// serving maps each Pod that receives requests to its value of names.LabelServing.
 	serving map[*state.Pod]string
-	// replaced lists the role replicas whose node is being terminated and whose replacement is serving. standby maps the entry Pods of
-	// those that still work to the value of names.LabelServing that they would otherwise have.
+	// replaced lists the role replicas whose node is being terminated and whose replacement is serving. standby maps
+	// the entry Pods of those that still work to the value of names.LabelServing that they would otherwise have.
 	replaced []*state.Replica
 	standby  map[*state.Pod]string
-	// counted stand for their groups; nil while replica 0 of each group does.
+	// counted holds the one Pod of each group by which an autoscaler counts the groups. It is nil while role replica 0
+	// of every group has that job.
 	counted map[*state.Pod]bool
-	// joining: some of the serving Pods do not have their label yet. renamed: some have an earlier name of the role.
+	// joining is true if some of the serving Pods do not have their label yet. renamed is true if some of them belong
+	// to the role under its earlier name.
 	joining, renamed bool
-	// port is where the serving Pods get requests.
+	// port is the port of the model's Service and HTTPRoute.
 	port int32
-	// reached says which groups have a server with that port; nil unless the Gateway reaches only those, and ports differ.
+	// reached says which groups have a server that listens on port. It is nil unless the servers' ports differ and the
+	// Gateway can reach only that port.
 	reached map[*state.Group]bool
 }
 
@@ -57,7 +60,7 @@ func (s *Selection) valueOf(p *state.Pod) string { return cmp.Or(s.serving[p], s
 
 func hasLabel(p *state.Pod, label string) bool { return p.Labels[label] == names.EntryValue }
 
-// isSelected reports whether a Pod has the label for requests, from the Service or as a prefill server.
+// isSelected reports whether a Pod has the serving label, either as an endpoint of the Service or as a prefill server.
 func isSelected(p *state.Pod) bool {
 	return hasLabel(p, names.LabelServing) || p.Labels[names.LabelServing] == prefilldecode.Serving
 }
@@ -65,9 +68,9 @@ func isSelected(p *state.Pod) bool {
 // getsRequests reports whether a Pod has the serving label or is on standby, and has been Ready at some point.
 func getsRequests(p *state.Pod) bool { return (isSelected(p) || isStandby(p)) && p.HasBeenReady() }
 
-// servesAlone reports whether a Pod of a revision can answer requests as soon as it is Ready. It then has the label even
-// while it is not: load balancers give a readiness gate only to Pods that a Service selects at their creation, and open it
-// only while the Service does.
+// servesAlone reports whether a role replica's Pod in revision rev can serve requests as soon as it is Ready, without
+// any other Pod. Such a Pod has the serving label even while it is not Ready. Load balancers add a readiness gate only
+// to Pods that a Service selects at creation, and open the gate only while the Service selects them.
 func (w *writer) servesAlone(r *state.Replica, rev *state.Revision) bool {
 	isAlone := func(rev *state.Revision) bool {
 		return rev != nil && len(rev.Template.Roles) == 1 && rev.Workers(r.Role) == 0
@@ -75,7 +78,8 @@ func (w *writer) servesAlone(r *state.Replica, rev *state.Revision) bool {
 	return w.o.Spec.GatewayRef != nil && r.Role == w.o.View.RequestRole && isAlone(rev) && isAlone(w.g.Target())
 }
 
-// awaitsReadiness reports whether a Pod that gets no requests yet has the label nevertheless.
+// awaitsReadiness reports whether a Pod should have the serving label although it does not receive requests yet (see
+// servesAlone).
 func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
 	if !w.servesAlone(r, w.o.Revisions.Get(p.Revision())) || slices.Contains(w.selection.replaced, r) {
 		return false
@@ -84,12 +88,13 @@ func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
 	return !p.Updating || !restarts
 }
 
-// selectPods decides which Pods get requests. Groups are written in parallel, so Pods that still work lose their label only
-// after their successors have it.
+// selectPods decides which Pods receive requests. Groups are written in parallel, so Pods that still work lose their
+// serving label only after their successors have it.
 func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 	s := Selection{counted: countedPods(o, earlier), port: o.View.Route.Backend.Port}
 	if o.Spec.GatewayRef == nil {
-		// These Pods do not get the serving label, but a user's route can use the model as its backend.
+		// Without a gatewayRef, Pods do not get the serving label. They can still go on standby, because a user's route
+		// can use the model as its backend.
 		if s.replaced = s.findReplaced(o); len(s.replaced) > 0 {
 			s.setAside(o.RequestTargets(), names.EntryValue)
 		}
@@ -113,7 +118,8 @@ func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 	return s
 }
 
-// add selects role replicas with a value of the label. It reports whether there are some, and none of them has it yet.
+// add selects the targets' entry Pods with the given value of the serving label. It returns true if there are targets
+// and none of them has that value yet.
 func (s *Selection) add(targets []*state.Replica, value string) bool {
 	labeled := 0
 	for _, r := range targets {
@@ -126,8 +132,8 @@ func (s *Selection) add(targets []*state.Replica, value string) bool {
 	return labeled == 0 && len(targets) > 0
 }
 
-// prefillTargets returns the whole prefill replicas that are partners of decode servers which get requests. decode is sorted
-// by group.
+// prefillTargets returns the fully Ready prefill replicas that pair with one of the decode replicas that receive
+// requests. decode must be sorted by group.
 func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*state.Replica) {
 	if prefilldecode.Of(o.ModelServing).PrefillRole == "" {
 		return nil
@@ -150,13 +156,15 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 	return targets
 }
 
-// takesPrompts reports whether a whole role replica is a prefill server that the Gateway can use.
+// isUsablePrefill reports whether a role replica, which must be fully Ready, is a prefill server that the Gateway can
+// use.
 func takesPrompts(o *arbiter.Outcome, r *state.Replica) bool {
 	return o.IsPrefill(r) && !engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec)
 }
 
-// keepPredecessors leaves the label on the working Pods of a group that are about to stop. vacant has the values of the
-// label that no successor has yet. All working Pods keep such a value, so that the model never has no endpoint.
+// keepPredecessors leaves the serving label on a group's working Pods that are about to stop. vacant holds the label
+// values that no successor has yet. All working Pods keep such a value, so that the model is never left without an
+// endpoint.
 func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 	for _, r := range d.g.Replicas {
 		p := r.Entry()
@@ -173,14 +181,16 @@ func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 	}
 }
 
-// isWaking reports whether a Ready entry Pod has to wait for the rest of its group. Usually it would get requests while no
-// group serves, but here the Gateway holds them. After the progress deadline, a wrong probe is the likelier cause.
+// isInColdStart reports whether a Ready entry Pod must wait for the rest of its group before it receives requests.
+// Usually it would receive them while no group is serving, but for a model that scales to zero, the Gateway buffers the
+// requests instead. The wait ends at the progress deadline, after which a wrong probe is the likelier cause.
 func isWaking(o *arbiter.Outcome, r *state.Replica) bool {
 	held, p := o.ScaleToZeroCondition != nil && o.ScaleToZeroCondition.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
 	return held && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(o.DeadlineFor(p, p.CreationTimestamp.Time))
 }
 
-// routeInput lets the Service of the route select the label. An existing Service does so only once the Pods have it.
+// routeInput returns the route's input with the chosen port, and with the serving label in the Service's selector. An
+// existing Service selects by that label only once the Pods have it.
 func (s *Selection) routeInput(in route.Input) route.Input {
 	selector := map[string]string{names.LabelServing: names.EntryValue}
 	maps.Copy(selector, in.Backend.Selector)
@@ -194,14 +204,14 @@ func (s *Selection) routeInput(in route.Input) route.Input {
 	return in
 }
 
-// countedPods returns the Pods by which an autoscaler counts the groups. It needs a label of its own only if scaling down
-// has left a group without replica 0.
+// countedPods returns the Pods by which an autoscaler counts the groups, one for each group. It returns nil unless
+// scaling down has left a group without role replica 0, because only then does the autoscaler need a dedicated label.
 func countedPods(o *arbiter.Outcome, earlier removals) map[*state.Pod]bool {
 	name := status.CountedRole(o.ModelServing)
 	first := func(g *arbiter.Group) *target.Replica {
 		for _, role := range g.Roles {
 			if role.Role == name && len(role.Replicas) > 0 {
-				// A replica that scaling has removed can be wanted again while it still drains.
+				// A replica that a scale-down removed can be wanted again while it is still draining.
 				stays := func(r *target.Replica) bool {
 					return !r.Removing || earlier[removalKey{group: g.Name, roleID: r.ID}].Reason != arbiter.ReasonScaleDown
 				}
@@ -222,8 +232,8 @@ func countedPods(o *arbiter.Outcome, earlier removals) map[*state.Pod]bool {
 	return counted
 }
 
-// RequestLabels returns only the writes that decide which Pods get requests, for a plan that keeps the observed status. The
-// Pods that an autoscaler counts stay the same, because its selector is in that status.
+// RequestLabels returns only the writes that decide which Pods receive requests, for a plan that leaves the status
+// unchanged. The Pods that an autoscaler counts stay the same, because its selector is in that status.
 func RequestLabels(o *arbiter.Outcome) (sequences []action.Sequence) {
 	earlier := indexRemovals(o.Status.Removals)
 	selection := selectPods(o, earlier)
@@ -241,7 +251,8 @@ func RequestLabels(o *arbiter.Outcome) (sequences []action.Sequence) {
 	return sequences
 }
 
-// updateLabels writes the selection, and restores the labels and annotations that another client changed.
+// updateLabels adds the writes that apply the Selection to the group's Pods, and restores labels and annotations that
+// another client changed.
 func (w *writer) updateLabels() {
 	for r, p := range w.g.AllPods() {
 		if p.DeletionTimestamp == nil && !w.g.IsPrecondition(p) {
@@ -250,7 +261,7 @@ func (w *writer) updateLabels() {
 	}
 }
 
-// stays reports whether a Pod is neither deleted nor about to get new images.
+// stays reports whether a Pod is neither being deleted by Gangway nor about to get new images.
 func (w *writer) stays(r *state.Replica, p *state.Pod) bool {
 	return !p.Removing && !p.AwaitsImages && !w.g.Gone(r)
 }
@@ -262,7 +273,7 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 		Revision: p.Revision(), RoleHash: p.RoleHash(),
 	}
 	if p.AwaitsImages {
-		id.Revision, id.RoleHash = "", "" // These labels change with the images.
+		id.Revision, id.RoleHash = "", "" // The in-place update changes these labels together with the images.
 	}
 	counted, stays := w.selection.counted[p], w.stays(r, p)
 	serving := w.selection.serving[p]
@@ -283,7 +294,8 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 	}
 }
 
-// writeSelection updates a Pod to a copy of it with a value of names.LabelServing; "" for none.
+// writeSelection adds the update that sets a Pod's names.LabelServing to serving, or removes the label if serving is
+// "". It modifies and writes pod, which must be a copy of p.
 func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
 	delete(pod.Labels, names.LabelServing)
 	delete(pod.Annotations, podreport.AnnotationStandby)
@@ -300,7 +312,7 @@ func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
 	}
 	stage := &w.labels
 	if serving == prefilldecode.Serving {
-		stage = &w.prefillLabels // The first decode server of a model that wakes gets all held requests at once.
+		stage = &w.prefillLabels // Prefill servers are labeled first, because the first decode server after a cold start receives all buffered requests at once.
 	}
 	*stage = append(*stage, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonSelect, Optional: true})
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// reconcileServices writes the headless Services of a role replica. Pods that drain keep theirs.
+// reconcileServices adds the writes for a role replica's headless Services. A Service that is no longer wanted is kept
+// while the group's Pods drain.
 func (w *writer) reconcileServices(r *target.Replica) {
 	ms, entry, discovery := w.o.ModelServing, r.Service, r.DiscoveryService
 	wantsEntry, wantsDiscovery := children.HeadlessServices(ms, r.Target().Template, r.Role)

@@ -20,10 +20,11 @@ import (
 
 func isStandby(p *state.Pod) bool { return p.Annotations[podreport.AnnotationStandby] != "" }
 
-// replacement pairs a unit's role replicas with those of the replacement replica (standIn) that waits to take over from it.
+// replacement pairs the role replicas of a ServingGroup, or a single role replica, with the substitutes that are
+// waiting to take over from them.
 type replacement struct{ original, standIn []*state.Replica }
 
-// waitingReplacements returns an entry for each ServingGroup and role replica whose replacement has Pods.
+// waitingReplacements returns an entry for each ServingGroup and role replica whose pending replacement has Pods.
 func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
 	replaces := func(standIn, u *target.Unit) bool {
 		return !u.Extra && u.Pool == standIn.Pool && u.Position == standIn.Position
@@ -107,7 +108,8 @@ func (s *Selection) canReplace(o *arbiter.Outcome, r *state.Replica) bool {
 	return !needsLabel || isSelected(r.Entry())
 }
 
-// setAside puts the targets that have been replaced on standby, and returns the others. value is the value of their serving label.
+// setAside puts the targets that have been replaced on standby, and returns the other targets. value is the value of
+// their serving label.
 func (s *Selection) setAside(targets []*state.Replica, value string) []*state.Replica {
 	return slices.DeleteFunc(targets, func(r *state.Replica) bool {
 		if !slices.Contains(s.replaced, r) {

@@ -1,5 +1,5 @@
-// Package write turns the rulings of the arbiter into writes, and puts them in order. It decides when a Pod is deleted
-// (drain.go), but never whether.
+// Package write turns the arbiter's decisions into API writes, and orders them so that open requests can finish. It
+// decides when a Pod is deleted (see drain.go), but never whether it is deleted.
 package write
 
 import (
@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Values of action.Action.Reason besides those of proposals.
+// These are the values of action.Action.Reason for writes that do not take their reason from an arbiter.Proposal.
 const (
 	reasonCreate          = "Create"
 	reasonDrift           = "Drift"
@@ -31,37 +31,40 @@ const (
 	reasonRevisionHistory = "RevisionHistory"
 )
 
-// Writes are the sequences of a plan, and what the status reports about them.
+// Writes holds a plan's sequences of API writes, and the information that the status reports about them.
 type Writes struct {
 	Sequences []action.Sequence
-	// Groups correspond to those of the Outcome.
+	// Groups has one entry for each of the Outcome's groups, in the same order.
 	Groups []Group
-	// Creates is their sum.
+	// Creates is the sum of Group.Creates over all groups.
 	Creates   int
 	Selection Selection
 	Route     route.Output
-	// NameSplit is that of the status. UnservedName says which name of the route no Pod knows, and is empty if there is none.
+	// NameSplit is the new status.nameSplit. UnservedName is a message about a model name that the route matches but
+	// the Pods do not serve, or "" if there is no such name.
 	NameSplit    *workloadv1alpha1.NameSplitStatus
 	UnservedName string
 }
 
-// Group describes the writes for a ServingGroup.
+// Group describes the writes that a plan makes for one ServingGroup.
 type Group struct {
 	arbiter.Drain
-	// Creates is the number of Pods and Services that it gets.
+	// Creates is the number of Pods that the plan creates in the group, plus the number of Services that it creates or
+	// updates.
 	Creates int
-	// Rests: it needs no write as long as its objects and the Selection stay the same.
+	// Rests is true if the group needs no writes for as long as its objects and the Selection stay the same.
 	Rests bool
-	// OpenRequests are those that it waits for. Events report the ones that it no longer does.
+	// OpenRequests lists the Pods whose open requests the group is waiting for. Events report the drains that have just
+	// timed out.
 	OpenRequests []workloadv1alpha1.OpenRequestsStatus
 	Events       []action.Event
 
-	// canceled are its removals that end without a deletion.
+	// canceled lists the group's entries in status.removals that are dropped without deleting anything.
 	canceled []removalKey
 }
 
-// Sequences returns the writes for the groups, the download and the route. last is the Selection of the plan for which the
-// Memo was filled; nil without a Memo.
+// Sequences returns the writes for the ServingGroups, the weights download and the route. last is the Selection of the
+// earlier plan that filled the Memo (the planner's cache of unchanged groups), or nil if there is no Memo.
 func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 	earlier := indexRemovals(o.Status.Removals)
 	all := Writes{Groups: make([]Group, len(o.Groups)), Selection: selectPods(o, earlier)}
@@ -98,7 +101,8 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 	return all
 }
 
-// isLeftAlone reports whether a group is healthy, has the update revision, and no stage has decided anything about it.
+// isLeftAlone reports whether a group is healthy and on the update revision, and no planner stage has decided to change
+// it.
 func isLeftAlone(o *arbiter.Outcome, g *arbiter.Group) bool {
 	for r := range g.WantedReplicas() {
 		if !r.Available || r.Target() != o.Update || r.Surge {
@@ -108,27 +112,27 @@ func isLeftAlone(o *arbiter.Outcome, g *arbiter.Group) bool {
 	isUpdated := g.Target() == o.Update && !g.Outdated && !g.HasUnknownPods
 	isComplete := g.Available && g.Record.MinRoleReplicas == nil
 	losesObjects := g.LosesReplicas() || len(g.Surplus)+len(o.PodDeletions(g)) > 0
-	hasStuckPods := o.Stuck.Units[facts.UnitName{Group: g.Name}] // Its gangs count them, and the Memo would not see them go.
+	hasStuckPods := o.Stuck.Units[facts.UnitName{Group: g.Name}] // The group's gangs count stuck Pods, and the Memo would not notice when those Pods disappear.
 	if losesObjects || hasStuckPods {
 		return false
 	}
 	return isUpdated && isComplete && g.IsUntroubled()
 }
 
-// writer collects the writes for one group, in a list for each stage.
+// writer collects the writes for one ServingGroup, with a separate list for each stage of the group's sequence.
 type writer struct {
 	drainer
 	*Group
 
 	prefillLabels, labels, deletes, gang, services, last []action.Action
-	// pods are indexed by their priority.
+	// pods holds the Pod writes, indexed by priority.
 	pods [target.Optional + 1][]action.Action
-	// members are Pods with corrected gang metadata.
+	// gangMembers holds copies of the Pods whose gang metadata has been corrected and must be written.
 	members []*corev1.Pod
 }
 
-// stages puts labels and deletions first, then the PodGroup, the headless Services and the Pods by priority. The PodGroup
-// of a group that is deleted follows its Pods.
+// stages returns the group's writes in order: label changes and deletions first, then the PodGroup, the headless
+// Services, and the Pods by priority. If the group is being deleted, its PodGroup is deleted after its Pods.
 func (w *writer) stages() [][]action.Action {
 	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonStuck })
 	next := w.nextDeletions()
@@ -156,14 +160,14 @@ func (w *writer) delete(o action.Object, reason string) {
 	}
 }
 
-// deleteSingly carries out some of the deletions of single Pods.
+// deleteSinglePods adds a deletion for each of the group's single-Pod proposals that the predicate accepts.
 func (w *writer) deleteSingly(is func(arbiter.Proposal) bool) {
 	for _, p := range w.o.PodDeletions(w.g) {
 		switch {
 		case !is(p):
 		case p.Reason == arbiter.ReasonStuck:
 			w.deletes = append(w.deletes, action.Action{Verb: action.ForceDelete, Object: p.Pod, Reason: p.Reason})
-		case p.Hung != nil: // Its open requests would keep it for all of its grace period.
+		case p.Hung != nil: // The hung Pod's open requests would otherwise keep it for its entire grace period.
 			w.deletes = append(w.deletes, action.Action{Verb: action.Delete, Object: p.Pod, Reason: p.Reason, GracePeriodSeconds: 1})
 		default:
 			w.delete(p.Pod, p.Reason)
@@ -175,7 +179,8 @@ func (w *writer) isDeleting(o action.Object) bool {
 	return slices.ContainsFunc(w.deletes, func(a action.Action) bool { return a.Object == o })
 }
 
-// deleteRest deletes what a group has besides Pods. A group that is recreated keeps its Services and its quota.
+// deleteNonPodObjects deletes the Services and gangs of a group that is being deleted. A group that will be recreated
+// keeps its Services and its quota.
 func (w *writer) deleteRest() {
 	g := w.g
 	for _, r := range g.Replicas {
@@ -194,14 +199,15 @@ func (w *writer) deleteRest() {
 	}
 }
 
-// releaseQuota does nothing while the group has Pods. They still use their resources, and the scheduler would stop them without a drain.
+// releaseQuota adds the writes that release the group's quota. It does nothing while the group has Pods, because they
+// still use their resources, and the scheduler would stop them without a drain.
 func (w *writer) releaseQuota(reason string) {
 	if len(w.g.QuotaGangs) > 0 && !w.g.HasPods() {
 		w.applyLayout(w.o.Release(w.g.Group), reason)
 	}
 }
 
-// completeGroup deletes the surplus objects of a group and creates the missing ones.
+// completeGroup deletes a group's surplus objects and creates its missing objects.
 func (w *writer) completeGroup() {
 	for _, r := range w.g.Surplus {
 		if !r.HasPods() || w.g.Gone(r.Replica) && len(w.Deletions) == 0 {
@@ -239,13 +245,15 @@ func (w *writer) applyLayout(layout gang.Layout, reason string) {
 		w.gang = append(w.gang, action.Action{Verb: action.Create, Object: pg, Reason: reasonCreate})
 	}
 	for _, pg := range layout.Update {
-		// New Pods do not depend on the update of a gang that holds quota, so a rejected update must not block a recovery.
+		// New Pods do not depend on the update of a gang that holds quota, so a rejected update must not block a
+		// recovery.
 		w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pg, Reason: reasonDrift, Optional: schedulers.HoldsQuota(pg)})
 	}
 	w.members = layout.UpdatePods
 }
 
-// updateGangMembers skips the Pods that this plan already changes, because a second write would conflict. The next plan updates them.
+// updateGangMembers adds the updates that correct the Pods' gang metadata. It skips Pods that this plan already
+// changes, because a second write would conflict. The next plan updates those Pods.
 func (w *writer) updateGangMembers() {
 	if len(w.members) == 0 {
 		return
@@ -268,7 +276,8 @@ func (w *writer) createPods(r *target.Replica) {
 	if !w.o.GetsPods(w.g, r) {
 		return
 	}
-	// Pods that only wait for their names keep their claim to a quota, so GetsPods does not know of this.
+	// A reserved name could still be hit by an admitted eviction. GetsPods does not check for that, because Pods that
+	// are only waiting for their names must keep their quota.
 	reserved, _ := w.o.ReservedNames(w.g.Ordinal, r.ID)
 	if len(reserved) > 0 {
 		return
