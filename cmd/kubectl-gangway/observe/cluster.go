@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// apiServer is a Source. It reads the served APIs from discovery and from the OpenAPI document, because users may not read
-// CRDs.
+// apiServer is a Source that reads from a cluster. It learns the served APIs from discovery and from the OpenAPI
+// document, because users may lack permission to read CRDs.
 type apiServer struct {
 	client.Client
 	discovery discovery.DiscoveryInterface
@@ -36,7 +36,8 @@ func (c apiServer) HasKind(kind schema.GroupVersionKind) (bool, error) {
 	return true, nil
 }
 
-// publication is how long a schema is awaited: an API server serves a kind for some seconds before it publishes that.
+// schemaBackoff controls how long to wait for a kind's OpenAPI schema. An API server can serve a new kind for several
+// seconds before it publishes the schema.
 var publication = wait.Backoff{Duration: 250 * time.Millisecond, Steps: 120}
 
 var errNotPublished = errors.New("the API server has not published it; try again")

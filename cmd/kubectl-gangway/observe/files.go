@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 )
 
-// Files returns a Source that contains these objects. Of two objects with the same name, it has the first. Files do not show
-// which APIs a cluster serves, so all of them are assumed.
+// Files returns a Source that contains the given objects. If several have the same kind, namespace and name, the first
+// one wins. Files do not show which APIs a cluster serves, so the Source assumes that all are served.
 func Files(objects []*unstructured.Unstructured) (Source, error) {
 	store := memoryclient.New(nil)
 	seen := sets.New[string]()

@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// assumeGateway adds a Gateway that accepts the route if it could not be read. It is often in a namespace that the users
-// of a model may not read.
+// assumeGateway fills in a Gateway that accepts the model's route if the user may not read the real Gateway, or if it
+// is not among the files. A Gateway is often in a namespace that the model's users may not read.
 func (o *Observer) assumeGateway(ctx context.Context, model client.Object, in *route.Input) {
 	if in.Ref == nil || in.Gateway != nil || !o.isFiles && !o.missing.gateways[client.ObjectKey{Namespace: in.Ref.Namespace, Name: in.Ref.Name}] {
 		return
@@ -24,7 +24,8 @@ func (o *Observer) assumeGateway(ctx context.Context, model client.Object, in *r
 		AllowedRoutes: &gatewayv1.AllowedRoutes{Namespaces: &gatewayv1.RouteNamespaces{From: new(gatewayv1.NamespacesFromAll)}},
 	}}}}
 
-	// The other models on the host are gathered only if there is a Gateway. If they cannot be read either, none are assumed.
+	// Other models with the same hostname are gathered only if the Gateway exists, so gather again. If they cannot be
+	// read either, assume that there are none.
 	routes, cache := *o.vllmServices.Routes, withGateway{Reader: o.vllmServices.Cache}
 	if !o.isFiles {
 		cache.namespace = model.GetNamespace()
@@ -40,10 +41,12 @@ func (o *Observer) assumeGateway(ctx context.Context, model client.Object, in *r
 	in.Claims = again.Claims
 }
 
-// withGateway pretends that every Gateway exists, so that package gather goes on to read the other models on the host.
+// withGateway is a reader that pretends that every Gateway exists, so that package gather goes on to read the other
+// models with the same hostname.
 type withGateway struct {
 	client.Reader
-	// namespace limits the lists. A user who may not read a Gateway can hardly list the models of all namespaces.
+	// namespace restricts List to one namespace if it is set. A user who may not read a Gateway is unlikely to be
+	// allowed to list models in all namespaces.
 	namespace string
 }
 

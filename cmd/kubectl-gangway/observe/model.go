@@ -10,10 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 )
 
-// Model is what the package explain needs to explain a ModelServing or VLLMService.
+// Model holds everything that package explain needs to explain the state of a ModelServing or VLLMService.
 type Model evidence.Model
 
-// Read reads the ModelServing or VLLMService that an argument of a command names, and everything that explains its state.
+// Read reads the ModelServing or VLLMService that a command-line argument such as ms/NAME refers to, along with the
+// objects that explain its state.
 func Read(ctx context.Context, o *cli.Options, c client.Client, argument string) (Model, error) {
 	var m Model
 	obj, err := o.Get(ctx, c, argument, cli.ModelServing, cli.VLLMService)

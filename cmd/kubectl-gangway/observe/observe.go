@@ -1,5 +1,5 @@
-// Package observe reads the objects of a ModelServing or VLLMService in the same way as the controllers: with the
-// package gather, so that the planner gets the same input. It reads a cluster or files.
+// Package observe reads the objects that belong to a ModelServing or VLLMService, from a cluster or from files. Like
+// the controllers, it uses package gather, so that the planner gets the same input.
 package observe
 
 import (
@@ -25,7 +25,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// Source is a cluster or a set of files.
+// Source provides Kubernetes objects from a cluster or from a set of files.
 type Source interface {
 	client.Reader
 	// HasKind reports whether the API server serves a kind.
@@ -34,13 +34,14 @@ type Source interface {
 	HasSpecField(kind schema.GroupVersionKind, field string) (bool, error)
 }
 
-// Observer gathers the input of the planners.
+// Observer reads a model's objects from a Source, and builds the snapshots that the planners take as input.
 type Observer struct {
 	source        Source
 	modelServings *gather.ModelServings
 	vllmServices  *gather.VLLMServices
 	missing       *missing
-	// isFiles is true if there is no cluster. An object that the files lack, such as a Gateway, probably exists nevertheless.
+	// isFiles is true if the source is a set of files instead of a cluster. An object that is missing from the files,
+	// such as a Gateway, probably still exists in the cluster.
 	isFiles bool
 }
 
@@ -87,12 +88,12 @@ func New(source Source) (*Observer, error) {
 	}, nil
 }
 
-// gangSupport returns which gang schedulers are installed, and their features.
+// gangSupport detects which gang schedulers are installed, and which features they support.
 func gangSupport(source Source, ms *workloadv1alpha1.ModelServing) (state.GangSupport, error) {
 	support, err := schedulers.Detect(
 		func(api gang.API) (bool, error) { return source.HasKind(api.GangKind()) },
 		func(field string) (bool, error) { return source.HasSpecField(volcano.API.GangKind(), field) })
-	// Only the models that use Kueue need its Workloads, which many users may not read.
+	// Read Workloads only for models that use Kueue, because many users may not read them.
 	if err == nil && kueue.QueueOf(ms) != "" {
 		var isServed bool
 		isServed, err = source.HasKind(kueue.API.GangKind())
@@ -101,7 +102,7 @@ func gangSupport(source Source, ms *workloadv1alpha1.ModelServing) (state.GangSu
 	return state.GangSupport(support), err
 }
 
-// ModelServing returns the input of the planner for a ModelServing.
+// ModelServing returns the snapshot that the planner needs for a ModelServing.
 func (o *Observer) ModelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	reader := *o.modelServings
 	reader.Gang = func(context.Context) (state.GangSupport, error) { return gangSupport(o.source, ms) }
@@ -116,7 +117,7 @@ func (o *Observer) ModelServing(ctx context.Context, ms *workloadv1alpha1.ModelS
 	return s, nil
 }
 
-// VLLMService returns the input of the planner for a VLLMService.
+// VLLMService returns the snapshot that the planner needs for a VLLMService.
 func (o *Observer) VLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMService) (vllm.Snapshot, error) {
 	s, err := o.vllmServices.Snapshot(ctx, v)
 	if err == nil {
@@ -135,12 +136,13 @@ func (o *Observer) VLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMServi
 	return s, nil
 }
 
-// Missing returns what could not be read because of missing permissions, in the words of the API server. The planner
-// was given what is most likely instead: Nodes that are Ready, a Gateway that accepts the route, and no model with
-// the same host in another namespace.
+// Missing returns the API server's messages for objects that the user lacks permission to read. In their place, the
+// snapshots assume the most likely state: Nodes still exist, the Gateway accepts the route, and no model in another
+// namespace uses the same hostname.
 func (o *Observer) Missing() []string { return o.missing.messages }
 
-// noteDownload lets the planner rely on the status of the model where the user may not read its download.
+// noteDownload marks the state of a weights download as read with the user's permissions, so that the planner relies on
+// the model's status if the user may not read the download. It also records such a denial for Missing.
 func (o *Observer) noteDownload(download *weightsjob.Observed) {
 	if reflect.ValueOf(*download).IsZero() {
 		return
@@ -151,8 +153,8 @@ func (o *Observer) noteDownload(download *weightsjob.Observed) {
 	}
 }
 
-// assumeQueue relies on the status of the model if its Volcano queue could not be read, or is not among the files. Queues are
-// cluster-scoped, so many users may not read them.
+// assumeQueue recovers the state of a model's Volcano queue from the model's status if the queue could not be read, or
+// is not among the files. Queues are cluster-scoped, so many users may not read them.
 func (o *Observer) assumeQueue(s *state.Snapshot) {
 	v, isVolcano := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler)
 	if !isVolcano || v.Queue.Name == "" {

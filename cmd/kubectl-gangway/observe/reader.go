@@ -20,24 +20,25 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
-// reader reads what the manager's cache contains: it has the selectors and the indexes of the cache. Users may have
-// fewer permissions than the manager, so it can do without some objects.
+// reader reads from a Source as the manager would, either through its cache, with the same label selectors and field
+// indexes, or directly. Users may have fewer permissions than the manager, so it tolerates being denied access to some
+// objects.
 type reader struct {
 	source client.Reader
-	// selector returns which objects of a kind exist for this reader.
+	// selector returns the label selector that limits which objects of a kind this reader sees.
 	selector func(runtime.Object) labels.Selector
-	// indexes is nil for a reader that reads like the API server.
+	// indexes holds the cache's field indexes. It is nil for a reader that imitates uncached reads from the API server.
 	indexes memoryclient.Indexes
 	missing *missing
 }
 
-// missing is what the user may not read.
+// missing records the objects that the user lacks permission to read.
 type missing struct {
 	messages []string
 	gateways map[client.ObjectKey]bool
 }
 
-// everything is the selector of a reader that reads like the API server.
+// everything selects all objects. It is the selector for a reader that imitates uncached reads from the API server.
 func everything(runtime.Object) labels.Selector { return labels.Everything() }
 
 func (r *reader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
@@ -47,7 +48,8 @@ func (r *reader) Get(ctx context.Context, key client.ObjectKey, obj client.Objec
 		r.addMissing(err)
 		switch o := obj.(type) {
 		case *corev1.Node:
-			// Otherwise its Pods would be force deleted, and its drain would have ended.
+			// Assume that the Node exists and is cordoned. Otherwise, the planner would force-delete its Pods and
+			// consider its drain finished.
 			o.Name, o.Spec.Unschedulable = key.Name, true
 			return nil
 		case *gatewayv1.Gateway:
@@ -62,7 +64,7 @@ func (r *reader) Get(ctx context.Context, key client.ObjectKey, obj client.Objec
 	return nil
 }
 
-// isOptional reports whether the planner can do without an object. Not all users may read these kinds.
+// isOptional reports whether the planner can work without objects of this kind, which not all users may read.
 func isOptional(obj runtime.Object) bool {
 	switch obj.(type) {
 	case *corev1.Node, *metav1.PartialObjectMetadata,
@@ -74,7 +76,8 @@ func isOptional(obj runtime.Object) bool {
 
 func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	options := (&client.ListOptions{}).ApplyOptions(opts)
-	// For the cache, a field selector names one of its indexes. Any other selector is for the API server.
+	// For a cached read, a field selector refers to one of the cache's indexes, and is evaluated here. For an uncached
+	// read, it goes to the API server.
 	var indexed fields.Selector
 	if r.indexes != nil {
 		indexed, options.FieldSelector = options.FieldSelector, nil
@@ -87,7 +90,7 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	}
 	err := r.source.List(ctx, list, options)
 	if _, isOfNodes := list.(*corev1.NodeList); isOfNodes && indexed != nil && apierrors.IsForbidden(err) {
-		return nil // Every plan looks for Nodes that go away. Get reports the missing permission once the status names such a Node.
+		return nil // Every plan lists disrupted Nodes, so stay silent. Get reports the missing permission if the status names such a Node.
 	}
 	if apierrors.IsForbidden(err) && (options.Namespace == "" || isOptional(memoryclient.NewItem(list))) {
 		r.addMissing(err)
@@ -99,7 +102,8 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	return r.indexes.Filter(list, indexed)
 }
 
-// Inventory implements nodeinventory.SharedReader. It bypasses List, which would hide the Pods of other workloads and missing permissions.
+// Inventory implements nodeinventory.SharedReader. It bypasses List, which would filter out the Pods of other workloads
+// and hide permission errors.
 func (r *reader) Inventory(ctx context.Context, namespace string) (nodeinventory.Inventory, error) {
 	return nodeinventory.Read(ctx, r.source, namespace)
 }

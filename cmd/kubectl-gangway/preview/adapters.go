@@ -19,7 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// followAdapters sets the numbers that the RoleScalingAdapters of an accepted ModelServing ask for, as the controller does.
+// followAdapters updates the role replica counts of an accepted ModelServing to the values that its RoleScalingAdapters
+// request, as the controller would.
 func (p *planner) followAdapters(ctx context.Context, result *applied, scalers scalers) error {
 	if result.after == nil || result.after.GroupVersionKind() != modelServingKind {
 		return nil
@@ -46,7 +47,8 @@ func (p *planner) followAdapters(ctx context.Context, result *applied, scalers s
 	return err
 }
 
-// scaleManifestRoles gives the roles of a manifest, and its adapters, the numbers that they must have got since it was applied.
+// scaleManifestRoles updates the role replica counts in a previously applied manifest, and in its RoleScalingAdapters,
+// to the values that the controllers must have set since then.
 func scaleManifestRoles(ctx context.Context, store *memoryclient.Store, manifest *unstructured.Unstructured, scalers scalers, now time.Time) error {
 	all, err := scalingadapters.Of(ctx, store, client.ObjectKeyFromObject(manifest))
 	if err != nil || len(all) == 0 {
@@ -69,8 +71,9 @@ func scaleManifestRoles(ctx context.Context, store *memoryclient.Store, manifest
 	return err
 }
 
-// scaleRoles sets the numbers that the adapters ask for, except those that the validating webhook rejects. It
-// describes the changes that wait for more groups to serve.
+// scaleRoles sets the role replica counts that the RoleScalingAdapters request, except for counts that the validating
+// webhook would reject. It returns a description of each scale-down that is deferred until all ServingGroups are
+// serving.
 func scaleRoles(obj *unstructured.Unstructured, serving int32, all []gangwayv1alpha1.RoleScalingAdapter) (later []string, err error) {
 	ms, _, err := typed[workloadv1alpha1.ModelServing](applied{after: obj})
 	if err != nil {
@@ -98,7 +101,7 @@ func scaleRoles(obj *unstructured.Unstructured, serving int32, all []gangwayv1al
 	return later, setReplicas(obj, accepted)
 }
 
-// setReplicas changes the ModelServing that the changes were computed for.
+// setReplicas writes role replica counts into obj, which must be the ModelServing that the changes were computed for.
 func setReplicas(obj *unstructured.Unstructured, changes []rolescaling.Change) error {
 	roles, _, err := unstructured.NestedFieldNoCopy(obj.Object, "spec", "template", "roles")
 	if err != nil {

@@ -24,11 +24,12 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 )
 
-// applier does what kubectl apply does with an object, but stores nothing.
+// applier determines what kubectl apply would do with an object, without storing anything.
 type applier struct {
-	// reader reads the stored objects.
+	// reader reads the objects that exist before the input is applied.
 	reader memoryclient.Source
-	// cluster sends dry runs. Without it, this program runs the schemas and the webhooks itself.
+	// cluster is the client for dry runs. If it is nil, the applier runs the CRD schemas and Gangway's webhooks
+	// locally.
 	cluster  client.Client
 	warnings *warnings
 	schemas  admission.Schemas
@@ -37,25 +38,26 @@ type applier struct {
 	serverSide, forceConflicts bool
 	fieldManager               string
 
-	// input are all objects that would be applied.
+	// input lists all objects that would be applied.
 	input []*unstructured.Unstructured
-	// notAsked are the reasons why the API server could not check an object.
+	// notAsked lists the reasons why the API server could not check some objects.
 	notAsked []string
 }
 
-// applied is what kubectl apply does with an object.
+// applied is the outcome of a simulated kubectl apply for one object.
 type applied struct {
-	// local is the manifest.
+	// local is the user's manifest.
 	local *unstructured.Unstructured
-	// before is the stored object; nil if there is none.
+	// before is the currently stored object, or nil if it does not exist.
 	before *unstructured.Unstructured
-	// after is the object that would be stored; nil if it is rejected.
+	// after is the object that would be stored, or nil if the manifest is rejected.
 	after *unstructured.Unstructured
-	// errors and warnings are those of the API server, one for each field.
+	// errors and warnings are the API server's messages, with one entry per field.
 	errors, warnings []string
-	// unchecked: the API server was not asked, because there is none, or the user may not apply the object.
+	// unchecked is true if the object was validated only locally, because there is no cluster, the user may not apply
+	// the object, or its namespace does not exist yet.
 	unchecked bool
-	// isNotSent is true if the patch is empty, so kubectl apply sends no request.
+	// isNotSent is true if the patch is empty, in which case kubectl apply does not send a request.
 	isNotSent bool
 }
 
@@ -98,7 +100,8 @@ func (a *applier) apply(ctx context.Context, local *unstructured.Unstructured) (
 	return a.askCluster(ctx, result)
 }
 
-// askCluster completes a result with the response to a dry run.
+// askCluster completes a result by sending a dry run to the API server. It falls back to local validation if the user
+// may not apply the object, or if the input has yet to create its namespace.
 func (a *applier) askCluster(ctx context.Context, result applied) (_ applied, err error) {
 	local := result.local
 	a.warnings.take()
@@ -126,22 +129,24 @@ func (a *applier) askCluster(ctx context.Context, result applied) (_ applied, er
 	return result, nil
 }
 
-// creationTime makes a new object younger than those before it in the input, because the older one wins a conflict.
+// creationTime returns a creation time that makes a new object younger than the objects before it in the input. The
+// order matters, because the older object wins a conflict.
 func (a *applier) creationTime(local *unstructured.Unstructured) metav1.Time {
 	return metav1.NewTime(a.now.Add(time.Duration(slices.Index(a.input, local)) * time.Second))
 }
 
-// noteNotAsked records why a cluster could not check an object. The format takes the object's kind and name.
+// noteNotAsked records why the cluster could not check an object. format must have verbs for the object's kind and
+// name.
 func (a *applier) noteNotAsked(result *applied, format string) {
 	if a.cluster != nil && !result.unchecked {
 		a.notAsked = append(a.notAsked, fmt.Sprintf(format, result.local.GetKind(), result.local.GetName()))
 	}
 }
 
-// reasons returns the errors of a rejected request, one for each field.
+// reasons converts the status of a rejected request into error messages, one per field.
 func reasons(status metav1.Status) []string {
 	var all []string
-	// For an update, the message also has the complete object, and the only cause repeats it.
+	// For an update, the message also contains the whole object, and the only cause repeats the message.
 	const strictPrefix = "strict decoding error: "
 	if i := strings.LastIndex(status.Message, strictPrefix); i >= 0 {
 		for text := range strings.SplitSeq(status.Message[i+len(strictPrefix):], ", ") {
@@ -157,12 +162,12 @@ func reasons(status metav1.Status) []string {
 	}
 	reported := map[string]bool{}
 	for _, cause := range status.Details.Causes {
-		field, repeated := strings.CutPrefix(cause.Field, ".") // The scale subresource has its own rule for spec.replicas.
+		field, repeated := strings.CutPrefix(cause.Field, ".") // The scale subresource validates spec.replicas again, under a path with a leading dot.
 		repeated = repeated && reported[field]
 		reported[field] = true
 		switch {
 		case repeated:
-		case strings.Contains(cause.Message, "some validation rules were not checked"): // It only points to the other causes.
+		case strings.Contains(cause.Message, "some validation rules were not checked"): // This cause only refers to the other causes.
 		case cause.Type == metav1.CauseTypeFieldManagerConflict:
 			all = append(all, fmt.Sprintf("%s: %s; remove the field from the manifest, or add --force-conflicts", field, cause.Message))
 		case cause.Field == "" || cause.Field == "<nil>":
@@ -178,14 +183,15 @@ func unknownField(path string) string {
 	return path + ": unknown field; correct its name or indentation, or remove it"
 }
 
-// createsNamespace reports whether the input contains a namespace.
+// createsNamespace reports whether the input contains a Namespace object with the given name.
 func (a *applier) createsNamespace(name string) bool {
 	return slices.ContainsFunc(a.input, func(obj *unstructured.Unstructured) bool {
 		return obj.GroupVersionKind() == namespaceKind && obj.GetName() == name
 	})
 }
 
-// isAllowed reports whether the user may apply an object. A request can also be forbidden by an admission plugin.
+// isAllowed reports whether the user is authorized to apply an object, which distinguishes a missing permission from a
+// Forbidden error of an admission plugin. It returns true if the check itself fails.
 func (a *applier) isAllowed(ctx context.Context, obj *unstructured.Unstructured, create bool) bool {
 	kind := obj.GroupVersionKind()
 	mapping, err := a.cluster.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
@@ -207,7 +213,7 @@ func (a *applier) isAllowed(ctx context.Context, obj *unstructured.Unstructured,
 
 const strict = client.FieldValidation(metav1.FieldValidationStrict)
 
-// dryRun sends the request of kubectl apply as a dry run, and returns the object that would be stored.
+// dryRun sends the request that kubectl apply would send, as a dry run, and returns the object that would be stored.
 func (a *applier) dryRun(ctx context.Context, local, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	if a.serverSide {
 		return a.dryRunServerSide(ctx, local, live)
@@ -228,15 +234,15 @@ func (a *applier) dryRun(ctx context.Context, local, live *unstructured.Unstruct
 	return after, a.cluster.Patch(ctx, after, client.RawPatch(types.MergePatchType, patch), client.DryRunAll, strict, client.FieldOwner(a.fieldManager))
 }
 
-// clientSidePatch returns the patch that kubectl apply sends for a custom resource. Fields that are in the annotation of
-// the last kubectl apply, but no longer in the manifest, are removed. Fields that are in neither of them stay as they are.
-// The patch does not update that annotation, as in kubectl diff.
+// clientSidePatch returns the patch that kubectl apply sends for a custom resource. Fields that are in the
+// last-applied-configuration annotation, but no longer in the manifest, are removed. Fields that are in neither stay
+// unchanged. As with kubectl diff, the patch does not update the annotation itself.
 func clientSidePatch(local, live *unstructured.Unstructured) ([]byte, error) {
 	original := []byte(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation])
 	manifest := local.DeepCopy()
 	annotations := manifest.GetAnnotations()
 	if annotations == nil {
-		annotations = map[string]string{} // The annotation contains an empty map, too.
+		annotations = map[string]string{} // The last applied configuration also contains an empty map.
 	}
 	delete(annotations, corev1.LastAppliedConfigAnnotation)
 	manifest.SetAnnotations(annotations)
@@ -256,10 +262,10 @@ func clientSidePatch(local, live *unstructured.Unstructured) ([]byte, error) {
 	return patch, nil
 }
 
-// newUID starts the UID of an object that is not stored yet.
+// newUID is the prefix of the placeholder UID for an object that has not been stored yet.
 const newUID = "new"
 
-// withoutCluster does what the API server and Gangway's webhooks do.
+// withoutCluster completes a result by running the API server's checks and Gangway's webhooks locally.
 func (a *applier) withoutCluster(ctx context.Context, result *applied) error {
 	result.unchecked = true
 	if err := a.beforeValidation(ctx, result); err != nil || result.after == nil {
@@ -273,11 +279,11 @@ func (a *applier) withoutCluster(ctx context.Context, result *applied) error {
 	return err
 }
 
-// beforeValidation does what the API server does before it calls the validating webhooks. It replaces the result's object, errors
-// and warnings.
+// beforeValidation simulates the API server's steps before the validating webhooks: merging, defaulting, mutating
+// webhooks and schema validation. It replaces the result's object, errors and warnings.
 func (a *applier) beforeValidation(ctx context.Context, result *applied) error {
 	result.after, result.errors, result.warnings = nil, nil, nil
-	// The patch hides which fields of the manifest are unknown.
+	// Look for unknown fields in the manifest itself, because merging would hide them.
 	unknown, err := a.schemas.Default(result.local.DeepCopy())
 	if err != nil {
 		result.errors = []string{err.Error()}
@@ -309,7 +315,8 @@ func (a *applier) beforeValidation(ctx context.Context, result *applied) error {
 	return nil
 }
 
-// merged returns the object that the API server makes of a manifest before admission. stored is nil for a new object.
+// merged returns the object that the API server builds from a manifest before admission, including defaults. stored is
+// nil for a new object.
 func (a *applier) merged(local, stored *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	after := local.DeepCopy()
 	if stored == nil {
@@ -324,12 +331,13 @@ func (a *applier) merged(local, stored *unstructured.Unstructured) (*unstructure
 		return nil, err
 	}
 	if stored != nil && stored.Object["status"] == nil {
-		delete(after.Object, "status") // An autoscaler's default status would say that it has stopped working.
+		delete(after.Object, "status") // An autoscaler's default status would suggest that it has stopped working.
 	}
 	return after, nil
 }
 
-// merge stores in into what the patch of kubectl apply makes of the live object.
+// merge patches the live object with the local manifest as kubectl apply would, and writes the result to into. The live
+// object's status is preserved.
 func merge(into, local, live *unstructured.Unstructured) error {
 	patch, err := clientSidePatch(local, live)
 	if err != nil {

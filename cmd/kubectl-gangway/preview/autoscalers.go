@@ -21,10 +21,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
-// A plan does not know the load. So of all that a ModelAutoscaler does, it shows only what is certain: the replicas of the
-// target move into the range from minReplicas to maxReplicas. A window counts if it holds at the time of the plan.
+// A plan cannot know the load, so it shows only the certain effect of a ModelAutoscaler: the target's replicas are
+// clamped to the range from minReplicas to maxReplicas. A schedule is taken into account if it is active when the plan
+// is made.
 
-// planAutoscalers returns what kubectl apply does with the ModelAutoscalers of the input, and remembers the accepted ones.
+// planAutoscalers describes what kubectl apply would do with the ModelAutoscalers in the input, and records the
+// accepted ones in p.autoscalers.
 func (p *planner) planAutoscalers(results []applied) ([]Object, error) {
 	var objects []Object
 	for _, result := range results {
@@ -44,7 +46,8 @@ func (p *planner) planAutoscalers(results []applied) ([]Object, error) {
 	return objects, nil
 }
 
-// appendScaledModels adds the stored models that are not in the input, and that a ModelAutoscaler of the input changes or wakes.
+// appendScaledModels appends plans for existing models that are not in the input, but that a ModelAutoscaler in the
+// input would rescale or scale up from zero.
 func (p *planner) appendScaledModels(ctx context.Context, planned []Object) ([]Object, error) {
 	for i := range p.autoscalers {
 		stored, err := p.storedModelOf(ctx, &p.autoscalers[i])
@@ -89,15 +92,17 @@ func (p *planner) storedModelOf(ctx context.Context, a *gangwayv1alpha1.ModelAut
 	return model, p.applier.reader.Get(ctx, key, model)
 }
 
-// scalers are the ModelAutoscalers of a namespace.
+// scalers holds the ModelAutoscalers of one namespace.
 type scalers struct {
 	modelautoscalers.Set
-	// inForce are those that control their targets.
+	// inForce lists the autoscalers that actually control their targets, because no competing autoscaler takes
+	// precedence.
 	inForce []gangwayv1alpha1.ModelAutoscaler
 }
 
-// readScalers uses only the autoscalers of the input if the user may not list the stored ones. The forecast then shows a change
-// of replicas that may not happen, which is the safer error.
+// readScalers reads a namespace's ModelAutoscalers, and determines which of them control their targets. If the user may
+// not list them, it uses only the autoscalers in input. The forecast may then show a replica change that does not
+// happen, which is the safer mistake.
 func readScalers(ctx context.Context, from client.Reader, namespace string, input []gangwayv1alpha1.ModelAutoscaler) (s scalers, err error) {
 	s.Set, err = modelautoscalers.Read(ctx, from, namespace)
 	if apierrors.IsForbidden(err) {
@@ -122,8 +127,8 @@ func readScalers(ctx context.Context, from client.Reader, namespace string, inpu
 	return s, nil
 }
 
-// followAutoscalers applies the limits of an accepted model's autoscaler. It returns the ModelAutoscalers that exist once the
-// input is applied.
+// followAutoscalers clamps an accepted model's replicas to the limits of its autoscaler. It returns the namespace's
+// ModelAutoscalers as they will be once the input is applied.
 func (p *planner) followAutoscalers(ctx context.Context, result *applied) (scalers, error) {
 	if result.after == nil {
 		return scalers{}, nil
@@ -137,7 +142,8 @@ func (p *planner) followAutoscalers(ctx context.Context, result *applied) (scale
 	return all, err
 }
 
-// scaleManifests gives earlier manifests the replicas that their autoscalers and adapters must have set since they were applied.
+// scaleManifests updates the replica counts in previously applied manifests to the values that their autoscalers and
+// RoleScalingAdapters must have set since then.
 func scaleManifests(ctx context.Context, store *memoryclient.Store, manifests []*unstructured.Unstructured, now time.Time) error {
 	byNamespace := map[string]scalers{}
 	for _, obj := range manifests {
@@ -165,7 +171,8 @@ func scaleManifest(ctx context.Context, store *memoryclient.Store, obj *unstruct
 			err = scaleManifestRoles(ctx, store, obj, all, now)
 		}
 	case obj.GroupVersionKind() == autoscalerKind && !slices.ContainsFunc(all.inForce, isSame):
-		// Without this status, the webhook would keep the target's replicas for an autoscaler that does not set them.
+		// Without this status, the webhook would preserve the target's replicas for an autoscaler that does not control
+		// them.
 		condition := map[string]any{"type": gangwayv1alpha1.ConditionReady, "status": "False", "reason": gangwayv1alpha1.ReasonOtherAutoscaler}
 		obj.Object["status"] = map[string]any{"conditions": []any{condition}}
 	default:
@@ -174,7 +181,8 @@ func scaleManifest(ctx context.Context, store *memoryclient.Store, obj *unstruct
 	return cmp.Or(err, store.Put(obj))
 }
 
-// autoscale moves spec.replicas of an object into the limits of its autoscaler, and describes the change.
+// autoscale clamps an object's spec.replicas to the limits of its autoscaler, and returns a warning if that changes the
+// value.
 func autoscale(all scalers, obj *unstructured.Unstructured, now time.Time) (warnings []string, err error) {
 	replicas, _, _ := unstructured.NestedInt64(obj.Object, "spec", "replicas")
 	limited, warnings := limitReplicas(all, obj.GetKind(), obj, int32(replicas), now)
@@ -184,7 +192,8 @@ func autoscale(all scalers, obj *unstructured.Unstructured, now time.Time) (warn
 	return warnings, unstructured.SetNestedField(obj.Object, int64(limited), "spec", "replicas")
 }
 
-// autoscaleAdapter is autoscale for an adapter of ms. An adapter without replicas starts with the number that its role has.
+// autoscaleAdapter clamps the replicas of one of ms's RoleScalingAdapters to the limits of its autoscaler, and returns
+// a warning if that changes the value. An adapter without replicas starts from its role's replica count.
 func autoscaleAdapter(all scalers, adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha1.ModelServing, now time.Time) []string {
 	replicas := ptr.Deref(adapter.Spec.Replicas, 0)
 	for _, d := range rolescaling.Compute(ms, []gangwayv1alpha1.RoleScalingAdapter{*adapter}) {
@@ -197,16 +206,17 @@ func autoscaleAdapter(all scalers, adapter *gangwayv1alpha1.RoleScalingAdapter, 
 	return warnings
 }
 
-// limitReplicas returns the replicas that a target gets from its autoscaler, and a warning if they differ.
+// limitReplicas returns a target's replicas clamped to the limits of its autoscaler, if it has one, and a warning if
+// that changes the value.
 func limitReplicas(all scalers, kind string, target client.Object, replicas int32, now time.Time) (int32, []string) {
 	i := slices.IndexFunc(all.inForce, func(a gangwayv1alpha1.ModelAutoscaler) bool {
 		return a.Spec.ScaleTargetRef.Kind == kind && a.Spec.ScaleTargetRef.Name == target.GetName()
 	})
-	if i < 0 || replicas == 0 { // 0 replicas turn autoscaling off.
+	if i < 0 || replicas == 0 { // Zero replicas turn autoscaling off.
 		return replicas, nil
 	}
 	a := &all.inForce[i]
-	windows, _ := scalingschedule.At(&a.Spec, now) // The autoscaler also ignores a window that it cannot read.
+	windows, _ := scalingschedule.At(&a.Spec, now) // The autoscaler also ignores a schedule that it cannot parse.
 	least, most := max(ptr.Deref(a.Spec.MinReplicas, 1), windows.MinReplicas), a.Spec.MaxReplicas
 	limited := min(max(replicas, least), most)
 	if limited == replicas {
@@ -220,7 +230,7 @@ func limitReplicas(all scalers, kind string, target client.Object, replicas int3
 	return limited, []string{warning}
 }
 
-// givesWay reports whether an autoscaler leaves its target to another autoscaler.
+// defersToOther reports whether an autoscaler's status says that it leaves its target to another autoscaler.
 func givesWay(a *gangwayv1alpha1.ModelAutoscaler) bool {
 	ready := meta.FindStatusCondition(a.Status.Conditions, gangwayv1alpha1.ConditionReady)
 	return ready != nil && ready.Reason == gangwayv1alpha1.ReasonOtherAutoscaler

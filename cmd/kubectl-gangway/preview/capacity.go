@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// setCapacity sets how many ServingGroups serve before and during the change. old is nil for a new object.
+// setCapacity records how many ServingGroups serve before and during the change, and how many of them run with fewer
+// role replicas. old is nil for a new object.
 func (o *Object) setCapacity(s state.Snapshot, old *workloadv1alpha1.ModelServing, now time.Time) {
 	before := *s.ModelServing
 	byRole := rollout.IsRoleRollingUpdate(&before.Spec)

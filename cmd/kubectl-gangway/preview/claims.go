@@ -25,10 +25,12 @@ var (
 	computeDomainKind = schema.GroupKind{Group: "resource.nvidia.com", Kind: "ComputeDomain"}
 )
 
-// immutableSpec replaces the API server's message, which prints the whole spec and does not suggest a fix.
+// immutableSpec is the error for a changed ResourceClaim or ResourceClaimTemplate. It replaces the API server's
+// message, which prints the whole spec and does not suggest a fix.
 const immutableSpec = "spec: field is immutable; give the changed object a new name, and use that name in the model's resourceClaims"
 
-// inputClaims are the accepted DRA objects of the input. They are applied together with the models, so the plan assumes that they exist.
+// inputClaims holds the accepted ResourceClaimTemplates and ResourceClaims in the input. They are applied together with
+// the models, so the plan assumes that they exist.
 type inputClaims struct {
 	templates []resourcev1.ResourceClaimTemplate
 	claims    []resourcev1.ResourceClaim
@@ -101,7 +103,7 @@ func (a *applier) checkClaim(ctx context.Context, local *unstructured.Unstructur
 	case err == nil:
 		return nil, nil
 	case len(errs) > 0, apierrors.IsForbidden(err), apierrors.IsNotFound(err):
-		// The user may not apply the object, or its namespace does not exist yet. The plan of the model reports both.
+		// The user may not apply the object, or its namespace does not exist yet. The model's plan reports both cases.
 		return errs, nil
 	case !errors.As(err, &status) || status.Status().Code >= 500 || apierrors.IsUnauthorized(err):
 		return nil, fmt.Errorf("apply %s %q in a dry run: %w", local.GetKind(), local.GetName(), err)
@@ -127,8 +129,8 @@ func changesSpec(stored, local *unstructured.Unstructured) bool {
 	})
 }
 
-// decodeClaim returns the requests of a ResourceClaimTemplate or a ResourceClaim as the API server would store them in version v1.
-// It also returns an error for each field that it cannot read.
+// decodeClaim returns the claim spec of a ResourceClaimTemplate or ResourceClaim as the API server would store it in
+// version v1. It also returns error messages for fields that it cannot decode.
 func decodeClaim(obj *unstructured.Unstructured) (spec *resourcev1.ResourceClaimSpec, errs []string) {
 	template, claim := &resourcev1.ResourceClaimTemplate{}, &resourcev1.ResourceClaim{}
 	var into any = template
@@ -155,7 +157,8 @@ func decodeClaim(obj *unstructured.Unstructured) (spec *resourcev1.ResourceClaim
 	return spec, errs
 }
 
-// convertClaim converts the requests of v1beta1, which does not have the field "exactly" yet, to v1.
+// convertClaim converts a v1beta1 ResourceClaim or ResourceClaimTemplate to v1 in place, by nesting its requests under
+// the field "exactly", which v1beta1 lacks.
 func convertClaim(obj *unstructured.Unstructured) {
 	if obj.GroupVersionKind().Version != "v1beta1" {
 		return

@@ -1,5 +1,5 @@
-// Package preview is the command plan: it shows what kubectl apply would do with ModelServings and VLLMServices, and what
-// happens to their Pods.
+// Package preview implements kubectl gangway plan. The command shows what kubectl apply would do with ModelServings and
+// VLLMServices, and what would happen to their Pods, without changing anything.
 package preview
 
 import (
@@ -47,7 +47,7 @@ const examples = `  # Preview an update
   git worktree add ../main origin/main
   kubectl gangway plan -f models/ --from-dir=../main/models`
 
-// options are the flags of the command.
+// options holds the flags of the plan command.
 type options struct {
 	*cli.Options
 	files          genericclioptions.FileNameFlags
@@ -61,7 +61,7 @@ type options struct {
 	isKustomized bool
 }
 
-// NewCommand returns the command plan.
+// NewCommand returns the plan command.
 func NewCommand(o *cli.Options) *cobra.Command {
 	p := &options{Options: o, files: genericclioptions.FileNameFlags{
 		Usage:     "Files, directories, or URLs that contain the objects. Use - for standard input.",
@@ -174,10 +174,10 @@ func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Un
 	return plan, nil
 }
 
-// embeddedSchemas compiles the CRDs once, which takes longer than most plans.
+// embeddedSchemas compiles the embedded CRD schemas only once, because that takes longer than most plans.
 var embeddedSchemas = sync.OnceValues(admission.NewSchemas)
 
-// planner returns a planner for the cluster or, with --from-dir, for files.
+// planner returns a planner that starts from the cluster's objects or, with --from-dir, from files.
 func (o *options) planner(ctx context.Context, namespace string, input []*unstructured.Unstructured) (*planner, error) {
 	schemas, err := embeddedSchemas()
 	if err != nil {
@@ -220,7 +220,7 @@ func (o *options) cluster(a *applier) (*simulator, error) {
 	return newSimulator(memoryclient.New(memoryclient.Memoize(observe.Cluster(c, discovery))))
 }
 
-// manager returns the field manager of kubectl apply.
+// manager returns the field manager name that kubectl apply would use.
 func (o *options) manager() string {
 	switch {
 	case o.fieldManager != "":
@@ -244,7 +244,8 @@ func (o *options) print(plan Plan, namespace string) error {
 	return err
 }
 
-// exit returns the exit code as an error.
+// exit returns the command's result: an error if any object would be rejected, exit code 2 if any would be created or
+// changed, and nil otherwise.
 func (p Plan) exit() error {
 	var rejected []string
 	code := error(nil)
@@ -262,7 +263,7 @@ func (p Plan) exit() error {
 	return code
 }
 
-// warnings collects the warnings of the API server.
+// warnings collects the warnings that the API server returns. It is safe for concurrent use.
 type warnings struct {
 	mu    sync.Mutex
 	texts []string
@@ -270,7 +271,7 @@ type warnings struct {
 
 // HandleWarningHeader implements rest.WarningHandler.
 func (w *warnings) HandleWarningHeader(code int, _, text string) {
-	const miscellaneous = 299 // the only code that the API server uses
+	const miscellaneous = 299 // The API server uses only this code.
 	if code == miscellaneous && text != "" {
 		w.add(text)
 	}
@@ -282,7 +283,7 @@ func (w *warnings) add(text string) {
 	w.texts = append(w.texts, text)
 }
 
-// take returns the warnings since the last call.
+// take returns the warnings collected since the last call, and clears them.
 func (w *warnings) take() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -23,29 +23,30 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// Deployment is what happens to the objects of a VLLMService. Kubernetes creates and deletes the Pods of its Deployment.
+// Deployment describes what would happen to a VLLMService's Deployment and its other objects. Kubernetes, not Gangway,
+// creates and deletes the Deployment's Pods.
 type Deployment struct {
-	// Download describes the download for which the Pods of the new spec wait; "" for none.
+	// Download describes the weights download that the new Pods wait for, or is empty if there is none.
 	Download string `json:"download,omitempty"`
-	// Writes are what Gangway writes, in order.
+	// Writes lists the API writes that Gangway would make, in order.
 	Writes []forecast.Write `json:"writes"`
 
-	// Created, Recreated, Deleted and Kept are numbers of Pods.
+	// Created, Recreated, Deleted and Kept count the Pods by what happens to them.
 	Created   int `json:"created"`
 	Recreated int `json:"recreated"`
 	Deleted   int `json:"deleted"`
 	Kept      int `json:"kept"`
 
-	// Desired is spec.replicas.
+	// Desired is the VLLMService's spec.replicas.
 	Desired int `json:"desired"`
-	// Surge is the number of additional Pods while others are replaced.
+	// Surge is the number of extra Pods that may exist while Pods are being replaced.
 	Surge int `json:"surge"`
-	// Problem is why the result differs from the spec; empty if it does not.
+	// Problem explains why the end result would differ from the spec. It is empty if the result matches.
 	Problem string `json:"problem,omitempty"`
 
-	// unavailable is the number of Pods that are replaced at the same time.
+	// unavailable is the maximum number of Pods that are unavailable at the same time during the rollout.
 	unavailable int
-	// after is the spec of the Deployment after the change.
+	// after is the Deployment's spec after the change.
 	after *appsv1.DeploymentSpec
 }
 
@@ -67,7 +68,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	}
 	p.useFinalClaims(&snapshot.Route)
 	o.failsRequests = old != nil && failsRequests(admission.VLLMService(v, old, snapshot.Route))
-	p.after.assumeController(&snapshot.Route) // Admission must not warn about an assumed controller.
+	p.after.assumeController(&snapshot.Route) // This comes after the admission check, which must not warn about an assumed controller.
 	if err := p.followWindows(ctx, &snapshot.Route, v.Spec.Replicas, o); err != nil {
 		return err
 	}
@@ -83,7 +84,8 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	return nil
 }
 
-// planAfterSurvey skips the seconds in which a scale-down waits for the Gateway, by asking so long ago that the wait is over.
+// planAfterLoadQuery computes a VLLMService's plan, skipping the few seconds in which a scale-down waits for the
+// Gateway to report each Pod's load. It backdates the query, so that the wait has already expired.
 func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
 	s.VLLMService = s.VLLMService.DeepCopy()
 	conditions := &s.VLLMService.Status.Conditions
@@ -92,8 +94,8 @@ func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
 	return vllm.Compute(s, now)
 }
 
-// afterPause returns the Deployment after one more reconcile. To scale a Deployment during a rollout, Gangway pauses it for
-// one reconcile.
+// afterPause returns a paused Deployment as it would be after one more reconcile. To scale a Deployment during a
+// rollout, Gangway pauses it for one reconcile.
 func afterPause(s vllm.Snapshot, paused *appsv1.Deployment, now time.Time) *appsv1.Deployment {
 	s.Deployment = paused
 	for _, sequence := range planAfterSurvey(s, now).Sequences {
@@ -106,7 +108,8 @@ func afterPause(s vllm.Snapshot, paused *appsv1.Deployment, now time.Time) *apps
 	return paused
 }
 
-// workloadActions returns the actions of a plan in order, without those for the download Job, which comes before the plan.
+// workloadActions returns a plan's actions in order. It omits the actions for the weights download Job, which the
+// preview assumes to have finished.
 func workloadActions(p vllm.Plan) (actions []action.Action) {
 	for _, sequence := range p.Sequences {
 		if sequence.Name != "weights" {
@@ -128,7 +131,7 @@ func deployment(s vllm.Snapshot, now time.Time) *Deployment {
 	d.Desired = int(ptr.Deref(s.VLLMService.Spec.Replicas, 1))
 	for _, c := range p.Status.Conditions {
 		lacksRoute := c.Type == aiinfrav1alpha1.ConditionRouteReady && c.Status == metav1.ConditionFalse && c.Reason != workloadv1alpha1.ReasonWaitingForGatewayController
-		// Some claims are bound only once a Pod uses them.
+		// An unbound PersistentVolumeClaim is not a problem, because some are bound only once a Pod uses them.
 		lacksVolume := c.Type == aiinfrav1alpha1.ConditionStorageReady && c.Status == metav1.ConditionFalse && c.Reason != aiinfrav1alpha1.ReasonPVCNotBound
 		if lacksRoute && d.Problem == "" || lacksVolume || c.Reason == aiinfrav1alpha1.ReasonNameConflict {
 			d.Problem = c.Message
@@ -141,7 +144,8 @@ func deployment(s vllm.Snapshot, now time.Time) *Deployment {
 	return d
 }
 
-// countPods computes what the Deployment controller does.
+// countPods predicts how many Pods the Deployment controller creates, recreates, deletes and keeps when the Deployment
+// changes to after.
 func (d *Deployment) countPods(s vllm.Snapshot, after *appsv1.Deployment) {
 	before := 0
 	if s.Deployment != nil {
@@ -169,7 +173,7 @@ func (d *Deployment) countPods(s vllm.Snapshot, after *appsv1.Deployment) {
 		d.unavailable = same
 		return
 	}
-	// The Deployment controller rounds in this way, too.
+	// Round as the Deployment controller does: the surge up, and the unavailable Pods down.
 	surge, _ := intstr.GetScaledValueFromIntOrPercent(intstr.ValueOrDefault(rolling.MaxSurge, intstr.FromInt32(0)), desired, true)
 	unavailable, _ := intstr.GetScaledValueFromIntOrPercent(intstr.ValueOrDefault(rolling.MaxUnavailable, intstr.FromInt32(0)), desired, false)
 	if surge == 0 && unavailable == 0 {

@@ -21,16 +21,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// manifestUID starts the UID of an object that was not read from a cluster, but is the manifest that was applied earlier.
+// manifestUID is the prefix of the placeholder UID for an object that comes from a previously applied manifest instead
+// of from a cluster.
 const manifestUID = "manifest"
 
-// manifestAge is the time since an earlier manifest was applied. All deadlines have passed since then.
+// manifestAge is how long ago the manifests under --from-dir are assumed to have been applied. It is long enough for
+// all deadlines to have passed.
 const manifestAge = 24 * time.Hour
 
 func isManifest(obj metav1.Object) bool { return strings.HasPrefix(string(obj.GetUID()), manifestUID) }
 
-// directory returns the cluster that results from applying the manifests below --from-dir. Objects that were read from a
-// cluster stay as they are.
+// directory returns a simulated cluster in the state that results from applying the manifests under --from-dir. Objects
+// that were exported from a cluster keep their recorded state.
 func (o *options) directory(ctx context.Context, namespace string, schemas admission.Schemas, input []*unstructured.Unstructured) (*simulator, error) {
 	all, err := o.readStored(ctx, namespace, schemas)
 	if err != nil {
@@ -67,7 +69,7 @@ func (o *options) directory(ctx context.Context, namespace string, schemas admis
 	return cluster, nil
 }
 
-// readStored returns the objects below --from-dir as the API server would have stored them.
+// readStored returns the objects under --from-dir as the API server would have stored them.
 func (o *options) readStored(ctx context.Context, namespace string, schemas admission.Schemas) (all []*unstructured.Unstructured, _ error) {
 	existing, err := o.readDir()
 	if err != nil {
@@ -82,7 +84,8 @@ func (o *options) readStored(ctx context.Context, namespace string, schemas admi
 		}
 		switch later := seen[idOf(obj)]; {
 		case len(invalid) > 0 && !o.fromKthena:
-			// An invalid manifest is no error, because the input may be what corrects it. Kthena's CRD has other rules.
+			// An invalid manifest is not an error, because the input may correct it. With --from-kthena it is kept,
+			// because Kthena's CRD has different rules.
 			o.note(fmt.Sprintf("%s %q under %s cannot have been applied, so the plan ignores it: %v", obj.GetKind(), obj.GetName(), o.fromDir, invalid[0]))
 		case later == nil:
 			all, seen[idOf(obj)] = append(all, obj), obj
@@ -94,8 +97,8 @@ func (o *options) readStored(ctx context.Context, namespace string, schemas admi
 	return all, nil
 }
 
-// markStored changes an object to what a cluster would have stored. For a manifest, it also returns why the CRD would have
-// rejected it.
+// markStored modifies an object to look as if a cluster had stored it. If the object is a manifest instead of an export
+// from a cluster, markStored also returns its CRD validation errors.
 func markStored(ctx context.Context, obj *unstructured.Unstructured, schemas admission.Schemas) (field.ErrorList, error) {
 	if obj.GetUID() != "" {
 		return nil, addDefaults(obj, schemas)
@@ -111,12 +114,13 @@ func markStored(ctx context.Context, obj *unstructured.Unstructured, schemas adm
 		return nil, err
 	}
 	if isPlanned(obj) {
-		delete(obj.Object, "status") // An autoscaler's default status would say that it does not work yet.
+		delete(obj.Object, "status") // An autoscaler's default status would suggest that it is not working yet.
 	}
 	return schemas.Validate(ctx, obj, nil), nil
 }
 
-// addDefaults adds what a cluster adds to an object right away, as far as Gangway reads it.
+// addDefaults adds the defaults and other values that a cluster sets on a new object right away, limited to what
+// Gangway reads.
 func addDefaults(obj *unstructured.Unstructured, schemas admission.Schemas) error {
 	switch kind := obj.GroupVersionKind(); {
 	case kind == namespaceKind:
@@ -138,9 +142,9 @@ func withEntry(m map[string]string, key, value string) map[string]string {
 	return m
 }
 
-// uidOf returns a UID for an object that no API server has stored. A model with a gatewayRef gets a unique one, because the planner
-// tells the models on a host apart by UID. Any other object gets only the prefix. The UID is never random, because the name of a
-// download Job contains its hash.
+// uidOf returns a UID for an object that no API server has stored. A model with a gatewayRef gets a unique UID, because
+// the planner distinguishes the models on a hostname by UID. Any other object gets only the prefix. The UID is never
+// random, because the name of a download Job contains its hash.
 func uidOf(prefix string, obj *unstructured.Unstructured, routes []route.Input) types.UID {
 	if !slices.ContainsFunc(routes, func(in route.Input) bool { return isOwner(in.Owner, obj) }) {
 		return types.UID(prefix)
@@ -152,8 +156,9 @@ func isOwner(owner route.Owner, obj *unstructured.Unstructured) bool {
 	return owner.Kind == obj.GetKind() && owner.Namespace == obj.GetNamespace() && owner.Name == obj.GetName()
 }
 
-// sortByLikelyAge keeps the order in which kubectl applies the files, except that a model that allows other namespaces on its host
-// comes before their models. The oldest model decides who may use a host, and the files presumably describe a cluster that works.
+// sortByLikelyAge sorts manifests from oldest to newest. It keeps the order in which kubectl applies the files, except
+// that a model that allows other namespaces to use its hostname comes before their models. The oldest model decides who
+// may use a hostname, and the files presumably describe a working cluster.
 func sortByLikelyAge(manifests []*unstructured.Unstructured) {
 	routes := routesOf(manifests)
 	refused := map[*unstructured.Unstructured]int{}

@@ -13,16 +13,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// EngineCommand is what the plugin vllm or sglang makes some Pods run.
+// EngineCommand is the command line that the vllm or sglang plugin gives to a role's entry Pods or worker Pods.
 type EngineCommand struct {
 	Role string `json:"role"`
-	// Pods is "entry" or "workers".
+	// Pods says which of the role's Pods run the command: "entry" or "workers".
 	Pods string `json:"pods"`
-	// Command has the container's command and args. The kubelet replaces each $(NAME).
+	// Command holds the container's command followed by its args. The kubelet expands each $(NAME) later.
 	Command []string `json:"command"`
 }
 
-// engineCommands reads the revision that the spec will have, because an existing one keeps the commands that it was made with.
+// engineCommands returns the command lines that the vllm and sglang plugins produce for a ModelServing. It reads them
+// from the revision that the spec resolves to, because an existing revision keeps the commands that it was created
+// with.
 func engineCommands(s state.Snapshot) (commands []EngineCommand, _ error) {
 	source := engineplugin.SourceOf(s.ModelServing)
 	if source == nil {
@@ -51,7 +53,7 @@ func engineCommands(s state.Snapshot) (commands []EngineCommand, _ error) {
 	return commands, nil
 }
 
-// maxCommandWidth is the number of columns after which a command continues on the next line.
+// maxCommandWidth is the number of columns at which a printed command wraps to the next line.
 const maxCommandWidth = 100
 
 func (p *printer) engineCommands(commands []EngineCommand) {
@@ -71,7 +73,8 @@ func (p *printer) engineCommands(commands []EngineCommand) {
 
 var plainWord = regexp.MustCompile(`^[\w$()=:/.,@%+-]+$`)
 
-// quoteWord shows where an argument ends, and keeps control characters from the terminal.
+// quoteWord quotes an argument if necessary to show where it ends, and escapes control characters so that they do not
+// reach the terminal.
 func quoteWord(word string) string {
 	switch {
 	case plainWord.MatchString(word):

@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
 )
 
-// changes returns the changed fields of an object that kubectl apply can change.
+// changes returns the differences between two versions of an object, limited to the fields that kubectl apply can
+// change.
 func changes(before, after *unstructured.Unstructured) []fields.Change {
 	return slices.Concat([]fields.Change{},
 		fields.Compare("metadata.labels", keys(before.GetLabels()), keys(after.GetLabels())),
@@ -21,7 +22,8 @@ func changes(before, after *unstructured.Unstructured) []fields.Change {
 	)
 }
 
-// keys returns labels or annotations without the one of kubectl apply, which changes with each change.
+// withoutLastApplied returns labels or annotations as a generic map for comparison. It omits kubectl's
+// last-applied-configuration annotation, which differs after every change.
 func keys(values map[string]string) any {
 	all := map[string]any{}
 	for key, value := range values {

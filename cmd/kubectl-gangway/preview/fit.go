@@ -16,17 +16,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// demands returns what the Deployment controller asks of the nodes. existing are the Pods of the VLLMService.
+// demands returns the node capacity that the Deployment's new Pods need, in the first step of the rollout and at its
+// end. existing lists the VLLMService's current Pods.
 func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out footprint.Demands) {
 	if d.Created+d.Recreated == 0 {
 		return out
 	}
 	existing = slices.DeleteFunc(slices.Clone(existing), func(pod *corev1.Pod) bool { return (&state.Pod{Pod: pod}).IsFinished() })
 	pod := []*corev1.Pod{footprint.NewPod(namespace, d.after.Template.Labels, d.after.Template.Spec)}
-	if d.after.Paused && len(existing) > 0 { // A paused Deployment adds Pods like those that it has.
+	if d.after.Paused && len(existing) > 0 { // A paused Deployment creates Pods from its old template.
 		pod[0] = footprint.NewPod(namespace, existing[0].Labels, existing[0].Spec)
 	}
-	pod[0].Annotations = d.after.Template.Annotations // They can name a queue.
+	pod[0].Annotations = d.after.Template.Annotations // The annotations can name a queue.
 	out.AtEnd.Pods = slices.Repeat(pod, d.Created+d.Recreated)
 	if d.Recreated == 0 {
 		out.AtEnd.Pods = append(out.AtEnd.Pods, footprint.Waiting(existing, nil)...)
@@ -43,7 +44,8 @@ func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out foot
 	return out
 }
 
-// addRoom says for each object with new Pods whether those have room now. It reads the nodes only if there is such an object.
+// addCapacityReports sets Room on each object that needs new Pods, to describe whether they currently fit on the nodes.
+// It reads the nodes only if there is such an object.
 func (o *options) addRoom(ctx context.Context, cluster client.Reader, claims inputClaims, objects []Object) error {
 	first := slices.IndexFunc(objects, func(o Object) bool { return len(o.demands.AtEnd.Pods) > 0 })
 	if first < 0 {
@@ -83,7 +85,9 @@ func takesTurns(model client.Object) bool {
 	return modelinfo.UsesSwapping(modelinfo.Of(model).ScaleToZero())
 }
 
-// describeRoom also reports whether the Pods fit at the end. earlier is what the objects before this one in the input need.
+// describeCapacity returns lines that describe whether an object's new Pods fit on the nodes. fits is true if they fit
+// once the rollout is complete, even if its first step does not. earlier is the demand of the preceding objects in the
+// input.
 func describeRoom(view capacity.View, d footprint.Demands, earlier footprint.Demand, needsNewQuota bool) (lines []string, fits bool) {
 	noRoom := func(headline string, a capacity.Account) []string {
 		lines := append([]string{headline}, a.Why...)

@@ -24,7 +24,8 @@ var (
 	namespaceKind    = corev1.SchemeGroupVersion.WithKind("Namespace")
 )
 
-// readInput reads the objects that -f and -k select. The objects are not sent to a cluster, so it need not know their kinds.
+// readInput reads the objects that -f and -k select. It does not contact the cluster, so the cluster does not need to
+// know their kinds.
 func (o *options) readInput() ([]*unstructured.Unstructured, error) {
 	files := o.files.ToOptions()
 	all, kustomizations, err := manifests.ReadInput(files, o.In)
@@ -43,7 +44,7 @@ func (o *options) readInput() ([]*unstructured.Unstructured, error) {
 	return all, checkKinds(all)
 }
 
-// readDir reads all manifests below --from-dir. There may be none.
+// readDir reads all manifests under --from-dir. The directory may be empty.
 func (o *options) readDir() ([]*unstructured.Unstructured, error) {
 	info, err := os.Stat(o.fromDir)
 	switch {
@@ -67,17 +68,18 @@ func (o *options) readDir() ([]*unstructured.Unstructured, error) {
 	return all, nil
 }
 
-// isPlanned reports whether the command shows what happens to an object.
+// isPlanned reports whether the plan command covers an object, which is true for models and ModelAutoscalers.
 func isPlanned(obj *unstructured.Unstructured) bool {
 	return isModel(obj) || obj.GroupVersionKind() == autoscalerKind
 }
 
-// selectPlanned splits the objects into the planned ones, and a description of each other object.
+// selectPlanned returns the objects that the plan covers, and the kind and name of the objects that it skips. It
+// returns an error if the plan would cover nothing.
 func selectPlanned(all []*unstructured.Unstructured) (planned []*unstructured.Unstructured, others []string, err error) {
 	for _, obj := range all {
 		if isPlanned(obj) {
 			planned = append(planned, obj)
-		} else if !isClaim(obj) || !slices.ContainsFunc(all, isPlanned) { // planClaims checks the claims that come with a model.
+		} else if !isClaim(obj) || !slices.ContainsFunc(all, isPlanned) { // planClaims checks the DRA claims that accompany a model.
 			others = append(others, fmt.Sprintf("%s %q", obj.GetKind(), obj.GetName()))
 		}
 	}
@@ -90,8 +92,8 @@ func selectPlanned(all []*unstructured.Unstructured) (planned []*unstructured.Un
 	return nil, nil, fmt.Errorf("the input contains no ModelServing or VLLMService, only %s", cli.Shorten(others, 3))
 }
 
-// setNamespace sets the namespace of an object that has none, as kubectl apply does. Only the flag --namespace excludes
-// objects with another namespace.
+// setNamespace gives an object the default namespace if it has none, as kubectl apply does. A different namespace is an
+// error only if enforced is true, which means that the user passed --namespace.
 func setNamespace(obj *unstructured.Unstructured, namespace string, enforced bool) error {
 	switch actual := obj.GetNamespace(); {
 	case actual == "":

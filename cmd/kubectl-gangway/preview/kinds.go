@@ -16,18 +16,19 @@ import (
 )
 
 const (
-	// maxTypos is the number of wrong letters up to which a group or kind counts as a misspelling of Gangway's.
+	// maxTypos is the largest edit distance at which an API group or kind counts as a misspelling of one of Gangway's.
 	maxTypos = 2
-	// maxNameLength is the longest valid name of an API group. Longer names are compared only that far.
+	// maxNameLength is the maximum length of an API group name. Longer names are truncated before they are compared.
 	maxNameLength = 253
-	// maxMisspelt is the number of objects that an error names.
+	// maxMisspelt is the maximum number of misspelled objects that an error lists.
 	maxMisspelt = 5
 )
 
 // knownKinds are the kinds of Gangway's CRDs.
 var knownKinds = append([]schema.GroupVersionKind{modelServingKind, vllmServiceKind, gangwayv1alpha1.GroupVersion.WithKind("RoleScalingAdapter")}, gatewayKinds...)
 
-// gatewayKinds are recognized by their group alone: Service is near AIService, and other projects have the same names.
+// gatewayKinds are the kinds whose misspellings are detected by API group alone. Matching by kind would flag Service as
+// a typo of AIService, and other projects use the same kind names.
 var gatewayKinds = []schema.GroupVersionKind{
 	gangwayv1alpha1.GroupVersion.WithKind("AIService"),
 	gangwayv1alpha1.GroupVersion.WithKind("BackendLBPolicy"),
@@ -36,11 +37,11 @@ var gatewayKinds = []schema.GroupVersionKind{
 	gangwayv1alpha1.GroupVersion.WithKind("WasmPlugin"),
 }
 
-// kthenaKinds share the API group of ModelServing.
+// kthenaKinds are Kthena's other kinds in ModelServing's API group. They are not reported as misspellings.
 var kthenaKinds = []string{"AutoscalingPolicy", "AutoscalingPolicyBinding", "ModelBooster"}
 
-// checkKinds returns an error for the objects that are meant for Gangway and have no kind or apiVersion of it.
-// kubectl apply would fail for them, so they must not be skipped like the objects of other APIs.
+// checkKinds returns an error if any object appears to be meant for Gangway, but has a misspelled kind or apiVersion.
+// kubectl apply would fail on such objects, so they must not be skipped like the objects of other APIs.
 func checkKinds(all []*unstructured.Unstructured) error {
 	var messages []string
 	for _, obj := range all {
@@ -54,9 +55,11 @@ func checkKinds(all []*unstructured.Unstructured) error {
 	return errors.New(strings.Join(words.Limit(messages, maxMisspelt, "and %d more"), "; "))
 }
 
-// meantKind returns the known kind that is nearest to that of an object, and whether the object misspells it.
+// meantKind reports whether an object's kind or apiVersion looks like a misspelling of one of Gangway's kinds, and
+// returns the closest match.
 func meantKind(obj *unstructured.Unstructured) (meant schema.GroupVersionKind, misspelt bool) {
-	// GroupVersionKind is empty for a malformed apiVersion, and takes a group without a version for a version.
+	// Parse the group here, because GroupVersionKind is empty for a malformed apiVersion, and mistakes a group without
+	// a version for a version.
 	group, _, _ := strings.Cut(obj.GetAPIVersion(), "/")
 	kind := obj.GetKind()
 	if slices.Contains(knownKinds, obj.GroupVersionKind()) || group == modelServingKind.Group && slices.Contains(kthenaKinds, kind) {
@@ -66,7 +69,7 @@ func meantKind(obj *unstructured.Unstructured) (meant schema.GroupVersionKind, m
 		if slices.Contains(gatewayKinds, k) {
 			return typos(group, k.Group) > maxTypos
 		}
-		// A kind that is only similar can be that of another project, such as LLMService.
+		// A merely similar kind in an unrelated group can belong to another project, such as LLMService.
 		similar := typos(kind, k.Kind) <= maxTypos && (!strings.Contains(group, ".") || domain(group) == domain(k.Group))
 		return !similar && !strings.EqualFold(kind, k.Kind) && typos(group, k.Group) > maxTypos
 	})
@@ -82,7 +85,7 @@ func typos(name, known string) int {
 	return levenshtein.Distance(strings.ToLower(name[:min(len(name), maxNameLength)]), strings.ToLower(known), nil)
 }
 
-// domain returns the last two labels of an API group.
+// domain returns the last two DNS labels of an API group.
 func domain(group string) string {
 	labels := strings.Split(group, ".")
 	return strings.Join(labels[max(0, len(labels)-2):], ".")

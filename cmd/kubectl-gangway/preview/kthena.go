@@ -19,8 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// planMove shows what Gangway would do with the stored ModelServings once it replaces Kthena. It sends no dry runs,
-// because Kthena's schema and webhooks would answer them.
+// planKthenaMigration shows what Gangway would do with the existing ModelServings after it replaces Kthena. It does not
+// send dry runs, because they would be handled by Kthena's schema and webhooks.
 func (o *options) planMove(ctx context.Context) error {
 	namespace, enforced, err := o.Config.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
@@ -30,7 +30,7 @@ func (o *options) planMove(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// The move concerns the whole cluster.
+	// The migration affects the whole cluster, so list all namespaces unless --namespace is set.
 	selected := metav1.NamespaceAll
 	if enforced {
 		selected = namespace
@@ -61,7 +61,7 @@ func (o *options) planMove(ctx context.Context) error {
 	return cli.ExitCode(2)
 }
 
-// takeOver returns what happens to a stored ModelServing under Gangway's schema and controllers.
+// takeOver predicts what Gangway's schema and controllers would do with a ModelServing that Kthena currently manages.
 func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructured) (Object, error) {
 	o := newObject(stored)
 	o.Result = TakenOver
@@ -81,7 +81,7 @@ func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructure
 	if err := p.modelServing(ctx, result, &o); err != nil {
 		return o, err
 	}
-	// A stored object is not rejected, but its manifest would be as a new one.
+	// An object that is already stored is not rejected, but warn if its manifest would be rejected as a new object.
 	end := o.Forecast.End
 	errs, warnings := admission.ModelServing(end.ModelServing, nil, end.Route, end.Gang.PodGroups)
 	for _, w := range warnings {
@@ -94,7 +94,8 @@ func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructure
 	return o, nil
 }
 
-// ownerWarnings names the objects from which Kthena has created a ModelServing. After the move they look like leftovers.
+// ownerWarnings warns about each ModelBooster or LeaderWorkerSet from which Kthena created a ModelServing. After the
+// migration, these owners look like leftovers, but deleting them would delete the model.
 func ownerWarnings(ms *unstructured.Unstructured) (warnings []string) {
 	for _, owner := range ms.GetOwnerReferences() {
 		if owner.Kind != "ModelBooster" && owner.Kind != "LeaderWorkerSet" {
@@ -107,7 +108,8 @@ func ownerWarnings(ms *unstructured.Unstructured) (warnings []string) {
 	return warnings
 }
 
-// lostRevisionWarnings names the ServingGroups that stay on a revision that does not exist and could not be restored.
+// lostRevisionWarnings warns about ServingGroups that would stay on a revision whose ControllerRevision is missing and
+// cannot be restored.
 func lostRevisionWarnings(end *state.Snapshot) (warnings []string) {
 	missing, groups := end.MissingRevisions(), map[string]sets.Set[string]{}
 	for _, p := range end.Pods {

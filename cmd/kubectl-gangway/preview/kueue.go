@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// isKueueEnabled infers the chart value kueue.enabled, because users cannot read the manager's flags. Unless the stored model shows
-// otherwise, a cluster with Kueue is assumed to use it.
+// isKueueEnabled infers the chart value kueue.enabled, because users cannot read the manager's flags. Unless the stored
+// model shows otherwise, it assumes that the setting is on if Kueue is installed. It returns false if the model has no
+// queue before or after the change.
 func isKueueEnabled(a applied, source memoryclient.Source) (bool, error) {
 	if a.before != nil && isModel(a.before) && kueue.QueueOf(a.before) != "" {
 		old, err := decodeModel(a.before)
@@ -24,7 +25,7 @@ func isKueueEnabled(a applied, source memoryclient.Source) (bool, error) {
 			return setting == kueue.SettingOn, nil
 		}
 	} else if kueue.QueueOf(a.after) == "" {
-		return false, nil // The setting does not matter.
+		return false, nil // The model has no queue, so the setting does not matter.
 	}
 	return source.HasKind(kueue.API.GangKind())
 }
@@ -45,8 +46,8 @@ func (p *planner) markOutsideQueue(a applied, conditions *[]metav1.Condition) er
 	return err
 }
 
-// admittedWorkloads returns the Workloads that Kueue creates for the running Pods of a ModelServing. A forecast has none, but the
-// webhooks read them to find out which replicas share their quota.
+// admittedWorkloads returns the Workloads that Kueue would have created for a ModelServing's running Pods. A forecast
+// does not include Workloads, but the webhooks read them to find out which replicas share their quota.
 func admittedWorkloads(pods []*corev1.Pod) (all []*kueue.Workload) {
 	byName := map[string]*kueue.Workload{}
 	for _, pod := range pods {

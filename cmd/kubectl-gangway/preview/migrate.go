@@ -14,9 +14,10 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
 )
 
-// migrate removes the fields that kubectl apply --server-side removes in two more requests, when an object was applied
-// without --server-side before: the first request takes over the fields of client-side apply, and the second one removes
-// those that are not in the manifest any more. Dry runs cannot do that, because each starts from the stored object.
+// migrate simulates how kubectl apply --server-side removes fields from an object that was previously applied
+// client-side. kubectl sends two more requests: the first takes ownership of the client-side fields, and the second
+// removes the fields that are no longer in the manifest. Dry runs cannot reproduce that, because each starts from the
+// stored object.
 func (a *applier) migrate(after *unstructured.Unstructured) error {
 	annotation := fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "annotations", corev1.LastAppliedConfigAnnotation))
 	earlier := csaupgrade.FindFieldsOwners(after.GetManagedFields(), metav1.ManagedFieldsOperationUpdate, annotation)
@@ -49,7 +50,7 @@ func (a *applier) migrate(after *unstructured.Unstructured) error {
 	return err
 }
 
-// hasBelow reports whether a set has a field inside another one.
+// hasBelow reports whether set contains any field that is nested under path.
 func hasBelow(set *fieldpath.Set, path fieldpath.Path) bool {
 	for _, element := range path {
 		set = set.WithPrefix(element)
@@ -57,7 +58,8 @@ func hasBelow(set *fieldpath.Set, path fieldpath.Path) bool {
 	return !set.Empty()
 }
 
-// removeField returns a value without the field at the path.
+// removeField removes the field at path from an unstructured value, which it may modify in place, and returns the
+// result.
 func removeField(value any, path fieldpath.Path) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -86,7 +88,7 @@ func removeField(value any, path fieldpath.Path) any {
 	return value
 }
 
-// matches reports whether an item of a list has the keys of a path element.
+// matches reports whether a list item has the key values that a path element specifies.
 func matches(item any, element fieldpath.PathElement) bool {
 	values, ok := item.(map[string]any)
 	if !ok || element.Key == nil {

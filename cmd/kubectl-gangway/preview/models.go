@@ -27,7 +27,7 @@ func isModel(obj *unstructured.Unstructured) bool {
 	return obj.GroupVersionKind() == modelServingKind || obj.GroupVersionKind() == vllmServiceKind
 }
 
-// decodeModel returns a ModelServing or a VLLMService.
+// decodeModel converts an unstructured object to a typed ModelServing or VLLMService.
 func decodeModel(obj *unstructured.Unstructured) (client.Object, error) {
 	var model client.Object = &workloadv1alpha1.ModelServing{}
 	if obj.GroupVersionKind() == vllmServiceKind {
@@ -56,7 +56,8 @@ func routesOf(all []*unstructured.Unstructured) (routes []route.Input) {
 	return routes
 }
 
-// shareAHost reports whether two different models can receive the same requests.
+// shareAHost reports whether two different models can receive the same requests, because they use the same Gateway
+// listener and overlapping hostnames.
 func shareAHost(a, b route.Input) bool {
 	listener := *a.Ref
 	listener.Host = b.Ref.Host

@@ -21,68 +21,76 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Plan is what happens if the input is applied.
+// Plan describes what would happen if the input were applied. It is the command's output with -o json and -o yaml.
 type Plan struct {
-	// Objects are the ModelServings and VLLMServices, in the order of the input. They are followed by the other models
-	// that a ModelAutoscaler of the input scales or wakes, by these ModelAutoscalers, and by any rejected
-	// ResourceClaimTemplates and ResourceClaims.
+	// Objects lists the ModelServings and VLLMServices in input order. They are followed by other models that the
+	// input's ModelAutoscalers would rescale or scale up from zero, then by those ModelAutoscalers, and finally by any
+	// rejected ResourceClaimTemplates and ResourceClaims.
 	Objects []Object `json:"objects"`
 }
 
-// Result is what kubectl apply does with an object.
+// Result is the outcome of kubectl apply for one object.
 type Result string
 
 const (
-	// Created means that the object does not exist yet.
+	// Created means that the object does not exist yet and would be created.
 	Created Result = "created"
-	// Configured means that the object exists and changes.
+	// Configured means that the object exists and would change.
 	Configured Result = "configured"
-	// Unchanged means that the object exists and does not change.
+	// Unchanged means that the object exists and would not change.
 	Unchanged Result = "unchanged"
-	// Rejected means that the API server does not accept the object.
+	// Rejected means that the API server would not accept the object.
 	Rejected Result = "rejected"
-	// TakenOver means that nothing is applied, and Gangway manages the object instead of Kthena.
+	// TakenOver means that nothing is applied, and that Gangway would manage the object instead of Kthena. It is the
+	// result with --from-kthena.
 	TakenOver Result = "taken over"
 )
 
-// Object is what happens to a ModelServing or VLLMService and to its Pods, or to a ModelAutoscaler.
+// Object describes what would happen to one object: a ModelServing or VLLMService and its Pods, a ModelAutoscaler, or a
+// rejected DRA claim.
 type Object struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 	Result    Result `json:"result"`
 
-	// Errors are the reasons why the object is rejected, and Warnings what the API server warns of. Both start with the
-	// path of the field, if they are about one.
+	// Errors lists the reasons why the object would be rejected, and Warnings lists the warnings from the API server
+	// and the plan. A message about a field starts with the field's path.
 	Errors   []string `json:"errors"`
 	Warnings []string `json:"warnings"`
-	// Changes are the fields that change in an existing object.
+	// Changes lists the fields that would change in an existing object.
 	Changes []fields.Change `json:"changes"`
-	// Serving is the number of ServingGroups of a ModelServing, or of Pods of a VLLMService, that can serve requests now. A
-	// ServingGroup can, if each role that it needs has a Ready replica. MinServing is the lowest number until the end.
+	// Serving is the number of a ModelServing's ServingGroups, or a VLLMService's Pods, that can serve requests now. A
+	// ServingGroup can serve if each role that it needs has a Ready replica. MinServing is the lowest value that this
+	// number reaches during the change.
 	Serving    int `json:"serving"`
 	MinServing int `json:"minServing"`
-	// Reduced is the highest number of ServingGroups that serve while some of their role replicas are replaced.
+	// Reduced is the maximum number of ServingGroups that, at any one time, keep serving while some of their role
+	// replicas are being replaced.
 	Reduced int `json:"reduced"`
 
-	// Forecast is what the controllers then do with a ModelServing; nil for other kinds and rejected objects.
+	// Forecast is what the controllers would do with a ModelServing after it is applied. It is nil for other kinds and
+	// for rejected objects.
 	Forecast *forecast.Forecast `json:"forecast,omitempty"`
-	// Deployment is what then happens to the Deployment of a VLLMService; nil for other kinds and rejected objects.
+	// Deployment is what would happen to a VLLMService's Deployment. It is nil for other kinds and for rejected
+	// objects.
 	Deployment *Deployment `json:"deployment,omitempty"`
-	// Commands are those of the roles of a ModelServing that have the plugin vllm or sglang.
+	// Commands lists the engine command lines of the ModelServing roles that use the vllm or sglang plugin.
 	Commands []EngineCommand `json:"commands,omitempty"`
-	// Room says in sentences whether the new Pods have room on the nodes now; nil without new Pods or without a cluster.
+	// Room describes whether the cluster currently has capacity for the new Pods, as lines of text. It is nil if there
+	// are no new Pods, or if the plan was made without a cluster.
 	Room []string `json:"room,omitempty"`
 
 	steps   []*step
 	demands footprint.Demands
-	// takesTurns says that the model has yieldSeconds.
+	// usesSwapping is true if the model uses model swapping, which yieldSeconds enables.
 	takesTurns bool
-	// wakes says that the model sleeps, and that a window of the input wakes it.
+	// scalesUpFromZero is true if the model is scaled to zero, and an autoscaler schedule in the input would activate
+	// it.
 	wakes bool
-	// failsRequests is true if requests can fail beside Pods that serve. A warning says why.
+	// failsRequests is true if the change can make requests fail even while Pods are serving. A warning explains why.
 	failsRequests bool
-	// needsNewQuota is true if a replica that the rollout stops does not pass its Kueue quota to its successor.
+	// needsNewQuota is true if a replica that the rollout stops does not pass its Kueue quota to its replacement.
 	needsNewQuota bool
 }
 
@@ -90,25 +98,26 @@ func newObject(obj *unstructured.Unstructured) Object {
 	return Object{Kind: obj.GetKind(), Namespace: obj.GetNamespace(), Name: obj.GetName(), Errors: []string{}, Warnings: []string{}, Changes: []fields.Change{}}
 }
 
-// planner computes Objects.
+// planner computes a Plan by simulating kubectl apply for the input, and then the controllers' reaction.
 type planner struct {
 	applier *applier
-	// after is the cluster once the input is applied, but before the controllers react.
+	// after simulates the cluster once the input is applied, but before the controllers react.
 	after *simulator
 	now   time.Time
-	// claims are the accepted DRA objects of the input, and rejectedClaims the others.
+	// claims holds the input's accepted DRA objects, and rejectedClaims identifies the rejected ones.
 	claims         inputClaims
 	rejectedClaims map[objectID]bool
-	// autoscalers are the accepted ModelAutoscalers of the input, as they would be stored.
+	// autoscalers lists the input's accepted ModelAutoscalers, as they would be stored.
 	autoscalers []gangwayv1alpha1.ModelAutoscaler
-	// finalClaims has an entry for each changed model that shares its host with another changed model. The entry lists the other
-	// models' claims to that host, which are unrelated to DRA claims.
+	// finalClaims has an entry for each changed model that shares its hostname with another changed model. The entry
+	// lists the other models' final claims to that hostname, which are unrelated to DRA claims.
 	finalClaims map[modelinfo.ID][]route.Claim
-	// skipped says which objects of the input could not be planned, and why.
+	// skipped holds a message for each input object that could not be planned, with the reason.
 	skipped []string
 }
 
-// planAll plans the ModelAutoscalers first, because their limits apply to the models.
+// planAll returns the plan for all models and ModelAutoscalers in the input. It handles the ModelAutoscalers first,
+// because their limits apply to the models.
 func (p *planner) planAll(ctx context.Context, input []*unstructured.Unstructured) (Plan, error) {
 	plan := Plan{Objects: make([]Object, 0, len(input))}
 	results, err := p.applyAll(ctx, input)
@@ -154,7 +163,7 @@ func (p *planner) planModel(ctx context.Context, result applied) (Object, error)
 	return o, err
 }
 
-// describeApplied returns what kubectl apply does with the object itself, without what the controllers do next.
+// describeApplied describes what kubectl apply would do with the object itself, excluding the controllers' reaction.
 func describeApplied(result applied) Object {
 	o := newObject(result.local)
 	o.Errors, o.Warnings = append(o.Errors, result.errors...), append(o.Warnings, result.warnings...)
@@ -190,7 +199,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	}
 	p.useFinalClaims(&snapshot.Route)
 	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, snapshot.Route, snapshot.Gang.PodGroups))
-	p.after.assumeController(&snapshot.Route) // Admission must not warn about an assumed controller.
+	p.after.assumeController(&snapshot.Route) // This comes after the admission check, which must not warn about an assumed controller.
 	if err := p.followWindows(ctx, &snapshot.Route, ms.Spec.Replicas, o); err != nil {
 		return err
 	}
@@ -207,7 +216,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	return err
 }
 
-// typed returns the object after and before the change; old is nil if it is new.
+// typed decodes a result's objects after and before the change into type T. old is nil for a new object.
 func typed[T any](result applied) (obj, old *T, err error) {
 	obj = new(T)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(result.after.Object, obj); err != nil {

@@ -20,9 +20,9 @@ import (
 // installedClass is the name of the GatewayClass that is installed with Gangway.
 const installedClass = "gangway"
 
-// assumePlatform adds the Namespaces, the Gateways and the GatewayClass that some objects need, if they are not among the files or
-// the user may not read them. Another team usually manages them. An assumed Gateway has each listener that a model or a policy
-// names, and accepts all routes.
+// assumePlatform adds placeholders for the Namespaces, Gateways and GatewayClasses that the models among objects need,
+// if the real ones are not among the files or the user may not read them. Another team usually manages these objects. A
+// placeholder Gateway has every listener that a model or a policy names, and accepts all routes.
 func assumePlatform(ctx context.Context, store *memoryclient.Store, objects []*unstructured.Unstructured) error {
 	routes := routesOf(objects)
 	if len(routes) == 0 {
@@ -57,10 +57,11 @@ func assumePlatform(ctx context.Context, store *memoryclient.Store, objects []*u
 	return putUnknown(ctx, store, assumed)
 }
 
-// putUnknown adds each assumed object that the user may not read, or that is not among the files. It never hides a real object.
+// putUnknown stores each placeholder object whose real counterpart the user may not read, or is not among the files. It
+// never replaces an object that can be read.
 func putUnknown(ctx context.Context, store *memoryclient.Store, assumed []client.Object) error {
 	for _, obj := range assumed {
-		// The code that needs the object reports any other error.
+		// Other errors are reported later, by the code that needs the object.
 		err := store.Get(ctx, client.ObjectKeyFromObject(obj), obj.DeepCopyObject().(client.Object))
 		if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) && memoryclient.IsOffline(store) {
 			if err := store.Put(obj); err != nil {
@@ -75,11 +76,12 @@ func gatewayClass(name string, controller gatewayv1.GatewayController) *gatewayv
 	return &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}}
 }
 
-// reportingController returns the controller that has reported on a model's HTTPRoute for its Gateway. The default is Gangway's.
+// reportingController returns the name of the controller that wrote the status of a model's HTTPRoute for its Gateway.
+// It defaults to Gangway's controller.
 func reportingController(ctx context.Context, store *memoryclient.Store, in route.Input) gatewayv1.GatewayController {
 	var r gatewayv1.HTTPRoute
 	if key := (client.ObjectKey{Namespace: in.Owner.Namespace, Name: names.HTTPRoute(in.Owner.Name)}); namecheck.CanExist(key) {
-		_ = store.Get(ctx, key, &r) // A route that cannot be read has no status.
+		_ = store.Get(ctx, key, &r) // Treat an unreadable route as having no status.
 	}
 	for _, parent := range r.Status.Parents {
 		if string(parent.ParentRef.Name) == in.Ref.Name {

@@ -18,7 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
 
-// Numbers of rows and words without -o wide.
+// These constants limit the output without -o wide: the number of changed fields, rollout steps and ServingGroups per
+// step, and the characters in a value.
 const (
 	maxFields = 5
 	maxSteps  = 8
@@ -26,13 +27,13 @@ const (
 	maxValue  = 60
 )
 
-// printer prints a Plan for people.
+// printer prints a Plan as human-readable text.
 type printer struct {
 	out   io.Writer
 	style cli.Styles
-	// wide prints everything.
+	// wide is true if nothing should be shortened or omitted.
 	wide bool
-	// namespace is not repeated in the output.
+	// namespace is the command's namespace. The output names an object's namespace only if it differs.
 	namespace string
 }
 
@@ -95,7 +96,7 @@ func (p *printer) headline(o *Object) {
 	}
 }
 
-// line prints a label and a text. The color of the label is optional.
+// line prints text after an aligned label. color styles the label, and may be nil.
 func (p *printer) line(label string, color func(string) string, text string) {
 	if label != "" {
 		label += ":"
@@ -107,7 +108,8 @@ func (p *printer) line(label string, color func(string) string, text string) {
 	fmt.Fprintf(p.out, "  %s %s\n", label, text)
 }
 
-// fields prints the changed fields with their values.
+// fields prints the changed fields with their old and new values. Without -o wide, consecutive fields with the same
+// change share a line.
 func (p *printer) fields(all []fields.Change) {
 	var lines []string
 	for i := 0; i < len(all); i++ {
@@ -125,7 +127,7 @@ func (p *printer) fields(all []fields.Change) {
 	p.lines("Changes", lines)
 }
 
-// lines prints texts below each other, with the label before the first one.
+// lines prints each text on its own line, with the label on the first line only.
 func (p *printer) lines(label string, texts []string) {
 	for _, text := range texts {
 		p.line(label, nil, text)
@@ -192,7 +194,7 @@ func changedPods(f *forecast.Forecast) int {
 	return len(f.Created) + len(f.Recreated) + len(f.Restarted) + len(f.Deleted) + len(f.Temporary)
 }
 
-// leastCapacity describes the lowest numbers of serving ServingGroups and of Ready role replicas.
+// leastCapacity describes the minimum numbers of serving ServingGroups and Ready role replicas during the rollout.
 func leastCapacity(f *forecast.Forecast) string {
 	roles := make([]string, len(f.Final.Roles))
 	for i, r := range f.Final.Roles {
@@ -201,7 +203,7 @@ func leastCapacity(f *forecast.Forecast) string {
 	return fmt.Sprintf("at least %d of %d ServingGroups; Ready role replicas: at least %s", f.MinServing, f.Desired, strings.Join(roles, ", "))
 }
 
-// whyOutdated returns why a rollout ends before all ServingGroups are updated.
+// whyOutdated explains why a simulated rollout ends before all ServingGroups are updated.
 func whyOutdated(f *forecast.Forecast) string {
 	c := meta.FindStatusCondition(f.Final.Conditions, workloadv1alpha1.ConditionUpdateInProgress)
 	switch {
@@ -222,7 +224,8 @@ func whyOutdated(f *forecast.Forecast) string {
 	}
 }
 
-// unavailable prints how many of the available ServingGroups or Pods are unavailable at the same time.
+// unavailable prints how many of the currently serving ServingGroups or Pods would be unavailable at the same time
+// during the change.
 func (p *printer) unavailable(o *Object, desired int, what string) {
 	now, lowest := min(o.Serving, desired), o.MinServing
 	switch {
@@ -294,7 +297,7 @@ func (p *printer) writes(all []forecast.Write) {
 	p.table(rows)
 }
 
-// table prints rows below an empty line. The first one is the heading.
+// table prints an empty line followed by a table. The first row is the header.
 func (p *printer) table(rows [][]string) {
 	var table cli.Table
 	for _, row := range rows {

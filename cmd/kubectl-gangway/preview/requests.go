@@ -8,10 +8,11 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// rulesOfFailedRequests are those of admission which say that an edit makes requests fail beside Pods that serve.
+// rulesOfFailedRequests lists the webhook rules that warn that an edit makes requests fail even while Pods are serving.
 var rulesOfFailedRequests = []string{"rename-drops-name", "edit-drops-parser", "other-gateway-names", "other-gateway-port", "other-gateway-weights"}
 
-// failsRequests reports whether the answer of admission to an edit has such a warning.
+// failsRequests reports whether the admission result for an edit includes a warning from one of the
+// rulesOfFailedRequests.
 func failsRequests(_ field.ErrorList, warnings []validating.Warning) bool {
 	return slices.ContainsFunc(warnings, func(w validating.Warning) bool { return slices.Contains(rulesOfFailedRequests, w.Rule) })
 }

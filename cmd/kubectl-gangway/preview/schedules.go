@@ -16,8 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// followWindows does what the Gateway does when the input opens a window for a sleeping model: it reports on the model's
-// route that the model is not idle.
+// followSchedules simulates the Gateway's reaction when the input activates an autoscaler schedule for a model that is
+// scaled to zero: it marks the model as not idle in the route's status. It also adds a warning to o.
 func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *int32, o *Object) error {
 	asleep := route.Asleep(*in, nil, false)
 	if asleep == nil || asleep.Status != metav1.ConditionTrue || ptr.Deref(replicas, 1) == 0 {
@@ -50,12 +50,13 @@ func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *
 	return nil
 }
 
-// openedWindow returns the window that holds once an autoscaler is applied. It returns "" if a window holds already,
-// because the model then sleeps for a reason that no window changes.
+// activatedSchedule returns the name of the schedule that becomes active when an autoscaler is applied, or "". It also
+// returns "" if a schedule is already active, because the model is then scaled to zero for a reason that a schedule
+// does not change.
 func (p *planner) openedWindow(a *gangwayv1alpha1.ModelAutoscaler) string {
 	if a.Status.Schedule != nil && a.Status.Schedule.Window != "" {
 		return ""
 	}
-	windows, _ := scalingschedule.At(&a.Spec, p.now) // The autoscaler also ignores a window that it cannot read.
+	windows, _ := scalingschedule.At(&a.Spec, p.now) // The autoscaler also ignores a schedule that it cannot parse.
 	return windows.Window
 }

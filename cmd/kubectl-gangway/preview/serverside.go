@@ -13,11 +13,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// dryRunServerSide only warns of a conflict over a list that keeps its value. Other conflicts are errors.
+// dryRunServerSide sends a server-side apply as a dry run, and returns the object that would be stored. A field manager
+// conflict is only a warning if it concerns a list whose value does not change. Other conflicts are errors.
 //
-// The API server looks for conflicts before it adds defaults, and compares a list without keys as a whole. So spec.plugins
-// of a manifest, which lacks the default "type: BuiltIn", always differs from the stored list, and conflicts with whoever has
-// applied the same manifest under another name.
+// The API server checks for conflicts before it adds defaults, and it compares a list without keys as a whole. A
+// manifest's spec.plugins, which lacks the default "type: BuiltIn", therefore always differs from the stored list, and
+// conflicts with any other field manager that has applied the same manifest.
 func (a *applier) dryRunServerSide(ctx context.Context, local, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	after, err := a.patchServerSide(ctx, local, live, a.forceConflicts)
 	conflict, isStatus := errors.AsType[*apierrors.StatusError](err)
@@ -60,10 +61,10 @@ func (a *applier) patchServerSide(ctx context.Context, local, live *unstructured
 	return after, err
 }
 
-// isUnchangedList reports whether a field of a conflict is a list, or lies in a list, that is the same in both objects.
+// isUnchangedList reports whether a conflicting field is a list, or is inside a list, that is equal in both objects.
 func isUnchangedList(field string, before, after *unstructured.Unstructured) bool {
 	outermost, _, _ := strings.Cut(field, "[")
 	path := strings.Split(outermost, ".")
-	_, isList, _ := unstructured.NestedSlice(before.Object, path...) // A field of another type is not found.
+	_, isList, _ := unstructured.NestedSlice(before.Object, path...) // isList is false if the field has another type.
 	return isList && len(changedFields(before, after, path...)) == 0
 }

@@ -33,11 +33,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// simulator runs Gangway's planners for the models of a Store, and stores what the controllers would write.
+// simulator runs Gangway's planners for the models in an in-memory Store, and stores what the controllers would write.
 type simulator struct {
 	store    *memoryclient.Store
 	observer *observe.Observer
-	// ends has the final Pods, revisions and gangs of each simulated ModelServing. No other model reads them, so they are not in the Store.
+	// ends holds the final Pods, revisions and gangs of each simulated ModelServing. They are not in the Store, because
+	// other models do not read them.
 	ends map[client.ObjectKey]state.Snapshot
 }
 
@@ -46,7 +47,7 @@ func newSimulator(store *memoryclient.Store) (*simulator, error) {
 	return &simulator{store, observer, map[client.ObjectKey]state.Snapshot{}}, err
 }
 
-// fork returns a simulator that starts in the same state, and whose changes do not affect this one.
+// fork returns a simulator that starts in the same state as c, and whose changes do not affect c.
 func (c *simulator) fork() (*simulator, error) {
 	forked, err := newSimulator(memoryclient.New(c.store))
 	maps.Copy(forked.ends, c.ends)
@@ -66,14 +67,14 @@ func (c *simulator) modelServing(ctx context.Context, ms *workloadv1alpha1.Model
 
 func (c *simulator) vllmService(ctx context.Context, v *aiinfrav1alpha1.VLLMService) (vllm.Snapshot, error) {
 	s, err := c.observer.VLLMService(ctx, v)
-	if s.PVC == nil && memoryclient.IsOffline(c.store) { // Files rarely contain the claim.
+	if s.PVC == nil && memoryclient.IsOffline(c.store) { // Files rarely include the PersistentVolumeClaim, so assume that it is bound.
 		s.PVC = &corev1.PersistentVolumeClaim{Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound}}
 	}
 	return s, err
 }
 
-// adopt makes a VLLMService the controller of its orphaned objects, and returns these writes. The controller does nothing else until
-// they have succeeded.
+// adopt simulates a VLLMService's adoption of its orphaned objects, and returns those writes. It is a separate step,
+// because the controller does nothing else until the adoptions have succeeded.
 func (c *simulator) adopt(ctx context.Context, v *aiinfrav1alpha1.VLLMService, now time.Time) ([]forecast.Write, error) {
 	s, err := c.vllmService(ctx, v)
 	if err != nil {
@@ -88,7 +89,7 @@ func (c *simulator) adopt(ctx context.Context, v *aiinfrav1alpha1.VLLMService, n
 	return writes, err
 }
 
-// route returns the input for a model's route.
+// route returns the route planner's input for a model.
 func (c *simulator) route(ctx context.Context, obj *unstructured.Unstructured) (route.Input, error) {
 	model, err := decodeModel(obj)
 	if err != nil {
@@ -102,8 +103,8 @@ func (c *simulator) route(ctx context.Context, obj *unstructured.Unstructured) (
 	return s.Route, err
 }
 
-// assumeController adds the name of the Gateway controller that accepts the route in a forecast, if the GatewayClass could
-// not be read.
+// assumeController fills in the name of the Gateway controller that will accept the route in a forecast, if the
+// GatewayClass could not be read.
 func (c *simulator) assumeController(in *route.Input) {
 	isHidden := slices.ContainsFunc(c.observer.Missing(), forbidden.IsAboutGateway)
 	if isHidden || memoryclient.IsOffline(c.store) {
@@ -112,14 +113,16 @@ func (c *simulator) assumeController(in *route.Input) {
 }
 
 const (
-	// maxRounds limits how often settle runs each model. A name moves from one model to another in three rounds.
+	// maxRounds limits how many times settle reconciles each model. Moving a served model name from one model to
+	// another takes three rounds.
 	maxRounds = 6
-	// roundTime is longer than a typical forecast, so that a round does not find times in the future.
+	// roundTime is the simulated time between rounds. It is longer than a typical forecast, so that a round does not
+	// see timestamps in the future.
 	roundTime = time.Hour
 )
 
-// settle runs the controllers for some models, oldest first. It repeats that for the models that share a host, until it no longer
-// changes which of them serves which name.
+// settle simulates the controllers for the given models, oldest first. It repeats that for models that share a hostname
+// until the assignment of served names to models stops changing, for at most maxRounds rounds.
 func (c *simulator) settle(ctx context.Context, models []*unstructured.Unstructured, start time.Time) error {
 	for round := range maxRounds {
 		var rivals []*unstructured.Unstructured
@@ -142,7 +145,8 @@ func (c *simulator) settle(ctx context.Context, models []*unstructured.Unstructu
 	return nil
 }
 
-// reconcile stores a model with its new status, and the objects that it controls. It also reports whether other models use its host.
+// reconcile simulates the controller for one model. It stores the model with its new status and the objects that it
+// controls, and returns the updated model. sharesHost is true if other models use the same hostname.
 func (c *simulator) reconcile(ctx context.Context, obj *unstructured.Unstructured, now time.Time) (_ *unstructured.Unstructured, hasRivals bool, _ error) {
 	model, err := decodeModel(obj)
 	if err != nil {
@@ -161,7 +165,8 @@ func (c *simulator) reconcile(ctx context.Context, obj *unstructured.Unstructure
 	if err != nil {
 		return nil, false, err
 	}
-	// Encoding the whole model would change how its spec is spelled, and the plan would list that as a change.
+	// Update only the status. Encoding the whole model would change how its spec is serialized, and the plan would list
+	// that as a change.
 	obj = obj.DeepCopy()
 	if obj.Object["status"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(status); err != nil {
 		return nil, false, err
@@ -171,7 +176,7 @@ func (c *simulator) reconcile(ctx context.Context, obj *unstructured.Unstructure
 
 func (c *simulator) reconcileModelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing, now time.Time) (route.Input, error) {
 	if names.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)) > names.MaxPods {
-		return route.Input{}, nil // Admission rejects such a model, and its Pods would not fit into memory.
+		return route.Input{}, nil // Admission rejects a model this large, and simulating its Pods would exhaust memory.
 	}
 	s, err := c.modelServing(ctx, ms)
 	if err != nil {
@@ -202,7 +207,7 @@ func (c *simulator) reconcileModelServing(ctx context.Context, ms *workloadv1alp
 }
 
 func (c *simulator) reconcileVLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMService, now time.Time) (in route.Input, _ error) {
-	for range 2 { // The second plan reports the result of the first.
+	for range 2 { // The second pass computes the status that results from the first pass's writes.
 		s, err := c.vllmService(ctx, v)
 		if err != nil {
 			return in, err
@@ -220,7 +225,7 @@ func (c *simulator) reconcileVLLMService(ctx context.Context, v *aiinfrav1alpha1
 	return in, nil
 }
 
-// write carries out an action for a VLLMService. A Deployment is assumed to become available.
+// write applies one of a VLLMService's actions to the Store. A Deployment is assumed to become available immediately.
 func (c *simulator) write(a action.Action) error {
 	obj, isObject := a.Object.(client.Object)
 	switch {

@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// step is a row of the table: Pods that are created, deleted or recreated at the same time.
+// step is a row in the printed rollout table. It lists the Pods that are created, deleted, recreated or updated at the
+// same time.
 type step struct {
 	groups                      []string
 	created, deleted, recreated []string
@@ -25,12 +26,13 @@ type step struct {
 	reasons []string
 	// serving is the number of ServingGroups that can serve requests during the step.
 	serving int
-	// waitsFor are the budgets that the step waits for.
+	// waitsFor lists the budgets that the step has to wait for.
 	waitsFor []string
 }
 
-// steps returns the rows for a forecast. A Pod that is deleted in one step of the forecast and created in the next one
-// is in one row. With inPairs, so is a prefill server that only waits for the drain of its decode servers.
+// steps converts a forecast to the rows of the rollout table. A Pod that is deleted in one forecast step and created in
+// the next appears in a single row, as recreated. If inPairs is true, a prefill server that only waits for its decode
+// servers to drain appears in their row too.
 func steps(f *forecast.Forecast, inPairs bool) []*step {
 	var all []*step
 	for _, s := range f.Steps {
@@ -66,7 +68,8 @@ func steps(f *forecast.Forecast, inPairs bool) []*step {
 	return all
 }
 
-// recreate moves the Pods that the next step creates to this one, if it deletes them.
+// recreate moves the Pod creations of next into s and marks them as recreations, provided that s deletes all of those
+// Pods.
 func (s *step) recreate(next *step) {
 	if len(next.created) == 0 || slices.ContainsFunc(next.created, func(name string) bool { return !slices.Contains(s.deleted, name) }) {
 		return
@@ -77,7 +80,8 @@ func (s *step) recreate(next *step) {
 	next.reasons = slices.DeleteFunc(next.reasons, func(reason string) bool { return reason == "Create" })
 }
 
-// join moves the deletions of the next step to this one, whose Pods are still starting then.
+// join moves the Pod deletions of next into s, because the Pods of s are still starting at that point. It does nothing
+// if next affects other ServingGroups.
 func (s *step) join(next *step) {
 	if slices.ContainsFunc(next.groups, func(g string) bool { return !slices.Contains(s.groups, g) }) {
 		return
@@ -86,7 +90,8 @@ func (s *step) join(next *step) {
 	s.serving = min(s.serving, next.serving)
 }
 
-// rollsOutPairs reports whether the roles of a model with prefill and decode wait for each other in its rollout.
+// rollsOutPairs reports whether a model uses prefill-decode disaggregation, and its roles wait for each other during a
+// rollout.
 func rollsOutPairs(s state.Snapshot, now time.Time) bool {
 	if prefilldecode.Of(s.ModelServing).Protocol == "" {
 		return false
@@ -94,7 +99,7 @@ func rollsOutPairs(s state.Snapshot, now time.Time) bool {
 	return meta.FindStatusCondition(plan.Compute(s, now).Status.Conditions, workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked) != nil
 }
 
-// pods describes what happens to the Pods, as in "4 recreated, 2 deleted".
+// pods summarizes what happens to the step's Pods, as in "4 recreated, 2 deleted".
 func (s *step) pods() string {
 	return counts(len(s.created), len(s.recreated), len(s.updated), len(s.deleted), 0)
 }
@@ -112,7 +117,8 @@ func counts(created, recreated, updated, deleted, kept int) string {
 	return strings.Join(parts, ", ")
 }
 
-// otherWrites describes the writes of the route. If no Pods change, it also counts the PodGroups that do.
+// otherWrites summarizes a forecast's writes for the model's route, and the number of adopted objects. If no Pods
+// change, it also counts the updated PodGroups.
 func otherWrites(f *forecast.Forecast, podsChange bool) string {
 	var all []string
 	podGroups, adopted := map[string]bool{}, 0

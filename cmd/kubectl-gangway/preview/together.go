@@ -15,11 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// A dry run stores nothing, so the API server checks each object beside the stored objects only. But the objects of one input
-// affect each other: two models can ask for the same name, and a model can come with its Gateway, its claims or its canary.
+// A dry run stores nothing, so the API server checks each object only against the existing objects. However, the
+// objects in one input affect each other: two models can request the same served name, and a model can be applied
+// together with its Gateway, its claims or its canary. The code in this file accounts for those interactions.
 
-// applyAll returns what kubectl apply does with each planned object, given that the whole input is applied. Afterwards, p.after
-// has the accepted objects.
+// applyAll returns what kubectl apply would do with each planned object, given that the whole input is applied.
+// Afterwards, p.after contains the accepted objects.
 func (p *planner) applyAll(ctx context.Context, planned []*unstructured.Unstructured) (results []applied, err error) {
 	for _, local := range planned {
 		result, err := p.applier.apply(ctx, local)
@@ -46,11 +47,12 @@ func (p *planner) applyAll(ctx context.Context, planned []*unstructured.Unstruct
 	return results, p.putInput(ctx, p.after.store, results)
 }
 
-// putInput adds the objects of the input to a Store, except for the rejected ones.
+// putInput adds the input's objects to a Store, except for the rejected ones.
 func (p *planner) putInput(ctx context.Context, store *memoryclient.Store, results []applied) error {
 	for _, obj := range p.applier.input {
 		if id := idOf(obj); !isPlanned(obj) && !p.rejectedClaims[id] {
-			// Most of these objects are of no interest to Gangway, and the user's Secrets should not be read without need.
+			// Load these objects lazily. Most are irrelevant to Gangway, and the user's Secrets should not be read
+			// unnecessarily.
 			store.PutLazily(id.kind, id.key, func() (*unstructured.Unstructured, error) { return p.mergeUnplanned(ctx, obj) })
 		}
 	}
@@ -65,8 +67,8 @@ func (p *planner) putInput(ctx context.Context, store *memoryclient.Store, resul
 	return nil
 }
 
-// mergeUnplanned returns an object of another kind as it would be stored. It returns the stored object, or nil, if the CRD
-// rejects the manifest.
+// mergeUnplanned returns an input object that the plan does not cover, such as a Gateway, as it would be stored. If the
+// CRD rejects the manifest, it returns the existing object, or nil if there is none.
 func (p *planner) mergeUnplanned(ctx context.Context, local *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	stored, err := p.applier.stored(ctx, local)
 	if err != nil && !apierrors.IsForbidden(err) && !meta.IsNoMatchError(err) {
@@ -74,7 +76,7 @@ func (p *planner) mergeUnplanned(ctx context.Context, local *unstructured.Unstru
 	}
 	if stored != nil && isClaim(local) {
 		convertClaim(stored)
-		return stored, nil // Its spec is immutable.
+		return stored, nil // A DRA claim's spec is immutable.
 	}
 	if stored != nil {
 		stored.SetAPIVersion(local.GetAPIVersion()) // Unlike an API server, files return the version that they were written in.
@@ -86,8 +88,9 @@ func (p *planner) mergeUnplanned(ctx context.Context, local *unstructured.Unstru
 	return after, nil
 }
 
-// reconsider runs Gangway's webhooks with and without the rest of the input, and applies the difference to a result. This keeps what
-// only the API server can know, such as the errors of Pod templates and of other webhooks.
+// reconsider adjusts a result for the other objects in the input. It runs Gangway's webhooks with and without those
+// objects, and applies only the difference. That preserves what only the API server can report, such as errors in Pod
+// templates and errors from other webhooks.
 func (p *planner) reconsider(ctx context.Context, result *applied, together *memoryclient.Store) error {
 	candidate := *result
 	if result.after == nil {
@@ -117,7 +120,8 @@ func (p *planner) reconsider(ctx context.Context, result *applied, together *mem
 	return nil
 }
 
-// replace removes the texts that are only in from, and adds those that are only in to.
+// applyDifference returns a copy of texts without the entries that are only in from, and with the entries that are only
+// in to.
 func replace(texts, from, to []string) []string {
 	texts = slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return slices.Contains(from, text) && !slices.Contains(to, text) })
 	for _, text := range to {
@@ -128,7 +132,8 @@ func replace(texts, from, to []string) []string {
 	return texts
 }
 
-// divideHosts simulates the changed models that share a host, so that each forecast knows which names the others end up with.
+// divideHosts simulates the changed models that share a hostname, so that each model's forecast knows which served
+// names the other models end up with.
 func (p *planner) divideHosts(ctx context.Context, results []applied) error {
 	var changed []*unstructured.Unstructured
 	for _, r := range results {
@@ -169,8 +174,9 @@ func (p *planner) divideHosts(ctx context.Context, results []applied) error {
 	return nil
 }
 
-// copyHostStatus copies the names that a model ends up serving into the status from which its forecast starts. That forecast sees
-// the other models in their final state, so without this status, they would all seem to have claimed the host earlier.
+// copyHostStatus copies the names that a model ends up serving into the status from which its forecast starts. That
+// forecast sees the other models in their final state, so without this status, they would all seem to have claimed the
+// hostname earlier.
 func copyHostStatus(into, final *unstructured.Unstructured) error {
 	host, hasHost, _ := unstructured.NestedMap(final.Object, "status", "host")
 	if !hasHost {
@@ -188,7 +194,8 @@ func copyHostStatus(into, final *unstructured.Unstructured) error {
 	)
 }
 
-// useFinalClaims replaces the other models' claims to the host with those that divideHosts has computed, if any.
+// useFinalClaims replaces the other models' claims to the hostname with the final claims that divideHosts computed, if
+// there are any.
 func (p *planner) useFinalClaims(in *route.Input) {
 	if claims, isDivided := p.finalClaims[modelinfo.NewID(in.Owner.Kind, in.Owner.Namespace, in.Owner.Name)]; isDivided {
 		in.Claims = claims

@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/webhooks"
 )
 
-// validate returns what Gangway's validating webhooks respond for an object in a cluster that has the objects of source.
+// validate runs Gangway's validating webhooks locally on an applied object, as if the cluster contained the objects in
+// source, and returns their errors and warnings.
 func validate(ctx context.Context, a applied, source memoryclient.Source) (errs, warnings []string, _ error) {
 	view := memoryclient.New(source)
 	if err := assumePlatform(ctx, view, []*unstructured.Unstructured{a.after}); err != nil {

@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// afterDownload returns the snapshot of a VLLMService whose download has succeeded, and how far that download is now.
+// afterDownload returns a VLLMService's snapshot as it would be once its weights download has succeeded. pending
+// describes the download's current progress, or is empty if there is nothing to wait for.
 func afterDownload(s vllm.Snapshot, now time.Time) (after vllm.Snapshot, pending string) {
 	footprint.AssumePVC(&s.Weights)
 	status := vllm.Compute(s, now).Status

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// writeChanges writes a line for each name whose state has changed.
+// writeChanges prints a timestamped line for each name whose state differs between before and after.
 func writeChanges(w io.Writer, now time.Time, before, after map[string]string) {
 	all := maps.Clone(before)
 	maps.Copy(all, after)

@@ -16,17 +16,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// maxFindings is the number of findings that are printed, so that the state of large models fits on a screen.
+// maxFindings is the maximum number of findings that are printed without --all, so that a large model's status fits on
+// a screen.
 const maxFindings = 3
 
-// printer writes models as text.
+// printer prints the status of models as human-readable text.
 type printer struct {
 	io.Writer
 	style cli.Styles
 	now   time.Time
-	// all: also print the parts that are healthy, and each of several parts that are in the same state.
+	// all is true if the output should include healthy parts and all findings, and list parts in the same state
+	// separately.
 	all bool
-	// width is the number of columns of the terminal; 0 for none.
+	// width is the terminal's width in columns, or 0 if the output is not a terminal.
 	width int
 }
 
@@ -48,7 +50,7 @@ func (p printer) model(m *modelstatus.Model) {
 	}
 	for _, f := range findings[:shown] {
 		fmt.Fprintln(p)
-		if !p.all { // The first cause and the next step. The command why has all of them.
+		if !p.all { // Show only the first cause and the first next step. The why command shows all of them.
 			f.Why, f.Next = f.Why[:min(len(f.Why), 1)], f.Next[:min(len(f.Next), 1)]
 		}
 		why.WriteFinding(p, p.style, p.now, f)
@@ -65,7 +67,8 @@ func (p printer) model(m *modelstatus.Model) {
 	t.Write(p, 0)
 }
 
-// headline says whether the model works, and since when.
+// headline returns the first line of a model's status: its name, its state, how long it has been in that state, and a
+// summary.
 func (p printer) headline(m *modelstatus.Model) string {
 	text := map[modelstatus.State]string{modelstatus.Ready: "is Ready", modelstatus.NotReady: "is not Ready", modelstatus.Deleting: "is being deleted"}[m.State]
 	if age := p.age(m.Since); age != "" && m.State != modelstatus.Deleting {
@@ -74,7 +77,7 @@ func (p printer) headline(m *modelstatus.Model) string {
 	return fmt.Sprintf("%s %s: %s", p.style.Bold(modelstatus.Argument(m)), p.paint(m.State)(text), m.Summary)
 }
 
-// paint returns the color of the state of a model.
+// paint returns the function that colors text for a model's state.
 func (p printer) paint(s modelstatus.State) func(string) string {
 	switch s {
 	case modelstatus.Ready:
@@ -93,13 +96,15 @@ func (p printer) age(since *metav1.Time) string {
 	return duration.HumanDuration(p.now.Sub(since.Time))
 }
 
-// similar are parts of the same kind that are in the same state.
+// similar is a table row for one or more of a model's parts that have the same kind and state. It holds the first part
+// and the number of others.
 type similar struct {
 	modelstatus.Part
 	others int
 }
 
-// summarize joins similar parts, unless all are to be shown.
+// summarize merges parts with the same kind, state and revision into one row, unless p.all is set. Roles are never
+// merged.
 func (p printer) summarize(parts []modelstatus.Part) []similar {
 	var out []similar
 	for _, part := range parts {
@@ -117,8 +122,8 @@ func (p printer) summarize(parts []modelstatus.Part) []similar {
 	return out
 }
 
-// unhealthy returns the parts to show below a part that does not work: those that do not work either. Role replicas are
-// replaced by their Pods, whose names contain them.
+// unhealthy selects the children to show under an unhealthy part: those that are also unhealthy, plus Roles and
+// PodGroups. A role replica is replaced by its Pods, whose names already identify it.
 func unhealthy(parts []modelstatus.Part) []modelstatus.Part {
 	var out []modelstatus.Part
 	for _, part := range parts {

@@ -1,5 +1,6 @@
-// Package status implements kubectl gangway status. It shows what the planner concludes from the objects as they are
-// now: the causes and the next steps are those of the package plan/explain.
+// Package status implements kubectl gangway status, which shows the health of one model or lists all models. For a
+// single model, it shows what the planner concludes from the current objects. The causes and next steps come from
+// package plan/explain.
 package status
 
 import (
@@ -26,7 +27,7 @@ const example = `  # List all models in the namespace
   # Watch a rolling update
   kubectl gangway status ms/sample --watch`
 
-// runner runs the command once.
+// runner holds the flags and the client for one invocation of the status command.
 type runner struct {
 	*cli.Options
 	client                    client.WithWatch
@@ -34,7 +35,7 @@ type runner struct {
 	all, allNamespaces, watch bool
 }
 
-// NewCommand returns the command.
+// NewCommand returns the status command.
 func NewCommand(o *cli.Options) *cobra.Command {
 	r := runner{Options: o}
 	cmd := &cobra.Command{
@@ -74,12 +75,12 @@ Without an argument, the command prints one line for each model.`,
 	return cmd
 }
 
-// view is what the command shows: one model, or a list.
+// view is the data that the command prints: either one model or a list of models.
 type view struct {
 	*runner
 	models []modelstatus.Model
 	isList bool
-	// missing is what the user may not read, in the words of the API server.
+	// missing holds the API server's messages for objects that the user lacks permission to read.
 	missing []string
 }
 

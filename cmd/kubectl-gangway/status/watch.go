@@ -23,14 +23,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// pause is the time between two reads. The Pods of a large model change at nearly the same time.
+// pause is how long --watch waits after a change before it reads the model again. That batches updates, because the
+// Pods of a large model change at nearly the same time.
 const pause = 500 * time.Millisecond
 
-// clearScreen moves the cursor to the start of an empty screen.
+// clearScreen is the ANSI sequence that clears the terminal and moves the cursor to the top left.
 const clearScreen = "\x1b[H\x1b[2J"
 
-// follow shows the view again after each change. On a terminal it replaces the previous one. Otherwise, it adds a line
-// for each part whose state has changed.
+// follow implements --watch. On a terminal, it redraws the status after each change. With JSON or YAML output, it
+// prints a new document whenever the output differs. Otherwise, it prints the status once, and then a line for each
+// part whose state changes.
 func (r *runner) follow(ctx context.Context, args []string) error {
 	changed, err := r.watchObjects(ctx, args)
 	if err != nil {
@@ -84,7 +86,8 @@ func (r *runner) follow(ctx context.Context, args []string) error {
 	}
 }
 
-// states returns the state of each model, ServingGroup, role and Workload, by name.
+// states returns the state of each model, its rollout, and its parts such as ServingGroups, roles and Workloads, keyed
+// by display name.
 func (v view) states() map[string]string {
 	all := map[string]string{}
 	for i := range v.models {
@@ -102,7 +105,7 @@ func (v view) states() map[string]string {
 			for _, below := range part.Parts {
 				switch below.Kind {
 				case "PodGroup":
-				case "Workload": // Its name already contains the ServingGroup's name.
+				case "Workload": // A Workload's name already contains the ServingGroup's name.
 					all[below.Kind+" "+below.Name] = string(below.State)
 				default:
 					all[part.Name+" "+below.Name] = string(below.State)
@@ -119,7 +122,8 @@ type target struct {
 	opts []client.ListOption
 }
 
-// watchObjects returns a channel that receives a value after changes of the objects that a view contains.
+// watchObjects starts watching the models that args selects and, for a single model, its Pods and other main objects.
+// The returned channel receives a value after any of them changes.
 func (r *runner) watchObjects(ctx context.Context, args []string) (<-chan struct{}, error) {
 	targets, err := r.targets(args)
 	if err != nil {
@@ -129,7 +133,7 @@ func (r *runner) watchObjects(ctx context.Context, args []string) (<-chan struct
 	for i, t := range targets {
 		w, err := r.client.Watch(ctx, t.list, t.opts...)
 		if i > 0 && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
-			continue // Volcano and the Gateway API are optional. The notes name what the user may not read.
+			continue // Volcano and the Gateway API are optional, and missing permissions are reported separately.
 		}
 		if err != nil {
 			return nil, fmt.Errorf("watch the model: %w", err)
@@ -174,20 +178,21 @@ func (r *runner) targets(args []string) ([]target, error) {
 	return targets, nil
 }
 
-// forward reports the events of a watch. The API server ends each watch after some time. The next one starts with events
-// for all objects, so no change is lost.
+// forward signals changed for each event of a watch, and restarts the watch when it ends, which the API server causes
+// periodically. A new watch starts with an event for each existing object, so it also reveals updates that happened in
+// between.
 func (r *runner) forward(ctx context.Context, t target, w watch.Interface, changed chan<- struct{}) {
 	report := func() {
 		select {
 		case changed <- struct{}{}:
-		default: // The receiver has not read the objects since the last event.
+		default: // A signal is already pending.
 		}
 	}
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		if w == nil {
 			var err error
 			if w, err = r.client.Watch(ctx, t.list, t.opts...); err != nil {
-				w = nil // The API server may restart.
+				w = nil // The API server may be restarting, so retry later.
 				return
 			}
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// write prints an answer as text, json or yaml.
+// write prints an explanation as text, JSON or YAML.
 func write(o *cli.Options, a Answer, output string) error {
 	if output != "" {
 		return cli.Encode(o.Out, output, a)
@@ -64,7 +64,7 @@ func (p printer) finding(f explain.Finding) {
 }
 
 func (p printer) line(label, text string) {
-	// Messages of other components can have several lines.
+	// Messages from other components can span several lines.
 	text = strings.Join(strings.Fields(text), " ")
 	fmt.Fprintf(p, "  %s %s\n", p.style.Dim(fmt.Sprintf("%-8s", label+":")), text)
 }

@@ -1,4 +1,5 @@
-// Package why implements kubectl gangway why. The answers are those of the package plan/explain.
+// Package why implements kubectl gangway why, which explains the state of a model or Pod and what happens next. The
+// explanations come from package plan/explain.
 package why
 
 import (
@@ -25,14 +26,15 @@ const example = `  # Explain what is wrong with a model and what Gangway will do
   # Explain why a Pod is Pending or why it was recreated
   kubectl gangway why ms/sample sample-0-prefill-0-0`
 
-// Answer is the output with -o json and -o yaml.
+// Answer is the explanation that the why command prints with -o json and -o yaml.
 type Answer struct {
 	explain.Answer
-	// Missing is what the user may not read, in the words of the API server. The answer may be incomplete without it.
+	// Missing holds the API server's messages for objects that the user lacks permission to read. The explanation may
+	// be incomplete without those objects.
 	Missing []string `json:"missing,omitempty"`
 }
 
-// NewCommand returns the command.
+// NewCommand returns the why command.
 func NewCommand(o *cli.Options) *cobra.Command {
 	output := ""
 	cmd := &cobra.Command{
@@ -63,7 +65,8 @@ This works even if the Pod no longer exists.`,
 	return cmd
 }
 
-// answer explains the object that the first argument names or, with a second argument, one of its Pods.
+// explanationFor explains the model that the first argument names or, if there is a second argument, one of the model's
+// Pods.
 func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) {
 	c, err := o.Client()
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package shell writes commands that a user can copy.
+// Package shell formats kubectl commands with shell quoting, so that a user can copy them from the plugin's output.
 package shell
 
 import (
@@ -9,7 +9,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Kubectl returns a command for a namespace of the cluster that the flags select, to be run now.
+// Kubectl returns a kubectl command for the given namespace that repeats the user's --kubeconfig and --context flags.
+// It omits -n if the namespace is the kubeconfig's current default and the user did not pass -n, so the command is
+// meant to be run right away.
 func Kubectl(o *cli.Options, namespace string, args ...string) string {
 	if own, isFlag, _ := o.Config.ToRawKubeConfigLoader().Namespace(); !isFlag && namespace == own {
 		namespace = ""
@@ -17,10 +19,10 @@ func Kubectl(o *cli.Options, namespace string, args ...string) string {
 	return Cluster{*o.Config.KubeConfig, *o.Config.Context}.Kubectl(namespace, args...)
 }
 
-// Cluster has the values of the flags that select one. Each can be empty.
+// Cluster holds the values of the --kubeconfig and --context flags, which select a cluster. Either can be empty.
 type Cluster struct{ Kubeconfig, Context string }
 
-// Kubectl returns a command for a namespace, or for none with "".
+// Kubectl returns a shell-quoted kubectl command for this cluster. It omits -n if namespace is empty.
 func (c Cluster) Kubectl(namespace string, args ...string) string {
 	words := append([]string{"kubectl"}, args...)
 	if namespace != "" {
@@ -40,7 +42,7 @@ func (c Cluster) Kubectl(namespace string, args ...string) string {
 
 var plainWord = regexp.MustCompile(`^[-\w./:=@]+$`)
 
-// Word returns a text as one word of a shell. What a terminal would not print becomes a space.
+// Word quotes text as a single shell word, if necessary. Unprintable characters become spaces.
 func Word(text string) string {
 	if plainWord.MatchString(text) {
 		return text

@@ -12,29 +12,31 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// Adapter is what the metadata says about a LoRA adapter.
+// Adapter describes a LoRA adapter, as derived from its repository's metadata.
 type Adapter struct {
 	hub.Name
 	Commit string
-	// Base is the model that it was trained on. It is zero if the metadata names none on the hub.
+	// Base is the model that the adapter was trained on. It is zero if the metadata does not name a model on the
+	// Hugging Face Hub.
 	Base hub.Name
-	// BaseShape is the shape of Base. It is read only if the adapter is served with another model.
+	// BaseShape holds the dimensions of Base. It is read only if the adapter is served with a model other than Base.
 	BaseShape Shape
-	// Rank is the least value of vLLM's --max-lora-rank with which it loads.
+	// Rank is the smallest value of vLLM's --max-lora-rank with which the adapter loads.
 	Rank int
-	// Files are those that the engine reads.
+	// Files lists the files in the adapter's repository that the engine reads.
 	Files      []string
 	NeedsToken bool
-	// ChangesEmbeddings says that it also has weights for the first or the last layer.
+	// ChangesEmbeddings is true if the adapter also targets the input embeddings or the output layer (lm_head).
 	ChangesEmbeddings bool
 
 	bytes float64
 }
 
-// vllmRanks are the values that --max-lora-rank takes.
+// vllmRanks are the values that vLLM accepts for --max-lora-rank.
 var vllmRanks = []int{1, 8, 16, 32, 64, 128, 256, 320, 512}
 
-// UncheckedAdapter returns an adapter whose settings are not read.
+// UncheckedAdapter describes a LoRA adapter without reading its rank or checking whether vLLM supports its settings. It
+// returns an error if the repository has no adapter weights.
 func UncheckedAdapter(r *hub.Repository) (*Adapter, error) {
 	a := &Adapter{Name: r.Name, Commit: r.Commit, Base: baseOf(r), NeedsToken: r.NeedsToken}
 	formats := []string{"adapter_model.safetensors", "adapter_model.bin"}
@@ -51,7 +53,7 @@ func UncheckedAdapter(r *hub.Repository) (*Adapter, error) {
 	return a, nil
 }
 
-// DescribeAdapter returns the facts, or why vLLM cannot load the adapter.
+// DescribeAdapter describes a LoRA adapter, or returns an error that explains why vLLM cannot load it.
 func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 	if r.IsLocked {
 		return nil, fmt.Errorf("%s is a gated LoRA adapter, so its rank and base model cannot be read: accept its terms, and set HF_TOKEN", r.Model)
@@ -73,18 +75,20 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 		return nil, fmt.Errorf("%s has rank %d, but vLLM supports ranks 1 to %d: %s", r.Model, rank, slices.Max(vllmRanks), merge)
 	}
 	a.Rank = vllmRanks[i]
-	targets := r.Config.Get("target_modules").Raw // A list, or a regular expression.
+	targets := r.Config.Get("target_modules").Raw // The value is either a list or a regular expression.
 	a.ChangesEmbeddings = strings.Contains(targets, "embed_tokens") || strings.Contains(targets, "lm_head")
 	return a, nil
 }
 
-// refusedSettings must be off or empty. vLLM does not check trainable_token_indices, but fails at the tensors that it adds.
+// rejectedSettings are the PEFT adapter settings that must be false or empty for vLLM to load an adapter. vLLM does not
+// check trainable_token_indices, but it fails on the tensors that this setting adds.
 var refusedSettings = []string{
 	"use_dora", "lora_bias", "alora_invocation_tokens", "layer_replication", "use_bdlora", "use_qalora",
 	"trainable_token_indices",
 }
 
-// unsupportedSetting returns the name of a setting of PEFT for which vLLM refuses an adapter, or "".
+// unsupportedSetting returns the name of a setting in adapter_config.json that makes vLLM reject the adapter, or "" if
+// there is none.
 func unsupportedSetting(config gjson.Result) string {
 	isOtherThan := func(value gjson.Result, allowed ...string) bool {
 		return value.Str != "" && !slices.Contains(allowed, strings.ToLower(value.Str))
@@ -107,8 +111,8 @@ func unsupportedSetting(config gjson.Result) string {
 	return ""
 }
 
-// baseOf returns the model from which a repository was made. The configuration of an adapter often has only the folder of
-// its training, and the card then has the name.
+// baseOf returns the model from which a repository was derived, or the zero Name. It falls back to the model card,
+// because an adapter's configuration often names only the local directory that was used in training.
 func baseOf(r *hub.Repository) hub.Name {
 	if base := r.Config.Get("base_model_name_or_path").Str; download.IsHubName(base) {
 		return hub.Name{Model: base, Revision: name(r.Config.Get("revision"))}
@@ -120,8 +124,8 @@ func baseOf(r *hub.Repository) hub.Name {
 	return hub.Name{}
 }
 
-// SetBase records the shape of the model that the adapter was trained on.
+// SetBase records the dimensions of the model that the adapter was trained on. r is that model's repository.
 func (a *Adapter) SetBase(r *hub.Repository) { a.BaseShape = shapeOf(r.Config) }
 
-// HasTemplate reports whether the adapter was trained with a chat template that its repository has.
+// HasTemplate reports whether the adapter's repository includes the chat template that the adapter was trained with.
 func (a *Adapter) HasTemplate() bool { return slices.Contains(a.Files, hub.TemplateFile) }

@@ -8,17 +8,19 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 )
 
-// Additional is a further repository that the engine reads: a draft, an adapter or a tokenizer.
+// Additional is a repository that the engine reads in addition to the model: a draft model, an adapter or a tokenizer.
 type Additional struct {
 	hub.Name
-	// Include has patterns of the files that the engine reads. Without any, the download chooses as it does for a model.
+	// Include lists glob patterns for the files to download. If it is empty, the files are chosen in the same way as
+	// for a model.
 	Include []string
-	// FileBytes is the size of its weights.
+	// FileBytes is the size of the repository's weight files.
 	FileBytes  float64
 	NeedsToken bool
 }
 
-// AddAdapter lets the engine load an adapter. The download is pinned to the commit, so that a newer commit changes the manifest.
+// AddAdapter adds a LoRA adapter to the model's downloads and memory estimate. The download is pinned to the adapter's
+// commit, so that a newer commit changes the manifest.
 func (m *Model) AddAdapter(a *Adapter) error {
 	before := m.adapterBytes()
 	m.Adapters = append(m.Adapters, a)
@@ -28,7 +30,8 @@ func (m *Model) AddAdapter(a *Adapter) error {
 	})
 }
 
-// adapterBytes returns the room for the largest adapter. By default, vLLM has one adapter at a time on the GPUs.
+// adapterBytes returns the GPU memory to reserve for the largest adapter. By default, vLLM keeps one adapter at a time
+// on the GPUs.
 func (m *Model) adapterBytes() (largest float64) {
 	for _, a := range m.Adapters {
 		largest = max(largest, a.bytes, float64(a.Rank)*m.Experts.adapterBytes)
@@ -36,14 +39,16 @@ func (m *Model) adapterBytes() (largest float64) {
 	return largest
 }
 
-// AddTokenizer lets the engine read the tokenizer or the configuration of a repository, without its weights.
+// AddTokenizer adds a repository's tokenizer and configuration files to the model's downloads, without the repository's
+// weights.
 func (m *Model) AddTokenizer(r *hub.Repository) error {
 	return m.add(Additional{Name: r.Name, Include: tokenizerFiles, NeedsToken: r.NeedsToken})
 }
 
 var tokenizerFiles = []string{"*.json", "*.jinja", "*.txt", "*.model*", "*.tiktoken", "*.py"}
 
-// add lists a repository for the download. Two uses of a repository, as for an adapter and its tokenizer, share one entry.
+// add adds a repository to the model's downloads. A repository that is used twice, for example for an adapter and its
+// tokenizer, gets a single entry. It returns an error if the two uses conflict in spelling or revision.
 func (m *Model) add(a Additional) error {
 	i := slices.IndexFunc(m.Additional, func(b Additional) bool { return strings.EqualFold(a.Model, b.Model) })
 	if i < 0 {
@@ -54,7 +59,7 @@ func (m *Model) add(a Additional) error {
 	switch {
 	case first.Model != a.Model:
 		return fmt.Errorf("%s is also specified as %s: use one spelling", a.Model, first.Model)
-	case !slices.Contains([]string{"", "main", first.Revision}, a.Revision): // A Pod's cache knows only main and the entry's revision.
+	case !slices.Contains([]string{"", "main", first.Revision}, a.Revision): // A Pod's download cache contains only main and the entry's revision.
 		return fmt.Errorf("%s is specified with two revisions, but is downloaded only once: remove the flag with the revision %+.100q", a.Model, a.Revision)
 	case first.Include != nil:
 		isIncluded := func(pattern string) bool { return slices.Contains(first.Include, pattern) }
@@ -63,7 +68,8 @@ func (m *Model) add(a Additional) error {
 	return nil
 }
 
-// GatedRepositories returns the names of the model and of its additional repositories, if they are gated or private.
+// GatedRepositories returns the names of the gated or private repositories among the model's own and its additional
+// repositories.
 func (m *Model) GatedRepositories() (names []string) {
 	if m.NeedsToken {
 		names = append(names, m.Model)

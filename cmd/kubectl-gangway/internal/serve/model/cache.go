@@ -8,45 +8,50 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// Precision has the bytes of a number where flags of the engine set them. The other fields are 0.
+// Precision holds the bytes per value of the model's data type, its KV cache and its recurrent state, as set by the
+// engine's flags. A field is 0 if no flag sets it.
 type Precision struct{ Model, Cache, State float64 }
 
-// Cache is what one GPU keeps of the requests.
+// Cache describes the layout of the KV cache on one GPU, including the recurrent state of layers such as Mamba.
 //
-// vLLM divides the memory into equal blocks. It sorts the layers of each kind into groups of one size, and fills up the last
-// group of a kind with layers that are not there. A block holds some tokens, or the state of one sequence, for one group.
+// vLLM divides the cache memory into equal blocks. It sorts the layers of each kind into groups of the same size, and
+// pads the last group of each kind with dummy layers. A block holds either a run of tokens or one sequence's state, for
+// one group.
 type Cache struct {
-	// Full and Sliding have the bytes of a token, and State has the bytes of a sequence.
+	// Full, Sliding and State are the full-attention, sliding-window and recurrent layers. The size of a Full or
+	// Sliding layer is in bytes per token, and the size of a State layer is in bytes per sequence.
 	Full, Sliding, State Layers
 
 	// DraftFull, DraftSliding and DraftState are the layers of a draft model that cannot share blocks with the model's layers.
 	DraftFull, DraftSliding, DraftState Layers
 
 	window, draftWindow int
-	// keepsTails reports whether the sliding layers of the draft model keep only the end of each step, as in DFlash.
+	// keepsTails is true if the draft model's sliding-window layers cache only the last tokens of each engine step, as
+	// in DFlash.
 	keepsTails bool
-	// extraStates is the number of states that a request keeps for speculative tokens.
+	// extraStates is the number of additional recurrent states that a request keeps for its speculative tokens.
 	extraStates              int
 	readsEncoder, compresses bool
-	// tokenStep divides the number of tokens in a block.
+	// tokenStep is the granularity of the block size: the number of tokens in a block is a multiple of it.
 	tokenStep float64
 }
 
-// Layers are those of one kind, with the bytes in each.
+// Layers holds the number of layers of one kind, and the cache size of each layer in bytes per token or per sequence.
 type Layers struct {
 	Count int
 	Bytes float64
 }
 
-// guessMargin makes up for what the layers of an unknown kind may keep beside what is known.
+// guessMargin is the factor by which a guessed cache size is increased, because layers of an unknown kind may store
+// more than the estimate accounts for.
 const guessMargin = 1.5
 
-// Cache returns the part on each of the GPUs among which tensor parallelism divides the model.
+// Cache returns the KV cache layout on each GPU when tensor parallelism divides the model among tensorSize GPUs.
 func (s Shape) Cache(tensorSize int, p Precision) Cache {
 	p.Model = cmp.Or(p.Model, 2)
 	numberBytes := cmp.Or(p.Cache, s.cacheNumberBytes, p.Model)
 	if numberBytes == 1 && s.full.isLatent && s.full.indexBytes > 0 {
-		numberBytes = 656.0 / 576 // The kernels for sparse attention add scales, and keep 16 bits of the positions.
+		numberBytes = 656.0 / 576 // The sparse attention kernels add scales, and keep the positional part in 16 bits.
 	}
 	margin := 1.0
 	if s.IsGuess {
@@ -70,7 +75,7 @@ func (s Shape) Cache(tensorSize int, p Precision) Cache {
 // blocks from the same pool as the model's layers, so they also change the size of the groups.
 func (m *Model) Cache(tensorSize int, p Precision) Cache {
 	s, speculation := m.Shape, m.Speculation
-	s.state.steps += float64(speculation.Tokens) // A convolution must be able to go back to any of the proposed tokens.
+	s.state.steps += float64(speculation.Tokens) // A convolution must be able to roll back to any of the proposed tokens.
 	if speculation.UsesOwnLayers {
 		s.full.layers += max(s.MTPLayers, 1)
 	}
@@ -85,7 +90,7 @@ func (m *Model) Cache(tensorSize int, p Precision) Cache {
 // DraftCache returns the KV cache layout for the draft model alone. It is empty if the draft model's layers are unknown.
 func (m *Model) DraftCache(tensorSize int, p Precision) Cache {
 	d := m.Draft
-	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // MTP layers count as the model's own, or read its cache.
+	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // MTP layers either count as the model's own layers, or read its cache.
 		return Cache{}
 	}
 	if d.IsUndivided {
@@ -98,10 +103,11 @@ func (m *Model) DraftCache(tensorSize int, p Precision) Cache {
 	return c
 }
 
-// addDraft merges layers of the same kind and size, and keeps the others apart.
+// addDraft adds a draft model's cache layout d to c. Draft layers are merged with the model's layers of the same kind
+// and size, and are otherwise stored in the Draft fields.
 func (c *Cache) addDraft(d Cache) {
 	hasOnlyFull := c.Sliding.Count+c.State.Count+d.Sliding.Count+d.State.Count == 0
-	if hasOnlyFull && d.Full.Count > 0 { // All layers then form one group, whatever their sizes are.
+	if hasOnlyFull && d.Full.Count > 0 { // All layers then form one group, even if their sizes differ.
 		count := c.Full.Count + d.Full.Count
 		c.Full = Layers{count, (c.Full.total() + d.Full.total()) / float64(count)}
 		return
@@ -120,12 +126,13 @@ func (c *Cache) addDraft(d Cache) {
 
 func (l Layers) total() float64 { return float64(l.Count) * l.Bytes }
 
-// HasState reports whether each sequence takes a state, so that the memory limits the number of sequences.
+// HasState reports whether each sequence needs a recurrent state, in which case memory limits the number of concurrent
+// sequences.
 func (c Cache) HasState() bool { return c.State.Count+c.DraftState.Count > 0 }
 
-// GroupSize returns the number of layers that share a block.
+// GroupSize returns the number of layers that share one KV cache block in vLLM.
 func (c Cache) GroupSize() int {
-	// vLLM ignores the sliding layers of a draft model here.
+	// vLLM ignores a draft model's sliding-window layers when it chooses the group size.
 	counts := []int{c.Full.Count, c.Sliding.Count, c.State.Count, c.DraftFull.Count, c.DraftState.Count}
 	counts = slices.DeleteFunc(counts, func(n int) bool { return n == 0 })
 	if len(counts) == 0 {
@@ -138,7 +145,8 @@ func (c Cache) GroupSize() int {
 	return least
 }
 
-// pageBytes returns the part of a block that one layer has. A page is large enough for a state.
+// pageBytes returns the size of a page, which is one layer's part of a KV cache block. A page is large enough to hold a
+// recurrent state.
 func (c Cache) pageBytes() float64 {
 	var step float64
 	for _, l := range []Layers{c.Full, c.Sliding, c.DraftFull, c.DraftSliding} {
@@ -161,34 +169,38 @@ func (c Cache) pageBytes() float64 {
 	return math.Ceil(state/step) * step
 }
 
-// BlockBytes returns the size of a block. vLLM exits if a model with a state has fewer blocks than --max-num-seqs.
+// BlockBytes returns the size of one KV cache block. For a model with recurrent state, vLLM exits if there are fewer
+// blocks than --max-num-seqs.
 func (c Cache) BlockBytes() float64 { return float64(c.GroupSize()) * c.pageBytes() }
 
-// RequestBytes returns the most that a request of that many tokens takes. Sliding layers keep the tokens that are in flight
-// beside their window. For the prefix cache, vLLM counts three states, and speculative tokens add their own.
+// RequestBytes returns the maximum cache size of a request with the given number of tokens. tokensInFlight is how many
+// tokens the engine may have scheduled at once, which sliding-window layers keep in addition to their window. vLLM
+// budgets three recurrent states per request because of prefix caching, and speculative tokens add more.
 func (c Cache) RequestBytes(tokens, tokensInFlight int) float64 {
 	if c.compresses {
-		tokens += 3 * min(tokens, tokensInFlight) // Until they are merged, they have several vectors of 32 bits.
+		tokens += 3 * min(tokens, tokensInFlight) // Until tokens are merged, each has several 32-bit vectors.
 	}
 	if c.readsEncoder {
-		tokens += tokensInFlight / 2 // The encoder may fill a whole step, and two steps are in flight.
+		tokens += tokensInFlight / 2 // The encoder's output may fill a whole engine step, and two steps are in flight.
 	}
 	full := c.blocks(c.Full, tokens) + c.blocks(c.DraftFull, tokens)
 	sliding := c.blocks(c.Sliding, min(tokens, c.window+tokensInFlight))
 	draftSliding := c.blocks(c.DraftSliding, min(tokens, c.draftWindow+tokensInFlight))
 	if c.keepsTails {
-		const tails = 3 // One window is for the processed tokens, and one for each of the two steps in flight.
+		const tails = 3 // One sliding window is for the processed tokens, and one is for each of the two engine steps in flight.
 		draftSliding = min(draftSliding, tails*(c.blocks(c.DraftSliding, c.draftWindow)+c.groups(c.DraftSliding)))
 	}
 	return c.BlockBytes() * (full + sliding + draftSliding + c.stateBlocks(3))
 }
 
-// SequenceBytes returns the least that a running request takes: its states, and a block for its first tokens.
+// SequenceBytes returns the minimum cache size of a running request: its recurrent states, plus one block per group of
+// attention layers for its first tokens.
 func (c Cache) SequenceBytes() float64 {
 	return c.BlockBytes() * (c.groups(c.Full) + c.groups(c.Sliding) + c.groups(c.DraftFull) + c.groups(c.DraftSliding) + c.stateBlocks(1))
 }
 
-// stateBlocks returns the number of blocks for a request's states, including the extra states for its speculative tokens.
+// stateBlocks returns the number of cache blocks for a request with the given number of recurrent states, plus the
+// extra states for its speculative tokens.
 func (c Cache) stateBlocks(states int) float64 {
 	return float64(states+c.extraStates) * (c.groups(c.State) + c.groups(c.DraftState))
 }

@@ -17,20 +17,20 @@ type Draft struct {
 	Model       string
 	Shape       Shape
 	MemoryBytes float64
-	// IsUndivided says that tensor parallelism leaves the draft whole.
+	// IsUndivided is true if tensor parallelism does not split the draft model across GPUs.
 	IsUndivided bool
-	// Method is the method for which the draft model was made.
+	// Method is the speculative decoding method that the draft model was trained for.
 	Method engine.DraftMethod
-	// Tokens is the number of tokens that the engines propose by default.
+	// Tokens is the number of speculative tokens that the engines propose per step by default.
 	Tokens int
-	// IsOfSpeculators reports whether the configuration has the format of the Speculators library.
+	// IsOfSpeculators is true if the draft model's configuration is in the format of the Speculators library.
 	IsOfSpeculators bool
-	// Architecture is its class in Transformers.
+	// Architecture is the draft model's class in the Transformers library.
 	Architecture string
 	Target       Target
 }
 
-// Target is what a draft model expects of the model that verifies its tokens.
+// Target describes what a draft model requires of the target model, which verifies the proposed tokens.
 type Target struct {
 	// Model is the repository for which the draft model was trained.
 	Model string
@@ -44,13 +44,14 @@ type Target struct {
 type Speculation struct {
 	// Tokens is the number of tokens that are proposed in each step.
 	Tokens int
-	// ExtraStates is the number of recurrent states that a running request keeps in addition to its own.
+	// ExtraStates is the number of additional recurrent states that a running request keeps for its speculative tokens.
 	ExtraStates int
-	// UsesOwnLayers reports whether the model proposes tokens with its own layers for multi-token prediction (MTP).
+	// UsesOwnLayers is true if the model proposes tokens with its own multi-token prediction (MTP) layers.
 	UsesOwnLayers bool
 }
 
-// AddDraft sets a repository as the draft model, or returns an error if it cannot be used as one.
+// AddDraft sets a repository as the draft model for speculative decoding, or returns an error if the repository cannot
+// be used for that.
 func (m *Model) AddDraft(r *hub.Repository, isUndivided bool) error {
 	if err := checkFormat(r); err != nil {
 		return err
@@ -77,7 +78,8 @@ func (m *Model) AddDraft(r *hub.Repository, isUndivided bool) error {
 	return m.add(Additional{Name: r.Name, FileBytes: bytes, NeedsToken: r.NeedsToken})
 }
 
-// methodOf returns "" if the configuration suits several methods. For example, an EAGLE head can look like a model of one layer.
+// methodOf returns the speculative decoding method that a draft model was trained for, or "" if its configuration does
+// not identify one. For example, an EAGLE head can look like an ordinary model with one layer.
 func methodOf(config gjson.Result, d *Draft) engine.DraftMethod {
 	const deepestHead = 8
 	declared := strings.ToLower(cmp.Or(config.Get("speculators_model_type").Str, config.Get("speculators_config.algorithm").Str, d.Architecture))
@@ -91,14 +93,14 @@ func methodOf(config gjson.Result, d *Draft) engine.DraftMethod {
 	case strings.Contains(declared, "eagle3"):
 		return engine.MethodEAGLE3
 	case config.Get("draft_vocab_size").Exists() && strings.Contains(strings.ToLower(d.Model), "eagle3"):
-		return engine.MethodEAGLE3 // The heads by EAGLE's authors name the architecture of an ordinary model.
+		return engine.MethodEAGLE3 // The heads published by EAGLE's authors declare an ordinary model's architecture.
 	case strings.Contains(declared, "eagle"):
 		return engine.MethodEAGLE
 	case strings.HasPrefix(declared, "gemma4") && strings.Contains(declared, "assistant"):
 		return engine.MethodMTP
 	case !d.Shape.Support.IsListed || d.Shape.Layers <= deepestHead:
 		return ""
-	case d.Shape.MTPLayers > 0: // The engines load only the MTP layers of such a model if it is used as a draft model.
+	case d.Shape.MTPLayers > 0: // The engines load only the MTP layers of a complete model that has them, if it is used as a draft model.
 		return engine.MethodMTP
 	}
 	return engine.MethodDraftModel
@@ -109,7 +111,7 @@ func targetOf(config gjson.Result, s Shape) Target {
 	if verifier := config.Get("speculators_config.verifier.name_or_path").Str; download.IsHubName(verifier) {
 		t.Model = verifier
 	}
-	// The first two lists count the embeddings as layer 0, and the others count from the first layer.
+	// The first two lists number the embeddings as layer 0, while the other two number the first layer as 0.
 	for key, offset := range map[string]int{
 		"eagle_aux_hidden_state_layer_ids": 0, "aux_hidden_state_layer_ids": 0, "dflash_config.target_layer_ids": 1, "target_layer_ids": 1,
 	} {
@@ -123,7 +125,8 @@ func targetOf(config gjson.Result, s Shape) Target {
 // aboutMTP matches the configuration keys that describe layers for multi-token prediction.
 var aboutMTP = regexp.MustCompile(`nextn|mtp`)
 
-// mtpLayers returns the number of layers for multi-token prediction, or 0 if a configuration mentions none.
+// mtpLayers returns the number of multi-token prediction (MTP) layers, or 0 if the configuration mentions none. It
+// assumes one layer if the configuration mentions MTP without a count.
 func mtpLayers(config gjson.Result) int {
 	for _, part := range []gjson.Result{languageModel(config), config} {
 		for _, key := range []string{"num_nextn_predict_layers", "mtp_num_hidden_layers", "num_mtp_layers"} {
@@ -138,7 +141,7 @@ func mtpLayers(config gjson.Result) int {
 	return 0
 }
 
-// WithoutSpeculation returns a copy of the model that has no draft model and proposes no tokens.
+// WithoutSpeculation returns a shallow copy of the model with speculative decoding turned off.
 func (m *Model) WithoutSpeculation() *Model {
 	plain := *m
 	plain.Draft, plain.Speculation = nil, Speculation{}

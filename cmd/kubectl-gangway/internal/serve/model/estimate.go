@@ -7,8 +7,9 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// estimatedBytes returns the size of the weights for a configuration that comes without them, or 0 if it states too little.
-// It counts the large matrices of an ordinary transformer, and adds a margin for the others.
+// estimatedBytes estimates the size of the weights from the configuration alone, for when the weight files are missing.
+// It counts the large matrices of an ordinary transformer and adds a margin for the smaller ones. It returns 0 if the
+// configuration lacks the necessary dimensions.
 func estimatedBytes(config gjson.Result) float64 {
 	const margin = 1.02
 	text := languageModel(config)
@@ -19,7 +20,7 @@ func estimatedBytes(config gjson.Result) float64 {
 	if hidden == 0 || layers == 0 || hasUncountedExperts {
 		return 0
 	}
-	const largeVocabulary = 262144 // That of Gemma, whose configurations leave it out.
+	const largeVocabulary = 262144 // This is Gemma's vocabulary size, which its configurations omit.
 	embeddings := hidden * cmp.Or(size("vocab_size"), largeVocabulary)
 	if !text.Get("tie_word_embeddings").Bool() && !config.Get("tie_word_embeddings").Bool() {
 		embeddings *= 2
@@ -27,7 +28,7 @@ func estimatedBytes(config gjson.Result) float64 {
 	embeddings += layers * size("vocab_size_per_layer_input") * size("hidden_size_per_layer_input")
 	inLayers := layerParameters(text, hidden, layers+size("num_nextn_predict_layers"))
 
-	// Quantizations spare the embeddings and the encoder for images.
+	// Quantization does not apply to the embeddings or the vision encoder.
 	plain := 2.0
 	if declaresFloat32(config) {
 		plain = 4
@@ -36,12 +37,13 @@ func estimatedBytes(config gjson.Result) float64 {
 	return margin*(quantized*inLayers+plain*(embeddings+visionParameters(config))) + tableBytes(config)
 }
 
-// attentionParameters returns those of one layer. If some layers have a state, all count as the larger kind.
+// attentionParameters returns the number of attention parameters in one layer. For a hybrid model that also has
+// recurrent layers, it returns the count for the larger kind of layer.
 func attentionParameters(text gjson.Result, hidden float64) float64 {
 	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
 	heads := size("num_attention_heads", "n_heads", "n_head")
 	if heads == 0 {
-		return 6 * hidden * hidden // As in Mamba.
+		return 6 * hidden * hidden // Assume a Mamba layer.
 	}
 	if rank := size("kv_lora_rank"); rank > 0 {
 		key, value, queryRank := size("qk_nope_head_dim")+size("qk_rope_head_dim"), size("v_head_dim"), size("q_lora_rank")
@@ -53,7 +55,7 @@ func attentionParameters(text gjson.Result, hidden float64) float64 {
 	return hidden * max(2*headSize*(heads+cacheHeads), linear, 3*hidden*size("mamba_expand"))
 }
 
-// layerParameters returns those of all layers, with the experts.
+// layerParameters returns the total number of parameters in all layers, including the experts.
 func layerParameters(text gjson.Result, hidden, layers float64) float64 {
 	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
 	width := cmp.Or(size("intermediate_size", "hidden_dim", "ffn_hidden_size", "n_inner"), 4*hidden)
@@ -64,7 +66,7 @@ func layerParameters(text gjson.Result, hidden, layers float64) float64 {
 	sparse := cmp.Or(size("moe_latent_size", "routed_expert_hidden_size"), hidden)*size(expertCounts...)*expertWidth + hidden*shared
 
 	if text.Get("model_type").Str == "nemotron_h" {
-		// Each of its layers has only one part, and a feed-forward part has two matrices in place of three.
+		// Each Nemotron-H layer has only one component, and its feed-forward layers have two matrices instead of three.
 		pattern, kinds := text.Get("hybrid_override_pattern").Str, text.Get("layers_block_type").Raw
 		denseLayers := float64(max(strings.Count(pattern, "-"), strings.Count(kinds, `"mlp"`)))
 		sparseLayers := float64(max(strings.Count(pattern, "E"), strings.Count(kinds, `"moe"`)))
@@ -84,7 +86,8 @@ func visionParameters(config gjson.Result) float64 {
 	return 12 * hidden * hidden * float64(number(vision, "num_hidden_layers", "depth"))
 }
 
-// quantizedBytes returns the size of a quantized weight with its share of the scales, or 0 for a model that has none.
+// quantizedBytes returns the bytes per quantized weight, including the overhead of the scales, or 0 if the
+// configuration declares no known quantization.
 func quantizedBytes(config gjson.Result) float64 {
 	q := config.Get("quantization_config")
 	bits := number(q, "bits", "w_bit", "config_groups.*.weights.num_bits")

@@ -9,10 +9,11 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// maxLayers keeps a wrong configuration from taking time and memory.
+// maxLayers limits the layer count, so that a malformed configuration cannot use excessive time and memory.
 const maxLayers = 4096
 
-// kind says what a layer keeps of a request.
+// layerKind classifies a layer by what it caches for a request: nothing, all tokens, a sliding window of tokens, or a
+// recurrent state.
 type kind int
 
 const (
@@ -24,7 +25,8 @@ const (
 	keepsAllAndState
 )
 
-// kindsByName has the entries of layer_types and its like, and the letters of Nemotron's hybrid_override_pattern.
+// kindsByName maps a configuration's names for layer types to their kinds. The names are the entries of layer_types and
+// similar lists, and the letters of Nemotron's hybrid_override_pattern.
 var kindsByName = map[string]kind{
 	"mlp": keepsNothing, "moe": keepsNothing, "-": keepsNothing, "E": keepsNothing,
 	"full_attention": keepsAll, "attention": keepsAll, "*": keepsAll,
@@ -33,17 +35,20 @@ var kindsByName = map[string]kind{
 	"linear_attention": keepsState, "mamba": keepsState, "conv": keepsState, "M": keepsState,
 }
 
-// attention describes layers that keep tokens.
+// attention describes a set of attention layers, which cache data for each token.
 type attention struct {
 	layers int
-	// A token has numbers in each of the heads. Tensor parallelism divides the heads, but not a head.
+	// heads is the number of key-value heads, and numbers is how many values each head caches per token. Tensor
+	// parallelism distributes the heads among GPUs, but never splits a head.
 	heads, numbers int
-	// indexBytes are what sparse attention keeps of a token to find it, on average over the layers. Each GPU has all of them.
+	// indexBytes is the size of sparse attention's lookup index per token, averaged over the layers. Each GPU holds the
+	// whole index.
 	indexBytes float64
 	isLatent   bool
 }
 
-// readLayers counts the layers of each kind, and reads their sizes.
+// readLayers counts the full-attention, sliding-window and recurrent layers in a language model's configuration, and
+// reads their cache sizes.
 func (s *Shape) readLayers(text gjson.Result) {
 	if s.Support.isEncoder {
 		return
@@ -55,7 +60,7 @@ func (s *Shape) readLayers(text gjson.Result) {
 	s.full, s.sliding = s.attentionOf(text)
 	s.state = stateOf(text)
 	kinds := s.kindsOf(text)
-	// The last layers of a small Gemma read the cache of earlier ones.
+	// The last layers of a small Gemma model reuse the KV cache of earlier layers, so they are not counted.
 	for _, k := range kinds[:len(kinds)-min(number(text, "num_kv_shared_layers"), len(kinds)-1)] {
 		s.add(k)
 	}
@@ -67,14 +72,15 @@ func (s *Shape) readLayers(text gjson.Result) {
 		s.sliding.layers = 0
 	}
 	if s.Support.HasState && s.state.layers == 0 && (s.IsGuess || len(listedKinds(text)) == 0) {
-		s.state.layers = s.Layers // The configuration does not show which layers have the state.
+		s.state.layers = s.Layers // The configuration does not say which layers are recurrent, so assume that all are.
 	}
 	if s.state.layers > 0 && s.state.isZero() {
 		s.state, s.IsGuess = guessedState(s.state.layers), true
 	}
 }
 
-// understoodCaches are the types of language models with caches of their own kinds, for which the estimate agrees with vLLM.
+// understoodCaches lists the model types that have a custom kind of cache in vLLM, but whose estimate is known to agree
+// with vLLM. For other types with a custom cache, the estimate is marked as a guess.
 var understoodCaches = []string{"kimi_linear"}
 
 func (s *Shape) add(k kind) {
@@ -93,7 +99,8 @@ func (s *Shape) add(k kind) {
 	}
 }
 
-// kindsOf returns the kind of each layer. Configurations list the kinds, or state a period, each in their own words.
+// kindsOf returns the kind of each layer. Configurations either list the kinds or specify a repeating pattern, and the
+// keys differ between model families.
 func (s *Shape) kindsOf(text gjson.Result) []kind {
 	each := func(kindOf func(layer int) kind) []kind {
 		kinds := make([]kind, s.Layers)
@@ -124,7 +131,7 @@ func (s *Shape) kindsOf(text gjson.Result) []kind {
 	if period := number(text, "sliding_window_pattern"); period > 0 {
 		return fullIf(func(layer int) bool { return (layer+1)%period == 0 }, keepsWindow)
 	}
-	if names := texts(text.Get("repeated_layer_types")); len(names) > 0 { // This member is among the defaults of a type.
+	if names := texts(text.Get("repeated_layer_types")); len(names) > 0 { // This field comes from the model type's defaults.
 		return repeat(names)
 	}
 	return slices.Repeat([]kind{s.commonKind(text)}, s.Layers)
@@ -145,15 +152,15 @@ func listedKinds(text gjson.Result) []string {
 	return strings.Split(text.Get("hybrid_override_pattern").Str, "")
 }
 
-// aboutSomeLayers matches the members by which a configuration could give the window to only some of its layers.
+// aboutSomeLayers matches configuration keys that suggest that the sliding window applies to only some layers.
 var aboutSomeLayers = regexp.MustCompile(`pattern|interleaved|swa|window_layers|local|global|block_configs`)
 
-// commonKind returns the kind of all layers, for a configuration that names no kinds.
+// commonKind returns the kind to use for every layer when the configuration does not specify a kind per layer.
 func (s *Shape) commonKind(text gjson.Result) kind {
 	switch {
 	case text.Get("model_type").Str == "falcon_h1":
 		return keepsAllAndState
-	case text.Get("block_configs").Exists(): // Each layer has its own sizes.
+	case text.Get("block_configs").Exists(): // Each layer has its own dimensions.
 		return keepsUnknown
 	case s.window == 0:
 		return keepsAll
@@ -170,10 +177,11 @@ func texts(list gjson.Result) (all []string) {
 	return all
 }
 
-// attentionOf returns the sizes of full and of sliding layers, which differ in Gemma and MiMo.
+// attentionOf returns the cache dimensions of the full-attention layers and the sliding-window layers. They differ in
+// models such as Gemma and MiMo.
 func (s *Shape) attentionOf(text gjson.Result) (full, sliding attention) {
 	if rank := number(text, "kv_lora_rank"); rank > 0 {
-		// Latent attention (MLA) keeps one vector in place of keys and values.
+		// Multi-head latent attention (MLA) caches one vector instead of keys and values.
 		latent := attention{heads: 1, numbers: rank + number(text, "qk_rope_head_dim"), isLatent: true}
 		return latent, latent
 	}
@@ -186,13 +194,14 @@ func (s *Shape) attentionOf(text gjson.Result) (full, sliding attention) {
 	return full, sized(number(text, "swa_num_key_value_heads"), number(text, "swa_head_dim"), number(text, "swa_v_head_dim"))
 }
 
-// indexBytes returns what sparse attention keeps of a token beside its keys and values, on average over the layers.
+// indexBytes returns the size of the index that sparse attention caches per token in addition to keys and values,
+// averaged over the layers.
 func indexBytes(text gjson.Result, layers int) float64 {
 	if size := number(text, "indexer_head_dim", "sparse_attention_config.sparse_index_dim"); size > 0 {
 		return 2 * float64(size) / float64(max(number(text, "indexer_compress_ratio"), 1))
 	}
 	size := float64(number(text, "index_head_dim", "dsa_config.index_head_dim"))
-	size = (size + size/32) / float64(max(number(text, "index_kpool"), 1)) // The numbers have 8 bits, and 128 share a scale.
+	size = (size + size/32) / float64(max(number(text, "index_kpool"), 1)) // The values have 8 bits, and every 128 values share a scale.
 	if shared := count(text.Get("indexer_types"), "shared"); shared > 0 && shared < layers {
 		return size * float64(layers-shared) / float64(layers)
 	}

@@ -1,7 +1,8 @@
-// Package model turns the metadata of a repository into the facts that decide how it is served.
+// Package model derives the facts that decide how a model is served, such as its task and its memory needs, from the
+// metadata of its repository.
 //
-// Metadata is the text of strangers. The facts are numbers within limits and identifiers, so they are safe to print. The
-// one exception is the chat template, which is only searched.
+// The metadata is untrusted input. The derived facts are bounded numbers and identifiers, so they are safe to print.
+// The one exception is the chat template, which is only searched.
 package model
 
 import (
@@ -17,56 +18,66 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 )
 
-// Model is what the metadata says about a model.
+// Model describes a model, as derived from its repository's metadata, along with the adapters and the draft model that
+// are served with it.
 type Model struct {
 	hub.Name
 	Commit string
 	Task   Task
-	// Types are the values of model_type: that of the model, and that of the language model in it.
+	// Types holds the distinct model_type values of the model and of its nested language model.
 	Types []string
-	// Architecture is its class in Transformers, such as Qwen3ForCausalLM.
+	// Architecture is the model's class in the Transformers library, such as Qwen3ForCausalLM.
 	Architecture string
-	// Format is that of quantized weights, such as awq, or "".
+	// Format is the quantization method of the weights, such as awq, or "" if the configuration names none.
 	Format string
-	// ChatTemplate is empty if the model has none, or if it could not be read.
+	// ChatTemplate is the text of the model's chat templates. It is empty if the model has no template, or if it could
+	// not be read.
 	ChatTemplate string
 	Shape        Shape
 	Experts      Experts
 	Tables       Tables
-	// Adapter is the one that the user has asked for, if this is its base model.
+	// Adapter is set if the user asked to serve a LoRA adapter. The Model then describes the adapter's base model.
 	Adapter *Adapter
-	// Adapters has that adapter, or else the adapters that the engine's flags name on the hub.
+	// Adapters lists the LoRA adapters to load: Adapter if it is set, or else the adapters on the Hugging Face Hub that
+	// the engine's flags name.
 	Adapters []*Adapter
-	// Draft is nil unless the engine's flags name a draft on the hub.
+	// Draft is the draft model for speculative decoding. It is nil unless the engine's flags name a draft model on the
+	// Hugging Face Hub.
 	Draft *Draft
-	// Speculation also covers the methods that need no Draft.
+	// Speculation describes the model's speculative decoding, including methods that do not need a draft model.
 	Speculation Speculation
-	// Base is the model from which this one was made, according to its model card.
+	// Base is the repository from which this model was derived, according to its configuration or model card.
 	Base string
-	// Additional has the repositories of the adapters, of the draft and of another tokenizer.
+	// Additional lists the other repositories to download: adapters, the draft model and a separate tokenizer.
 	Additional []Additional
-	// NotOnHub has the names in the engine's flags that the hub does not show. They may be relative folders.
+	// NotOnHub lists the repository names in the engine's flags that were not found on the Hugging Face Hub. They may
+	// be relative directory paths.
 	NotOnHub []string
 	Needs    Needs
 
-	// FileBytes is the size of one copy of the weights, and MemoryBytes what they take once they are loaded.
+	// FileBytes is the size of one copy of the weight files. MemoryBytes is the memory that the weights use once they
+	// are loaded.
 	FileBytes, MemoryBytes float64
-	// HasMistralTokenizer and HasMistralWeights say which parts of Mistral's own format the repository has.
+	// HasMistralTokenizer and HasMistralWeights are true if the repository contains a tokenizer or weights in Mistral's
+	// own format.
 	HasMistralTokenizer, HasMistralWeights bool
-	// HasOwnCode says that the configuration names Python code of the repository.
+	// HasOwnCode is true if the configuration refers to custom Python code through auto_map.
 	HasOwnCode bool
-	// NeedsToken and IsLocked are those of the repository.
+	// NeedsToken is true if the repository is gated or private. IsLocked is true if only its summary and file list
+	// could be read, because the user has no token.
 	NeedsToken, IsLocked bool
-	// IsSizeEstimated and IsTemplateUnknown say that a local folder has only a part of the model's files.
+	// IsSizeEstimated and IsTemplateUnknown are set for a local directory that contains only some of the model's files:
+	// the first if the weights are missing, and the second if both the chat template and the tokenizer are missing.
 	IsSizeEstimated, IsTemplateUnknown bool
 }
 
 var identifier = regexp.MustCompile(`^\w[-.\w]{0,63}$`)
 
-// name returns a value if it is an identifier, and "" otherwise.
+// identifierOf returns a JSON string if it is a short identifier that is safe to print, and "" otherwise.
 func name(value gjson.Result) string { return identifier.FindString(value.Str) }
 
-// Describe returns the facts, or why the engines cannot serve the repository. task overrides that of the metadata.
+// Describe derives a Model from a repository's metadata, or returns an error that explains why the engines cannot serve
+// the repository. A non-empty task overrides the task that the metadata suggests.
 func Describe(r *hub.Repository, task Task) (*Model, error) {
 	if err := checkFormat(r); err != nil {
 		return nil, err
@@ -77,7 +88,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	}
 	config := r.Config
 	if r.IsLocked {
-		config = r.Info.Get("config") // The summary repeats the architecture, but no sizes.
+		config = r.Info.Get("config") // The Hub's summary includes the architecture, but not the dimensions.
 	}
 	m := &Model{
 		Name: r.Name, Commit: r.Commit, ChatTemplate: r.ChatTemplate, NeedsToken: r.NeedsToken, IsLocked: r.IsLocked,
@@ -116,7 +127,8 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	return m, nil
 }
 
-// completeFolder guesses what the files that a user has not copied to a folder would say.
+// completeFolder handles a local directory that contains only some of the model's files. It estimates the size of
+// missing weights from the configuration, and records whether the chat template is unknown.
 func (m *Model) completeFolder(r *hub.Repository) error {
 	hasTokenizer := r.Has("tokenizer.json") || r.Has("tokenizer.model") || r.Has("vocab.json") || m.HasMistralTokenizer
 	m.IsTemplateUnknown = m.ChatTemplate == "" && !hasTokenizer
@@ -130,7 +142,8 @@ func (m *Model) completeFolder(r *hub.Repository) error {
 	return nil
 }
 
-// checkFormat refuses the repositories that hold something else than a whole model for the engines.
+// checkFormat returns an error if a repository is not a complete model that the engines can load, such as a LoRA
+// adapter or a GGUF or MLX conversion.
 func checkFormat(r *hub.Repository) error {
 	hasConfig := r.Has("config.json") || r.Has("params.json")
 	switch {
@@ -147,7 +160,8 @@ func checkFormat(r *hub.Repository) error {
 	return nil
 }
 
-// baseModel returns the name of the model from which a repository was made, or words for it.
+// baseModel returns the name of a repository's base model for use in messages, or "its base model" if the name is
+// unknown.
 func baseModel(r *hub.Repository) string {
 	return cmp.Or(baseOf(r).Model, "its base model")
 }
@@ -166,27 +180,28 @@ func hasFile(r *hub.Repository, pattern string) bool {
 }
 
 func matches(pattern, file string) bool {
-	isMatch, _ := path.Match(pattern, file) // The patterns are constants.
+	isMatch, _ := path.Match(pattern, file) // The patterns are constants, so they are known to be valid.
 	return isMatch
 }
 
-// IsNamed reports whether the name of the repository contains one of some words in lower case.
+// IsNamed reports whether the last segment of the repository's name contains any of the given words, ignoring case. The
+// words must be lowercase.
 func (m *Model) IsNamed(words ...string) bool {
 	own := strings.ToLower(path.Base(m.Model))
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(own, word) })
 }
 
-// IsVersionOf reports whether the model is another repository's model, or a copy or a quantized version of it. Such versions
-// name their original in the model card, or add a suffix to its name.
+// IsVersionOf reports whether the model is the given repository's model, a copy of it, or a quantized version of it.
+// Such versions either name the original in their model card, or add a format suffix to its name.
 func (m *Model) IsVersionOf(repository string) bool {
 	own, other := strings.ToLower(path.Base(m.Model)), strings.ToLower(path.Base(repository))
 	return strings.EqualFold(m.Base, repository) || formatSuffix.ReplaceAllString(own, "") == formatSuffix.ReplaceAllString(other, "")
 }
 
-// formatSuffix matches the end of a name from the first word that describes the format of the weights.
+// formatSuffix matches the part of a model name that begins with a weight format, such as "-fp8-dynamic" or "-awq".
 var formatSuffix = regexp.MustCompile(`[-_.](fp\d+|bf16|(nv|mx)fp\d|int\d|w\d+a\d+|\dbit|awq|gptq|bnb|unsloth|quantized)\b.*`)
 
-// IsOfType reports whether one of its Types matches one of some patterns, such as qwen3*.
+// IsOfType reports whether any of the model's Types matches any of the glob patterns, such as qwen3*.
 func (m *Model) IsOfType(patterns ...string) bool {
 	return slices.ContainsFunc(patterns, func(pattern string) bool {
 		return slices.ContainsFunc(m.Types, func(t string) bool { return matches(pattern, t) })

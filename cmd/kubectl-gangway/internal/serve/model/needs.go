@@ -7,18 +7,20 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Needs is the oldest generation of NVIDIA's GPUs for which vLLM has the kernels of a model. It is zero if any GPU will do.
+// Needs describes the oldest NVIDIA GPU generation on which vLLM has kernels for a model. It is zero if any GPU will
+// do.
 type Needs struct {
-	// Capability is the least compute capability, such as 9.0 for an H100.
+	// Capability is the minimum compute capability, such as 9.0 for an H100.
 	Capability float64
-	// For names what needs it, such as "sparse attention".
+	// For names the feature that requires this compute capability, such as "sparse attention".
 	For string
 }
 
-// BFloat16 is what a model needs that computes with this type. On older GPUs, vLLM takes float16 unless it is told otherwise.
+// BFloat16 is the GPU requirement of a model that must compute in bfloat16. On older GPUs, vLLM falls back to float16
+// unless the data type is set explicitly.
 var BFloat16 = Needs{Capability: 8, For: "bfloat16"}
 
-// And returns the needs that are harder to meet.
+// And returns the stricter of two GPU requirements.
 func (n Needs) And(other Needs) Needs {
 	if other.Capability > n.Capability {
 		return other
@@ -31,14 +33,15 @@ func needsOf(config gjson.Result) (n Needs) {
 	if number(text, "index_topk", "dsa_config.index_topk") > 0 {
 		n = Needs{Capability: 9, For: "sparse attention"}
 	}
-	// vLLM does not trust float16 with these types. It would take float32, and so twice the memory.
+	// vLLM does not allow float16 for these model types. Without bfloat16, it would use float32, which doubles the
+	// memory.
 	if contains(gjson.Get(vllmFacts, "withoutFloat16"), config.Get("model_type").Str) {
 		n = n.And(BFloat16)
 	}
 	return n.And(quantizationNeeds(quantizationOf(config)))
 }
 
-// QuantizationNeeds returns the needs of a format of weights, by its name in vLLM.
+// QuantizationNeeds returns the GPU requirement of a quantization method, given vLLM's name for the method.
 func QuantizationNeeds(method string) Needs {
 	if least := vllmFact("leastCapability", method); least.Exists() {
 		return Needs{Capability: least.Num, For: "weights in the format " + method}
@@ -52,7 +55,7 @@ func quantizationNeeds(q gjson.Result) Needs {
 		method = "modelopt_fp4"
 	}
 	n := QuantizationNeeds(method)
-	// The format compressed-tensors has several schemes, each with kernels of its own.
+	// The compressed-tensors format has several schemes, each with its own kernels.
 	for _, group := range q.Get("config_groups").Map() {
 		weights, inputs := group.Get("weights"), group.Get("input_activations")
 		switch {

@@ -7,48 +7,54 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Shape has the dimensions of a model that decide about its cache, and about how it can be divided. What the configuration
-// does not state is 0.
+// Shape holds the dimensions of a model that determine its KV cache size and how it can be split across GPUs. A
+// dimension that the configuration does not specify is 0.
 type Shape struct {
 	Layers int
-	// Context is the greatest number of tokens in a request.
+	// Context is the model's context window: the maximum number of tokens in a request.
 	Context int
 	// SGLangContext is the context window that SGLang derives, which includes some kinds of RoPE scaling.
 	SGLangContext int
-	// Hidden is the size of a hidden state, and Vocabulary is the number of different tokens. A mismatch can make serve reject a
-	// model, so they are never taken from a model type's defaults.
+	// Hidden is the size of a hidden state, and Vocabulary is the number of different tokens. A mismatch can make serve
+	// reject a model, so they are never taken from a model type's defaults.
 	Hidden, Vocabulary int
 	// MTPLayers is the number of additional layers for multi-token prediction.
 	MTPLayers int
-	// HasVision says that the model also has an encoder for images.
+	// HasVision is true if the model includes a vision encoder.
 	HasVision   bool
 	IsQuantized bool
 	Support     Support
-	// IsGuess says that layers keep something whose size is not known. The Cache is then meant to be too large.
+	// IsGuess is true if some layers cache data of an unknown size. The cache size is then deliberately overestimated.
 	IsGuess bool
 
 	heads, cacheHeads, headSize int
-	// Full layers keep all tokens of a request, and sliding layers those of a window.
+	// full describes the layers that cache all tokens of a request, and sliding the layers that cache only a sliding
+	// window.
 	full, sliding attention
 	window        int
 	state         state
-	// readsEncoder says that the layers also keep the output of an encoder, as in Whisper.
+	// readsEncoder is true if the layers also cache an encoder's output, as in Whisper.
 	readsEncoder bool
-	// compresses says that the layers merge tokens, as in DeepSeek V4, and keep much more of those that are in flight.
+	// compresses is true if the layers merge tokens in the cache, as in DeepSeek V4. Tokens that are still being
+	// processed then need much more memory.
 	compresses bool
-	// cacheNumberBytes is set if the weights come with scales for a quantized cache, which vLLM then uses.
+	// cacheNumberBytes is the size of a KV cache value if the weights include scales for a quantized cache, which vLLM
+	// then uses. Otherwise, it is 0.
 	cacheNumberBytes float64
-	// otherHeads are those of the encoder for images, of layers with a state, and of layers that differ from the others.
+	// otherHeads lists further head counts that the tensor-parallel size must divide. They belong to the vision
+	// encoder, to recurrent layers, and to layers with their own head count.
 	otherHeads []int
-	// widths are those of the feed-forward layers. Quantization stores them in blocks, which a GPU must have whole.
+	// widths lists the sizes of the feed-forward layers. Quantization stores their weights in blocks, and a block
+	// cannot be split between GPUs.
 	widths []int
 	block  int
 }
 
-// IsKnown reports whether the configuration states the layers and the heads.
+// IsKnown reports whether the configuration specifies the number of layers and attention heads.
 func (s Shape) IsKnown() bool { return s.Layers > 0 && s.heads > 0 }
 
-// CachesPrefixes is false for encoders and encoder-decoder models, which cannot reuse any part of an earlier request.
+// CachesPrefixes reports whether prefix caching applies to the model. It is false for encoders and encoder-decoder
+// models, which cannot reuse any part of an earlier request.
 func (s Shape) CachesPrefixes() bool { return !s.Support.isEncoder && !s.readsEncoder }
 
 // HasOnlyLatentAttention reports whether all layers use multi-head latent attention (MLA). Tensor parallelism does not divide such a
@@ -57,27 +63,29 @@ func (s Shape) HasOnlyLatentAttention() bool {
 	return s.full.isLatent && s.sliding.layers == 0 && s.state.layers == 0 && !s.compresses && !s.IsGuess
 }
 
-// Divides reports whether the engines accept a size of tensor parallelism.
+// Divides reports whether the engines accept the given tensor-parallel size for a model of this shape.
 func (s Shape) Divides(tensorSize int) bool {
 	if tensorSize == 1 {
 		return true
 	}
 	if !s.IsKnown() {
-		return slices.Contains([]int{2, 4, 8}, tensorSize) // These divide nearly all large models.
+		return slices.Contains([]int{2, 4, 8}, tensorSize) // These sizes work for nearly all large models.
 	}
 	isUneven := func(heads int) bool { return heads%tensorSize != 0 }
 	cutsBlock := func(width int) bool { return s.block > 0 && width%(tensorSize*s.block) != 0 || width%tensorSize != 0 }
 	return s.DividesAttention(tensorSize) && !slices.ContainsFunc(s.otherHeads, isUneven) && !slices.ContainsFunc(s.widths, cutsBlock)
 }
 
-// DividesAttention is the part of Divides that no flag of an engine can lift. It is true for a shape that is not known.
+// DividesAttention reports whether the attention heads can be split across tensorSize GPUs. Unlike the other conditions
+// of Divides, no engine flag can lift this one. It returns true if the shape is unknown.
 func (s Shape) DividesAttention(tensorSize int) bool {
-	// With fewer heads in the cache than GPUs, each head is repeated on several.
+	// If there are fewer key-value heads than GPUs, each head is replicated on several GPUs.
 	divides := func(cacheHeads int) bool { return cacheHeads%tensorSize == 0 || tensorSize%cacheHeads == 0 }
 	return s.heads%tensorSize == 0 && divides(s.full.heads) && divides(s.sliding.heads)
 }
 
-// languageModel returns the part of a configuration that describes the layers for text.
+// languageModel returns the nested section of a multimodal configuration that describes the language model, or the
+// whole configuration if there is no such section.
 func languageModel(config gjson.Result) gjson.Result {
 	for _, key := range []string{"text_config", "llm_config", "language_config", "thinker_config.text_config"} {
 		if part := config.Get(key); part.IsObject() {
@@ -87,7 +95,7 @@ func languageModel(config gjson.Result) gjson.Result {
 	return config
 }
 
-// number returns the first of some members that is a plausible dimension, or 0.
+// number returns the value of the first key that holds a plausible dimension (1 to 2^30), or 0 if no key does.
 func number(config gjson.Result, keys ...string) int {
 	for _, key := range keys {
 		if n := config.Get(key).Num; n >= 1 && n <= 1<<30 {
@@ -97,7 +105,8 @@ func number(config gjson.Result, keys ...string) int {
 	return 0
 }
 
-// shapeOf knows the names of Transformers, the older ones of GPT-2 and Whisper, and those of Mistral's params.json.
+// shapeOf reads a model's dimensions from its configuration. It recognizes the standard Transformers keys, the older
+// keys of GPT-2 and Whisper, and the keys of Mistral's params.json.
 func shapeOf(config gjson.Result) Shape {
 	text, quantization := withDefaults(languageModel(config)), quantizationOf(config)
 	s := Shape{
@@ -137,12 +146,13 @@ func shapeOf(config gjson.Result) Shape {
 		number(text, "moe_intermediate_size", "moe.expert_hidden_dim"),
 		number(text, "shared_expert_intermediate_size"),
 	}
-	// This many weights of a row share a scale, with FP8, AWQ, GPTQ or compressed-tensors.
+	// The block size is the number of weights in a row that share a scale, in FP8, AWQ, GPTQ or compressed-tensors.
 	s.block = number(quantization, "weight_block_size.0", "group_size", "config_groups.*.weights.block_structure.0", "config_groups.*.weights.group_size")
 	return s
 }
 
-// sglangContext follows get_context_length in SGLang.
+// sglangContext returns the context window that SGLang derives from a configuration. It mirrors SGLang's
+// get_context_length.
 func sglangContext(text gjson.Result) int {
 	const byDefault = 2048
 	tokens := number(text, "max_sequence_length", "seq_length", "max_seq_len", "model_max_length", "max_position_embeddings")
@@ -153,14 +163,15 @@ func sglangContext(text gjson.Result) int {
 	return cmp.Or(tokens, byDefault)
 }
 
-// Difference is a dimension in which two models differ.
+// Difference names a dimension in which two models differ, and holds both values.
 type Difference struct {
-	// Name is a phrase such as "hidden size".
+	// Name is the dimension's name for messages, such as "hidden size".
 	Name       string
 	Own, Other int
 }
 
-// DifferenceTo returns the first dimension of the weights in which two shapes are known to differ.
+// DifferenceTo returns the first weight dimension that differs between two shapes. Dimensions that are unknown in
+// either shape are skipped.
 func (s Shape) DifferenceTo(other Shape) (_ Difference, found bool) {
 	if !s.IsKnown() || !other.IsKnown() {
 		return Difference{}, false

@@ -6,20 +6,22 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Tables are embeddings of n-grams. A token reads only a few of their rows, so vLLM keeps them in ordinary memory.
+// Tables describes a model's n-gram embedding tables. A token reads only a few of their rows, so vLLM keeps them in
+// host memory.
 type Tables struct {
-	// Bytes is their part of the model's weights, or 0 for a model without tables.
+	// Bytes is how much of the model's weights the tables account for, or 0 if the model has no tables.
 	Bytes float64
-	// IsGuess says that the configuration does not tell their size.
+	// IsGuess is true if the tables' size cannot be derived from the configuration, so that Bytes is a guess.
 	IsGuess bool
-	// AreShared says that the data-parallel ranks of a replica on one node read one copy.
+	// AreShared is true if a replica's data-parallel ranks on the same node share one copy of the tables.
 	AreShared bool
 }
 
-// fourBitBytes is the size of a number of four bits with its share of the scales.
+// fourBitBytes is the size of a 4-bit value in bytes, including the overhead of the scales.
 const fourBitBytes = 4.5 / 8
 
-// tablesOf returns the tables among weights of the given size.
+// tablesOf describes a model's n-gram embedding tables. weightBytes is the size of all weights, half of which is
+// assumed to be tables if their size is unknown.
 func tablesOf(config gjson.Result, weightBytes float64) Tables {
 	text := languageModel(config)
 	hasLayers := number(text, "engram_layer_ids.#", "ple_layer_ids.#") > 0
@@ -35,7 +37,8 @@ func tablesOf(config gjson.Result, weightBytes float64) Tables {
 	return t
 }
 
-// tableBytes returns 0 if a configuration states no tables in a known form.
+// tableBytes returns the size of a model's n-gram embedding tables, or 0 if the configuration does not describe any in
+// a recognized form.
 func tableBytes(config gjson.Result) float64 {
 	text, quantization := languageModel(config), quantizationOf(config)
 	return cmp.Or(deepSeekTableBytes(text, quantization), hyTableBytes(text), qwenTableBytes(text, quantization))
@@ -68,7 +71,7 @@ func qwenTableBytes(text, quantization gjson.Result) float64 {
 	case dataType == "float8_e4m3fn", quantization.Get("quant_method").Str == "fp8":
 		return numbers
 	case quantization.Get("quant_algo").Str == "MIXED_PRECISION":
-		return 0 // Each layer has its own format.
+		return 0 // The size is unknown, because each layer has its own format.
 	}
 	return 2 * numbers
 }

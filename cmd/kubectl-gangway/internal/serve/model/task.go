@@ -7,25 +7,26 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 )
 
-// Task is what clients ask of a model.
+// Task is the kind of inference that a model is served for, such as chat or embedding.
 type Task string
 
-// The tasks.
+// These are the tasks that the serve command supports.
 const (
 	Chat Task = "chat"
-	// Completion is that of a language model without a chat template.
+	// Completion is the task of a language model that has no chat template.
 	Completion    Task = "completion"
 	Embedding     Task = "embedding"
 	Reranking     Task = "reranking"
 	Transcription Task = "transcription"
 )
 
-// Tasks are the names of all tasks.
+// Tasks lists the valid values of Task as strings.
 var Tasks = []string{string(Chat), string(Completion), string(Embedding), string(Reranking), string(Transcription)}
 
 var generativeArchitecture = regexp.MustCompile(`(ForCausalLM|ForConditionalGeneration|LMHeadModel|Chat.*Model|ChatGLMModel)$`)
 
-// taskOf returns "" for a model that has none of the tasks. The card comes first, because one architecture serves several.
+// taskOf infers a model's task from its metadata, or returns "" if no supported task applies. The model card is
+// consulted first, because one architecture can serve several tasks.
 func taskOf(r *hub.Repository, m *Model) Task {
 	tag := r.Info.Get("pipeline_tag").Str
 	isClassifier := strings.HasSuffix(m.Architecture, "ForSequenceClassification")
@@ -39,7 +40,7 @@ func taskOf(r *hub.Repository, m *Model) Task {
 	case tag == "sentence-similarity", r.Has("modules.json"):
 		return Embedding
 	case tag == "feature-extraction" && (!m.Generates() || m.IsNamed("embed")):
-		// The hub also gives this tag to language models that bring their own code and have no card.
+		// The Hub also gives this tag to language models that have custom code and no model card.
 		return Embedding
 	case tag == "automatic-speech-recognition" && !strings.HasSuffix(m.Architecture, "ForCausalLM"), m.IsOfType("whisper"):
 		return Transcription
@@ -54,10 +55,11 @@ func taskOf(r *hub.Repository, m *Model) Task {
 	return ""
 }
 
-// Generates reports whether the architecture is one that writes text.
+// Generates reports whether the model's architecture generates text.
 func (m *Model) Generates() bool { return generativeArchitecture.MatchString(m.Architecture) }
 
-// canChat is also true for the models whose chats the engines encode without a template.
+// canChat reports whether a model is likely to support chat requests. That includes models without a chat template
+// whose conversations the engines encode with built-in code.
 func canChat(r *hub.Repository, m *Model) bool {
 	if m.ChatTemplate != "" || m.IsTemplateUnknown || hasTag(r, "conversational") || r.Has("chat_template.jinja") {
 		return true

@@ -9,33 +9,35 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// vllmFacts are generated from the pinned vLLM by TestServeKnowsTheArchitectures in e2e/engines.
+// vllmFacts is a JSON document that describes what the pinned vLLM version supports. TestServeKnowsTheArchitectures in
+// e2e/engines generates it.
 //
 //go:embed vllm.json
 var vllmFacts string
 
-// VLLMVersion returns the version of vLLM from which the facts about architectures are.
+// VLLMVersion returns the vLLM version from which the embedded facts about architectures were generated.
 func VLLMVersion() string { return gjson.Get(vllmFacts, "version").Str }
 
-// vllmFact returns the entry of a table. The key may be any text.
+// vllmFact returns the entry for key in one of the tables in vllmFacts. The key is not parsed as a gjson path, so it
+// may be any text.
 func vllmFact(table, key string) gjson.Result { return gjson.Get(vllmFacts, table).Map()[key] }
 
-// Support is what vLLM says about an architecture.
+// Support describes how the pinned vLLM version supports a model architecture.
 type Support struct {
-	// IsListed says that vLLM has code for the architecture, or for one from which it converts it.
+	// IsListed is true if vLLM implements the architecture, or can convert a related architecture to it.
 	IsListed bool
-	// RemovedAfter is the last version of vLLM that listed the architecture, or "".
+	// RemovedAfter is the last vLLM version that supported an architecture that has since been removed, or "".
 	RemovedAfter string
-	// LacksPipeline says that vLLM refuses to divide the layers among stages.
+	// LacksPipeline is true if vLLM does not support pipeline parallelism for the architecture.
 	LacksPipeline bool
-	// LacksAdapters says that vLLM exits with --enable-lora.
+	// LacksAdapters is true if vLLM does not support LoRA for the architecture, and so exits when given --enable-lora.
 	LacksAdapters bool
-	// HasState says that layers keep a state for each sequence.
+	// HasState is true if some layers keep a recurrent state for each sequence.
 	HasState bool
 
-	// hasOwnCache says that layers have caches of their own kinds.
+	// hasOwnCache is true if some layers use a custom kind of cache.
 	hasOwnCache bool
-	// isEncoder says that the model reads a request in one step, and keeps nothing of it.
+	// isEncoder is true if the model processes a request in one step and needs no KV cache.
 	isEncoder bool
 }
 
@@ -52,7 +54,8 @@ func supportOf(architecture string) Support {
 	return Support{RemovedAfter: vllmFact("removedAfter", architecture).Str}
 }
 
-// conversions returns the architectures from which vLLM would make one for another task, as Qwen3Model from Qwen3ForCausalLM.
+// conversions returns the architectures that vLLM could convert to the given one, which differ only in their task
+// suffix. For example, vLLM can build Qwen3Model from Qwen3ForCausalLM.
 func conversions(architecture string) (candidates []string) {
 	suffixes := gjson.Get(vllmFacts, "suffixes").Array()
 	for _, own := range suffixes {
@@ -66,18 +69,19 @@ func conversions(architecture string) (candidates []string) {
 	return nil
 }
 
-// formatAliases are the names in configurations that vLLM replaces with its own.
+// formatAliases maps the names of quantization methods in model configurations to vLLM's names, where they differ.
 var formatAliases = map[string]string{"auto-round": "inc", "compressed_tensors": "compressed-tensors"}
 
-// FormatSupport reports whether vLLM loads a format of quantized weights without a plugin, and whether it asks for a flag first.
+// FormatSupport reports whether vLLM loads a quantization format without a plugin, and whether the format is
+// deprecated, in which case vLLM requires a flag to load it.
 func FormatSupport(format string) (isListed, isDeprecated bool) {
 	format = strings.ToLower(format)
 	format = cmp.Or(formatAliases[format], format)
 	return contains(gjson.Get(vllmFacts, "formats"), format), contains(gjson.Get(vllmFacts, "deprecatedFormats"), format)
 }
 
-// withDefaults adds the members that the makers of a language model have left out because they equal the defaults of its type.
-// A configuration without a number of layers is only a summary, and stays as it is.
+// withDefaults adds the fields that a language model's configuration omits because they equal the defaults of its model
+// type. A configuration without a layer count is only a summary, and is returned unchanged.
 func withDefaults(text gjson.Result) gjson.Result {
 	defaults := vllmFact("defaults", text.Get("model_type").Str)
 	if !defaults.Exists() || !text.Get("num_hidden_layers").Exists() {
@@ -88,7 +92,7 @@ func withDefaults(text gjson.Result) gjson.Result {
 
 func contains(list gjson.Result, text string) bool { return count(list, text) > 0 }
 
-// count returns how many entries of a list are one of some texts.
+// count returns the number of entries in a JSON list that equal any of the given texts.
 func count(list gjson.Result, texts ...string) (n int) {
 	for _, entry := range list.Array() {
 		if slices.Contains(texts, entry.String()) {

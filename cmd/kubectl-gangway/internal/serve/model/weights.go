@@ -22,7 +22,8 @@ func lacksWeights(r *hub.Repository) error {
 	return fmt.Errorf("%s has no safetensors or PyTorch weights in its root directory: use a repository that does", r.Model)
 }
 
-// loadedBytes returns the memory that weights of some size take. The engines load weights of 32 bits with 16 bits.
+// loadedBytes returns the memory that weight files of the given size use once they are loaded. The engines convert
+// 32-bit weights to 16 bits.
 func loadedBytes(r *hub.Repository, fileBytes float64) float64 {
 	if isFloat32(r) {
 		return fileBytes / 2
@@ -32,7 +33,8 @@ func loadedBytes(r *hub.Repository, fileBytes float64) float64 {
 
 var bytesOfType = map[string]float64{"F64": 8, "I64": 8, "F32": 4, "I32": 4, "U32": 4, "F16": 2, "BF16": 2, "I16": 2}
 
-// parameterBytes is for a mirror that states no sizes. It is too high for weights of 4 bits, which the hub counts unpacked.
+// parameterBytes estimates the size of the weights from the parameter counts, for a Hub mirror that does not report
+// file sizes. The result is too high for 4-bit weights, which the Hub counts unpacked.
 func parameterBytes(r *hub.Repository) (total float64) {
 	for dataType, count := range r.Info.Get("safetensors.parameters").Map() {
 		total += float64(max(count.Int(), 0)) * max(bytesOfType[dataType], 1)

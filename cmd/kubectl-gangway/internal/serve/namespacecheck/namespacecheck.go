@@ -1,6 +1,8 @@
-// Package namespacecheck tells beforehand whether a namespace would refuse the Pods of a model that serve has written.
+// Package namespacecheck predicts whether a namespace would reject the Pods of a model that the serve command has
+// generated, so that the user learns of it before the model is applied.
 //
-// The API server judges one Pod, so that every policy counts. Only a quota also depends on the number of Pods.
+// The API server evaluates one Pod in a dry run, which covers every admission policy. Quotas are checked separately,
+// because only they also depend on the number of Pods.
 package namespacecheck
 
 import (
@@ -15,27 +17,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Change is a model that is about to be written.
+// Change describes a ModelServing that is about to be created or updated.
 type Change struct {
 	Model *workloadv1alpha1.ModelServing
-	// Exists says that the change replaces the spec of a model.
+	// Exists is true if the change replaces the spec of an existing model.
 	Exists bool
-	// FileBytes is the size of the weights.
+	// FileBytes is the size of the model's weight files.
 	FileBytes int64
 	Quotas    Quotas
-	// Attempts is how often admission may be asked. It gives up on a Pod after a second, which a busy API server can take.
+	// Attempts is the maximum number of dry runs. Gangway's webhook stops checking a Pod after one second, which a busy
+	// API server can exceed.
 	Attempts int
 }
 
-// Refusal says why the Pods would not be created, and what the user can do.
+// Refusal is the error for a namespace that would reject a model's Pods. It holds the reason and a suggested remedy.
 type Refusal struct{ Namespace, Why, Remedy string }
 
 func (r *Refusal) Error() string {
 	return fmt.Sprintf("namespace %s would reject the model's Pods: %s; %s", r.Namespace, r.Why, r.Remedy)
 }
 
-// Check returns a Refusal, or another error if the cluster cannot be asked. If admission could not try a Pod, unchecked says
-// why. c must be a client for config.
+// Check returns a *Refusal if the namespace would reject the model's Pods, or another error if the check itself fails.
+// If Gangway's webhook could not dry-run a Pod, unchecked holds the reason. c must be a client for config.
 func Check(ctx context.Context, config *rest.Config, c client.Client, change Change) (unchecked string, _ error) {
 	if err := change.Quotas.check(change); err != nil {
 		return "", err
@@ -43,7 +46,8 @@ func Check(ctx context.Context, config *rest.Config, c client.Client, change Cha
 	return checkPolicies(ctx, config, c, change)
 }
 
-// newDryRunClient returns a client that writes nothing, and keeps the API server's warnings from the user.
+// newDryRunClient returns a client whose writes are dry runs. The API server's warnings go to handler instead of the
+// user's terminal.
 func newDryRunClient(config *rest.Config, like client.Client, handler rest.WarningHandler) (client.Client, error) {
 	config = rest.CopyConfig(config)
 	config.WarningHandler = handler
@@ -54,12 +58,13 @@ func newDryRunClient(config *rest.Config, like client.Client, handler rest.Warni
 	return c, nil
 }
 
-// podOf returns the template of all Pods: serve writes one role, whose workers are like its entry.
+// podOf returns the Pod spec that represents all of a model's Pods. The serve command generates a single role, whose
+// worker Pods resemble its entry Pod.
 func podOf(ms *workloadv1alpha1.ModelServing) *corev1.PodSpec {
 	return &ms.Spec.Template.Roles[0].EntryTemplate.Spec
 }
 
-// UsesSwapping reports whether the model can wait for the room of another one.
+// UsesSwapping reports whether the model uses model swapping, and so can wait for another model to yield its GPUs.
 func UsesSwapping(ms *workloadv1alpha1.ModelServing) bool {
 	ref := ms.Spec.GatewayRef
 	return ref != nil && modelinfo.UsesSwapping(ref.ScaleToZero)

@@ -16,8 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// countedPod returns a Pod of the model with the resources that a quota counts: the template's resources, and as much room
-// for the weights as the LimitRanges allow.
+// countedPod returns one of the model's Pods with the resources that a quota would count: the template's resources,
+// plus as much disk space for the weights as the LimitRanges allow.
 func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) (corev1.Pod, error) {
 	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, GenerateName: "serve-"}, Spec: *podOf(ms).DeepCopy()}
 	if ms.Spec.Weights != nil {
@@ -42,8 +42,10 @@ func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *w
 	return pod, nil
 }
 
-// concede gives the download the resources with which the manager would get the Pod past the LimitRanges. The API server looks
-// at quotas last. After any other error, as for a user who may not create Pods, the room for the weights is unknown and left out.
+// adjustForLimitRanges uses dry runs to give the download container the resources that the manager would choose to
+// satisfy the LimitRanges. A quota error means that the Pod has passed them, because the API server checks quotas last.
+// After any other error, for example if the user may not create Pods, the disk space for the weights is unknown and is
+// omitted.
 func concede(ctx context.Context, dryRun client.Client, pod *corev1.Pod) {
 	err := initcontainer.UntilAdmitted(pod, func(pod *corev1.Pod) error { return dryRun.Create(ctx, pod.DeepCopy()) })
 	if err != nil && !capacity.IsQuotaRefusal(err.Error()) {

@@ -15,7 +15,9 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// checkPolicies asks Gangway's webhook, which tries a Pod also for a user who may not create one, and warns of a refusal.
+// checkPolicies creates the model in a dry run, and returns a *Refusal if the cluster would reject its Pods or drop
+// their image volume. It relies on Gangway's webhook, which dry-runs a Pod even if the user may not create Pods, and
+// reports a rejection as a warning.
 func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, change Change) (unchecked string, _ error) {
 	var heard warnings
 	c, err := newDryRunClient(config, c, &heard)
@@ -42,20 +44,22 @@ func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, ch
 	return unchecked, nil
 }
 
-// tryModel tries a change as a new model too, since admission checks only the templates that differ from the stored ones.
+// dryRunModel submits the model to the dry-run client c as a new object, even if it already exists, because the webhook
+// checks only templates that differ from the stored ones.
 func tryModel(ctx context.Context, c client.Client, change Change) error {
 	ms := initcontainer.WithExpectedBytes(change.Model, change.FileBytes)
 	ms.ResourceVersion, ms.UID = "", ""
-	// The API server looks for the name only after admission.
+	// The API server detects a name conflict only after admission has run.
 	return client.IgnoreAlreadyExists(c.Create(ctx, ms))
 }
 
-// mayPass reports whether the cause can be a quota that other Pods are about to release. Quotas.check judges those.
+// mayBeTemporary reports whether a Pod's rejection may be due to quota that other Pods are about to release.
+// Quotas.check decides these cases instead.
 func mayPass(why string, change Change) bool {
 	return (change.Exists || UsesSwapping(change.Model)) && (capacity.IsQuotaRefusal(why) || poddryrun.IsHidden(why))
 }
 
-// wayPast returns advice for the words of the API server.
+// remedyFor returns advice for a rejected Pod, based on keywords in the API server's message or in a resource name.
 func wayPast(why string) string {
 	has := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(why, word) })
@@ -79,13 +83,14 @@ func wayPast(why string) string {
 	return "fix that problem, or edit and apply the --dry-run manifest"
 }
 
-// warnings are those of the API server for one request.
+// warnings collects the warnings that the API server returns for a request.
 type warnings []string
 
 // HandleWarningHeader implements rest.WarningHandler.
 func (w *warnings) HandleWarningHeader(_ int, _, text string) { *w = append(*w, text) }
 
-// of returns what follows the requirement of one of admission's rules, or "" if that has not warned.
+// detailOf returns the details of the warning from the given webhook rule, which follow the rule's requirement in the
+// text. It returns "" if the rule did not warn.
 func (w *warnings) of(ruleID string) string {
 	rules := validating.Rules()
 	rule := rules[slices.IndexFunc(rules, func(r validating.Rule) bool { return r.ID == ruleID })]

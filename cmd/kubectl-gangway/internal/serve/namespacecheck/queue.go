@@ -12,13 +12,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// QueueWarnings returns admission's warnings about a model's Kueue queue. Only the manager knows whether it submits Pods to
-// Kueue, and it does not repeat its warnings for a model that stays unchanged. c must be a client for config.
+// QueueWarnings returns the webhook's warnings about a model's Kueue queue, by creating the model in a dry run. Only
+// the manager knows whether it submits Pods to Kueue, and it does not repeat its warnings for an unchanged model. c
+// must be a client for config.
 func QueueWarnings(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
 	return QueueWarningsOf(config, c, func(dryRun client.Client) error { return tryModel(ctx, dryRun, Change{Model: ms.DeepCopy()}) })
 }
 
-// QueueWarningsOf runs a write as a dry run, and returns admission's warnings about Kueue.
+// QueueWarningsOf calls write with a dry-run client, and returns the admission warnings that mention Kueue.
 func QueueWarningsOf(config *rest.Config, c client.Client, write func(dryRun client.Client) error) (texts []string, _ error) {
 	var heard warnings
 	c, err := newDryRunClient(config, c, &heard)

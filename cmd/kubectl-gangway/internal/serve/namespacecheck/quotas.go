@@ -18,15 +18,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Quotas asks the estimate about the quotas of a model's namespace. A quota that the user may not read is left to the API server.
+// Quotas checks a model's Pods against the ResourceQuotas of its namespace. Quotas that the user may not read are left
+// to the API server.
 type Quotas struct {
 	limits    capacity.Limits
 	knowsPods bool
-	// pod has the resources with which each Pod of the model counts.
+	// pod holds the resources that each of the model's Pods counts against a quota.
 	pod corev1.Pod
 }
 
-// QuotasOf returns the quotas for a model whose weights have fileBytes. c must be a client for config.
+// QuotasOf prepares the quota checks for a model's namespace, using the quotas in found. fileBytes is the size of the
+// model's weight files. c must be a client for config.
 func QuotasOf(ctx context.Context, config *rest.Config, c client.Client, found nodeinventory.Inventory, ms *workloadv1alpha1.ModelServing, fileBytes int64) (Quotas, error) {
 	if !found.Limits.HasQuota(ms.Namespace) {
 		return Quotas{}, nil
@@ -35,12 +37,13 @@ func QuotasOf(ctx context.Context, config *rest.Config, c client.Client, found n
 	return Quotas{limits: found.Limits, knowsPods: found.AllPods || found.Namespace != "", pod: pod}, err
 }
 
-// check returns a Refusal if a quota has no room for all Pods of the model, once its old Pods are gone.
+// check returns a *Refusal if a quota cannot accommodate all of the model's Pods, even after its old Pods are gone.
 func (q Quotas) check(change Change) error {
 	ms := change.Model
 	self := modelinfo.Of(ms).ID
 	q.limits = q.limits.Without(func(pod *corev1.Pod) bool { return change.Exists && capacity.OwnerOf(pod) == self })
-	// A model that takes turns sleeps until there is room, and Pods that the user cannot see may be the model's own.
+	// Current usage is ignored in two cases. A model that uses swapping stays scaled to zero until there is capacity,
+	// and Pods that the user cannot see may be the model's own.
 	mayGetAll := UsesSwapping(ms) || change.Exists && !q.knowsPods
 	count := footprint.CountPods(ms)
 	for _, e := range q.exceeded(count) {
@@ -55,8 +58,8 @@ func (q Quotas) check(change Change) error {
 	return nil
 }
 
-// LackBeside says what a quota lacks for some Pods of the model beside all Pods that exist, as in a surge. It returns "" if no
-// quota lacks anything.
+// LackBeside describes the first quota that would be exceeded if the given number of the model's Pods ran in addition
+// to all existing Pods, as in a rollout's surge. It returns "" if the Pods fit.
 func (q Quotas) LackBeside(pods int) string {
 	if all := q.exceeded(pods); len(all) > 0 {
 		return all[0].String()
@@ -64,7 +67,8 @@ func (q Quotas) LackBeside(pods int) string {
 	return ""
 }
 
-// exceeded leaves out the queues, which refuse no Pod.
+// exceeded returns the ResourceQuota limits that the given number of additional Pods would exceed. Scheduler queues are
+// omitted, because they do not reject Pods.
 func (q Quotas) exceeded(pods int) []capacity.Excess {
 	all := q.limits.Exceeded(slices.Repeat([]*corev1.Pod{&q.pod}, pods))
 	return slices.DeleteFunc(all, func(e capacity.Excess) bool { return e.Kind != capacity.KindQuota })

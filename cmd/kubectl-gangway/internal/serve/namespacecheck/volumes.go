@@ -11,8 +11,9 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// dropsImageVolume reports whether the API server would leave the model's image volume out of its Pods, as Kubernetes does
-// up to 1.34. A PodTemplate shows that without a limit of time. For a user who may not create one, admission's warnings tell.
+// dropsImageVolume reports whether the API server would drop the model's image volume from its Pods, as Kubernetes does
+// by default up to 1.34. It dry-runs a PodTemplate, which is not subject to the webhook's timeout. If that fails, for
+// example because the user may not create PodTemplates, it relies on the webhook's warnings.
 func dropsImageVolume(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing, heard warnings) bool {
 	isImage := func(v corev1.Volume) bool { return v.Image != nil }
 	if !slices.ContainsFunc(podOf(ms).Volumes, isImage) {

@@ -1,5 +1,6 @@
-// Package nodedistro says how the systems of nodes differ for a model: in their folders, disks and container runtimes. The facts
-// are from the documentation of their makers, and have not been run.
+// Package nodedistro describes how node operating systems and Kubernetes distributions differ in ways that affect a
+// model: writable directories, disks and container runtimes. The facts come from the vendors' documentation, and have
+// not been tested on real nodes.
 package nodedistro
 
 import (
@@ -11,33 +12,39 @@ import (
 )
 
 const (
-	// UsualFolder can be created on all known systems.
+	// UsualFolder is the default host directory for weights. It can be created on all known systems.
 	UsualFolder = "/var/lib/models"
-	// gkeLocalSSD is where GKE mounts local SSDs that have the ephemeral storage. /var is then on the far smaller boot disk.
+	// gkeLocalSSD is where GKE mounts the local SSDs that back ephemeral storage. On such nodes, /var is on the much
+	// smaller boot disk.
 	gkeLocalSSD = "/mnt/stateful_partition/kube-ephemeral-ssd"
-	// cosDisks is where Container-Optimized OS expects further disks. The folder itself is in memory.
+	// cosDisks is where Container-Optimized OS expects additional disks to be mounted. The directory itself is backed
+	// by memory.
 	cosDisks = "/mnt/disks"
 )
 
-// PoolLabels name the pool of a node, whose nodes have the same disk and driver.
+// PoolLabels are the label keys that identify a node's node pool. The nodes of a pool have the same disk and GPU
+// driver.
 var PoolLabels = []string{
 	"cloud.google.com/gke-nodepool", "eks.amazonaws.com/nodegroup", "alpha.eksctl.io/nodegroup-name", "karpenter.sh/nodepool", "kubernetes.azure.com/agentpool",
 }
 
-// System is what runs on a node. It is zero for an ordinary Linux.
+// System describes a node's operating system or Kubernetes distribution. It is zero for an ordinary Linux node.
 type System struct {
 	Name string
-	// NeedsRuntimeClass says that NVIDIA's container runtime is not the default, unless an administrator has made it so.
+	// NeedsRuntimeClass is true if NVIDIA's container runtime is not the default on this system, unless an
+	// administrator has changed that.
 	NeedsRuntimeClass bool
-	// writable has the folders below which files can be kept although the root is read-only. It is empty if the root is writable.
+	// writable lists the directory trees that can store files although the root file system is read-only. It is empty
+	// if the root is writable.
 	writable []string
-	// executable has the writable folders from which code can be loaded. It is empty if code can be loaded from all.
+	// executable lists the writable directory trees from which code can be loaded. It is empty if there is no such
+	// restriction.
 	executable []string
-	// inMemory is empty, or a folder that is in memory except where a disk is mounted.
+	// inMemory is a directory tree that is backed by memory except where a disk is mounted, or "" if there is none.
 	inMemory string
 }
 
-// Of returns the system of a node.
+// Of identifies a node's operating system or distribution from its labels and status.
 func Of(node *corev1.Node) System {
 	info := node.Status.NodeInfo
 	switch {
@@ -54,22 +61,22 @@ func Of(node *corev1.Node) System {
 	return System{}
 }
 
-// CanKeep reports whether a folder is in a writable part of the system.
+// CanKeep reports whether a host directory is in a writable part of the node's file system.
 func (s System) CanKeep(folder string) bool {
 	return len(s.writable) == 0 || slices.ContainsFunc(s.writable, func(tree string) bool { return isIn(tree, folder) })
 }
 
-// CanExecute reports whether an engine can load the code that it compiles into a folder.
+// CanExecute reports whether an engine can load compiled code that it has stored in the given host directory.
 func (s System) CanExecute(folder string) bool {
 	return len(s.executable) == 0 || slices.ContainsFunc(s.executable, func(tree string) bool { return isIn(tree, folder) })
 }
 
-// MayBeInMemory reports whether a folder is in the node's memory unless a disk is mounted there.
+// MayBeInMemory reports whether a host directory is backed by the node's memory unless a disk is mounted there.
 func (s System) MayBeInMemory(folder string) bool {
 	return s.inMemory != "" && isIn(s.inMemory, folder)
 }
 
-// Folder returns a folder for weights on the disk that has a node's ephemeral storage.
+// Folder returns a host directory for weights on the disk that backs the node's ephemeral storage.
 func Folder(node *corev1.Node) string {
 	if hasLocalSSD(node) {
 		return gkeLocalSSD + "/models"
@@ -77,7 +84,8 @@ func Folder(node *corev1.Node) string {
 	return UsualFolder
 }
 
-// MissesLocalSSD reports whether a folder is on the boot disk of a node whose ephemeral storage is elsewhere.
+// MissesLocalSSD reports whether a host directory is on the boot disk of a GKE node that has local SSDs for ephemeral
+// storage.
 func MissesLocalSSD(node *corev1.Node, folder string) bool {
 	return hasLocalSSD(node) && !isIn(gkeLocalSSD, folder) && !isIn(cosDisks, folder)
 }

@@ -14,25 +14,30 @@ import (
 )
 
 const (
-	// cpuContext is short, since a CPU takes minutes to read a long prompt.
+	// cpuContext is the default context window on CPUs. It is short, because a CPU takes minutes to process a long
+	// prompt.
 	cpuContext = 8192
-	// cpuSequences and cpuTokensInFlight are vLLM's defaults.
+	// cpuSequences and cpuTokensInFlight are vLLM's defaults on CPUs for the number of concurrent sequences and
+	// scheduled tokens.
 	cpuSequences, cpuTokensInFlight = 128, 4096
-	// processGiB is for vLLM's processes, without the weights and the cache.
+	// processGiB is the memory for vLLM's processes, excluding the weights and the KV cache.
 	processGiB = 3
 )
 
-// CPU is the memory of a model that runs without a GPU.
+// CPU holds the memory estimate and Kueue placement for a model that runs without a GPU.
 type CPU struct {
 	CacheGiB, TotalGiB int
-	// Sequences is how many requests of a model with a state have room at once. It is 0 for other models.
+	// Sequences is the number of concurrent requests that fit if the model has recurrent state. It is 0 for other
+	// models.
 	Sequences int
-	// Assignments are the flavors of the model's queue that can run it, and Terms exclude the other flavors.
+	// Assignments are the flavors of the model's Kueue queue that can run the model. Terms are node affinity terms that
+	// exclude the other flavors.
 	Assignments []kueueflavors.Assignment
 	Terms       []gpulabels.Term
 }
 
-// FitCPU refuses a model for which no node has the memory. Without any nodes, it cannot tell.
+// FitCPU estimates the memory that a model needs without a GPU, and returns an error if no eligible node has that much.
+// The check is skipped if no eligible node is known.
 func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints) (CPU, error) {
 	l := Layout{Tensor: 1, Settings: wish.Settings}
 	c, tokens := l.Cache(m), limited(m, cmp.Or(wish.Context, cpuContext))

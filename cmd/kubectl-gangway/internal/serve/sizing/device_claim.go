@@ -12,13 +12,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// DeviceClaim selects the GPUs of a Pool through DRA. It is zero for a device plugin.
+// DeviceClaim selects a Pool's GPUs through Dynamic Resource Allocation (DRA). It is zero if the GPUs come from a
+// device plugin.
 type DeviceClaim struct {
 	// Class is the name of a DeviceClass.
 	Class string
-	// Selector is a CEL expression. Its lines consist of printable ASCII characters.
+	// Selector is the CEL expression that selects the devices. Its lines contain only printable ASCII characters.
 	Selector string
-	// HasSeveralProducts says that the Selector matches more than one type of GPU.
+	// HasSeveralProducts is true if Selector matches more than one GPU product.
 	HasSeveralProducts bool
 }
 
@@ -41,7 +42,7 @@ func (p Pool) MatchingNodes() (nodes []corev1.Node) {
 	return nodes
 }
 
-// Devices returns the pool's DRA devices on a node, the smallest kind first.
+// Devices returns the pool's DRA devices on the named node, starting with the kind that has the least memory.
 func (p Pool) Devices(node string) (all []*dra.Device) {
 	for _, k := range p.kinds {
 		all = append(all, k.devices[node]...)
@@ -49,7 +50,8 @@ func (p Pool) Devices(node string) (all []*dra.Device) {
 	return all
 }
 
-// DevicesInUse returns how many GPUs and slices of a node can be allocated together if the pool's Pods take as many as they can.
+// DevicesInUse returns how many of a node's GPUs and MIG slices can be allocated at the same time, given that the
+// pool's Pods claim as many devices as they can.
 func (p Pool) DevicesInUse(node string) int {
 	h := p.hardware
 	all := slices.DeleteFunc(sortedByMemory(h.Devices.OnNode(node)), func(d *dra.Device) bool { return ClassOf(d) == "" })
@@ -60,10 +62,11 @@ func (p Pool) DevicesInUse(node string) int {
 	return len(own) + len(h.pack(all, own))
 }
 
-// claim returns a claim that selects a pool's devices, and a node affinity term that excludes unsuitable nodes with such devices.
+// deviceClaim returns a DRA claim that selects a pool's devices, and a node affinity term that excludes unsuitable
+// nodes whose devices also match the claim.
 func (s nodeFinder) claim(p Pool) (DeviceClaim, gpulabels.Term) {
 	c := DeviceClaim{Class: p.Claim.Class, HasSeveralProducts: slices.ContainsFunc(p.kinds, func(k *nodeKind) bool { return k.product != p.kinds[0].product })}
-	inClass, _ := s.Devices.Select(c.Class, nil) // For nodes that do not exist yet, the class may be unknown.
+	inClass, _ := s.Devices.Select(c.Class, nil) // The class may be unknown if the nodes do not exist yet.
 	if p.IsAssumed {
 		c.Selector = strings.Join(s.assumedConditions(p, inClass), and)
 		return c, nil
@@ -105,7 +108,8 @@ func (k *nodeKind) conditions(inClass []*dra.Device, leastMiB int) []string {
 	return all
 }
 
-// IsNamedIn reports whether a CEL selector that serve generated refers to the pool's product and MIG profile.
+// IsNamedIn reports whether a CEL selector that the serve command generated refers to the pool's GPU product and MIG
+// profile.
 func (p Pool) IsNamedIn(selector string) bool {
 	conditions := (&nodeKind{deviceType: p.kinds[0].deviceType}).conditions(nil, 0)
 	return !slices.ContainsFunc(conditions, func(text string) bool { return !strings.Contains(selector, text) })
@@ -123,14 +127,14 @@ func (s nodeFinder) matchedOffers(p Pool) []offer {
 // exclusions returns CEL conditions that exclude the matched devices that are shared or in MIG mode. A node can have such devices next
 // to suitable ones, so a node affinity is not enough.
 func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*dra.Device) (all []string) {
-	// The API server rejects this field unless consumable capacity is enabled. A shared device is the only evidence that it is
-	// enabled.
+	// The API server rejects this field unless the consumable capacity feature is enabled. A shared device is the only
+	// evidence that it is enabled.
 	if !p.kinds[0].isShared && slices.ContainsFunc(matched, func(o offer) bool { return o.isShared }) {
 		all = append(all, "!device.allowMultipleAllocations")
 	}
 	var uuids []string
 	for _, o := range matched {
-		if !o.isInMIGMode || gpulabels.IsInMIGMode(o.real) { // withoutObstacles excludes whole nodes.
+		if !o.isInMIGMode || gpulabels.IsInMIGMode(o.real) { // If the whole node is in MIG mode, withoutObstacles excludes it.
 			continue
 		}
 		for _, d := range o.devices {
@@ -145,7 +149,8 @@ func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*dra.Device) (
 	return all
 }
 
-// assumedConditions selects GPUs by memory and compute capability, because their product is not known.
+// assumedConditions returns the CEL conditions for nodes that do not exist yet. They select GPUs by memory and compute
+// capability, because the product is unknown.
 func (s nodeFinder) assumedConditions(p Pool, inClass []*dra.Device) []string {
 	all := []string{memoryCondition(inClass, p.LeastMiB)}
 	if s.needs.Capability > leastCapability && !p.LacksKernels {
@@ -160,8 +165,8 @@ func memoryCondition(inClass []*dra.Device, leastMiB int) string {
 	return fmt.Sprintf(`%s%s.memory.compareTo(quantity("%dMi")) >= 0`, hasMemory, capacities, leastMiB)
 }
 
-// guard returns a CEL prefix that checks whether a field exists, or "" if all devices have it. Reading a missing field is an
-// error, and the scheduler gives up on a Pod when its selector fails for any device.
+// existenceCheck returns a CEL prefix that checks whether a field exists, or "" if all devices have the field. Reading
+// a missing field is an error, and the scheduler gives up on a Pod if its selector fails for any device.
 func guard(inClass []*dra.Device, parent, field string, lacksField func(*dra.Device) bool) string {
 	if !slices.ContainsFunc(inClass, lacksField) {
 		return ""
@@ -169,9 +174,10 @@ func guard(inClass []*dra.Device, parent, field string, lacksField func(*dra.Dev
 	return fmt.Sprintf("%q in %s%s", field, parent, and)
 }
 
-// withoutObstacles excludes the matched nodes that have an Obstacle, also run a device plugin, or are in MIG mode. It prefers the
-// driver version to labels, because the selector then also covers nodes that are added later. oldDriver is the newest major version to
-// exclude, or 0.
+// withoutObstacles works out how to exclude the matched nodes that have an Obstacle, also run a device plugin, or are
+// in MIG mode. It prefers excluding by driver version to excluding by labels, because the claim's selector then also
+// covers nodes that are added later. oldDriver is the newest major driver version to exclude, or 0, and term excludes
+// the remaining nodes by label.
 func (s nodeFinder) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {
 	pool := &nodeKind{}
 	for _, k := range p.kinds {

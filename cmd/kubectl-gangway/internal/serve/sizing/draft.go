@@ -6,9 +6,9 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
-// A pipeline does not divide a draft: the last stage has all of its layers.
+// Pipeline parallelism does not split a draft model: the last stage holds all of its layers.
 
-// DraftBytes returns the size of the weights of a model's draft, or 0 if it has none.
+// DraftBytes returns the memory that the draft model's weights use, or 0 if m has no draft model.
 func DraftBytes(m *model.Model) float64 {
 	if m.Draft == nil {
 		return 0
@@ -16,7 +16,7 @@ func DraftBytes(m *model.Model) float64 {
 	return m.Draft.MemoryBytes
 }
 
-// draftParts returns the number of GPUs among which the draft is divided.
+// draftParts returns the number of GPUs across which the draft model is split.
 func (l Layout) draftParts(m *model.Model) int {
 	if m.Draft != nil && m.Draft.IsUndivided {
 		return 1
@@ -24,10 +24,11 @@ func (l Layout) draftParts(m *model.Model) int {
 	return l.Tensor
 }
 
-// draftWeights returns the part of the draft's weights on one GPU.
+// draftWeights returns the size of the draft model's weights on one GPU.
 func (l Layout) draftWeights(m *model.Model) float64 { return DraftBytes(m) / float64(l.draftParts(m)) }
 
-// draftCache returns what the draft model keeps of a request on one GPU, beyond its share of the Cache.
+// draftCache returns the draft model's KV cache size for one request on one GPU, excluding the part that the main
+// model's cache estimate already counts.
 func (l Layout) draftCache(m *model.Model, tokens int) float64 {
 	if m.Draft == nil || !m.Draft.Shape.IsKnown() {
 		return unknownCacheShare * l.draftWeights(m)
@@ -42,8 +43,9 @@ func (l Layout) draftCache(m *model.Model, tokens int) float64 {
 	return 0
 }
 
-// withoutAddedStages returns a layout in which speculative decoding adds no nodes or pipeline stages, even if that layout holds
-// less than best. The purpose of speculative decoding is a lower latency, which a pipeline would undo.
+// withoutAddedStages returns a fitting layout that uses no more nodes or pipeline stages than the model would need
+// without speculative decoding, even if it has a smaller cache than best. It returns best if there is no such layout.
+// Speculative decoding is meant to lower latency, and a pipeline would cancel that gain.
 func (w Constraints) withoutAddedStages(m *model.Model, candidates []Layout, best Layout) Layout {
 	plain, fits := w.firstFit(m.WithoutSpeculation(), candidates)
 	addsStages := func(l Layout) bool { return l.Nodes > plain.Nodes || l.Pipeline > plain.Pipeline }

@@ -1,8 +1,9 @@
-// Package sizing estimates how many GPUs a model needs, and how to divide it among them.
+// Package sizing estimates how many GPUs a model needs, how to split the model across them, and which nodes can run it.
 //
-// A layout fits if each GPU has room for its part of the weights, for the engine's own needs, and for the cache of one
-// long request. A model with a state also needs that of a few sequences. Of those that fit, the one with the fewest nodes and then the fewest GPUs wins. The engine gives all
-// further memory to its cache.
+// A layout fits if each GPU has enough memory for its part of the weights, for the engine's overhead, and for the KV
+// cache of one long request. A model with recurrent state (such as Mamba) also needs memory for the state of a few
+// sequences. Among equally suitable layouts that fit, the one with the fewest nodes and then the fewest GPUs wins. The
+// engine uses all remaining memory for its KV cache.
 package sizing
 
 import (
@@ -16,44 +17,46 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// A model gets more GPUs until usefulContext fits. It is refused if not even leastContext does.
+// usefulContext is the context window, in tokens, that sizing adds GPUs to reach. A model is rejected if not even
+// leastContext tokens fit.
 const usefulContext, leastContext = 16384, 4096
 
-// Layout is how one replica of a model runs.
+// Layout describes how one replica of a model is spread over nodes and GPUs.
 type Layout struct {
 	Pool Pool
-	// Nodes is the number of Pods, and GPUs what they have together.
+	// Nodes is the number of Pods in a replica, and GPUs is their total number of GPUs.
 	Nodes, GPUs int
-	// Tensor, Pipeline and Data are the parallel sizes.
+	// Tensor, Pipeline and Data are the tensor-, pipeline- and data-parallel sizes.
 	Tensor, Pipeline, Data int
-	// IsExpertParallel says that each GPU is a data-parallel rank, and that only the experts are divided.
+	// IsExpertParallel is true if each GPU is a data-parallel rank, and only the experts are split across GPUs.
 	IsExpertParallel bool
 	Settings         Settings
-	// Assignments are the flavors of the model's queue that can run a replica.
+	// Assignments are the flavors of the model's Kueue queue that can run a replica.
 	Assignments []kueueflavors.Assignment
 
 	// quotaReplicas is how many replicas the Assignments have GPU quota for. It is meaningless if isUncovered is true, which means that the
 	// queue does not cover the GPU resource.
 	quotaReplicas int
 	isUncovered   bool
-	// hasFewSequences reports whether the layout is only expected to hold the state of one request.
+	// hasFewSequences is true if the layout only needs to hold the recurrent state of one request, instead of
+	// leastSequences requests.
 	hasFewSequences bool
 }
 
-// Constraints are the values that the user has specified. A field is 0 if the choice is free.
+// Constraints holds the sizing choices that the user has made. A zero field leaves that choice to the estimate.
 type Constraints struct {
 	Settings Settings
-	// NoPipeline says why the engine cannot divide the layers of the model among stages. It is empty if the engine can.
+	// NoPipeline is the reason why the engine cannot use pipeline parallelism for the model, or "" if it can.
 	NoPipeline string
 
 	GPUs, Nodes, Context int
 	ExpertParallel       bool
-	// Replicas is how many the nodes should hold.
+	// Replicas is the number of replicas that the nodes should be able to run.
 	Replicas int
 }
 
-// Fit returns the smallest layout that fits. If the user has fixed the GPUs, it returns one also if it does not fit, because
-// flags of the engine can save memory.
+// Fit returns the smallest of the most suitable layouts that fit the model. If the user has set the number of GPUs, Fit
+// returns a layout even if the model does not fit, because engine flags can save memory.
 func Fit(m *model.Model, pools []Pool, wish Constraints) (Layout, error) {
 	candidates := layouts(m, pools, wish)
 	if len(candidates) == 0 && wish.ExpertParallel {
@@ -90,8 +93,9 @@ func Fit(m *model.Model, pools []Pool, wish Constraints) (Layout, error) {
 		m.Model, largest.Arithmetic(m, cmp.Or(wish.Context, leastContext)), describe(largest.Pool), lower)
 }
 
-// firstFit returns the first candidate that holds a useful context window, or else the smallest acceptable one. Speculative tokens
-// multiply the state of each request, so a model with them may run fewer requests at once rather than be refused.
+// firstFit returns the first candidate that fits the user's context window. If the user has not set one, it tries
+// usefulContext and then leastContext. Speculative tokens multiply each request's recurrent state, so as a last resort,
+// a model that uses them may run fewer concurrent requests instead of being rejected.
 func (w Constraints) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool) {
 	contexts, fewSequences := []int{usefulContext, leastContext}, []bool{false}
 	if w.Context > 0 {
@@ -113,12 +117,13 @@ func (w Constraints) firstFit(m *model.Model, candidates []Layout) (_ Layout, fi
 	return Layout{}, false
 }
 
-// layouts returns those that the nodes and the user allow, the smallest first.
+// layouts returns all layouts that the pools and the user's constraints allow, in order of preference.
 func layouts(m *model.Model, pools []Pool, wish Constraints) (all []Layout) {
 	for _, pool := range pools {
 		for nodes := 1; nodes <= pool.Nodes; nodes++ {
 			for each := 1; each <= pool.GPUsPerNode; each++ {
-				// Several nodes are taken whole. Within one node, odd numbers would leave GPUs that no other model can use.
+				// A multi-node replica uses whole nodes, unless the user has set the node count. Part of a node must be
+				// a power of two, because odd counts would leave GPUs that no other model can use.
 				isUsual := each == pool.GPUsPerNode || (nodes == 1 || wish.Nodes > 0) && each&(each-1) == 0
 				isWished := wish.GPUs == nodes*each || wish.GPUs == 0 && isUsual
 				if !isWished || cmp.Or(wish.Nodes, nodes) != nodes {
@@ -135,7 +140,8 @@ func layouts(m *model.Model, pools []Pool, wish Constraints) (all []Layout) {
 	return all
 }
 
-// divide keeps tensor parallelism within a node, where the links are fast. A pipeline takes the rest.
+// divide chooses the parallel sizes for a replica with the given nodes and GPUs per node. By default, tensor
+// parallelism stays within a node, where the interconnect is fast, and pipeline parallelism covers the remaining GPUs.
 func (w Constraints) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
 	l := Layout{Pool: pool, Nodes: nodes, GPUs: nodes * gpusOfNode, Tensor: 1, Pipeline: 1, Data: 1, Settings: w.Settings}
 	switch {
@@ -155,7 +161,8 @@ func (w Constraints) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) La
 	return l
 }
 
-// isAccepted reports whether the engines can divide the model in this way. The user answers for sizes of their own.
+// isAccepted reports whether the engines can split the model with the layout's parallel sizes. Sizes that the user has
+// set are not checked.
 func (l Layout) isAccepted(m *model.Model) bool {
 	switch {
 	case l.Settings.Tensor > 0:
@@ -189,7 +196,7 @@ func describe(p Pool) string {
 	return fmt.Sprintf("the largest set of identical nodes has %s with %s each", words.Count(p.Nodes, "node"), words.Count(p.GPUsPerNode, "GPU"))
 }
 
-// Size returns a number of bytes for people.
+// Size formats a number of bytes in MiB or GiB for messages.
 func Size(bytes float64) string {
 	if bytes < GiB {
 		return fmt.Sprintf("%.0f MiB", bytes/(1<<20))

@@ -13,42 +13,44 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// The resources of whole GPUs. They also stand for their vendors.
+// NVIDIA and AMD are the resource names of whole GPUs. They also identify the vendors.
 const (
 	NVIDIA corev1.ResourceName = "nvidia.com/gpu"
 	AMD    corev1.ResourceName = "amd.com/gpu"
 )
 
-// GiB is the unit of memory. It is also what the makers of GPUs call a GB.
+// GiB is the number of bytes in a gibibyte, which GPU vendors call a GB.
 const GiB = 1 << 30
 
 const mib = 1 << 20
 
-// Hardware is what the user says about the nodes.
+// Hardware describes which nodes and GPUs a model may use, mostly from the user's flags.
 type Hardware struct {
-	// Resource limits the choice to one vendor.
+	// Resource limits the choice to one GPU vendor if it is set.
 	Resource corev1.ResourceName
-	// GPUMemory is that of one GPU, in bytes. It holds for nodes that state none, and excludes the nodes that state less.
+	// GPUMemory is the memory per GPU that the user has specified, in bytes. It is assumed for nodes that do not report
+	// their GPU memory, and it excludes nodes that report less.
 	GPUMemory    float64
 	NodeSelector map[string]string
-	// Mechanism limits the choice to GPUs that are offered in one way.
+	// Mechanism limits the choice to GPUs from either a device plugin or DRA if it is set.
 	Mechanism Mechanism
 	// Devices lists what the cluster offers through DRA.
 	Devices *dra.Catalog
-	// Tolerated are keys of taints.
+	// Tolerated lists the keys of the taints that the Pods tolerate.
 	Tolerated []string
-	// HasOwnShare says that a flag of the engine has the model's part of a GPU's whole memory.
+	// HasOwnShare is true if the user has set the engine's GPU memory utilization, as a fraction of the whole GPU's
+	// memory.
 	HasOwnShare bool
-	// Obstacles has the obstacle first that is hardest to remove.
+	// Obstacles are checks for nodes to avoid, ordered from the hardest problem to fix to the easiest.
 	Obstacles []Obstacle
 	// Queue limits the choice to the nodes of a Kueue queue. It is nil without a queue, or if the queue cannot be read.
 	Queue *kueueflavors.Queue
-	// Assigned are the flavors that the Pods can get. They are known once the model is sized.
+	// Assigned lists the Kueue flavors that the Pods can be assigned. It is known only after the model has been sized.
 	Assigned []kueueflavors.Assignment
-	// Earlier is set to repeat the sizing of an existing model.
+	// Earlier is set to reproduce the sizing of an existing model.
 	Earlier Earlier
 
-	// basis says which of the Queue's quotas a replica must fit into.
+	// basis selects which of the Queue's quotas a replica must fit into: nominal, borrowed, or none.
 	basis kueueflavors.Basis
 }
 
@@ -63,10 +65,11 @@ type Earlier struct {
 	IsOldRelease bool
 }
 
-// Obstacle reports whether a Pod with a resource would fail on a node for another cause than its GPUs.
+// Obstacle reports whether a Pod that requests the given GPU resource would fail on a node for a reason other than the
+// GPUs themselves.
 type Obstacle func(corev1.ResourceName, *corev1.Node) bool
 
-// VendorOf returns NVIDIA or AMD for a resource that counts their GPUs or parts of them, and "" for other resources.
+// VendorOf returns NVIDIA or AMD if a resource counts that vendor's GPUs or GPU slices, and "" for any other resource.
 func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 	domain, name, _ := strings.Cut(string(resource), "/")
 	vendor := corev1.ResourceName(domain + "/gpu")
@@ -76,7 +79,8 @@ func VendorOf(resource corev1.ResourceName) corev1.ResourceName {
 	return vendor
 }
 
-// Allows reports whether the user's selector and tolerations, and the Assigned flavors, let a Pod use a node.
+// Allows reports whether a Pod can use a node, given the user's node selector and tolerations and the Assigned Kueue
+// flavors.
 func (h Hardware) Allows(node *corev1.Node) bool {
 	if len(h.Assigned) > 0 {
 		return slices.ContainsFunc(h.Assigned, func(a kueueflavors.Assignment) bool { return h.reaches(a, node) })
@@ -84,10 +88,10 @@ func (h Hardware) Allows(node *corev1.Node) bool {
 	return h.selects(node) && h.untolerated(node) == ""
 }
 
-// FindsGPUs reports whether a node that the user has selected offers GPUs.
+// FindsGPUs reports whether any node that matches the user's flags offers GPUs.
 func (h Hardware) FindsGPUs(nodes []corev1.Node) bool { return len(h.offers(nodes)) > 0 }
 
-// FindsObstacle reports whether a node that the user has selected offers GPUs, and has an obstacle.
+// FindsObstacle reports whether any GPU node that matches the user's flags is affected by one of the Obstacles.
 func (h Hardware) FindsObstacle(nodes []corev1.Node) bool {
 	return slices.ContainsFunc(h.offers(nodes), func(o offer) bool { return h.avoids(o.resource, o.node) })
 }
@@ -100,7 +104,8 @@ func (h Hardware) selects(node *corev1.Node) bool {
 	return labels.SelectorFromSet(h.NodeSelector).Matches(labels.Set(node.Labels))
 }
 
-// untolerated returns the key of a taint that reserves a node for others.
+// untolerated returns the key of a taint that keeps the model's Pods off a node, or "". It ignores GPU taints,
+// transient taints and PreferNoSchedule taints.
 func (h Hardware) untolerated(node *corev1.Node) string {
 	for _, taint := range node.Spec.Taints {
 		passes := taint.Effect == corev1.TaintEffectPreferNoSchedule || capacity.IsTransientTaint(taint.Key)
@@ -113,19 +118,20 @@ func (h Hardware) untolerated(node *corev1.Node) string {
 
 func isForGPUs(taint corev1.Taint) bool { return VendorOf(corev1.ResourceName(taint.Key)) != "" }
 
-// isOpen reports whether a node takes new Pods: it is Ready, and neither cordoned nor about to be removed.
+// acceptsPods reports whether a node accepts new Pods: it is Ready, and neither cordoned nor about to be removed.
 func isOpen(node *corev1.Node) bool {
 	isClosing := func(taint corev1.Taint) bool {
-		// The taint for a node that is not Ready only follows its condition.
+		// The not-ready taint is ignored, because it only mirrors the node's Ready condition.
 		return capacity.IsTransientTaint(taint.Key) && taint.Key != corev1.TaintNodeNotReady && taint.Effect != corev1.TaintEffectPreferNoSchedule
 	}
 	return (&capacity.Node{Node: node}).IsUsable() && !slices.ContainsFunc(node.Spec.Taints, isClosing)
 }
 
-// MaxMemoryGiB is the largest size that ParseMemory accepts.
+// MaxMemoryGiB is the largest GPU memory size that ParseMemory accepts.
 const MaxMemoryGiB = 4096
 
-// ParseMemory reads a size of at least 1 GiB, such as 80, 80GB, 80Gi, 81559Mi or 1Ti. All units are binary.
+// ParseMemory parses a memory size between 1 GiB and MaxMemoryGiB, such as 80, 80GB, 80Gi, 81559Mi or 1Ti. All units
+// are binary, and the default unit is GiB.
 func ParseMemory(text string) (bytes float64, isValid bool) {
 	digits := strings.TrimRight(text, "TGMiBtgmb ")
 	units := map[string]float64{"": GiB, "g": GiB, "m": mib, "t": 1024 * GiB}

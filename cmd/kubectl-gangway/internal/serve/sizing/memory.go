@@ -11,71 +11,80 @@ import (
 )
 
 const (
-	// usableShare is the part of a GPU's memory that vLLM takes at least, unless it is told otherwise.
+	// usableShare is the fraction of a GPU's memory that vLLM uses at least, unless a flag overrides it.
 	usableShare = 0.92
-	// engineBytes are for activations, graphs and buffers on each GPU. An encoder for images takes as much again.
+	// engineBytes is the engine's overhead on each GPU for activations, CUDA graphs and buffers. A vision encoder
+	// doubles it.
 	engineBytes = 1.5 * GiB
-	// unknownCacheShare stands for the cache of a model without a known shape, as a part of its weights.
+	// unknownCacheShare is the KV cache size to assume for a model with unknown dimensions, as a fraction of its
+	// weights.
 	unknownCacheShare = 0.1
-	// A model with a state gets more GPUs until leastSequences can run at once.
+	// leastSequences is the number of concurrent sequences that a model with recurrent state should be able to run.
+	// Sizing adds GPUs until they fit.
 	leastSequences = 8
-	// unknownSequences is for a model with a state and without a known shape.
+	// unknownSequences is the number of concurrent sequences to allow for a model that has recurrent state and unknown
+	// dimensions.
 	unknownSequences = 16
 )
 
-// Settings are what the user's flags of the engine say about memory. A field is 0 if there is no such flag.
+// Settings holds the values of the user's engine flags that affect memory use. A field is 0 if its flag is not set.
 type Settings struct {
-	// Tensor, Pipeline and Data are the parallel sizes. If one is set, all are.
+	// Tensor, Pipeline and Data are the tensor-, pipeline- and data-parallel sizes. If one is set, all are.
 	Tensor, Pipeline, Data int
-	// CopiesExperts says that each data-parallel rank has all experts, and not a part of them.
+	// CopiesExperts is true if each data-parallel rank holds all experts, instead of a subset.
 	CopiesExperts bool
-	// CacheParts is the number of GPUs among which the tokens of a request are divided.
+	// CacheParts is the number of GPUs across which a request's tokens are split in the KV cache.
 	CacheParts int
 	// ContextParts is the number of GPUs among which a prompt is divided for prefill. Data includes this factor.
 	ContextParts int
 
-	// Share is the part of a GPU's memory that the engine takes. With SparesEngine, it is only for the weights and the cache.
+	// Share is the fraction of a GPU's memory that the engine uses. If SparesEngine is true, as in SGLang, the fraction
+	// covers only the weights and the KV cache, and excludes the engine's overhead.
 	Share        float64
 	SparesEngine bool
-	// CacheBytes is the size of the cache on each GPU, and OffloadedBytes are the weights of each that stay on the host.
+	// CacheBytes is a fixed KV cache size per GPU. OffloadedBytes is the size of the weights that are offloaded to host
+	// memory, per GPU.
 	CacheBytes, OffloadedBytes float64
 	Precision                  model.Precision
-	// HostCacheBytes is the cache that each data-parallel rank keeps on its hosts.
+	// HostCacheBytes is the size of the KV cache that each data-parallel rank offloads to host memory.
 	HostCacheBytes float64
-	// TableBytes are the tables of n-grams that are certain to stay off the GPUs.
+	// TableBytes is the size of the n-gram embedding tables that are certain to stay out of GPU memory.
 	TableBytes float64
-	// WeightBits is the size to which the engine quantizes the weights while it loads them.
+	// WeightBits is the number of bits to which the engine quantizes the weights while it loads them.
 	WeightBits  int
 	SkipsVision bool
 
-	// Sequences is the most that run at once, and BatchTokens the most tokens in a step.
+	// Sequences is the maximum number of concurrent sequences, and BatchTokens is the maximum number of tokens in an
+	// engine step.
 	Sequences, BatchTokens int
 }
 
-// weights returns what they take once they are loaded.
+// weights returns the total GPU memory that one copy of the model's weights uses when it is loaded with these settings.
 func (s Settings) weights(m *model.Model) float64 {
 	bytes := m.MemoryBytes - s.TableBytes
 	switch {
 	case m.Shape.IsQuantized:
 		return bytes
 	case s.WeightBits > 0:
-		const spared = 0.2 // The embeddings keep their bits, and the scales take some.
+		const spared = 0.2 // The embeddings are not quantized, and the scales add overhead.
 		return bytes * (spared + (1-spared)*float64(s.WeightBits)/16)
 	}
 	return bytes * cmp.Or(s.Precision.Model, 2) / 2
 }
 
-// memory is what the fullest GPU of a layout needs, in bytes.
+// memory breaks down the bytes that a layout needs on its fullest GPU.
 type memory struct{ weights, cache, engine float64 }
 
 func (n memory) total() float64 { return n.weights + n.cache + n.engine }
 
-// FitsRequest reports whether the layout has room for a request of that many tokens, or for the longest that the model takes.
+// FitsRequest reports whether the layout has enough memory for a request with the given number of tokens, capped at the
+// model's context window.
 func (l Layout) FitsRequest(m *model.Model, tokens int) bool {
 	return l.needs(m, tokens).cache <= l.room(m)
 }
 
-// Context returns the number of tokens in the longest request that has room, or 0 if that is not known.
+// Context returns the length in tokens of the longest request that fits the layout, or 0 if the model's dimensions are
+// unknown.
 func (l Layout) Context(m *model.Model) int {
 	if !m.Shape.IsKnown() {
 		return 0
@@ -83,11 +92,11 @@ func (l Layout) Context(m *model.Model) int {
 	return sort.Search(m.Shape.Context, func(tokens int) bool { return !l.FitsRequest(m, tokens+1) })
 }
 
-// Sequences returns how many requests of a model with a state have room at once, up to vLLM's default for such GPUs. It is 0
-// for other models.
+// Sequences returns how many concurrent requests fit if the model has recurrent state, up to vLLM's default for the
+// layout's GPUs. It returns 0 for other models.
 //
-// vLLM asks only for one block for each sequence, and a sequence takes at least two. So the engine also starts if its cache
-// is half as large as the estimate.
+// At startup, vLLM requires only one cache block per sequence, while the estimate counts at least two. The engine
+// therefore still starts if its cache is only half as large as estimated.
 func (l Layout) Sequences(m *model.Model) int {
 	if !m.Shape.IsKnown() && m.Shape.Support.HasState {
 		return unknownSequences
@@ -95,13 +104,13 @@ func (l Layout) Sequences(m *model.Model) int {
 	return l.sequences(l.Cache(m), l.room(m)/l.stageShare(m), l.DefaultSequences())
 }
 
-// startsWith reports whether the KV cache has at least one block for each of the given number of sequences. Otherwise, vLLM exits at
-// startup.
+// startsWith reports whether vLLM can start with the given number of sequences. It exits at startup unless the KV cache
+// has at least one block for each sequence.
 func (l Layout) startsWith(m *model.Model, sequences int) bool {
 	return !m.Shape.IsKnown() || float64(sequences)*l.Cache(m).BlockBytes()*l.stageShare(m) <= l.room(m)
 }
 
-// DefaultSequences returns vLLM's --max-num-seqs for such GPUs.
+// DefaultSequences returns vLLM's default --max-num-seqs for the layout's GPUs.
 func (l Layout) DefaultSequences() int {
 	if l.isLarge() {
 		return 1024
@@ -109,7 +118,10 @@ func (l Layout) DefaultSequences() int {
 	return 256
 }
 
-// sequences rounds down, so that a small change of the estimate changes no manifest. vLLM refuses more sequences than a step has tokens.
+// sequences returns how many sequences fit into a cache of the given size, from 1 up to most, or 0 if the model has no
+// recurrent state. Larger results are rounded down, so that a small change in the estimate does not change the
+// manifest. The result is also capped at the user's batch size, because vLLM rejects more sequences than a step has
+// tokens.
 func (l Layout) sequences(c model.Cache, bytes float64, most int) int {
 	if !c.HasState() {
 		return 0
@@ -122,20 +134,22 @@ func (l Layout) sequences(c model.Cache, bytes float64, most int) int {
 	return n
 }
 
-// isLarge reports whether vLLM has its larger defaults for the GPUs.
+// isLarge reports whether the GPUs have enough memory for vLLM to use its larger default batch limits.
 func (l Layout) isLarge() bool { return l.Pool.Memory >= 70*GiB }
 
-// Cache returns what one GPU would keep if it had all layers.
+// Cache returns the KV cache layout on one GPU, as if there were a single pipeline stage with all layers.
 func (l Layout) Cache(m *model.Model) model.Cache {
 	c := m.Cache(l.Tensor, l.Settings.Precision)
 	c.Full.Bytes /= float64(max(l.Settings.CacheParts, 1))
 	return c
 }
 
-// TokensInFlight returns how many tokens the engine has scheduled at most. It is one step ahead of its last stage.
+// TokensInFlight returns the maximum number of tokens that the engine has scheduled at once: one batch per pipeline
+// stage, plus one batch that it schedules ahead.
 func (l Layout) TokensInFlight() int { return (l.Pipeline + 1) * l.BatchTokens() }
 
-// BatchTokens returns the greatest number of tokens in a step.
+// BatchTokens returns the maximum number of tokens in an engine step: the user's setting, or else vLLM's default for
+// the layout's GPUs.
 func (l Layout) BatchTokens() int {
 	batch := 2048
 	switch {
@@ -147,10 +161,11 @@ func (l Layout) BatchTokens() int {
 	return cmp.Or(l.Settings.BatchTokens, batch)
 }
 
-// ranks returns the number of GPUs that work. The user's parallel sizes can leave some of the GPUs idle.
+// ranks returns the number of GPUs that the engine uses. The user's parallel sizes can leave some of the replica's GPUs
+// idle.
 func (l Layout) ranks() int { return l.Tensor * l.Pipeline * max(l.Data, 1) }
 
-// usable returns the bytes that the engine takes of one GPU.
+// usable returns how many bytes of one GPU's memory are available to the engine.
 func (l Layout) usable(m *model.Model) float64 {
 	switch s := l.Settings; {
 	case s.CacheBytes > 0:
@@ -162,7 +177,8 @@ func (l Layout) usable(m *model.Model) float64 {
 	}
 }
 
-// room returns the bytes for the cache on the fullest GPU. It is negative if the engine cannot start at all.
+// cacheCapacity returns the bytes available for the KV cache on the fullest GPU. It is negative if the engine cannot
+// start at all.
 func (l Layout) room(m *model.Model) float64 {
 	left := l.usable(m) - l.weights(m) - l.engine(m)
 	if fixed := l.Settings.CacheBytes; fixed > 0 && fixed <= left {
@@ -178,25 +194,27 @@ func (l Layout) needs(m *model.Model, tokens int) memory {
 		return n
 	}
 	c := l.Cache(m)
-	n.cache += (c.RequestBytes(limited(m, tokens), l.TokensInFlight()) + l.stateBytes(m) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves a block.
+	n.cache += (c.RequestBytes(limited(m, tokens), l.TokensInFlight()) + l.stateBytes(m) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves one block.
 	return n
 }
 
-// stateBytes returns what further sequences need beside one long request.
+// stateBytes returns the cache memory that other concurrent sequences need in addition to one long request. It is 0 for
+// a model without recurrent state.
 func (l Layout) stateBytes(m *model.Model) float64 {
 	switch c := l.Cache(m); {
 	case !c.HasState():
 		return 0
 	case l.Settings.Sequences == 0:
 		return float64(l.expectedSequences()-1) * c.SequenceBytes()
-	case m.Shape.IsGuess: // A block can be larger than it seems.
+	case m.Shape.IsGuess: // Blocks may be larger than estimated.
 		return float64(l.Settings.Sequences) * c.SequenceBytes()
-	default: // With less, vLLM would exit.
+	default: // vLLM exits without one block per sequence.
 		return float64(l.Settings.Sequences) * c.BlockBytes()
 	}
 }
 
-// expectedSequences returns the number of requests whose state must fit if the user has not set a number.
+// expectedSequences returns the number of requests whose recurrent state must fit if the user has not set a number of
+// sequences.
 func (l Layout) expectedSequences() int {
 	if l.hasFewSequences {
 		return 1
@@ -204,7 +222,8 @@ func (l Layout) expectedSequences() int {
 	return leastSequences
 }
 
-// HasFewSequences reports whether the states of speculative tokens leave memory for fewer requests than a layout usually holds.
+// HasFewSequences reports whether the layout was accepted with fewer concurrent requests than usual, because
+// speculative tokens need extra recurrent states.
 func (l Layout) HasFewSequences() bool { return l.hasFewSequences }
 
 func (l Layout) engine(m *model.Model) float64 {
@@ -223,23 +242,24 @@ func (l Layout) weights(m *model.Model) float64 {
 	return max(ofRank*l.layerShare(m)/float64(l.Tensor)-l.Settings.OffloadedBytes, 0) + l.draftWeights(m)
 }
 
-// layerShare returns the part of the layers that the fullest stage of the pipeline has.
+// layerShare returns the fraction of the model's layers that the fullest pipeline stage holds.
 func (l Layout) layerShare(m *model.Model) float64 {
 	layers := float64(cmp.Or(m.Shape.Layers, l.Pipeline))
 	return math.Ceil(layers/float64(l.Pipeline)) / layers
 }
 
-// stageShare returns the part of a block that the fullest stage has. The layers of a group are spread over the whole model.
+// stageShare returns the fraction of a KV cache block that the fullest pipeline stage holds. The layers that share a
+// block are spread over the whole model.
 func (l Layout) stageShare(m *model.Model) float64 {
 	group := float64(l.Cache(m).GroupSize())
-	const tolerance = 1e-9 // A whole number of layers must not be rounded up.
+	const tolerance = 1e-9 // Floating-point error must not round up a whole number of layers.
 	return math.Ceil(group*l.layerShare(m)-tolerance) / group
 }
 
 func limited(m *model.Model, tokens int) int { return min(tokens, cmp.Or(m.Shape.Context, tokens)) }
 
-// Arithmetic shows the estimate for a request of that many tokens; 0 stands for the usual length. It counts each GPU as if it
-// were the fullest one.
+// Arithmetic explains the memory estimate to the user as a sum, for a request with the given number of tokens, or
+// usefulContext if tokens is 0. It counts every GPU as if it were the fullest.
 func (l Layout) Arithmetic(m *model.Model, tokens int) string {
 	tokens = limited(m, cmp.Or(tokens, usefulContext))
 	n, fixed := l.needs(m, tokens), l.Settings.CacheBytes

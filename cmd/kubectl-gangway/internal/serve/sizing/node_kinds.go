@@ -16,15 +16,15 @@ import (
 )
 
 const (
-	// leastCapability is the oldest generation of NVIDIA's GPUs that the images of the engines are built for.
+	// leastCapability is the oldest NVIDIA compute capability that the engines' images are built for.
 	leastCapability = 7.5
-	// modernCapability is the first with bfloat16, in which nearly all models are trained.
+	// modernCapability is the first compute capability that supports bfloat16, in which nearly all models are trained.
 	modernCapability = 8.0
-	// largestOutdated is the most memory that a GPU before modernCapability has.
+	// largestOutdated is the largest memory size of any GPU that is older than modernCapability.
 	largestOutdated = 48 * GiB
 )
 
-// nodeKind is the nodes that have the same GPUs, as far as their labels or ResourceSlices tell.
+// nodeKind is a group of nodes that have the same GPUs, according to their labels or ResourceSlices.
 type nodeKind struct {
 	resource corev1.ResourceName
 	gpu      gpulabels.GPU
@@ -37,9 +37,10 @@ type nodeKind struct {
 	devices map[string][]*dra.Device
 	// sharesMemory is true if some of the devices can be claimed without reserving their memory.
 	sharesMemory bool
-	// assumedFor is set if this kind has no nodes yet. It lists the flavors for which an autoscaler would add them.
+	// assumedFor lists the Kueue flavors for which an autoscaler would add nodes of this kind. It is set only if the
+	// kind has no nodes yet.
 	assumedFor []*kueueflavors.Flavor
-	// deviceType is zero for a device plugin.
+	// deviceType identifies the DRA devices. It is zero if the GPUs come from a device plugin.
 	deviceType
 }
 
@@ -54,7 +55,8 @@ func newNodeFinder(m *model.Model, nodes []corev1.Node, h Hardware) nodeFinder {
 	return nodeFinder{Hardware: h, nodes: nodes, needs: NeedsOf(m)}
 }
 
-// NeedsOf returns the oldest generation of NVIDIA's GPUs on which a model starts.
+// NeedsOf returns the oldest NVIDIA GPU generation on which a model starts, which is never older than the engines'
+// images support.
 func NeedsOf(m *model.Model) model.Needs {
 	if m.Needs.Capability > leastCapability {
 		return m.Needs
@@ -62,7 +64,8 @@ func NeedsOf(m *model.Model) model.Needs {
 	return model.Needs{Capability: leastCapability, For: "any model"}
 }
 
-// kinds returns those that the user's flags allow, the smallest GPUs first. If a flag could add further nodes, hint says so.
+// kinds groups the GPU nodes that the user's flags allow into kinds, in ascending order of GPU memory. If it skipped
+// nodes that the user could make usable, for example with a flag, hint explains how.
 func (s nodeFinder) kinds() (kinds []*nodeKind, hint error) {
 	byKey := map[string][]*nodeKind{}
 	offers := s.Earlier.restore(s.offers(s.nodes))
@@ -119,7 +122,8 @@ func (k *nodeKind) selectLike(node *corev1.Node) {
 	k.example, k.like = node, gpulabels.Like(k.resource, node, 0)
 }
 
-// includes reports whether another kind with the same key has the same GPUs, or slightly larger ones.
+// includes reports whether other belongs to kind k, because its GPUs are the same or slightly larger. Both kinds must
+// have the same key.
 func (k *nodeKind) includes(other *nodeKind) bool {
 	if k.example == nil {
 		return hasSameMemory(k.gpu, other.gpu)
@@ -127,7 +131,8 @@ func (k *nodeKind) includes(other *nodeKind) bool {
 	return equality.Semantic.DeepEqual(k.like, other.like) || hasSameMemory(k.gpu, other.gpu) && k.like.Admits(other.example)
 }
 
-// key is equal for kinds that differ only in their memory. The keys of device plugins sort first, so a device plugin wins a tie with DRA.
+// key returns a string that is equal for node kinds that differ only in GPU memory. Keys for device plugins sort first,
+// so a device plugin wins a tie with DRA.
 func (k *nodeKind) key() string {
 	if k.class != "" {
 		return fmt.Sprintf("~%q %q %q %t", k.class, k.product, k.profile, k.isShared)
@@ -141,7 +146,8 @@ func (k *nodeKind) key() string {
 	return fmt.Sprint(k.resource, like, k.gpu.Slice, k.gpu.Sharing, k.gpu.Shares, k.gpu.Capability, k.gpu.MiB > 0)
 }
 
-// memoryOf returns what an engine has of one GPU, by the labels or else by the user's word.
+// memoryOf returns the memory of one GPU that is available to an engine, as reported by the nodes or else specified by
+// the user. Under MPS, that is one Pod's portion, unless the user has set the engine's memory fraction.
 func (s nodeFinder) memoryOf(k *nodeKind) float64 {
 	memory := cmp.Or(float64(k.gpu.MiB)*mib, s.GPUMemory)
 	if k.gpu.Sharing == gpulabels.MPS && !s.HasOwnShare {
@@ -150,12 +156,13 @@ func (s nodeFinder) memoryOf(k *nodeKind) float64 {
 	return memory
 }
 
-// lacksKernels is false for a GPU that does not state its generation.
+// lacksKernels reports whether a GPU is too old for the model's kernels. It returns false if the GPU's compute
+// capability is unknown.
 func (s nodeFinder) lacksKernels(gpu gpulabels.GPU) bool {
 	return gpu.Capability > 0 && gpu.Capability < s.needs.Capability
 }
 
-// isDoubtful reports whether a GPU does not state its generation, and may be too old for the model.
+// mayLackKernels reports whether an NVIDIA GPU with an unknown compute capability might be too old for the model.
 func (s nodeFinder) isDoubtful(resource corev1.ResourceName, gpu gpulabels.GPU) bool {
 	certain := leastCapability
 	if cmp.Or(float64(gpu.MiB)*mib, s.GPUMemory) > largestOutdated {
@@ -168,7 +175,8 @@ func isOutdated(gpu gpulabels.GPU) bool {
 	return gpu.Capability > 0 && gpu.Capability < modernCapability
 }
 
-// canStandIn reports whether a Pod that was sized for a kind runs as well on another GPU, if that has the memory.
+// canSubstitute reports whether a Pod that was sized for kind k would run equally well on the other GPU, provided that
+// it has enough memory.
 func (s nodeFinder) canStandIn(other gpulabels.GPU, k *nodeKind) bool {
 	for _, hasFlaw := range []func(gpulabels.GPU) bool{
 		s.lacksKernels, isOutdated,
@@ -182,7 +190,8 @@ func (s nodeFinder) canStandIn(other gpulabels.GPU, k *nodeKind) bool {
 	return other.Sharing == k.gpu.Sharing && other.Shares == k.gpu.Shares
 }
 
-// gpusOf returns how many GPUs or slices of a node can each hold an engine. Time slices of one GPU have the same memory.
+// gpusOf returns how many of a node's GPUs or slices can each hold an engine. A time-sliced GPU counts once, because
+// its time slices share the same memory.
 func (k *nodeKind) gpusOf(node *corev1.Node) int {
 	units := node.Status.Allocatable[k.resource]
 	gpus := int(min(units.Value(), 1024))

@@ -28,11 +28,12 @@ const (
 
 // offer is a set of identical GPUs on one node.
 type offer struct {
-	// node offers the GPUs as the resource. For DRA, it is the result of asDevicePluginNode, and real is the cluster's node.
+	// node is the node whose allocatable resources list the GPUs, and real is the Node object in the cluster. They
+	// differ only for DRA, where node is a copy made by asDevicePluginNode.
 	node, real *corev1.Node
 	resource   corev1.ResourceName
 	gpu        gpulabels.GPU
-	// deviceType is zero for a device plugin.
+	// deviceType identifies the DRA devices. It is zero if the GPUs come from a device plugin.
 	deviceType
 	// devices lists every device that a claim could get. With dynamic MIG, some of them overlap.
 	devices []*dra.Device
@@ -40,16 +41,17 @@ type offer struct {
 	isInMIGMode bool
 }
 
-// deviceType is what a claim's selector can tell about a GPU, apart from its memory and driver.
+// deviceType holds the properties of a GPU that a DRA claim can select, other than memory and driver version.
 type deviceType struct {
 	class, product, profile string
 	isShared                bool
 }
 
-// gpuType tells GPUs with similar memory apart.
+// gpuType returns a string that distinguishes GPUs with similar memory, by resource name, product and slice.
 func (o offer) gpuType() string { return fmt.Sprint(o.resource, o.gpu.Product, o.gpu.Slice) }
 
-// TypesWith returns the types of the GPUs that report about mib of memory. They are the candidates for Earlier.Type.
+// TypesWith returns the types of the GPUs that report about mib MiB of memory. They are the candidates for
+// Earlier.Type.
 func (h Hardware) TypesWith(mib int, nodes []corev1.Node) (types []string) {
 	for _, o := range h.offers(nodes) {
 		if mib > 0 && gpulabels.IsSimilar(o.gpu.MiB, mib) {
@@ -59,7 +61,8 @@ func (h Hardware) TypesWith(mib int, nodes []corev1.Node) (types []string) {
 	return slices.Compact(slices.Sorted(slices.Values(types)))
 }
 
-// restore returns the offers as they were when an existing model was sized.
+// restore returns the GPU offers as they were when an existing model was sized. Offers with memory similar to e.MiB get
+// exactly that amount, or are dropped if their type is not e.Type.
 func (e Earlier) restore(offers []offer) (restored []offer) {
 	for _, o := range offers {
 		if e.MiB > 0 && gpulabels.IsSimilar(o.gpu.MiB, e.MiB) {
@@ -73,7 +76,8 @@ func (e Earlier) restore(offers []offer) (restored []offer) {
 	return restored
 }
 
-// offers returns the GPUs of the selected nodes and vendor, for the mechanism that the Pods may use.
+// offers returns the GPUs on the selected nodes that match the chosen vendor and allocation mechanism (device plugin or
+// DRA).
 func (h Hardware) offers(nodes []corev1.Node) []offer {
 	if h.Mechanism == DevicePlugin {
 		return h.pluginOffers(nodes)
@@ -89,7 +93,8 @@ func (h Hardware) offers(nodes []corev1.Node) []offer {
 	return all
 }
 
-// isOfferedTwice reports whether a device plugin also offers the DRA devices. Claims avoid such a node.
+// isOfferedTwice reports whether a device plugin also offers the node's DRA devices. Pods that use DRA claims avoid
+// such nodes.
 func (o offer) isOfferedTwice() bool { return dra.PluginResource(o.real, dra.Driver) != "" }
 
 // IsInMIGMode reports whether a node's device plugin offers whole GPUs under the given resource name, although they are in MIG mode.
@@ -98,10 +103,10 @@ func IsInMIGMode(resource corev1.ResourceName, node *corev1.Node) bool {
 		return false
 	}
 	gpu := gpulabels.OfNode(resource, node)
-	return gpu.MiB > 0 && !gpu.IsPart() // Without labels, the units could be slices.
+	return gpu.MiB > 0 && !gpu.IsPart() // Without labels, the resource could be counting MIG slices.
 }
 
-// IsDeviceInMIGMode is IsInMIGMode for a DRA device on a node.
+// IsDeviceInMIGMode reports whether a DRA device is a whole GPU that an engine cannot use because it is in MIG mode.
 func (h Hardware) IsDeviceInMIGMode(d *dra.Device, node *corev1.Node) bool {
 	return h.Devices.IsInMIGMode(d) || d.Type() == dra.TypeGPU && !d.IsPartition() && gpulabels.IsInMIGMode(node)
 }
@@ -142,12 +147,13 @@ func ClassOf(d *dra.Device) string {
 	return d.UsualClass()
 }
 
-// usableDevices returns the devices of a class by the name of their node. An administrator may have narrowed the class.
+// usableDevices returns the usable DRA devices of a DeviceClass, keyed by node name. It applies the class's selectors,
+// because an administrator may have narrowed them.
 func (h Hardware) usableDevices(class string) map[string][]*dra.Device {
 	byNode := map[string][]*dra.Device{}
-	all, err := h.Devices.Select(class, nil) // The scheduler cannot allocate from a missing or broken class either.
+	all, err := h.Devices.Select(class, nil) // An error leaves no devices, since the scheduler cannot allocate from a missing or broken class either.
 	if errors.Is(err, dra.ErrNoClass) && h.Devices != nil && h.Devices.IsDenied {
-		all = h.Devices.Devices // A class that the user may not read is assumed to be NVIDIA's own.
+		all = h.Devices.Devices // If the user may not read the class, assume that it is NVIDIA's unmodified class.
 	}
 	for _, d := range all {
 		if ClassOf(d) == class && d.Product() != "" && d.IsTolerated(nil) {
@@ -157,7 +163,8 @@ func (h Hardware) usableDevices(class string) map[string][]*dra.Device {
 	return byNode
 }
 
-// offersOfDevices groups the devices of one node. Each offer describes its smallest device.
+// offersOfDevices groups one node's DRA devices into offers of identical GPUs. Each offer reports the memory of its
+// smallest device.
 func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*dra.Device) (offers []offer) {
 	for _, d := range sortedByMemory(all) {
 		o := offer{real: node, resource: NVIDIA, gpu: gpuOf(d), deviceType: deviceType{class: class, product: d.Product(), profile: d.Profile()}}
@@ -182,7 +189,8 @@ func sortedByMemory(all []*dra.Device) []*dra.Device {
 	return slices.SortedStableFunc(slices.Values(all), func(a, b *dra.Device) int { return cmp.Compare(a.Memory(), b.Memory()) })
 }
 
-// pack returns candidates that can exist together with the held devices. With dynamic MIG, a driver lists every possible slice.
+// pack returns a subset of the candidates that can be allocated at the same time as each other and as the held devices.
+// With dynamic MIG, the driver lists every possible slice, so devices overlap.
 func (h Hardware) pack(candidates, held []*dra.Device) []*dra.Device {
 	if h.Earlier.IsOldRelease {
 		return candidates
@@ -204,7 +212,7 @@ func gpuOf(d *dra.Device) gpulabels.GPU {
 	}
 	major, rest, _ := strings.Cut(d.ComputeCapability(), ".")
 	minor, _, _ := strings.Cut(rest, ".")
-	gpu.Capability, _ = strconv.ParseFloat(major+"."+minor, 64) // An unknown capability is 0.
+	gpu.Capability, _ = strconv.ParseFloat(major+"."+minor, 64) // A missing or malformed compute capability becomes 0, which means unknown.
 	return gpu
 }
 

@@ -6,19 +6,21 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
-// vLLM copies every prompt to host memory as soon as it is computed, so the newest part of the offloaded cache only duplicates what is
-// still in GPU memory. The size is therefore measured in multiples of the GPU cache. To compare multiples, run make bench-offload.
+// vLLM copies every prompt's KV cache to host memory as soon as it is computed, so the newest part of the offloaded
+// cache only duplicates what is still in GPU memory. The offloaded cache is therefore sized in multiples of the GPU
+// cache. To compare multiples, run make bench-offload.
 const (
-	// LeastOffloadMultiple is the smallest multiple that is worth the memory.
+	// LeastOffloadMultiple is the smallest ratio of offloaded KV cache to GPU cache that is worth the host memory.
 	LeastOffloadMultiple = 1.5
-	// BestOffloadMultiple is the multiple beyond which more memory helps little.
+	// BestOffloadMultiple is the ratio of offloaded KV cache to GPU cache beyond which more host memory helps little.
 	BestOffloadMultiple = 4
 )
 
-// HostMemory calculates the host memory of a Pod. All sizes of an offloaded cache are for one data-parallel rank.
+// HostMemory calculates how much host memory a Pod needs. The offloaded KV cache sizes in its methods are per
+// data-parallel rank.
 type HostMemory struct {
 	Layout Layout
-	// OtherGiB is what the Pod needs regardless of its number of GPUs.
+	// OtherGiB is the host memory that the Pod needs regardless of its number of GPUs.
 	OtherGiB int
 }
 

@@ -15,34 +15,37 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// Pool is a set of nodes on which a model can run.
+// Pool is a set of GPU nodes on which a model can run.
 type Pool struct {
 	Resource corev1.ResourceName
-	// Memory is what an engine has of one GPU, in bytes.
+	// Memory is the memory of one GPU that is available to an engine, in bytes.
 	Memory float64
-	// GPUsPerNode and Nodes are the most that one replica can take.
+	// GPUsPerNode and Nodes are the maximum number of GPUs per node, and of nodes, that one replica can use.
 	GPUsPerNode, Nodes int
-	// GPU is what the labels say of the smallest GPUs.
+	// GPU describes the smallest GPUs in the pool.
 	GPU gpulabels.GPU
 	// LeastMiB is the minimum GPU memory that the Pods' selectors accept. Only FitNodes sets it.
 	LeastMiB int
 	// Claim selects the GPUs if they are allocated through DRA. Resource then only names their vendor.
 	Claim DeviceClaim
-	// IsAssumed says that no such node is known, and NeedsUnavailableNodes that the pool counts on nodes that are cordoned or not Ready.
+	// IsAssumed is true if no such node is known, so an autoscaler would have to add them. NeedsUnavailableNodes is
+	// true if the pool includes nodes that are cordoned or not Ready.
 	IsAssumed, NeedsUnavailableNodes bool
-	// LacksKernels says that the GPUs are too old for the model, and MayLackKernels that they may be.
+	// LacksKernels is true if the GPUs are too old for the model. MayLackKernels is true if their generation is unknown
+	// and might be too old.
 	LacksKernels, MayLackKernels bool
 
 	kinds    []*nodeKind
 	hardware *Hardware
-	// open has the number of GPUs of each node that takes new Pods.
+	// schedulableGPUs holds the GPU count of each node that accepts new Pods.
 	open []int
 }
 
-// Vendor returns NVIDIA or AMD, also for a part of a GPU.
+// Vendor returns NVIDIA or AMD, even if the pool's resource is a slice or a share of a GPU.
 func (p Pool) Vendor() corev1.ResourceName { return VendorOf(p.Resource) }
 
-// ShareUnderMPS returns the part of a GPU's whole memory that vLLM may ask for, so that it stays within the limit of a Pod.
+// ShareUnderMPS returns the fraction of the whole GPU's memory that vLLM may request without exceeding a Pod's memory
+// limit under NVIDIA MPS.
 func (p Pool) ShareUnderMPS() float64 {
 	return math.Floor(1000*usableShare/float64(p.GPU.Shares)) / 1000
 }
@@ -52,8 +55,8 @@ func (p Pool) SharesMemory() bool {
 	return p.GPU.Sharing == gpulabels.TimeSlicing || slices.ContainsFunc(p.kinds, func(k *nodeKind) bool { return k.sharesMemory })
 }
 
-// Taints returns the keys of the taints with which the nodes are kept for Pods with GPUs. Nodes that do not exist yet may
-// have the usual one.
+// Taints returns the keys of the taints that reserve the pool's nodes for GPU Pods. For nodes that do not exist yet, it
+// returns the GPU resource name, which is the usual key.
 func (p Pool) Taints() (keys []string) {
 	if p.IsAssumed {
 		return []string{string(p.Resource)}
@@ -70,9 +73,10 @@ func (p Pool) Taints() (keys []string) {
 	return keys
 }
 
-// FitNodes returns the best layout that the nodes allow, and terms that select its nodes beside the user's NodeSelector. It
-// looks at what the nodes have, and not at what is free, so that the choice is the same tomorrow. Nodes with an obstacle
-// count only if the other nodes cannot run the model, and the nodes with the easiest obstacle count first.
+// FitNodes returns the best layout that the nodes allow, and node affinity terms that select its nodes in addition to
+// the user's NodeSelector. It considers the nodes' total capacity instead of their free GPUs, so that the choice is
+// repeatable. Nodes with an Obstacle are used only if the other nodes cannot run the model, starting with the obstacle
+// that is easiest to fix.
 func FitNodes(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints) (Layout, []gpulabels.Term, error) {
 	for {
 		l, terms, err := newNodeFinder(m, nodes, h).placeInQueue(m, wish)
@@ -117,8 +121,9 @@ func (s nodeFinder) place(m *model.Model, wish Constraints) (Layout, []gpulabels
 	return l, s.selector(l.Pool), nil
 }
 
-// withoutSmallShares is for GPUs that have the GPUMemory, but of which MPS gives an engine less. They count only if no GPU gives
-// it all, and a share holds the model. Otherwise the user means whole GPUs, which an autoscaler may add.
+// withoutSmallShares removes the node kinds whose GPUs have the memory that the user specified, but where MPS gives an
+// engine less than that. They are kept only if no other kind remains and the model fits into an MPS share. Otherwise,
+// the user presumably means whole GPUs, which an autoscaler may add.
 func (s nodeFinder) withoutSmallShares(m *model.Model, kinds []*nodeKind, wish Constraints) []*nodeKind {
 	large := slices.DeleteFunc(slices.Clone(kinds), func(k *nodeKind) bool {
 		return k.gpu.MiB > 0 && s.memoryOf(k) < gpulabels.MinReportedMemoryFraction*s.GPUMemory
@@ -132,7 +137,8 @@ func (s nodeFinder) withoutSmallShares(m *model.Model, kinds []*nodeKind, wish C
 	return kinds
 }
 
-// withAssumed adds the kinds of nodes that an autoscaler would create, if kinds is empty or a flavor has no nodes.
+// withAssumed adds the kinds of nodes that an autoscaler would create, if kinds is empty or a Kueue flavor has no
+// nodes.
 func (s nodeFinder) withAssumed(kinds []*nodeKind) ([]*nodeKind, error) {
 	switch {
 	case s.Queue != nil:
@@ -159,7 +165,8 @@ func (s nodeFinder) assumedClass() string {
 	return ""
 }
 
-// assume returns nodes that an autoscaler would add. GPUMemory or the NodeSelector must say which GPUs they have.
+// assume returns the kind of node that an autoscaler would add. It returns an error unless GPUMemory or the
+// NodeSelector specifies the GPUs' memory, or if the two conflict.
 func (s nodeFinder) assume() (*nodeKind, error) {
 	resource, selector := cmp.Or(s.Resource, NVIDIA), labels.Set(s.NodeSelector)
 	gpu := gpulabels.Read(resource, selector)
@@ -182,7 +189,8 @@ func (s nodeFinder) assume() (*nodeKind, error) {
 // ErrNoGPUs is wrapped by the error for a cluster without known GPUs. Its text is the advice at the end of that error.
 var ErrNoGPUs = errors.New("add --cpu to run a small model without a GPU, or --gpu-memory if an autoscaler adds such nodes")
 
-// pools returns those of each kind alone, and those in which larger kinds help a kind to hold many replicas.
+// pools returns the candidate pools: pools that consist of a single node kind, and pools that combine a kind with kinds
+// of equal or larger GPUs, so that more replicas fit.
 func (s nodeFinder) pools(kinds []*nodeKind) (pools []Pool) {
 	for i, k := range kinds {
 		pool := s.poolOf(k)
@@ -204,10 +212,10 @@ func (s nodeFinder) pools(kinds []*nodeKind) (pools []Pool) {
 	return pools
 }
 
-// poolOf leaves GPUsPerNode and Nodes to the caller.
+// poolOf returns a pool that consists of one node kind. The caller must set GPUsPerNode and Nodes.
 func (s nodeFinder) poolOf(k *nodeKind) Pool {
 	memory := s.memoryOf(k)
-	selectsGeneration := k.class != "" && len(k.nodes) == 0 // See assumedConditions.
+	selectsGeneration := k.class != "" && len(k.nodes) == 0 // The DRA claim then checks the compute capability; see assumedConditions.
 	return Pool{
 		Resource: k.resource, Memory: min(memory, cmp.Or(s.GPUMemory, memory)), GPU: k.gpu, kinds: []*nodeKind{k}, open: k.gpusOfNodes(isOpen),
 		LacksKernels: s.lacksKernels(k.gpu), MayLackKernels: s.isDoubtful(k.resource, k.gpu) && !selectsGeneration, Claim: DeviceClaim{Class: k.class},
@@ -224,7 +232,8 @@ func (k *nodeKind) gpusOfNodes(counts func(*corev1.Node) bool) (gpus []int) {
 	return gpus
 }
 
-// byGPUsPerNode returns a pool for each number of GPUs that some node has, with the nodes that have at least as many.
+// byGPUsPerNode returns one copy of p for each distinct GPU count in gpusOfNodes. Each copy counts the nodes that have
+// at least that many GPUs.
 func (p Pool) byGPUsPerNode(gpusOfNodes []int) (pools []Pool) {
 	sorted := slices.Sorted(slices.Values(gpusOfNodes))
 	for i, gpus := range sorted {
@@ -236,7 +245,8 @@ func (p Pool) byGPUsPerNode(gpusOfNodes []int) (pools []Pool) {
 	return pools
 }
 
-// unjoined gives a replica only one slice or share. A process sees only one MIG slice, and two shares can be the same GPU.
+// limitToOnePart limits a replica to a single device if the pool consists of GPU slices or shares. A process can see
+// only one MIG slice, and two shares may belong to the same GPU.
 func (p Pool) unjoined() Pool {
 	if p.GPU.IsPart() {
 		p.GPUsPerNode, p.Nodes = 1, 1
@@ -244,7 +254,8 @@ func (p Pool) unjoined() Pool {
 	return p
 }
 
-// widened adds one other kind after the other to a pool. A replica stays on one node, so that all of its GPUs are equal.
+// widened adds the compatible node kinds to p one at a time, and returns the pool after each addition. In these pools,
+// a replica stays on one node, so that all of its GPUs are identical.
 func (s nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
 	first, taken := p.kinds[0], map[string][]*dra.Device{}
 	s.take(first, taken)

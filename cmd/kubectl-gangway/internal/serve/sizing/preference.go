@@ -2,7 +2,7 @@ package sizing
 
 import "cmp"
 
-// prefer orders layouts, the best first. Size decides only among layouts with the same flaws.
+// compareLayouts orders layouts from best to worst. Size matters only among layouts with the same flaws.
 func (w Constraints) prefer(a, b Layout) int {
 	return cmp.Or(w.compareFlaws(a, b), cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs),
 		cmp.Compare(len(a.Pool.kinds), len(b.Pool.kinds)), cmp.Compare(a.Pool.Memory, b.Pool.Memory))
@@ -22,23 +22,24 @@ func (w Constraints) compareFlaws(a, b Layout) int {
 	return 0
 }
 
-// flaws has the gravest first.
+// flaws reports which drawbacks a layout has, ordered from the most to the least serious.
 func (w Constraints) flaws(l Layout) [9]bool {
 	p := l.Pool
 	return [...]bool{
-		l.isUncovered,           // Kueue probably does not admit the model.
+		l.isUncovered,           // Kueue will probably not admit the model.
 		p.IsAssumed,             // The nodes may never exist.
-		p.NeedsUnavailableNodes, // The model does not start now.
-		p.MayLackKernels,        // It may never start.
+		p.NeedsUnavailableNodes, // The model cannot start right now.
+		p.MayLackKernels,        // The model may never start.
 		!p.IsAssumed && l.Replicas() < w.Replicas,
 		len(l.Assignments) > 0 && l.quotaReplicas < w.Replicas,
-		p.GPU.MiB == 0,    // Only the user says how large the GPUs are.
-		p.SharesMemory(),  // Other Pods can take the memory.
+		p.GPU.MiB == 0,    // The nodes do not confirm the GPU memory that the user specified.
+		p.SharesMemory(),  // Other Pods can use the GPU's memory.
 		isOutdated(p.GPU), // The model is slow, and can overflow in float16.
 	}
 }
 
-// Replicas returns how many the nodes of the pool hold if they are empty. Those that take no new Pods do not count.
+// Replicas returns how many replicas the pool's nodes could run if they were empty. Nodes that do not accept new Pods
+// are not counted.
 func (l Layout) Replicas() int {
 	pods := 0
 	for _, gpus := range l.Pool.open {

@@ -22,14 +22,16 @@ import (
 // assign a flavor whose nodes lack the GPU labels that the Pod selects. To rule out such a flavor, the Pod's node affinity must exclude one
 // of the flavor's own nodeLabels.
 
-// placeInQueue prefers the queue's own quota to borrowed quota. If neither is enough, it returns the layout that more quota would allow.
+// chooseLayoutInQueue returns the best layout and its node affinity terms, taking the model's Kueue queue into account
+// if there is one. It prefers the queue's own quota to borrowed quota. If neither is enough, it returns the layout that
+// more quota would allow.
 func (s nodeFinder) placeInQueue(m *model.Model, wish Constraints) (l Layout, terms []gpulabels.Term, err error) {
 	if s.Queue == nil {
 		return s.place(m, wish)
 	}
 	s.basis = kueueflavors.Borrowed
 	if kinds, hint := s.kinds(); len(kinds) == 0 && hint != nil {
-		return Layout{}, nil, hint // A flag would make nodes with quota usable.
+		return Layout{}, nil, hint // Some nodes have quota, and the hint says how to make them usable.
 	}
 	for _, basis := range []kueueflavors.Basis{kueueflavors.Nominal, kueueflavors.Borrowed, kueueflavors.Ignored} {
 		s.basis = basis
@@ -44,7 +46,8 @@ func (s nodeFinder) placeInQueue(m *model.Model, wish Constraints) (l Layout, te
 	return l, s.withoutOtherFlavors(terms, l.Assignments, l.Pool.MatchingNodes()), nil
 }
 
-// placeCPUInQueue returns the assignments whose nodes can run a model without GPUs, and terms that exclude the other flavors.
+// chooseCPUFlavors returns the Kueue flavor assignments whose nodes can run a CPU-only model that needs the given
+// memory, and node affinity terms that exclude the other flavors.
 func (h Hardware) placeCPUInQueue(nodes []corev1.Node, bytes float64) ([]kueueflavors.Assignment, []gpulabels.Term, error) {
 	all := h.assignments("")
 	if len(all) == 0 {
@@ -76,7 +79,8 @@ func (h Hardware) quotaName(gpus corev1.ResourceName, class string) corev1.Resou
 // QuotaName returns the resource name under which the model's queue counts the pool's GPUs.
 func (p Pool) QuotaName() corev1.ResourceName { return p.hardware.quotaName(p.Resource, p.Claim.Class) }
 
-// assignments returns the queue's assignments that --node-selector and --tolerate allow. device is empty for a Pod without GPUs.
+// assignments returns the Kueue queue's flavor assignments that --node-selector and --tolerate allow. device is the GPU
+// resource, or empty for a Pod without GPUs.
 func (h Hardware) assignments(device corev1.ResourceName) []kueueflavors.Assignment {
 	return slices.DeleteFunc(h.Queue.Assignments(device), func(a kueueflavors.Assignment) bool {
 		return labels.Conflicts(a.NodeLabels, h.NodeSelector) || h.untoleratedByFlavors(a, device != "") != ""
@@ -95,7 +99,8 @@ func (h Hardware) untoleratedByFlavors(a kueueflavors.Assignment, hasGPUs bool) 
 	return ""
 }
 
-// grants reports whether the queue could admit a number of GPUs with an assignment.
+// grants reports whether the queue's quota could admit the given number of GPUs with flavor assignment a. It is always
+// true if basis is Ignored.
 func (h Hardware) grants(a kueueflavors.Assignment, device corev1.ResourceName, gpus int, basis kueueflavors.Basis) bool {
 	return basis == kueueflavors.Ignored || h.Queue.Covers(device) && kueueflavors.Replicas([]kueueflavors.Assignment{a}, countOf(device, gpus), basis, nil) > 0
 }
@@ -112,7 +117,7 @@ func (h Hardware) offeredByQueue(o offer) (isOffered bool, taint string) {
 	}
 	device := h.quotaName(o.resource, o.class)
 	for _, a := range h.Queue.Assignments(device) {
-		// Further replicas can borrow, even if the first one must fit into the nominal quota.
+		// Additional replicas can borrow quota, even if the first replica must fit into the nominal quota.
 		if !selectsNode(a, o.real) || !h.grants(a, device, 1, max(h.basis, kueueflavors.Borrowed)) {
 			continue
 		}
@@ -142,7 +147,7 @@ func withoutToleratedTaints(node *corev1.Node, a kueueflavors.Assignment) *corev
 	return &view
 }
 
-// reaches reports whether a Pod with an assignment can be scheduled to a node.
+// reaches reports whether a Pod with the given Kueue flavor assignment can be scheduled to a node.
 func (h Hardware) reaches(a kueueflavors.Assignment, node *corev1.Node) bool {
 	return selectsNode(a, node) && h.selects(node) && h.untolerated(withoutToleratedTaints(node, a)) == ""
 }
@@ -181,8 +186,8 @@ func nodeWith(labels map[string]string) *corev1.Node {
 	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Labels: labels}}
 }
 
-// withAssignments completes a layout with the assignments whose nodes can hold one replica. isOffered is false unless one of them
-// also has the quota.
+// withAssignments returns the layout with the Kueue flavor assignments whose nodes can hold one replica. isOffered is
+// true if one of the assignments also has enough quota, or if the model has no queue.
 func (l Layout) withAssignments() (_ Layout, isOffered bool) {
 	h := l.Pool.hardware
 	if h.Queue == nil {
@@ -198,7 +203,8 @@ func (l Layout) withAssignments() (_ Layout, isOffered bool) {
 func (l Layout) fitsNodesOf(a kueueflavors.Assignment) bool {
 	pods := 0
 	for _, k := range l.Pool.kinds {
-		// A flavor whose labels name these GPUs qualifies without nodes, because an autoscaler can add them.
+		// A flavor that was assumed for this kind, or whose labels select these GPUs, needs no nodes, because an
+		// autoscaler can add them.
 		if len(k.nodes) == 0 && slices.Equal(k.assumedFor, a.Flavors) || selectsOnly(k.like, a.NodeLabels) {
 			return true
 		}

@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// selector returns terms that admit all nodes of a pool, and no GPU that is known to be worse. There are terms also
-// if all nodes are equal now, since other nodes can be added later.
+// selector returns node affinity terms that match all nodes of a pool and exclude GPUs that are known to be worse. It
+// returns terms even if all current nodes are identical, because different nodes can be added later.
 func (s nodeFinder) selector(p Pool) (terms []gpulabels.Term) {
 	for _, k := range p.kinds {
 		ofKind := []gpulabels.Term{nil}
@@ -26,7 +26,8 @@ func (s nodeFinder) selector(p Pool) (terms []gpulabels.Term) {
 		}
 		for _, term := range ofKind {
 			terms = append(terms, s.withoutWorse(term, k, func(gpu gpulabels.GPU) bool {
-				// Only the user can vouch for a node that states nothing.
+				// A node that does not report its GPU memory is acceptable only if the pool itself relies on
+				// --gpu-memory.
 				isSmaller := gpu.MiB < p.LeastMiB && (gpu.MiB > 0 || k.gpu.MiB > 0)
 				return isSmaller || !s.canStandIn(gpu, p.kinds[0])
 			}))
@@ -35,7 +36,7 @@ func (s nodeFinder) selector(p Pool) (terms []gpulabels.Term) {
 	return terms
 }
 
-// leastMiB returns the memory that a GPU must report for the engine to start with the layout's flags.
+// leastMiB returns the minimum memory that a GPU must report for the engine to start with the layout's flags.
 func (s nodeFinder) leastMiB(m *model.Model, l Layout, wish Constraints) int {
 	stated, memory := cmp.Or(l.Pool.GPU.MiB, int(s.GPUMemory/mib)), l.Pool.Memory
 	tokens, sequences := cmp.Or(wish.Context, leastContext), 0
@@ -44,10 +45,10 @@ func (s nodeFinder) leastMiB(m *model.Model, l Layout, wish Constraints) int {
 	}
 	from := int(gpulabels.MinReportedMemoryFraction * float64(stated))
 	if !l.FitsRequest(m, tokens) {
-		return from // The user insists, and a note says so.
+		return from // The user has overridden the estimate, and gets a note about it.
 	}
-	// A claim also names the product, so its memory condition only has to rule out GPUs that are too small for the model. Accepting
-	// less memory is safe only if the estimate is reliable and the flags do not depend on the memory.
+	// A DRA claim also names the product, so its memory condition only has to rule out GPUs that are too small for the
+	// model. Accepting less memory is safe only if the estimate is reliable and the flags do not depend on the memory.
 	if l.Pool.UsesDRA() && !l.Pool.IsAssumed && l.Pool.GPU.MiB > 0 && m.Shape.IsKnown() && !m.Shape.IsGuess && sequences == 0 {
 		from = min(from, int(gpulabels.MinReportedMemoryFraction*s.GPUMemory/mib))
 	}
@@ -59,8 +60,8 @@ func (s nodeFinder) leastMiB(m *model.Model, l Layout, wish Constraints) int {
 	})
 }
 
-// withoutWorse narrows the term of a kind until it admits no node with a worse GPU or an obstacle. Nodes that are cordoned or
-// tainted count too, as do those whose device plugin is down, since all that can end.
+// withoutWorse narrows a node kind's affinity term to exclude nodes with a worse GPU or an Obstacle. It also considers
+// nodes that are cordoned or tainted, or whose device plugin is down, because those conditions can be temporary.
 func (s nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(gpulabels.GPU) bool) gpulabels.Term {
 	for i := range s.nodes {
 		node := &s.nodes[i]
@@ -98,8 +99,8 @@ func (k *nodeKind) traitsOf(other *corev1.Node) []string {
 	return slices.DeleteFunc(traits, func(key string) bool { return slices.Contains(amounts, key) })
 }
 
-// excluding adds a requirement that all nodes of the kind meet, and another node does not. It uses the first of the keys
-// that tells the nodes apart.
+// excluding returns term with an added requirement that all nodes of kind k meet, but the other node does not. It uses
+// the first label key that tells them apart, and returns term unchanged if no key does.
 func (k *nodeKind) excluding(other *corev1.Node, term gpulabels.Term, keys []string) gpulabels.Term {
 	for _, key := range keys {
 		narrower := term.With(key, corev1.NodeSelectorOpExists)
@@ -107,7 +108,7 @@ func (k *nodeKind) excluding(other *corev1.Node, term gpulabels.Term, keys []str
 			narrower = term.Without(key, value)
 		}
 		isLeftOut := func(node *corev1.Node) bool { return !narrower.Admits(node) }
-		// Of nodes that do not exist yet, it is not known which labels they have.
+		// Nodes that do not exist yet have unknown labels, so do not require a label to exist.
 		isGuess := len(k.nodes) == 0 && other.Labels[key] == ""
 		if !isGuess && !slices.ContainsFunc(k.nodes, isLeftOut) {
 			return narrower

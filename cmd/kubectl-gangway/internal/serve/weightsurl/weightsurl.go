@@ -1,7 +1,8 @@
-// Package weightsurl reads the URL of a user's own weights: a folder in a bucket, on a claim or in an image.
+// Package weightsurl parses the URL of a user's own weights: a directory in a bucket, on a PersistentVolumeClaim or in
+// an OCI image.
 //
-// People paste URLs with keys and signatures in them. So an error repeats a part of a URL only after that part is known to
-// have the form of a name.
+// Users may paste URLs that contain keys and signatures. An error therefore quotes part of a URL only after that part
+// is known to look like a name.
 package weightsurl
 
 import (
@@ -18,10 +19,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// Scheme says what holds the weights.
+// Scheme is the URL scheme, which identifies the kind of storage that holds the weights.
 type Scheme string
 
-// The schemes. The engines read the first three themselves.
+// These are the supported URL schemes. The engines read directly from the first three, which are object stores.
 const (
 	S3     Scheme = "s3"
 	Google Scheme = "gs"
@@ -30,28 +31,29 @@ const (
 	Image  Scheme = "oci"
 )
 
-// Forms lists the URLs for an error.
+// Forms lists the supported URL formats for use in error messages.
 const Forms = "s3://BUCKET/PATH, gs://BUCKET/PATH, az://CONTAINER/PATH, pvc://CLAIM/PATH or oci://IMAGE:TAG"
 
-// Source is where the weights are. It is zero for a model on the hub.
+// Source is the location of a user's own weights. It is zero for a model on the Hugging Face Hub.
 type Source struct {
 	Scheme Scheme
-	// Holder is the name of the bucket or of the claim, or the reference of the image.
+	// Holder is the name of the bucket or PersistentVolumeClaim, or the image reference.
 	Holder string
-	// Folder has no slash at either end. It is empty for the top of the Holder.
+	// Folder is the directory within Holder, without a leading or trailing slash. It is empty for the root.
 	Folder string
 }
 
-// IsOwn is false for a model on the hub.
+// IsOwn reports whether the weights are in the user's own storage instead of on the Hugging Face Hub.
 func (s Source) IsOwn() bool { return s.Scheme != "" }
 
-// IsBucket reports whether the engine streams the weights.
+// IsBucket reports whether the weights are in an object store, from which the engine streams them.
 func (s Source) IsBucket() bool { return s.Scheme == S3 || s.Scheme == Google || s.Scheme == Azure }
 
-// imageFolder separates an image from a folder in it, since the name of an image has single slashes.
+// imageFolder separates an image reference from a directory in the image. It is a double slash, because image names
+// contain single slashes.
 const imageFolder = "//"
 
-// String returns the URL.
+// String returns the source as a URL.
 func (s Source) String() string {
 	top := string(s.Scheme) + "://" + s.Holder
 	switch {
@@ -64,10 +66,12 @@ func (s Source) String() string {
 	}
 }
 
-// notInName matches what the name of a model cannot have. SGLang takes what follows a colon for an adapter.
+// notInName matches characters that are not allowed in a model name. That includes the colon, because SGLang treats the
+// text after it as an adapter name.
 var notInName = regexp.MustCompile(`[^-.\w@+]+`)
 
-// Name returns the last part of the path, as the name of a model. For an image, that is its name without the tag, so a new tag is the same model.
+// Name derives a model name from the last segment of the URL's path. For an image, it is the image name without the tag
+// or digest, so that a new tag is still the same model.
 func (s Source) Name() string {
 	if s.Scheme == Image {
 		name, _, _ := strings.Cut(path.Base(s.Holder), "@")
@@ -80,9 +84,10 @@ func (s Source) Name() string {
 const quotes = "\"'`‘’“”„«»"
 
 var (
-	// urlStart also matches a URL in quotes, or with a slash too few or too many, to say what is wrong with it.
+	// urlStart matches the scheme at the start of a URL. It also accepts leading quotes and the wrong number of
+	// slashes, so that Parse can report those mistakes.
 	urlStart = regexp.MustCompile(`^[` + quotes + `]*([a-zA-Z][-+.a-zA-Z0-9]{1,19}):(/+)`)
-	// userInfo matches USER@ and KEY:SECRET@ at the start. A secret can have slashes.
+	// userInfo matches a leading USER@ or KEY:SECRET@. A secret can contain slashes.
 	userInfo   = regexp.MustCompile(`^([^/]*|[^/:]*:.*)@`)
 	digest     = regexp.MustCompile(`@sha\d+:[0-9a-fA-F]*(/|$)`)
 	bucketName = regexp.MustCompile(`^[a-zA-Z0-9][-.\w]{0,254}$`)
@@ -91,7 +96,8 @@ var (
 	hubSchemes = []Scheme{"hf", "http", "https"}
 )
 
-// Parse returns the zero Source for a text that can only be a name or a page of the hub.
+// Parse parses and validates a weights URL. It returns the zero Source if text is not a URL or has the scheme hf, http
+// or https, because it can then only refer to a model on the Hugging Face Hub.
 func Parse(text string) (Source, error) {
 	text = strings.TrimSpace(text)
 	start := urlStart.FindStringSubmatch(text)
@@ -129,7 +135,7 @@ func checkCharacters(rest string) error {
 		return errors.New("the URL contains a username, a key or a query, which would be visible to everyone who can read the model: " +
 			"remove that part, store the key in a Secret, and specify the Secret with --secret")
 	case strings.Contains(rest, "$"):
-		// The kubelet would replace $(NAME) in the engine's arguments, also with a key from the Secret.
+		// The kubelet would expand $(NAME) in the engine's arguments, possibly to a key from the Secret.
 		return errors.New("the URL contains a $, which indicates a variable: replace the variable with its value")
 	case strings.ContainsAny(rest, `\*`) || !utf8.ValidString(rest) || strings.ContainsFunc(rest, func(r rune) bool { return !unicode.IsPrint(r) }):
 		return errors.New("the URL contains a backslash, a * or an invisible character: type it again, with / as the separator")
