@@ -7,44 +7,48 @@ import (
 )
 
 const (
-	// These limit the time over which the trend of a backlog is taken. A younger backlog adds no replicas.
+	// minTrend and maxTrend bound the period over which a backlog's trend is measured. A backlog that is younger than
+	// minTrend does not add replicas.
 	minTrend, maxTrend = 8 * time.Second, time.Minute
-	// rampOfReports is how long requests that come at once take to show in full, which must not look like growth.
+	// reportRampUp is how long it takes for requests that arrive all at once to appear fully in the load reports. That
+	// ramp-up must not be mistaken for a growing backlog.
 	rampOfReports = 2 * time.Second
-	// A growing backlog counts up to the offered load plus spareReplicas. The surplus works off the backlog,
-	// and is there if the load goes on rising while the replicas load.
+	// spareReplicas is how many replicas a growing backlog can add beyond those that the offered load needs. The spare
+	// replicas clear the backlog, and are available if the load keeps rising while the replicas load.
 	spareReplicas = 4
 )
 
-// backlog follows the requests from a surge until the serving replicas are enough for them. It is zero at other times.
+// backlog tracks a surge of requests from its beginning until the serving replicas can handle them. It is the zero
+// value while there is no surge.
 type backlog struct {
 	began time.Time
-	// settles is when its trend is known.
+	// settles is the time from which the backlog's trend counts as known.
 	settles time.Time
 	trend   trend
-	// hasPiledUp is false for requests that have come at once.
+	// hasPiledUp is true if the backlog has, or may have, accumulated over time. It is false if the requests arrived
+	// all at once.
 	hasPiledUp bool
 }
 
 func (b backlog) exists() bool { return len(b.trend) > 0 }
 
-// chance returns by how much a number of requests can rise although the load is steady. That of independent clients varies by
-// its square root, and the reports are rounded.
+// randomVariation returns how far a number of concurrent requests can rise while the load is steady. With independent
+// clients, the number varies by its square root, and the load reports are also rounded.
 func chance(requests int) int {
 	return min(max(int(3*math.Sqrt(float64(requests))), requests/5), requests/2)
 }
 
-// follow returns the backlog after one more Observation.
+// follow returns the backlog updated with the Observation o, where last is the previous Observation.
 func (b backlog) follow(p Policy, last, o Observation) backlog {
 	served, isNew := o.Serving*p.Target, !b.exists()
 	switch {
 	case o.Demand() <= served, isNew && o.Demand() <= served+chance(served):
 		return backlog{}
 	case !last.Complete && (isNew || o.Complete):
-		// These requests may have piled up unseen, and for a long time.
+		// The reports were incomplete, so these requests may have been piling up unobserved for a long time.
 		return backlog{began: o.Time.Add(-3 * maxTrend), settles: o.Time.Add(minTrend), trend: trend{o}, hasPiledUp: true}
 	case isNew && last.Time.IsZero():
-		return backlog{began: o.Time, trend: trend{o}} // See Fresh.
+		return backlog{began: o.Time, trend: trend{o}} // This is the first Observation after Fresh, so it counts immediately.
 	case isNew:
 		return backlog{began: o.Time, settles: o.Time.Add(rampOfReports + minTrend), trend: trend{o}}
 	}
@@ -55,8 +59,9 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 	return b
 }
 
-// trendLength is as long as possible, since reports change in steps. For a backlog that has piled up it is shorter, so that
-// the end of the growth shows soon.
+// trendLength returns the period over which the backlog's trend is measured. The period is as long as possible, because
+// the reported numbers change in steps. It is shorter for a backlog that has piled up, so that the end of the growth is
+// noticed quickly.
 func (b backlog) trendLength(now time.Time) time.Duration {
 	age := now.Sub(b.began)
 	length := age - rampOfReports
@@ -66,7 +71,8 @@ func (b backlog) trendLength(now time.Time) time.Duration {
 	return min(max(length, minTrend), maxTrend)
 }
 
-// counted returns the requests that may add replicas.
+// counted returns how many requests count toward a scale-up while the backlog exists. That depends on whether the
+// backlog is steady, growing or shrinking.
 func (b backlog) counted(p Policy, loadingTime time.Duration) int {
 	o := b.trend.newest()
 	remaining := max(0, o.Demand()-b.trend.fallIn(loadingTime))
@@ -77,10 +83,10 @@ func (b backlog) counted(p Policy, loadingTime time.Duration) int {
 	case !b.hasPiledUp, isStanding:
 		return remaining
 	case b.trend.isShrinking():
-		return 0 // The replicas take all that arrives, and more.
+		return 0 // The serving replicas finish requests faster than new requests arrive.
 	}
 	limit := int(b.trend.offeredLoad(p))
-	// While a model wakes, the lightest load piles up. That is no sign that it needs more replicas.
+	// During a cold start, even the lightest load piles up, which does not mean that the model needs more replicas.
 	if b.trend.oldest().Serving > 0 {
 		limit += spareReplicas * p.Target
 	}

@@ -6,31 +6,36 @@ import (
 )
 
 const (
-	// assumedLoadingTime applies until a replica has been seen to load. It is short for a large model, because too long a time
-	// would add no replicas, and so never be corrected.
+	// assumedLoadingTime is used until a replica's loading time has been measured. It is short for a large model on
+	// purpose: too long an estimate would prevent scale-ups, so it would never be corrected.
 	assumedLoadingTime = 2 * time.Minute
-	// maxLoadingTime keeps a replica that has crashed for hours from being taken for the usual case.
+	// maxLoadingTime caps the expected loading time, so that a replica that crashed for hours before it served is not
+	// treated as typical.
 	maxLoadingTime = 15 * time.Minute
 )
 
-// loading follows a scale-up, or a model that wakes, until the first of the new replicas serves.
+// loading tracks a scale-up or a cold start until the first new replica serves, in order to measure the loading time.
 type loading struct {
-	// measured is how long that took the last time, or 0.
+	// measured is the last measured loading time, or 0 if there is no measurement yet.
 	measured time.Duration
-	// began is zero at other times. from is the number of replicas that served then.
+	// began is when the tracked scale-up or cold start began, or zero if none is being tracked. from is the number of
+	// replicas that were serving at that time.
 	began time.Time
 	from  int
-	// mayCancel says that all new replicas were added for what could be a single burst.
+	// mayCancel is true if all new replicas were added for what could be a single burst, so that they may be removed as
+	// soon as the burst ends.
 	mayCancel bool
 }
 
-// follow returns the state after one more Observation. forBurst says why replicas were added, if any were.
+// follow returns the state updated with the Observation o. forBurst is true if any replicas added since the last
+// Observation were added for what could be a single burst.
 func (l loading) follow(last, o Observation, forBurst bool) loading {
 	idle := loading{measured: l.measured}
 	wereAdded := !last.Time.IsZero() && o.Replicas > last.Replicas
 	if l.began.IsZero() {
 		wakes := last.ScaledToZero && !o.ScaledToZero
-		// With replicas that load already, it would not be known which of them is the next to serve.
+		// If other replicas are already loading, the time cannot be measured, because it is unknown which replica will
+		// serve next.
 		canBeTimed := wakes || wereAdded && last.Serving >= last.Replicas
 		if !canBeTimed {
 			return idle
@@ -48,7 +53,7 @@ func (l loading) follow(last, o Observation, forBurst bool) loading {
 	return l
 }
 
-// expected returns how long a replica would load if it was added now.
+// expected returns how long a replica that is added now is expected to take to load.
 func (l loading) expected(now time.Time) time.Duration {
 	expected := cmp.Or(l.measured, assumedLoadingTime)
 	if !l.began.IsZero() {

@@ -2,50 +2,54 @@ package autoscale
 
 import "time"
 
-// Side is one of the two kinds of replicas of a model whose revisions know different names.
+// Side identifies the old or the new replicas of a model during a rollout whose revisions serve different model names.
 type Side int
 
 const (
-	// Earlier replicas have a revision that the rollout leaves.
+	// Earlier is the Side of the replicas that run a revision which the rollout replaces.
 	Earlier Side = iota
-	// Update replicas have the newest revision.
+	// Update is the Side of the replicas that run the newest revision.
 	Update
-	// Sides is their number.
+	// Sides is the number of Side values.
 	Sides
 )
 
-// Split says which replicas a model has while some of its names are known to only one Side. Then the sum of the requests does
-// not tell what a replica is good for. With forBoth as the requests that any replica can answer, n replicas take
+// Split describes how a model's replicas are divided between the old and new revisions while some model names are
+// served by only one Side. In that situation, the total number of requests does not show whether another replica would
+// help. If forBoth is the number of requests that any replica can serve, n replicas can handle this many requests:
 //
 //	useful(n) = min(all requests, min(forEarlier + forBoth, earlier(n) × Target) + min(forUpdate + forBoth, update(n) × Target))
 //
-// Three rules correct the number that the sum gives:
+// Three rules correct the replica count that the total calls for:
 //
-//  1. A model grows only to the smallest number that is as useful.
-//  2. It grows beyond that number for as long as each further replica is useful.
-//  3. It shrinks only as far as each Side keeps the replicas that its own requests need.
+//  1. A model scales up only to the smallest count that is equally useful.
+//  2. It scales up beyond that count for as long as each additional replica is useful.
+//  3. It scales down only as far as each Side keeps the replicas that its own requests need.
 //
-// Take a Target of 10, and 3 earlier replicas with the name "first" beside a canary with the name "second":
+// For example, take a Target of 10, and 3 earlier replicas that serve the name "first" next to a canary that serves the
+// name "second":
 //
-//   - Under a partition of 3, every added replica is a canary. With 70 requests for "first", the sum asks for 7 replicas. But
-//     useful(7) = useful(4) = 30, so 4 stay. With 40 requests for "second", the sum asks for 4, and rule 2 makes that 3 + 4.
-//   - Under a partition of 75%, 80 requests for "first" ask for 8 replicas, which are 6 + 2. Rule 1 makes that 6 + 1. With 90
-//     requests, 7 + 2 are more useful than fewer, so the model grows past the idle canary, and by rule 2 on to 9 + 2.
+//   - With a partition of 3, every added replica is a canary. With 70 requests for "first", the total calls for 7
+//     replicas. But useful(7) = useful(4) = 30, so the model stays at 4. With 40 requests for "second", the total calls
+//     for 4, and rule 2 raises that to 3 + 4.
+//   - With a partition of 75%, 80 requests for "first" call for 8 replicas, which would be 6 + 2. Rule 1 lowers that to
+//     6 + 1. With 90 requests, 7 + 2 replicas are more useful than fewer, so the model scales up despite the extra idle
+//     canary, and rule 2 continues to 9 + 2.
 type Split struct {
-	// Divide returns how many of some replicas each Side is sure to have. They are fractions if each replica has servers of both
-	// Sides. Divide is nil while all replicas know all names.
+	// Divide returns how many replicas each Side is guaranteed to have at a given total. The results are fractional if
+	// each replica contains servers of both Sides. Divide is nil while all replicas serve all model names.
 	Divide func(replicas int) [Sides]float64
-	// Step is the number of replicas that are added together.
+	// Step is the number of replicas that are added at a time.
 	Step int
 }
 
-// nameLoad has the requests that only one Side can answer, and all requests.
+// nameLoad holds the number of requests that only one Side can serve, for each Side, and the total number of requests.
 type nameLoad struct {
 	only [Sides]int
 	all  int
 }
 
-// capacity returns the requests that each Side takes at a number of replicas.
+// capacity returns how many concurrent requests each Side can handle if the model has the given number of replicas.
 func (p Policy) capacity(replicas int) (requests [Sides]int) {
 	const roundingError = 1e-6
 	sides := p.Split.Divide(replicas)
@@ -56,7 +60,7 @@ func (p Policy) capacity(replicas int) (requests [Sides]int) {
 	return requests
 }
 
-// useful applies the formula.
+// useful returns how many of the requests in l the given number of replicas can handle. See the formula on Split.
 func (p Policy) useful(replicas int, l nameLoad) (requests int) {
 	forBoth := max(0, l.all-l.only[Earlier]-l.only[Update])
 	for side, most := range p.capacity(replicas) {
@@ -65,7 +69,8 @@ func (p Policy) useful(replicas int, l nameLoad) (requests int) {
 	return min(l.all, requests)
 }
 
-// smallestAsUseful applies rule 1.
+// smallestAsUseful lowers the replica count to, but not below from, for as long as the smaller count handles equally
+// many requests. This is rule 1 of Split.
 func (p Policy) smallestAsUseful(from, to int, l nameLoad) int {
 	for to > from && p.useful(to-1, l) == p.useful(to, l) {
 		to--
@@ -73,7 +78,8 @@ func (p Policy) smallestAsUseful(from, to int, l nameLoad) int {
 	return to
 }
 
-// whileUseful applies rule 2. The result is above Max if that is what limits the model.
+// whileUseful raises the replica count for as long as each step lets the model handle more requests. This is rule 2 of
+// Split. The result exceeds Max if Max is what limits the model.
 func (p Policy) whileUseful(replicas int, l nameLoad) int {
 	for replicas <= p.Max && p.useful(replicas+p.Split.Step, l) > p.useful(replicas, l) {
 		replicas += p.Split.Step
@@ -81,7 +87,8 @@ func (p Policy) whileUseful(replicas int, l nameLoad) int {
 	return replicas
 }
 
-// keptFor applies rule 3: it returns the fewest replicas at which a Side takes as many of its requests as it does now.
+// keptFor returns the lowest replica count at which a Side can handle as many of its requests as it does at the given
+// count. This is rule 3 of Split.
 func (p Policy) keptFor(side Side, requests, replicas int) int {
 	taken := min(requests, p.capacity(replicas)[side])
 	for replicas > 0 && p.capacity(replicas - 1)[side] >= taken {
@@ -90,15 +97,15 @@ func (p Policy) keptFor(side Side, requests, replicas int) int {
 	return replicas
 }
 
-// followNames corrects a Decision by the rules of Split. Of all requests, counted may add replicas. Those for the names of a
-// Side keep their replicas for the time keep.
+// applySplit corrects a Decision with the three rules of Split. counted is the number of requests that count toward a
+// scale-up. keep is how long the requests that only one Side can serve keep that Side's replicas from being removed.
 func (m History) followNames(p Policy, d Decision, counted int, keep time.Duration) Decision {
 	o := m.last
 	lasting, present := nameLoad{all: counted}, nameLoad{o.OnlyFor, o.Demand()}
 	for side, h := range m.onlyFor {
 		lasting.only[side] = -h.lows.within(o.Time, chanceTime(o))
 	}
-	// The requests that cause a surge can be too young to be in lasting.
+	// The requests that cause a surge can be too recent to appear in lasting.
 	cause := lasting
 	if n := p.smallestAsUseful(max(o.Replicas, p.Min), d.Replicas, present); n < d.Replicas && o.OnlyFor != [Sides]int{} {
 		d.Replicas, d.AboveMax, cause = n, false, present

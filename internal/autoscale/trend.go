@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// assumedSeconds is the time that a request takes as long as no server has shown it.
+// assumedSeconds is the request duration that is assumed until the servers have provided a measurement.
 const assumedSeconds = 10.0
 
-// trend has the latest Observations of a backlog, the oldest first. It is never empty.
+// trend holds the latest Observations of a backlog, oldest first. The trend of an existing backlog is never empty.
 type trend []Observation
 
 func (t trend) oldest() Observation { return t[0] }
@@ -19,7 +19,7 @@ func (t trend) newest() Observation { return t[len(t)-1] }
 
 func (t trend) length() time.Duration { return t.newest().Time.Sub(t.oldest().Time) }
 
-// last drops the Observations that are not needed to cover a time.
+// last returns the shortest suffix of t that spans the duration d, or all of t if t spans less.
 func (t trend) last(d time.Duration) trend {
 	for len(t) > 1 && t[1:].length() >= d {
 		t = t[1:]
@@ -31,7 +31,7 @@ func byRequests(a, b Observation) int { return cmp.Compare(a.All(), b.All()) }
 
 func (t trend) highest() Observation { return slices.MaxFunc(t, byRequests) }
 
-// noise returns the largest change of the requests that is no growth.
+// noise returns the largest change in the number of requests that does not count as growth.
 func (t trend) noise(p Policy) int {
 	o := t.newest()
 	excess := max(0, o.All()-o.Serving*p.Target)
@@ -47,11 +47,13 @@ func (t trend) isShrinking() bool {
 	return float64(highest-t.newest().All()) > math.Sqrt(float64(highest))
 }
 
-// overflows reports whether more than a stray request is turned away.
+// overflows reports whether a significant number of requests is being turned away, meaning more than a tenth of the
+// open requests.
 func (t trend) overflows() bool { return t.newest().TurnedAway > t.newest().Open/10 }
 
-// isStanding reports whether a request arrives for each one that ends. A backlog also stops growing when its queue overflows,
-// and when new replicas begin to serve, but that says nothing about the clients.
+// isSteady reports whether a new request arrives for each request that ends. A backlog also stops growing when its
+// queue overflows or when new replicas begin to serve, but those cases do not count, because they say nothing about the
+// clients.
 func (t trend) isStanding(p Policy) bool {
 	o := t.newest()
 	hasSameServers := o.Serving > 0 && o.Serving == t.oldest().Serving
@@ -59,7 +61,8 @@ func (t trend) isStanding(p Policy) bool {
 	return hasSameServers && !t.overflows() && spread <= t.noise(p)
 }
 
-// fallIn returns by how much the requests will fall in a time, at the speed at which they have fallen from their highest.
+// fallIn returns how far the number of requests will fall within d, if it keeps falling at the rate seen since its
+// peak.
 func (t trend) fallIn(d time.Duration) int {
 	if !t.isShrinking() {
 		return 0
@@ -68,10 +71,11 @@ func (t trend) fallIn(d time.Duration) int {
 	return int(float64(from.All()-to.All()) * d.Seconds() / max(1, to.Time.Sub(from.Time).Seconds()))
 }
 
-// offeredLoad returns how many requests would be open if there had always been enough servers: those that run, those that are
-// turned away, and as many as the backlog gains in the time of one request (Little's law).
+// offeredLoad estimates how many requests would be open if there had always been enough servers. It adds the running
+// requests, the requests that are turned away, and the backlog's growth during the time that one request takes
+// (Little's law).
 func (t trend) offeredLoad(p Policy) float64 {
-	// Replicas that have just begun to serve are left out, since they may have got none of the backlog.
+	// Replicas that have just begun to serve are left out, because they may not have received any of the backlog.
 	served := t.oldest().Serving * p.Target
 	var running, turnedAway, finished float64
 	for _, o := range t {
@@ -83,7 +87,8 @@ func (t trend) offeredLoad(p Policy) float64 {
 	if seconds == 0 {
 		seconds = assumedSeconds
 		if finished > 0 && running > 0 {
-			// Few of the requests of a young backlog have finished, which would make them seem very long.
+			// Few requests of a new backlog have finished, which would make their duration seem very long, so the
+			// estimate is capped.
 			seconds = min(running/finished, max(assumedSeconds, 3*t.length().Seconds()))
 		}
 	}
@@ -91,8 +96,9 @@ func (t trend) offeredLoad(p Policy) float64 {
 	return (running+turnedAway)/float64(len(t)) + growth*seconds
 }
 
-// runningIn estimates the requests that the engines work on. Open requests can also wait in the engines: all of a backlog
-// without a queue in the Gateway, and calls to prefill even with one.
+// runningIn estimates how many requests the engines are actually processing, given that the serving replicas are meant
+// to handle served requests. Open requests can also be waiting inside the engines: the whole backlog does if the
+// Gateway has no queue, and prefill calls do even if it has a queue.
 func runningIn(o Observation, served int) int {
 	if o.Waiting > 0 {
 		return min(o.Open, 2*served)

@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// OtherNode returns a node on which the replacement of a Pod could run, or nil. That node is Ready, matches the Pod's selectors
-// and tolerations, and has enough healthy devices. HasRoomToMove checks whether they are free. If dra is nil, OtherNode assumes
-// that each node has the Pod's DRA devices.
+// OtherNode returns another node on which a replacement for the Pod could run, or nil. That node is Ready, matches the
+// Pod's selectors and tolerations, and has enough healthy devices. OtherNode does not check whether the devices are
+// free; HasRoomToMove does. If dra is nil, OtherNode assumes that every node has the Pod's DRA devices.
 func OtherNode(dra *DRA, pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.Node {
 	replacement := *pod
 	replacement.Spec.NodeName = ""

@@ -14,10 +14,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// Amounts are quantities of resources: thousandths of a CPU, and whole units of all others.
+// Amounts maps resources to their quantities. CPU is in millicores, and every other resource is in whole units.
 type Amounts map[corev1.ResourceName]int64
 
-// maxAmount is far above any real amount, and lets the requests of thousands of Pods be added without an overflow.
+// maxAmount caps every amount. It is far above any real amount, but low enough that the requests of thousands of Pods
+// can be summed without overflow.
 const maxAmount = 1 << 50
 
 func amountsOf(list corev1.ResourceList) Amounts {
@@ -46,7 +47,7 @@ func (a Amounts) add(other Amounts, times int) {
 	}
 }
 
-// holds returns how often requests fit into a.
+// countFits returns how many times the given requests fit into a.
 func (a Amounts) holds(requests Amounts) int {
 	times := int64(math.MaxInt32)
 	for name, request := range requests {
@@ -55,7 +56,8 @@ func (a Amounts) holds(requests Amounts) int {
 	return int(times)
 }
 
-// names returns the resources with the scarcest kinds first: GPUs, other devices, and then CPU, memory and the rest.
+// names returns the resource names in a, scarcest kinds first: GPUs, then other devices, then CPU and memory, then all
+// other resources.
 func (a Amounts) names() []corev1.ResourceName {
 	rank := func(name corev1.ResourceName) int {
 		switch {
@@ -71,7 +73,7 @@ func (a Amounts) names() []corev1.ResourceName {
 	return slices.SortedFunc(maps.Keys(a), func(x, y corev1.ResourceName) int { return cmp.Or(rank(x)-rank(y), cmp.Compare(x, y)) })
 }
 
-// GPUs returns the sum of all kinds of GPUs.
+// GPUs returns the total number of GPUs across all GPU resources.
 func (a Amounts) GPUs() (sum int64) {
 	for name, amount := range a {
 		if IsGPU(name) {
@@ -81,7 +83,7 @@ func (a Amounts) GPUs() (sum int64) {
 	return sum
 }
 
-// IsGPU reports whether a resource counts GPUs, or parts of them that one Pod gets.
+// IsGPU reports whether a resource name stands for GPUs, or for GPU partitions that are given to a single Pod.
 func IsGPU(name corev1.ResourceName) bool {
 	if class, isDRA := strings.CutPrefix(string(name), classPrefix); isDRA {
 		return dra.IsGPUClass(class)
@@ -92,7 +94,7 @@ func IsGPU(name corev1.ResourceName) bool {
 // isDevice reports whether a resource is an extended resource, or stands for DRA devices.
 func isDevice(name corev1.ResourceName) bool { return strings.Contains(string(name), "/") }
 
-// Format returns an amount of a resource as a manifest would have it, such as 8, 500m or 64Gi.
+// Format formats an amount of a resource as it would appear in a manifest, such as 8, 500m or 64Gi.
 func Format(name corev1.ResourceName, amount int64) string {
 	const mebibyte, gibibyte = 1 << 20, 1 << 30
 	isBytes := name == corev1.ResourceMemory || name == corev1.ResourceEphemeralStorage || strings.HasPrefix(string(name), corev1.ResourceHugePagesPrefix)

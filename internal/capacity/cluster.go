@@ -1,9 +1,10 @@
-// Package capacity estimates whether a set of Pods has room on the nodes of a cluster, in their ResourceQuotas and in
-// their Volcano queues. If not, it says what is lacking, and who holds it.
+// Package capacity estimates whether a set of Pods fits on a cluster's nodes, within their ResourceQuotas and within
+// their Volcano queues. If the Pods do not fit, it explains which resource is lacking and which workloads are using it.
 //
-// It counts the requests of every resource, DRA devices, node selectors, required node affinity, taints, and nodes that are cordoned
-// or not Ready. It is no scheduler, and errs in one direction only: whatever it leaves out can take room away, but adds
-// none. So "does not fit" is reliable, and "fits" holds unless something in Estimate.NotCounted stands in the way.
+// The estimate considers the requests for every resource, DRA devices, node selectors, required node affinity, taints,
+// and nodes that are cordoned or not Ready. It is not a scheduler, and it errs in only one direction: the constraints
+// that it ignores can reduce the capacity, but never add to it. So "does not fit" is reliable, and "fits" is correct
+// unless a constraint in Estimate.NotCounted prevents scheduling.
 package capacity
 
 import (
@@ -16,34 +17,40 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// Cluster is the nodes, with the Pods that run on them.
+// Cluster is a snapshot of a cluster's nodes, the Pods that run on them, and its quotas, queues and DRA devices.
 type Cluster struct {
 	Nodes  []Node
 	Limits Limits
 	DRA    *DRA `json:"-"`
-	// IsPartial is set if the nodes can have further Pods, which the reader may not see. Less may be free than is known.
+	// IsPartial is true if the nodes may run other Pods that the caller is not permitted to list. Less capacity may
+	// then be free than the Cluster shows.
 	IsPartial bool
-	// fromClaims are the extended resources that some Pod gets from a DRA driver, whose devices no node lists.
+	// fromClaims contains the extended resources that at least one Pod gets from a DRA driver. Nodes do not list the
+	// devices of such a driver in their status.
 	fromClaims map[corev1.ResourceName]bool
 
-	// released are the holders of DRA devices that Without has removed.
+	// released contains the Pods and placeholders whose DRA devices Without has freed.
 	released sets.Set[*corev1.Pod]
-	// promised are the free DRA devices of each node that waiting Pods are assumed to take.
+	// assumed lists, for each node, the free DRA devices that pending Pods are assumed to take.
 	promised map[string][]*dra.Device
-	// Only the copy that ask returns has pools. hasUnreadClaims means that their devices may have unknown holders.
+	// pools holds the DRA devices that the Pods of a query can get, by resource. It is set only in the copy that
+	// newQuery returns. hasUnreadClaims is true if those devices may be allocated to ResourceClaims that could not be
+	// read.
 	pools           map[corev1.ResourceName]pool
 	hasUnreadClaims bool
 }
 
-// Node is a node with the Pods that hold its resources. A terminating Pod still holds them.
+// Node is a node together with the Pods that occupy its resources, including terminating Pods.
 type Node struct {
 	*corev1.Node
 	Pods []*corev1.Pod
-	// Allocatable is what the node offers, and Free is what its Pods leave. An amount that is overcommitted is negative.
+	// Allocatable is what the node offers, and Free is what remains after its Pods' requests. Free is negative for an
+	// overcommitted resource.
 	Allocatable, Free Amounts
 }
 
-// New returns a cluster. It ignores Pods that have finished or have no node, and keeps pointers into both slices.
+// New builds a Cluster from nodes and Pods. It ignores Pods that have finished or are not scheduled, and keeps pointers
+// into both slices.
 func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
 	c := &Cluster{Nodes: make([]Node, len(nodes)), fromClaims: map[corev1.ResourceName]bool{}}
 	byName := make(map[string]*Node, len(nodes))
@@ -65,7 +72,8 @@ func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
 	return c
 }
 
-// NewNode returns a node with the Pods that are assigned to it. It ignores Pods that have finished, and keeps pointers into the slice.
+// NewNode builds a Node from a node and the Pods that are assigned to it. It ignores Pods that have finished, and keeps
+// pointers into pods.
 func NewNode(node *corev1.Node, pods []corev1.Pod) Node {
 	allocatable := amountsOf(node.Status.Allocatable)
 	n := Node{Node: node, Allocatable: allocatable, Free: maps.Clone(allocatable)}
@@ -82,7 +90,7 @@ func (n *Node) add(pod *corev1.Pod) {
 	}
 }
 
-// IsHolding reports whether a Pod holds resources of a node.
+// IsHolding reports whether a Pod occupies resources on a node, which means that it is scheduled and has not finished.
 func IsHolding(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" && !isFinished(pod) }
 
 func isFinished(pod *corev1.Pod) bool {
@@ -91,7 +99,7 @@ func isFinished(pod *corev1.Pod) bool {
 
 func isTerminating(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil }
 
-// Without returns the cluster as it would be if some Pods had gone.
+// Without returns a copy of the cluster as it would be if the Pods for which gone returns true were deleted.
 func (c *Cluster) Without(gone func(*corev1.Pod) bool) *Cluster {
 	after := new(*c)
 	after.Nodes, after.Limits = slices.Clone(c.Nodes), c.Limits.Without(gone)
@@ -114,17 +122,18 @@ func (c *Cluster) Without(gone func(*corev1.Pod) bool) *Cluster {
 	return after
 }
 
-// OnNodes returns the cluster with only some of its nodes, and without its limits.
+// OnNodes returns a copy of the cluster that has only the nodes for which keep returns true, and no quotas or queues.
 func (c *Cluster) OnNodes(keep func(name string) bool) *Cluster {
 	part := new(*c)
 	part.Nodes, part.Limits = slices.DeleteFunc(slices.Clone(c.Nodes), func(n Node) bool { return !keep(n.Name) }), Limits{}
 	return part
 }
 
-// isPartial reports whether less may be free than is known.
+// isPartial reports whether some Pods or ResourceClaims could not be read, so that less capacity may be free than c
+// shows.
 func (c *Cluster) isPartial() bool { return c.IsPartial || c.hasUnreadClaims }
 
-// IsUsable reports whether a node takes new Pods: it is Ready, and not cordoned.
+// IsUsable reports whether the node accepts new Pods, which means that it is Ready and not cordoned.
 func (n *Node) IsUsable() bool { return !n.Spec.Unschedulable && n.isReady() }
 
 func (n *Node) isReady() bool {

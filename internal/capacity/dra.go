@@ -18,31 +18,36 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// This file determines who holds the devices of Dynamic Resource Allocation. dra_requests.go determines which devices a Pod can
-// get, and dra_pools.go expresses both as Amounts, so that the rest of the package counts DRA devices like device plugin
-// resources.
+// This file determines which Pods hold the devices of Dynamic Resource Allocation (DRA). dra_requests.go and
+// dra_offers.go determine which devices a Pod can get, and dra_pools.go expresses both as Amounts, so that the rest of
+// the package counts DRA devices like device plugin resources.
 
-// classPrefix begins the names of the resources that stand for DRA devices, such as deviceclass/gpu.nvidia.com.
+// classPrefix is the prefix of the resource names under which this package counts DRA devices, such as
+// deviceclass/gpu.nvidia.com.
 const classPrefix = "deviceclass/"
 
-// ResourceOf returns the name under which a device is counted. As with the device plugin, each MIG profile is a resource of its own.
+// ResourceOf returns the resource name under which a DRA device is counted. As with the device plugin, each MIG profile
+// is a separate resource.
 func ResourceOf(d *dra.Device) corev1.ResourceName {
 	return corev1.ResourceName(strings.TrimSuffix(classPrefix+d.UsualClass()+":"+d.Profile(), ":"))
 }
 
-// DRAObjects are the objects of Dynamic Resource Allocation.
+// DRAObjects holds the Dynamic Resource Allocation objects that were read from a cluster, and records which objects
+// could not be read.
 type DRAObjects struct {
 	Catalog   *dra.Catalog
 	Claims    []resourcev1.ResourceClaim
 	Templates []resourcev1.ResourceClaimTemplate
 
-	// IsUnused means that the cluster has no devices and no Pod has a claim, so nothing else was read.
+	// IsUnused is true if the cluster has no DRA devices and no Pod has a ResourceClaim. The other DRA objects are not
+	// read in that case.
 	IsUnused                                  bool
 	UnreadClaims, UnreadTemplates, UnreadPods Unread
 	Now                                       time.Time
 }
 
-// DRA relates a cluster's devices to its Pods. It is nil for a cluster that does not serve the API, and its exported methods accept that.
+// DRA relates a cluster's DRA devices to the Pods that use them. It is nil for a cluster that does not serve the DRA
+// API, and its exported methods accept a nil receiver.
 type DRA struct {
 	DRAObjects
 	claims    map[types.NamespacedName]*resourcev1.ResourceClaim
@@ -50,13 +55,15 @@ type DRA struct {
 	pods      map[types.NamespacedName]*corev1.Pod
 	offers    *offers
 
-	// A holder is a Pod that a claim is reserved for, or the placeholder of a claim.
+	// held maps each holder to its allocated devices. A holder is a Pod that a ResourceClaim is reserved for, or a
+	// placeholder Pod that represents the claim.
 	held      map[*corev1.Pod][]*dra.Device
 	holdersOn map[string][]*corev1.Pod
 	holdersOf map[*resourcev1.ResourceClaim][]*corev1.Pod
 }
 
-// NewDRA keeps pointers into the objects and into pods, which must be the same slice that New and NewLimits receive.
+// NewDRA indexes the DRA objects and determines which Pods hold which devices. It keeps pointers into the objects and
+// into pods, which must be the same slice that New and NewLimits receive.
 func NewDRA(objects DRAObjects, pods []corev1.Pod) *DRA {
 	d := &DRA{
 		DRAObjects: objects, offers: &offers{catalog: objects.Catalog, byKey: map[string]*offer{}},
@@ -66,7 +73,8 @@ func NewDRA(objects DRAObjects, pods []corev1.Pod) *DRA {
 	}
 	d.add(objects.Templates, objects.Claims)
 	for i := range pods {
-		// A Pod receives the claim for an extended resource before its status says so.
+		// Unscheduled Pods are included, because a Pod receives the ResourceClaim for an extended resource before its
+		// status shows the claim.
 		if pod := &pods[i]; len(objects.Claims) > 0 && !isFinished(pod) && (podstate.UsesClaims(pod) || pod.Spec.NodeName == "") {
 			d.pods[nameOf(pod)] = pod
 		}
@@ -92,7 +100,7 @@ func (d *DRA) add(templates []resourcev1.ResourceClaimTemplate, claims []resourc
 	}
 }
 
-// WithTemplates returns the view as it would be after some ResourceClaimTemplates are created.
+// WithTemplates returns the view as it would be after the given ResourceClaimTemplates are created.
 func (v View) WithTemplates(templates ...resourcev1.ResourceClaimTemplate) View {
 	return v.WithClaims(templates, nil)
 }
@@ -134,8 +142,8 @@ func (d *DRA) addHolders(claim *resourcev1.ResourceClaim) {
 	if needsPlaceholder || len(holders) == 0 {
 		holder := placeholder(claim)
 		if isReleased {
-			// Kubernetes frees the devices a moment after the last Pod has gone. Marking the holder as terminating keeps a second model from
-			// being swapped out in the meantime.
+			// Kubernetes frees the devices shortly after the claim's last Pod is deleted. Marking the holder as
+			// terminating keeps a second model from being swapped out in the meantime.
 			holder.DeletionTimestamp = cmp.Or(claim.DeletionTimestamp, &metav1.Time{Time: d.Now})
 		}
 		holders = append(holders, holder)
@@ -151,7 +159,8 @@ func (d *DRA) addHolders(claim *resourcev1.ResourceClaim) {
 	}
 }
 
-// pod returns nil if the Pod is gone, has finished, or was replaced by another with the same name.
+// pod returns the Pod with the given name and UID. It returns nil if that Pod was deleted, has finished, or was
+// replaced by another Pod with the same name.
 func (d *DRA) pod(namespace, name string, uid types.UID) *corev1.Pod {
 	if pod := d.pods[types.NamespacedName{Namespace: namespace, Name: name}]; pod != nil && pod.UID == uid {
 		return pod
@@ -159,10 +168,11 @@ func (d *DRA) pod(namespace, name string, uid types.UID) *corev1.Pod {
 	return nil
 }
 
-// kindClaim is the owner kind of a placeholder.
+// kindClaim is the kind in the owner reference of a placeholder Pod, which represents a ResourceClaim.
 const kindClaim = "resourceclaim"
 
-// placeholder represents a claim wherever the package expects a Pod that holds something. It cannot be preempted.
+// placeholder returns a fake Pod that represents a ResourceClaim wherever this package expects a Pod that holds
+// resources. It has the highest priority, so it cannot be preempted.
 func placeholder(claim *resourcev1.ResourceClaim) *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
@@ -172,12 +182,14 @@ func placeholder(claim *resourcev1.ResourceClaim) *corev1.Pod {
 	}
 }
 
-// IsPlaceholder reports whether a holder represents a claim that has no known Pod.
+// IsPlaceholder reports whether a device holder is a fake Pod that represents a ResourceClaim whose user is not a known
+// Pod.
 func IsPlaceholder(holder *corev1.Pod) bool {
 	return len(holder.OwnerReferences) == 1 && holder.OwnerReferences[0].Kind == kindClaim
 }
 
-// allocated returns the devices that a claim holds exclusively. A device that no readable slice lists is assumed to be on the given node.
+// allocated returns the devices that a ResourceClaim holds exclusively. A device that is not listed in any readable
+// ResourceSlice is assumed to be on the given node.
 func (d *DRA) allocated(claim *resourcev1.ResourceClaim, node string) (all []*dra.Device) {
 	for _, result := range claim.Status.Allocation.Devices.Results {
 		if ptr.Deref(result.AdminAccess, false) {
@@ -202,13 +214,14 @@ func (d *DRA) heldOn(holder *corev1.Pod, node string) []*dra.Device {
 	return slices.DeleteFunc(slices.Clone(d.held[holder]), func(device *dra.Device) bool { return device.Node != node })
 }
 
-// Holding is the devices that a holder has on one node. Holders that share a claim have the same devices.
+// Holding lists the DRA devices that a Pod, or the placeholder of a ResourceClaim, holds on one node. Holders that
+// share a claim have the same devices.
 type Holding struct {
 	Holder  *corev1.Pod
 	Devices []*dra.Device
 }
 
-// Holdings returns who holds the devices of a node.
+// Holdings returns the holders of a node's DRA devices, each with the devices that it holds there.
 func (d *DRA) Holdings(node string) (all []Holding) {
 	if d == nil {
 		return nil
@@ -226,10 +239,11 @@ func (d *DRA) Provides(pod *corev1.Pod, resource corev1.ResourceName) bool {
 		slices.ContainsFunc(status.RequestMappings, func(m corev1.ContainerExtendedResourceRequest) bool { return m.ResourceName == string(resource) })
 }
 
-// HasUnreadClaims reports whether claims that the reader may not list could hold devices.
+// HasUnreadClaims reports whether devices could be allocated to ResourceClaims that the caller is not permitted to
+// list.
 func (d *DRA) HasUnreadClaims() bool { return d != nil && d.UnreadClaims.Any }
 
-// Devices returns the catalog, which can be nil.
+// Devices returns the catalog of the cluster's DRA devices and DeviceClasses, which can be nil.
 func (d *DRA) Devices() *dra.Catalog {
 	if d == nil {
 		return nil

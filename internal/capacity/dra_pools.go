@@ -14,24 +14,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Selectors decide how many devices a node has for a Pod, so a node has no fixed amount of them. Instead, each question (whether a
-// set of Pods fits) is evaluated on a copy of the cluster whose nodes offer only the devices that those Pods can get. For example,
-// if the Pods select H100s, a node with eight H100s offers 8 deviceclass/gpu.nvidia.com, and a node with L4s offers none.
+// The number of DRA devices that a node has for a Pod depends on the Pod's selectors, so it is not a fixed amount.
+// Instead, each fitQuery (whether a set of Pods fits) is evaluated on a copy of the cluster whose nodes offer only the
+// devices that those Pods can get. For example, if the Pods select H100s, a node with eight H100s offers 8
+// deviceclass/gpu.nvidia.com, and a node with L4s offers none.
 
-// pool has the devices that count as one resource in a question, by node.
+// pool lists, by node name, the DRA devices that a fitQuery counts as one resource.
 type pool map[string][]*dra.Device
 
-// unobtainable is a resource that no node offers. A Pod requests it if its claims have a problem.
+// unobtainable is a resource that no node offers. It is added to the requests of a Pod whose ResourceClaims cannot be
+// satisfied, so that the Pod never fits.
 const unobtainable corev1.ResourceName = classPrefix
 
-// podDevices is what one Pod of a question needs from DRA.
+// podDevices describes the DRA devices that one Pod in a fitQuery needs.
 type podDevices struct {
 	deviceNeeds
-	// extended are the extended resources that come from DRA on nodes without a device plugin for them.
+	// extended lists the Pod's requests for extended resources that DRA provides on nodes without a device plugin for
+	// them.
 	extended []deviceRequest
-	// pinnedTo is the node of a claim that is already allocated.
+	// pinnedTo is the node on which one of the Pod's ResourceClaims is already allocated, or empty if there is none.
 	pinnedTo string
-	// isPinnedForGood means that this claim is shared, so it stays on its node for as long as any Pod uses it.
+	// isPinnedForGood is true if the allocated ResourceClaim is shared, so that it stays on its node for as long as any
+	// Pod uses it.
 	isPinnedForGood bool
 }
 
@@ -39,7 +43,8 @@ func (p podDevices) equal(other podDevices) bool {
 	return p.pinnedTo == other.pinnedTo && slices.EqualFunc(p.counted, other.counted, func(a, b deviceRequest) bool { return slices.Equal(a.options, b.options) })
 }
 
-// devicesFor adds a Pod's devices to its requests. seen has the shared claims of the question's earlier Pods, which count only once.
+// devicesFor returns the DRA devices that a Pod needs, and adds them to requests. seen contains the shared
+// ResourceClaims of earlier Pods in the query, because a shared claim counts only once.
 func (c *Cluster) devicesFor(pod *corev1.Pod, requests Amounts, seen sets.Set[types.NamespacedName]) (p podDevices) {
 	if c.DRA == nil {
 		return p
@@ -76,8 +81,9 @@ func (c *Cluster) devicesFor(pod *corev1.Pod, requests Amounts, seen sets.Set[ty
 	return p
 }
 
-// allocationOf reports whether a Pod can use a claim's current devices. A running Pod's own claim does not count, because a question
-// about such a Pod is about its replacement, which gets a new claim.
+// allocationOf reports whether a Pod can use the devices that are already allocated to a ResourceClaim, and returns
+// their node. A running Pod's own claim does not count, because a query about a running Pod is about its replacement,
+// which gets a new claim.
 func (c *Cluster) allocationOf(claim podClaim) (node string, isAllocated bool) {
 	for _, holder := range c.DRA.holdersOf[claim.object] {
 		if !c.released.Has(holder) && (claim.isShared || holder.Spec.NodeName == "") {
@@ -90,7 +96,8 @@ func (c *Cluster) allocationOf(claim podClaim) (node string, isAllocated bool) {
 	return "", false
 }
 
-// candidatesOn returns the devices of a node that each request of a shape can get.
+// candidatesOn calls visit for each of the shape's DRA requests, with the node's devices that the request can get and
+// the number that it needs. It skips extended resources that a device plugin provides on this node.
 func (sh *podShape) candidatesOn(node *Node, visit func(r deviceRequest, candidates []*dra.Device, count int64)) {
 	for i, r := range slices.Concat(sh.devices.counted, sh.devices.extended) {
 		pluginAmount := node.Status.Allocatable[r.resource]
@@ -102,7 +109,8 @@ func (sh *podShape) candidatesOn(node *Node, visit func(r deviceRequest, candida
 	}
 }
 
-// withPools returns a copy of the cluster whose nodes offer the devices that some shapes can get, and completes the shapes.
+// withPools returns the cluster with nodes that offer, as countable resources, the DRA devices that the shapes can get.
+// It does not modify c, but sets surplus and isApproximate in the shapes.
 func (c *Cluster) withPools(shapes []podShape) *Cluster {
 	if !slices.ContainsFunc(shapes, func(sh podShape) bool { return len(sh.devices.counted)+len(sh.devices.extended) > 0 }) {
 		return c
@@ -137,7 +145,8 @@ func (c *Cluster) withPools(shapes []podShape) *Cluster {
 	return &counted
 }
 
-// addSurplus records what a shape needs on one node beyond its requests.
+// addSurplus records in sh.surplus which DRA devices a Pod needs on the node with the given index, beyond the Pod's
+// requests.
 func (c *Cluster) addSurplus(sh *podShape, index int) {
 	node, surplus := &c.Nodes[index], Amounts{}
 	sh.candidatesOn(node, func(r deviceRequest, candidates []*dra.Device, count int64) {
@@ -146,7 +155,8 @@ func (c *Cluster) addSurplus(sh *podShape, index int) {
 		case count > 0:
 			surplus[r.resource] += count - r.least()
 		case int64(len(pooled)) >= r.least():
-			// The node has enough devices of this resource, but they match the selectors of other requests.
+			// The node has enough devices of this resource, but they match the selectors of other requests, not of this
+			// request.
 			surplus[r.resource] = maxAmount
 			return
 		default:
@@ -174,7 +184,8 @@ func (c *Cluster) addSurplus(sh *podShape, index int) {
 	}
 }
 
-// heldOn returns the devices of a node that are not free after some holders are released.
+// heldOn returns the DRA devices that are still in use on a node if the holders in released are removed. It includes
+// the devices that pending Pods are assumed to take.
 func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*dra.Device {
 	held := c.promised[node]
 	for _, holder := range c.DRA.holdersOn[node] {
@@ -185,7 +196,7 @@ func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*dra.Dev
 	return held
 }
 
-// countDevices records how many devices of each pool are available on a node, excluding the held ones.
+// countDevices stores in into how many devices of each pool are available on a node while the held devices are in use.
 func (c *Cluster) countDevices(node string, held []*dra.Device, into Amounts) {
 	for name, p := range c.pools {
 		if len(p[node]) > 0 {
@@ -194,7 +205,8 @@ func (c *Cluster) countDevices(node string, held []*dra.Device, into Amounts) {
 	}
 }
 
-// release frees the devices of the holders that are gone. The cluster must own its slice of nodes.
+// release frees the DRA devices of the holders for which gone returns true. It modifies c.Nodes, so that slice must not
+// be shared with another Cluster.
 func (c *Cluster) release(gone func(*corev1.Pod) bool) {
 	if c.DRA == nil || len(c.DRA.held) == 0 {
 		return
@@ -213,7 +225,8 @@ func (c *Cluster) release(gone func(*corev1.Pod) bool) {
 	}
 }
 
-// keepDevicesHeld undoes release on a cluster that before.Without has returned, so that only ordinary resources are freed.
+// keepDevicesHeld marks DRA devices as in use again in c, which must be a result of before.Without. Only the removed
+// Pods' other resources stay free.
 func (c *Cluster) keepDevicesHeld(before *Cluster) {
 	if len(c.pools) == 0 {
 		return
@@ -226,7 +239,8 @@ func (c *Cluster) keepDevicesHeld(before *Cluster) {
 	}
 }
 
-// holdersOn adds who holds a resource on a node to amounts. It leaves out the Pods for which skip is true.
+// holdersOn adds to amounts how much of a resource each owner's Pods use on a node. It ignores the Pods for which skip
+// returns true.
 func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(*corev1.Pod) bool, amounts map[modelinfo.ID]int64) {
 	pooled := c.pools[resource][node.Name]
 	if len(pooled) == 0 {
@@ -242,14 +256,15 @@ func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(
 		}
 	}
 	for owner, all := range held {
-		// A partition also blocks the partitions that overlap it.
+		// A GPU partition also blocks the partitions that overlap it.
 		if blocked := node.Allocatable[resource] - c.DRA.Catalog.Available(pooled, all); blocked > 0 {
 			amounts[owner] += blocked
 		}
 	}
 }
 
-// promise reserves free devices on a node for one Pod of a shape. It prefers the devices in the pools of contested.
+// assumeDevices marks free DRA devices on a node as taken by one Pod of the shape. It prefers the devices in the pools
+// of contested, which are the devices that another query needs.
 func (c *Cluster) promise(sh *podShape, node *Node, contested *Cluster) {
 	sh.candidatesOn(node, func(_ deviceRequest, candidates []*dra.Device, count int64) {
 		var preferred []*dra.Device
@@ -264,7 +279,7 @@ func (c *Cluster) promise(sh *podShape, node *Node, contested *Cluster) {
 	})
 }
 
-// devicesNotCounted names what the estimate leaves out about the devices of a question.
+// devicesNotCounted describes the DRA constraints of the query's Pods that the estimate ignores.
 func (c *Cluster) devicesNotCounted(q fitQuery) []string {
 	names := sets.New[string]()
 	for _, sh := range q.shapes {

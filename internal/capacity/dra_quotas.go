@@ -10,15 +10,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// This file counts ResourceClaims as pkg/quota/v1/evaluator/core/resource_claims.go of Kubernetes does. A full quota does not reject
-// the Pod. It rejects the claim that Kubernetes then creates from the Pod's template, and the Pod stays Pending without a reason.
+// This file counts ResourceClaims against quotas in the same way as pkg/quota/v1/evaluator/core/resource_claims.go in
+// Kubernetes. An exhausted quota does not reject the Pod. It rejects the claim that Kubernetes then creates from the
+// Pod's template, and the Pod stays Pending without a reason.
 
 const keyOfAllClaims = "count/resourceclaims.resource.k8s.io"
 
-// claimMeasure returns what a claim takes of a quota.
+// claimMeasure returns how much of a quota's limit a ResourceClaim uses.
 type claimMeasure func(*resourcev1.ResourceClaimSpec) int64
 
-// parseClaimKey returns a nil measure if claims do not count against a key of a quota.
+// parseClaimKey returns the resource that a ResourceQuota key limits, and a function that measures a ResourceClaim's
+// usage of it. The function is nil if claims do not count against the key.
 func (d *DRA) parseClaimKey(quota *corev1.ResourceQuotaSpec, key corev1.ResourceName) (corev1.ResourceName, claimMeasure) {
 	if d == nil || len(quota.Scopes) > 0 || quota.ScopeSelector != nil {
 		return "", nil
@@ -29,7 +31,7 @@ func (d *DRA) parseClaimKey(quota *corev1.ResourceQuotaSpec, key corev1.Resource
 	class, isClassKey := strings.CutSuffix(string(key), corev1.ResourceClaimsPerClass)
 	resource := corev1.ResourceName(classPrefix + class)
 	if !isClassKey {
-		// A quota on an extended resource also counts the claims for the class that provides this resource.
+		// A quota on an extended resource also counts the claims for the DeviceClass that provides this resource.
 		name, isRequest := strings.CutPrefix(string(key), corev1.DefaultResourceRequestsPrefix)
 		provider := d.Catalog.ClassFor(corev1.ResourceName(name))
 		if !isRequest || provider == nil || provider.Spec.ExtendedResourceName == nil {
@@ -40,7 +42,8 @@ func (d *DRA) parseClaimKey(quota *corev1.ResourceQuotaSpec, key corev1.Resource
 	return resource, func(spec *resourcev1.ResourceClaimSpec) int64 { return quotaUsage(spec, class) }
 }
 
-// quotaUsage returns the most devices of a class that a claim could get.
+// quotaUsage returns the maximum number of devices of a DeviceClass that a ResourceClaim could get, which is what a
+// quota charges for the claim.
 func quotaUsage(spec *resourcev1.ResourceClaimSpec, class string) (sum int64) {
 	for i := range spec.Devices.Requests {
 		var most int64
@@ -57,7 +60,8 @@ func quotaUsage(spec *resourcev1.ResourceClaimSpec, class string) (sum int64) {
 	return sum
 }
 
-// takenByClaims returns what a Pod's own claims take. A shared claim counts whether or not the Pod exists.
+// takenByClaims returns how much of a quota the Pod's own ResourceClaims use. Shared claims are left out, because they
+// count against the quota whether or not the Pod exists.
 func (d *DRA) takenByClaims(pod *corev1.Pod, measure claimMeasure) (sum int64) {
 	for _, c := range d.claimsOf(pod) {
 		if !c.isShared && c.spec != nil {
@@ -67,8 +71,9 @@ func (d *DRA) takenByClaims(pod *corev1.Pod, measure claimMeasure) (sum int64) {
 	return sum
 }
 
-// withClaimUses adds the existing claims of a namespace to the uses of its Pods. countsPods means that these uses already include
-// the extended resources for which the scheduler has created claims.
+// withClaimUses returns podUses, the quota usage of a namespace's Pods, with the usage of its existing ResourceClaims
+// added. countsPods is true if podUses already includes the extended resources for which the scheduler has created
+// claims.
 func (d *DRA) withClaimUses(podUses []limitUse, namespace string, measure claimMeasure, countsPods bool) (uses []limitUse) {
 	byPod := map[*corev1.Pod]int64{}
 	for _, u := range podUses {
@@ -82,7 +87,7 @@ func (d *DRA) withClaimUses(podUses []limitUse, namespace string, measure claimM
 		owner := metav1.GetControllerOfNoCopy(claim)
 		if owner == nil || owner.Kind != "Pod" || d.UnreadPods.has(namespace) {
 			byPod[placeholder(claim)] = measure(&claim.Spec)
-		} else if pod := d.pod(namespace, owner.Name, owner.UID); pod != nil { // Otherwise, the claim is about to be deleted.
+		} else if pod := d.pod(namespace, owner.Name, owner.UID); pod != nil { // If the Pod is gone, the claim is about to be deleted.
 			byPod[pod] += measure(&claim.Spec)
 		}
 	}
@@ -95,8 +100,9 @@ func (d *DRA) withClaimUses(podUses []limitUse, namespace string, measure claimM
 	return uses
 }
 
-// BlocksClaims reports whether some existing Pods wait for something other than free devices: a missing template or class, or a quota
-// that rejects their claims. A scheduler does not consider a Pod until its claims exist, so it reports nothing about most such Pods.
+// BlocksClaims reports whether any of the existing Pods is waiting for something other than free devices, such as a
+// missing template or DeviceClass, or a quota that rejects its ResourceClaims. A scheduler does not consider a Pod
+// until its claims exist, so it reports nothing about most of these Pods.
 func (v View) BlocksClaims(pods []*corev1.Pod) bool {
 	if v.DRA.problemOf(pods) != nil {
 		return true

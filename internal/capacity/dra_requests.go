@@ -17,9 +17,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// claimProblem is a reason why a Pod cannot get its devices, however many are free.
+// claimProblem is a reason why a Pod cannot get its DRA devices, no matter how many are free.
 type claimProblem struct {
-	// lack completes the phrase "waiting for".
+	// lack completes the phrase "waiting for", and why is a sentence that explains the problem.
 	lack, why string
 	ways      []string
 	// lacksGPUDriver is true if the first suggested fix is to install a DRA driver for GPUs. driver is the driver's name, if it is
@@ -28,8 +28,8 @@ type claimProblem struct {
 	driver         string
 }
 
-// withoutDriver records that the problem's first fix is to install the DRA driver for a class. It ignores classes that are not for
-// GPUs.
+// withoutDriver records that the problem's first fix is to install the DRA driver for a DeviceClass, and returns p. It
+// ignores classes that are not for GPUs.
 func (p *claimProblem) withoutDriver(class string) *claimProblem {
 	if dra.IsGPUClass(class) {
 		p.lacksGPUDriver, p.driver = true, driverOf(class)
@@ -43,23 +43,26 @@ func newProblem(lack, why string, ways ...string) *claimProblem {
 
 const installDriver = "install or restart the vendor's DRA driver on nodes that have the hardware"
 
-// offer is the devices that a class, some selectors and some tolerations allow.
+// offer is the set of DRA devices that a request can get, given its DeviceClass, selectors and tolerations.
 type offer struct {
 	resource corev1.ResourceName
 	byNode   map[string][]*dra.Device
-	// withTaints are the nodes with further matching devices, whose taints are not tolerated.
+	// withTaints contains the nodes that have matching devices whose taints the request does not tolerate.
 	withTaints sets.Set[string]
-	// products is empty unless the request has selectors of its own.
+	// products lists the product names of the matching devices. It is empty unless the request has selectors of its
+	// own.
 	products      []string
 	hasPartitions bool
-	// An offer without devices has either a problem, or a reason why the estimate leaves the request to the scheduler.
+	// An offer without devices sets one of these fields. problem is why the request cannot be satisfied, and uncounted
+	// is why the estimate leaves the request to the scheduler.
 	problem   *claimProblem
 	uncounted string
 	// selectorFailure is the error of a selector that fails on some devices and matches others.
 	selectorFailure error
 }
 
-// offers caches each offer, because many Pods make the same request and evaluating selectors is expensive.
+// offers caches the matching devices for each distinct DRA request, because many Pods make the same request and
+// evaluating selectors is expensive.
 type offers struct {
 	catalog *dra.Catalog
 	mutex   sync.Mutex
@@ -85,7 +88,7 @@ func newOffer(catalog *dra.Catalog, r *resourcev1.DeviceSubRequest) *offer {
 	case catalog.IsDenied:
 		o.uncounted = "DRA devices (you do not have permission to list ResourceSlices and DeviceClasses)"
 	case errors.Is(err, dra.ErrInvalidSelector):
-		// The API server has accepted the selector, so it uses a feature of a newer Kubernetes release.
+		// The API server accepted the selector, so it must use a feature of a newer Kubernetes release.
 		o.uncounted = "DRA devices with selectors that this release cannot compile"
 	case slices.ContainsFunc(matches, isShared):
 		o.uncounted = "DRA devices that several nodes or claims can share"
@@ -107,7 +110,8 @@ func newOffer(catalog *dra.Catalog, r *resourcev1.DeviceSubRequest) *offer {
 	return o
 }
 
-// commonResource returns the most specific name that covers all of some devices.
+// commonResource returns the most specific resource name that covers all the given devices. It falls back to the name
+// of the given DeviceClass.
 func commonResource(all []*dra.Device, class string) corev1.ResourceName {
 	if resources := distinct(all, ResourceOf); len(resources) == 1 {
 		return resources[0]
@@ -118,7 +122,7 @@ func commonResource(all []*dra.Device, class string) corev1.ResourceName {
 	return corev1.ResourceName(classPrefix + class)
 }
 
-// distinct returns the sorted values of a property, except the empty one.
+// distinct returns the distinct, non-empty values that property returns for the devices, in sorted order.
 func distinct[T ~string](all []*dra.Device, property func(*dra.Device) T) []T {
 	values := sets.New[T]()
 	for _, d := range all {
@@ -159,19 +163,21 @@ func explainNoDevices(catalog *dra.Catalog, r *resourcev1.DeviceSubRequest, matc
 
 func listed(names []string) string { return words.Join(words.Limit(names, maxListed+1, "%d more")) }
 
-// deviceRequest is a request of a claim. It has several options if it uses firstAvailable.
+// deviceRequest is one device request in a ResourceClaim. It has several options if it uses firstAvailable.
 type deviceRequest struct {
 	resource corev1.ResourceName
 	options  []option
 }
 
-// option is an offer and a number of its devices. The number is 0 for all of them on the Pod's node.
+// option is one alternative of a device request: the matching devices, and how many of them are requested. A count of 0
+// requests all matching devices on the Pod's node.
 type option struct {
 	*offer
 	count int64
 }
 
-// on returns the devices of a node that the request can get, and how many it needs at least. The count is 0 if the node has too few.
+// on returns the devices on a node that the request can get, and the smallest number of them that satisfies the
+// request. The count is 0 if the node has too few devices.
 func (r deviceRequest) on(node string) (candidates []*dra.Device, count int64) {
 	for _, o := range r.options {
 		offered := int64(len(o.byNode[node]))
@@ -184,7 +190,7 @@ func (r deviceRequest) on(node string) (candidates []*dra.Device, count int64) {
 	return candidates, count
 }
 
-// least returns how many devices the request needs on the most favorable node.
+// least returns how many devices the request needs on the node where it needs the fewest.
 func (r deviceRequest) least() (count int64) {
 	for _, o := range r.options {
 		needed := o.count
@@ -212,13 +218,15 @@ func union(a, b []*dra.Device) []*dra.Device {
 	return a
 }
 
-// podClaim is an entry of a Pod's resourceClaims.
+// podClaim is an entry in a Pod's spec.resourceClaims, with the objects that it refers to.
 type podClaim struct {
-	// spec is nil if the claim or its template was not found.
+	// spec is the ResourceClaim's spec, or nil if neither the claim nor its template was found.
 	spec *resourcev1.ResourceClaimSpec
-	// object is nil until Kubernetes has created the claim from its template.
+	// object is the ResourceClaim. It is nil if the claim does not exist, such as before Kubernetes has created it from
+	// its template.
 	object *resourcev1.ResourceClaim
-	// source is the name of the template or, for a shared claim, of the claim. A shared claim does not belong to one Pod.
+	// source is the name of the ResourceClaimTemplate or, for a shared claim, the name of the ResourceClaim. A shared
+	// claim is a claim that does not belong to a single Pod.
 	source   types.NamespacedName
 	isShared bool
 }
@@ -248,17 +256,20 @@ func (d *DRA) claimsOf(pod *corev1.Pod) (all []podClaim) {
 	return all
 }
 
-// deviceNeeds is what some claims ask for.
+// deviceNeeds lists the device requests of a set of ResourceClaims, and any problem that keeps them from being
+// satisfied.
 type deviceNeeds struct {
-	// counted are the requests that the estimate counts, and uncounted are those that it leaves to the scheduler.
+	// counted lists the requests that the estimate checks, and uncounted lists the requests that it leaves to the
+	// scheduler.
 	counted, uncounted []deviceRequest
 	problem            *claimProblem
 	notCounted         []string
 	selectorFailure    error
 }
 
-// needsOfPod is like needsOf for the claims of one Pod. A selector that fails on some devices stops the scheduler only if it reaches
-// one of them, which depends on the Pod's other constraints. The failure therefore counts as a problem once the scheduler reports an error.
+// needsOfPod returns the device requests of a Pod's claims. A selector that fails on some devices stops the scheduler
+// only if the scheduler reaches one of those devices, which depends on the Pod's other constraints. The failure
+// therefore counts as a problem only once the scheduler reports an error.
 func (d *DRA) needsOfPod(pod *corev1.Pod, claims []podClaim) deviceNeeds {
 	n := d.needsOf(claims)
 	isSchedulerError := func(c corev1.PodCondition) bool {
@@ -284,7 +295,7 @@ func (d *DRA) needsOf(claims []podClaim) (n deviceNeeds) {
 		switch {
 		case d.IsUnused:
 			n.problem = newProblem("a DRA driver", "the Pods have resourceClaims, but no node offers DRA devices", installDriver)
-			n.problem.lacksGPUDriver = true // The claims were not read, and most claims are for GPUs.
+			n.problem.lacksGPUDriver = true // The claims were not read, but most claims are for GPUs.
 		case c.spec == nil && unread.has(c.source.Namespace):
 			n.notCounted = append(n.notCounted, fmt.Sprintf("DRA devices (you do not have permission to list %ss)", kind))
 		case c.spec == nil:
@@ -317,7 +328,7 @@ func (n *deviceNeeds) add(offers *offers, request *resourcev1.DeviceRequest) {
 		r.options, uncounted = append(r.options, o), cmp.Or(uncounted, o.uncounted)
 	}
 	if len(r.options) == 0 {
-		return // A newer Kubernetes release has another kind of request.
+		return // This is a kind of request from a newer Kubernetes release.
 	}
 	first := r.options[0]
 	if possible := slices.DeleteFunc(slices.Clone(r.options), func(o option) bool { return o.problem != nil }); len(possible) > 0 {
@@ -335,7 +346,8 @@ func (n *deviceNeeds) add(offers *offers, request *resourcev1.DeviceRequest) {
 	}
 }
 
-// Requests is like the function Requests, but includes the devices of the Pod's claims.
+// Requests returns the resources that a Pod requests, like the package-level Requests, and adds the devices of the
+// Pod's ResourceClaims.
 func (d *DRA) Requests(pod *corev1.Pod) Amounts {
 	requests, needs := Requests(pod), d.needsOf(d.claimsOf(pod))
 	for _, r := range slices.Concat(needs.counted, needs.uncounted) {
@@ -355,7 +367,8 @@ func (d *DRA) Products(pod *corev1.Pod) []string {
 	return sets.List(products)
 }
 
-// problemOf returns why one of some Pods cannot get its devices, or nil.
+// problemOf returns the first reason why any of the Pods cannot get its DRA devices no matter how many are free, or
+// nil.
 func (d *DRA) problemOf(pods []*corev1.Pod) *claimProblem {
 	for _, pod := range pods {
 		unallocated := slices.DeleteFunc(d.claimsOf(pod), func(c podClaim) bool { return c.object != nil && c.object.Status.Allocation != nil })

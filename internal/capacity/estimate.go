@@ -13,33 +13,36 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// Verdict is whether Pods have room.
+// Verdict is the result of checking whether a set of Pods fits.
 type Verdict int
 
-// The verdicts.
+// These are the possible verdicts.
 const (
-	// Unknown means that the search was too long, that not all Pods of the cluster are known, or that the Pods fit only
-	// if the scheduler preempts others for them.
+	// Unknown means that the estimate cannot tell: the search took too many steps, some of the cluster's Pods are not
+	// known, or the Pods fit only if the scheduler preempts other Pods.
 	Unknown Verdict = iota
 	Fits
 	DoesNotFit
 )
 
-// Estimate says whether Pods have room together.
+// Estimate reports whether a set of Pods fits into the cluster all at once and, if it does not, why.
 type Estimate struct {
-	// Verdict is Fits only if the Pods fit into what is free now.
+	// Verdict is Fits only if the Pods fit into the capacity that is free now.
 	Verdict Verdict
-	// Shortages say why the Pods do not fit into what is free. There is one for each set of Pods that need the same nodes.
+	// Shortages explains why the Pods do not fit into the nodes' free capacity. It has one entry for each set of Pods
+	// that need the same nodes.
 	Shortages []Shortage
-	// Exceeded are the quotas and queues that have too little left.
+	// Exceeded lists the quotas and queues that have too little left for the Pods.
 	Exceeded []Excess
-	// NotCounted names what the scheduler also considers for these Pods, such as "affinity between Pods".
+	// NotCounted lists the constraints on these Pods that the scheduler considers and the estimate ignores, such as
+	// "inter-Pod affinity".
 	NotCounted []string
 
 	hasUnreadClaims bool
 }
 
-// Estimate says whether Pods, which are not on the cluster's nodes yet, have room together.
+// Estimate checks whether Pods that are not yet on the cluster's nodes would all fit at once, and explains any
+// shortage.
 func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
 	e := c.estimateNodes(pods)
 	e.Exceeded = c.Limits.Exceeded(pods)
@@ -70,7 +73,7 @@ func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 		if len(short) == 1 {
 			s.Remedies = c.remedies(q, s, OwnerOf(pods[0]))
 		} else {
-			// Each pool needs a remedy of its own, which must not count on the nodes of another pool.
+			// Each node pool needs its own remedy, which must not rely on the nodes of another pool.
 			s.Remedies = c.remedies(pool, s, OwnerOf(pods[0]))
 			s.Lift = nil
 		}
@@ -83,17 +86,18 @@ func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 	return e
 }
 
-// HasRoom reports whether the verdict is Fits. It costs less than Estimate, because it explains nothing.
+// HasRoom reports whether the Pods fit, that is, whether Estimate would return Fits. It is cheaper than Estimate,
+// because it does not explain the result.
 func (c *Cluster) HasRoom(pods []*corev1.Pod) bool {
 	return c.WithinLimits(pods) && c.verdictFor(pods) == Fits
 }
 
-// MayHaveRoom is HasRoom, but also true if the estimate cannot tell.
+// MayHaveRoom reports whether the Pods might fit. Unlike HasRoom, it also returns true if the estimate cannot tell.
 func (c *Cluster) MayHaveRoom(pods []*corev1.Pod) bool {
 	return c.WithinLimits(pods) && c.verdictFor(pods) != DoesNotFit
 }
 
-// WithinLimits reports whether the quotas and queues have room for the Pods, whatever the nodes have.
+// WithinLimits reports whether the Pods fit within their quotas and queues, regardless of the nodes' capacity.
 func (c *Cluster) WithinLimits(pods []*corev1.Pod) bool { return c.Limits.FirstExceeded(pods) == nil }
 
 func (c *Cluster) verdictFor(pods []*corev1.Pod) Verdict {
@@ -112,7 +116,8 @@ func (c *Cluster) verdict(q fitQuery) Verdict {
 	return verdict
 }
 
-// ask builds the question of whether some Pods fit. Evaluate it on the returned cluster, which also counts the Pods' DRA devices.
+// newQuery builds the fitQuery that checks whether the Pods fit. Evaluate the query against the returned cluster, which
+// also counts the DRA devices that the Pods can get.
 func (c *Cluster) ask(pods []*corev1.Pod) (*Cluster, fitQuery) {
 	var q fitQuery
 	sharedClaims := sets.New[types.NamespacedName]()
@@ -148,7 +153,8 @@ func asksForSameNodes(a, b *corev1.PodSpec) bool {
 		equality.Semantic.DeepEqual(a.Tolerations, b.Tolerations) && equality.Semantic.DeepEqual(nodeAffinity(a), nodeAffinity(b))
 }
 
-// on asks the question of a cluster with the same nodes.
+// on returns the query with the free capacity of c, which must have the same nodes as the cluster that the query was
+// built for.
 func (q fitQuery) on(c *Cluster) fitQuery {
 	q.free = make([]Amounts, len(c.Nodes))
 	for i := range c.Nodes {
@@ -157,7 +163,8 @@ func (q fitQuery) on(c *Cluster) fitQuery {
 	return q
 }
 
-// byPool splits the Pods into sets that may use the same nodes, and need the same kinds of GPUs.
+// byPool splits the query into one query for each set of Pods that may use the same nodes and need the same kinds of
+// GPUs.
 func (q fitQuery) byPool() []fitQuery {
 	gpuKinds := func(sh podShape) []corev1.ResourceName {
 		return slices.DeleteFunc(sh.requests.names(), func(name corev1.ResourceName) bool { return !IsGPU(name) })
@@ -176,8 +183,8 @@ func (q fitQuery) byPool() []fitQuery {
 	return pools
 }
 
-// mayPreempt reports whether the Pods could fit in place of Pods with a lower priority. Whether the scheduler preempts
-// those depends on its configuration.
+// mayPreempt reports whether the Pods might fit if lower-priority Pods were removed. Whether the scheduler actually
+// preempts those Pods depends on its configuration.
 func (c *Cluster) mayPreempt(q fitQuery, pods []*corev1.Pod) bool {
 	isLower := func(other *corev1.Pod) bool {
 		return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {

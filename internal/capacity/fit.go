@@ -10,10 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// Footprint is a set of existing Pods with their requests, which are expensive to compute.
+// Footprint is a set of existing Pods with their resource requests, which it caches because they are expensive to
+// compute.
 type Footprint struct {
 	pods []*corev1.Pod
-	// byNode is empty for Pods that are not scheduled.
+	// byNode holds the node and the requests of each Pod that occupies a node. Unscheduled Pods have no entry.
 	byNode []nodeRequests
 	// GPUs is the number of GPUs that the Pods hold.
 	GPUs int64
@@ -24,7 +25,8 @@ type nodeRequests struct {
 	requests Amounts
 }
 
-// Add adds a Pod. Quotas and queues recognize it by its pointer, so it must be one of the Pods that NewLimits received.
+// Add adds a Pod to the footprint. Quotas and queues identify the Pod by its pointer, so it must be one of the Pods
+// that NewLimits received.
 func (f *Footprint) Add(pod *corev1.Pod, dra *DRA) {
 	f.pods = append(f.pods, pod)
 	if IsHolding(pod) {
@@ -46,22 +48,27 @@ func (f *Footprint) Nodes() sets.Set[string] {
 	return nodes
 }
 
-// Fit tracks whether some Pods fit while other Pods are removed from the cluster and restored. It gives the same result as
-// Without followed by HasRoom, but a step costs only as much as the Pods that it changes. The Cluster is not modified.
+// Fit tracks whether a set of Pods fits while other Pods are removed from the cluster and restored. It gives the same
+// result as Without followed by HasRoom, but the cost of a step depends only on the Pods that it changes. The Cluster
+// is not modified.
 type Fit struct {
 	shapes    []podShape
 	isPartial bool
-	// cluster has the pools of DRA devices, and released are the holders that are currently removed.
+	// cluster provides the pools of DRA devices, and released contains the device holders that are currently removed.
 	cluster  *Cluster
 	released sets.Set[*corev1.Pod]
-	// resources are those that the Pods request. The Fit stores amounts as slices in this order, which is much faster than maps.
+	// resources lists the resources that the Pods request. The Fit stores amounts as slices in this order, which is
+	// much faster than maps.
 	resources []corev1.ResourceName
-	// requests contains the amounts that each shape requests. free contains the amounts that are free on each node.
+	// requests contains the amounts that a Pod of each shape requests. free contains the amounts that are free on each
+	// node.
 	requests, free [][]int64
 	indexOf        map[string]int
-	// slots is, for each shape, how many of its Pods the nodes could take if they took no others.
+	// slots holds, for each shape, how many of its Pods would fit on the nodes if the Pods of the other shapes were
+	// ignored.
 	slots []int
-	// verdict caches the last search. It is nil after a change to a node that could take one of the Pods.
+	// verdict caches the result of the last placement search. It is reset to nil after a change to a node that could
+	// run one of the Pods.
 	verdict *Verdict
 	limits  []trackedLimit
 }
@@ -106,10 +113,10 @@ func (f *Fit) toSlice(a Amounts) []int64 {
 	return amounts
 }
 
-// Remove frees what some Pods hold.
+// Remove frees the resources of the Pods in p, as if those Pods were deleted.
 func (f *Fit) Remove(p *Footprint) { f.release(p, 1) }
 
-// Restore undoes Remove.
+// Restore undoes Remove, so that the Pods in p occupy their resources again.
 func (f *Fit) Restore(p *Footprint) { f.release(p, -1) }
 
 func (f *Fit) release(p *Footprint, sign int) {
@@ -136,7 +143,8 @@ func (f *Fit) release(p *Footprint, sign int) {
 	}
 }
 
-// releaseDevices counts the nodes' DRA devices again. They cannot simply be added, because Pods can share them.
+// releaseDevices recounts the free DRA devices on the nodes where the Pods in p hold any, after those Pods are removed
+// (sign 1) or restored (sign -1). Devices cannot simply be added or subtracted, because Pods can share them.
 func (f *Fit) releaseDevices(p *Footprint, sign int) {
 	c := f.cluster
 	for _, pod := range p.pods {
@@ -169,7 +177,8 @@ func (f *Fit) countSlots(node, sign int) {
 	}
 }
 
-// slotsOn is shape.slotsOn for amounts that are stored as slices.
+// slotsOn returns how many Pods of a shape would fit on a node if the other shapes were ignored. It is podShape.slotsOn
+// for amounts that are stored as slices.
 func (f *Fit) slotsOn(node, shape int) int {
 	if f.shapes[shape].barriers[node].Kind != 0 {
 		return 0
@@ -187,7 +196,8 @@ func (f *Fit) slotsOn(node, shape int) int {
 	return int(slots)
 }
 
-// search looks for a placement of Pods with different shapes. It leaves out the nodes that cannot take any of them.
+// search looks for a placement of all Pods when they have different shapes. It skips the nodes that cannot run any of
+// the Pods.
 func (f *Fit) search() Verdict {
 	q := fitQuery{shapes: f.shapes, free: make([]Amounts, len(f.free))}
 	for node, free := range f.free {
@@ -217,7 +227,7 @@ func (f *Fit) Fits() bool {
 		}
 	}
 	if len(f.slots) <= 1 {
-		return true // Only Pods of different shapes compete for their slots.
+		return true // A search is needed only if different shapes compete for nodes.
 	}
 	if f.verdict == nil {
 		f.verdict = new(f.search())

@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// UnhealthyDevices returns a sentence for each sign of a failure in a running Pod's devices, or in devices of the same type on its
-// node. The kubelet, device plugins and DRA drivers each report failures differently. resources can be nil.
+// UnhealthyDevices returns a sentence for each sign of a failure in a running Pod's devices, or in devices of the same
+// type on its node. The kubelet, device plugins and DRA drivers each report failures differently. The resources
+// argument can be nil.
 func UnhealthyDevices(resources *DRA, node *corev1.Node, pod *corev1.Pod) (sentences []string) {
 	for i := range pod.Status.ContainerStatuses {
 		for _, allocated := range pod.Status.ContainerStatuses[i].AllocatedResourcesStatus {
@@ -24,7 +25,7 @@ func UnhealthyDevices(resources *DRA, node *corev1.Node, pod *corev1.Pod) (sente
 			}
 		}
 	}
-	// Without the feature gate ResourceHealthStatus, only the node and its ResourceSlices show such a device.
+	// Without the ResourceHealthStatus feature gate, only the node and its ResourceSlices reveal an unhealthy device.
 	for _, name := range Requests(pod).names() {
 		if units := unhealthyUnits(node, name); units > 0 && isDevice(name) && !dra.Replaces(resources.Devices(), node.Name, name) {
 			installed := node.Status.Capacity[name]
@@ -62,8 +63,8 @@ func (d *DRA) allocationsOf(pod *corev1.Pod) (results []resourcev1.DeviceRequest
 	return results
 }
 
-// faultsOfAllocation describes the failures of an allocated device and of the driver's other devices on the node. A DRA driver reports
-// a failed device by tainting it, or by withdrawing it from the ResourceSlice.
+// allocationFailures describes the failures of an allocated device and of the driver's other devices on the node. A DRA
+// driver reports a failed device by tainting it, or by withdrawing it from the ResourceSlice.
 func (d *DRA) faultsOfAllocation(result resourcev1.DeviceRequestAllocationResult, node, pod string) (sentences []string) {
 	if d.Catalog.Device(dra.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}) == nil {
 		sentences = append(sentences, fmt.Sprintf("the DRA driver %s no longer offers device %s of Pod %s", result.Driver, result.Device, pod))
@@ -76,8 +77,9 @@ func (d *DRA) faultsOfAllocation(result resourcev1.DeviceRequestAllocationResult
 	return sentences
 }
 
-// ContestedResource returns a device plugin's resource whose GPUs a DRA driver also manages on a node, or "". Such a GPU can be
-// given to two Pods. That remains possible after the device plugin has stopped, until the Pods that got GPUs from it have ended.
+// ContestedResource returns the name of a device plugin resource whose GPUs a DRA driver also manages on the node, or
+// "" if there is none. Such a GPU can be allocated to two Pods at once. That remains possible after the device plugin
+// has stopped, until the Pods that got GPUs from it have ended.
 func ContestedResource(resources *DRA, node *corev1.Node, pods []*corev1.Pod) corev1.ResourceName {
 	if len(resources.Devices().OnNode(node.Name)) == 0 {
 		return ""

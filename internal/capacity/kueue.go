@@ -11,9 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 )
 
-// The estimate does not predict Kueue's decisions. This file only recognizes the Pods that depend on one.
+// The estimate does not predict Kueue's admission decisions. This file only recognizes the Pods that depend on Kueue's
+// admission.
 
-// WithKueueLabels returns the labels of a Pod that a model will create, including those that select one of Kueue's quotas.
+// WithKueueLabels returns a copy of a future Pod's labels, with the model's Kueue labels for the queue and the priority
+// class added.
 func WithKueueLabels(labels map[string]string, model metav1.Object) map[string]string {
 	pod := metav1.ObjectMeta{Labels: maps.Clone(labels)}
 	for _, label := range []string{kueuepod.LabelQueue, kueuepod.LabelPriorityClass} {
@@ -24,12 +26,13 @@ func WithKueueLabels(labels map[string]string, model metav1.Object) map[string]s
 	return pod.Labels
 }
 
-// AwaitsKueue reports whether a Pod exists and Kueue has not admitted it.
+// AwaitsKueue reports whether a Pod still has Kueue's scheduling gate, which means that the Pod exists and Kueue has
+// not admitted it.
 func AwaitsKueue(pod *corev1.Pod) bool {
 	return slices.Contains(pod.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: kueuepod.Gate})
 }
 
-// needsKueue reports whether a Pod is waiting for Kueue, or will have to once it is created.
+// needsKueue reports whether a Pod is waiting for admission by Kueue, or will have to wait once it is created.
 func needsKueue(pod *corev1.Pod) bool {
 	return pod.Labels[kueuepod.LabelQueue] != "" && !usesVolcano(pod) && (!isCreated(pod) || AwaitsKueue(pod))
 }
@@ -53,10 +56,11 @@ func anyUsesKueue(pods []corev1.Pod) bool {
 	return false
 }
 
-// UsesKueue reports whether Kueue manages any Pod that the reader can see.
+// UsesKueue reports whether Kueue manages any of the Pods that the caller could list.
 func (l Limits) UsesKueue() bool { return l.usesKueue }
 
-// KueueCaveat names what the estimate leaves out for Pods that need Kueue's admission. It is empty for other Pods.
+// KueueCaveat describes what the estimate ignores if any of the Pods needs admission by Kueue. Otherwise, it returns
+// "".
 func (Limits) KueueCaveat(pods []*corev1.Pod) string {
 	if !slices.ContainsFunc(pods, needsKueue) {
 		return ""

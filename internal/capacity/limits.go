@@ -13,82 +13,90 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Rules are the objects that limit Pods even if the nodes have room.
+// Rules holds the objects, such as ResourceQuotas and Volcano queues, that can keep Pods from running even if the nodes
+// have capacity.
 type Rules struct {
 	Quotas []corev1.ResourceQuota
 	Queues []Queue
 	Gangs  []Gang
-	// DRA has the claims, which count against quotas too.
+	// DRA provides the ResourceClaims, which also count against quotas.
 	DRA *DRA
 
-	// LimitRanges, DefaultPriorityClass and QueueOfNamespace say what admission will add to a Pod that is not created yet.
+	// LimitRanges, DefaultPriorityClass and QueueOfNamespace provide the defaults that admission will add to a Pod that
+	// is not created yet.
 	LimitRanges          []corev1.LimitRange
 	DefaultPriorityClass string
 	QueueOfNamespace     map[string]string
 
-	// A reader may lack the permission for some kinds. The zero values say that everything was read.
+	// These fields record the kinds of objects that the caller was not permitted to read. The zero values mean that
+	// everything was read.
 	UnreadPods, UnreadQuotas, UnreadGangs Unread
 	HasUnreadQueues                       bool
 
 	Now time.Time
 }
 
-// Unread says in which namespaces the objects of a kind could not be read.
+// Unread records the namespaces in which the objects of one kind could not be read.
 type Unread struct {
 	Any bool
-	// Except is the one namespace that was read all the same, or is empty.
+	// Except is the only namespace that could be read even though Any is true. It is empty if no namespace could be
+	// read.
 	Except string
 }
 
 func (u Unread) has(namespace string) bool { return u.Any && (u.Except == "" || namespace != u.Except) }
 
-// Limits are the quotas and queues of a cluster, with what Pods take of them. The zero value limits nothing.
+// Limits holds a cluster's ResourceQuotas and Volcano queues, with the Pods' usage of them. The zero value does not
+// limit anything.
 type Limits struct {
 	rules *Rules
 	all   []limit
 	pods  []corev1.Pod
-	// gone are the Pods that Without has removed.
+	// gone contains the Pods that Without has removed, whose usage is not counted.
 	gone sets.Set[*corev1.Pod]
 
 	usesKueue bool
 }
 
-// The kinds of a Limit.
+// These are the values of Limit.Kind, for a ResourceQuota and for a Volcano queue.
 const (
 	KindQuota = "quota"
 	KindQueue = "queue"
 )
 
-// Limit is the most that a quota or a queue allows of one resource.
+// Limit is the maximum amount of one resource that a quota or a queue allows.
 type Limit struct {
-	// Namespace is empty for a queue.
+	// Kind, Namespace and Name identify the quota or queue. Namespace is empty for a queue.
 	Kind, Namespace, Name string
-	// Key is the name that the Resource has in the object, such as "limits.cpu" for "cpu".
+	// Key is the name under which the quota or queue lists the Resource, such as "limits.cpu" for "cpu".
 	Key, Resource corev1.ResourceName
 	Most          int64
 }
 
-// limit is a Limit with its way to count.
+// limit is a Limit with the functions that compute its usage.
 type limit struct {
 	Limit
-	// takes returns 0 for a Pod that the limit does not concern.
+	// takes returns how much of the limit a Pod uses, or 0 if the limit does not apply to the Pod.
 	takes func(*corev1.Pod) int64
-	// passesReservations reports whether a Pod can take room that is only reserved. It is nil for a quota.
+	// ignoresReservations reports whether a Pod can use queue capacity that is reserved for other gangs but not yet in
+	// use. It is nil for a quota.
 	passesReservations func(*corev1.Pod) bool
-	// uses is computed at its first call, because a question concerns few of the quotas of a large cluster.
+	// uses returns the current usage of the limit. The result is computed on the first call, because a query involves
+	// only a few of the quotas in a large cluster.
 	uses func() []limitUse
 }
 
-// limitUse is a part of a limit that is taken.
+// limitUse is an amount of a quota or queue that is in use or reserved.
 type limitUse struct {
-	// pod is nil if the Pods that take the amount are not known.
+	// pod is the Pod that uses the amount, or nil if the responsible Pods are not known.
 	pod    *corev1.Pod
 	amount int64
-	// isReserved says that a queue keeps the amount for a gang without nodes.
+	// isReserved is true if a queue reserves the amount for a gang's Pods that are not scheduled yet.
 	isReserved bool
 }
 
-// withUnknownPods adds what an object's status reports beyond the known uses.
+// withUnknownPods appends an entry without a Pod for the usage that a quota's or queue's status reports beyond the
+// known uses.
 func withUnknownPods(uses []limitUse, reported int64) []limitUse {
 	for _, u := range uses {
 		if !u.isReserved {
@@ -98,7 +106,8 @@ func withUnknownPods(uses []limitUse, reported int64) []limitUse {
 	return append(uses, limitUse{amount: max(0, reported)})
 }
 
-// NewLimits keeps pointers into pods.
+// NewLimits returns the limits that the quotas and queues in rules impose, with the usage of the given Pods. It keeps
+// pointers into pods.
 func NewLimits(rules Rules, pods []corev1.Pod) Limits {
 	l := Limits{rules: &rules, all: slices.Concat(rules.quotaLimits(pods), rules.queueLimits(pods)), usesKueue: anyUsesKueue(pods)}
 	if len(l.all) > 0 {
@@ -107,7 +116,7 @@ func NewLimits(rules Rules, pods []corev1.Pod) Limits {
 	return l
 }
 
-// with returns the limits with other templates and claims.
+// with returns the limits recomputed with the ResourceClaimTemplates and ResourceClaims of d.
 func (l Limits) with(d *DRA) Limits {
 	if len(l.all) == 0 {
 		return l
@@ -119,7 +128,7 @@ func (l Limits) with(d *DRA) Limits {
 	return changed
 }
 
-// Without returns the limits as they would be if some Pods had gone.
+// Without returns the limits as they would be if the Pods for which gone returns true were deleted.
 func (l Limits) Without(gone func(*corev1.Pod) bool) Limits {
 	l.gone = l.gone.Clone()
 	for i := range l.pods {
@@ -135,25 +144,26 @@ func (l Limits) HasQuota(namespace string) bool {
 	return slices.ContainsFunc(l.all, func(one limit) bool { return one.Kind == KindQuota && one.Namespace == namespace })
 }
 
-// Excess is a Limit that has too little left for some Pods.
+// Excess compares what is left of a Limit with what a set of Pods needs, to describe a quota or queue that the Pods
+// exceed.
 type Excess struct {
 	Limit
 	Used, Needed int64
-	// Holders are the known owners of what is Used.
+	// Holders lists the known owners of the Pods that account for Used.
 	Holders []Holder
 }
 
-// Left returns how much of the limit is not used.
+// Left returns the unused part of the limit, which is never negative.
 func (e Excess) Left() int64 { return max(0, e.Most-e.Used) }
 
-// IsOver reports whether more is needed than is left.
+// IsOver reports whether the Pods need more than is left of the limit.
 func (e Excess) IsOver() bool { return e.Needed > e.Left() }
 
 func (l limit) appliesTo(pods []*corev1.Pod) bool {
 	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return l.takes(pod) > 0 })
 }
 
-// Exceeded returns the limits that have no room for some Pods together, the quotas first.
+// Exceeded returns the limits that the Pods would exceed together, with the quotas before the queues.
 func (l Limits) Exceeded(pods []*corev1.Pod) (all []Excess) {
 	for _, one := range l.all {
 		e := one.count(pods, l.gone, nil)
@@ -169,7 +179,8 @@ func (l Limits) Exceeded(pods []*corev1.Pod) (all []Excess) {
 	return all
 }
 
-// FirstExceeded returns the first limit of Exceeded, or nil. It is cheaper, because it does not identify the holders.
+// FirstExceeded returns the first limit that the Pods would exceed together, or nil. It is cheaper than Exceeded,
+// because it does not identify the holders.
 func (l Limits) FirstExceeded(pods []*corev1.Pod) *Limit {
 	for i := range l.all {
 		if l.all[i].count(pods, l.gone, nil).IsOver() {
@@ -179,11 +190,12 @@ func (l Limits) FirstExceeded(pods []*corev1.Pod) *Limit {
 	return nil
 }
 
-// podContribution is an existing Pod's part of an Excess. alreadyHeld is what it has subtracted from Needed as one of the requested Pods.
+// podContribution is an existing Pod's contribution to an Excess. used is what the Pod adds to Used. alreadyHeld is
+// what it subtracts from Needed, because it is one of the Pods being checked and is already counted.
 type podContribution struct{ used, alreadyHeld int64 }
 
-// count returns what some Pods need of the limit beyond what they hold already, and what is used beside that need. If visit is
-// not nil, it receives each known Pod that is counted.
+// count returns how much of the limit the Pods need beyond what they already use, and how much is in use apart from
+// that need. The Pods in gone are ignored. If visit is not nil, it is called for each known Pod whose usage is counted.
 func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(*corev1.Pod, podContribution)) Excess {
 	e := Excess{Limit: l.Limit}
 	asked, heedsReservations := map[identity]int64{}, false
@@ -214,7 +226,8 @@ func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(
 	return e
 }
 
-// identity is the same for two copies of a Pod that exists. A Pod that is not created yet is only equal to itself.
+// identity is a map key for a Pod. Two copies of an existing Pod have the same identity. A Pod that is not created yet
+// is identified by its pointer.
 type identity struct {
 	name types.NamespacedName
 	pod  *corev1.Pod
@@ -233,7 +246,7 @@ func (l Limits) AreKnown() bool {
 	return !rules.UnreadQuotas.Any && !rules.HasUnreadQueues && !rules.UnreadGangs.Any
 }
 
-// notCounted names the limits that could concern some Pods, and that the estimate does not know.
+// notCounted describes the quotas and queues that could apply to the Pods but are unknown to the estimate.
 func (l Limits) notCounted(pods []*corev1.Pod) (names []string) {
 	rules := cmp.Or(l.rules, &Rules{})
 	if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return !isCreated(pod) && rules.UnreadQuotas.has(pod.Namespace) }) {

@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// RaiseQuota is the way past any quota.
+// RaiseQuota is the suggested fix for any exceeded ResourceQuota.
 const RaiseQuota = "raise the quota"
 
 // String returns a text such as "quota team has 3 of requests.nvidia.com/gpu left".
@@ -25,7 +25,8 @@ func (e Excess) why(namespace string) string {
 	return why
 }
 
-// explain says what the quotas and queues lack for some Pods. The Account is empty if they lack nothing.
+// explain describes the quotas and queues that the Pods would exceed, and suggests fixes. The Account is empty if the
+// Pods do not exceed any.
 func (l Limits) explain(pods []*corev1.Pod, scalers ScalerLookup) Account {
 	a := Account{Exceeded: l.Exceeded(pods)}
 	if len(a.Exceeded) == 0 {

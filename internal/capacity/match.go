@@ -10,17 +10,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/nodestate"
 )
 
-// Barrier is what keeps a Pod off a node, however much is free there. The zero value is none.
+// Barrier is a reason why a Pod cannot be scheduled on a node, regardless of the node's free capacity. The zero value
+// means that there is no barrier.
 type Barrier struct {
 	Kind BarrierKind
 	// Taint is the taint that the Pod does not tolerate, as in "team=a:NoSchedule".
 	Taint string
 }
 
-// BarrierKind is a kind of Barrier.
+// BarrierKind classifies why a Pod cannot be scheduled on a node.
 type BarrierKind int
 
-// The kinds of barriers.
+// These are the reasons why a Pod cannot be scheduled on a node, apart from a lack of capacity.
 const (
 	// Unselected means that the node does not match the Pod's nodeName, nodeSelector or required node affinity.
 	Unselected BarrierKind = iota + 1
@@ -31,7 +32,8 @@ const (
 	ClaimedElsewhere
 )
 
-// barriersOn is barriers for the Pods of a shape, including their allocated claims.
+// barriersOn returns, for each node, what keeps the shape's Pods off that node, including a ResourceClaim that is
+// allocated on another node. A taint, selector or node state whose Barrier equals lifted is ignored.
 func (sh podShape) barriersOn(nodes []Node, lifted Barrier) []Barrier {
 	found := barriers(sh.example, sh.requests, nodes, lifted)
 	for i := range nodes {
@@ -42,12 +44,13 @@ func (sh podShape) barriersOn(nodes []Node, lifted Barrier) []Barrier {
 	return found
 }
 
-// barriers returns what keeps a Pod off each of the nodes, apart from a barrier that is taken as lifted.
+// barriers returns, for each node, the first reason why the Pod cannot be scheduled there, or the zero Barrier. A
+// barrier that equals lifted is ignored.
 func barriers(pod *corev1.Pod, requests Amounts, nodes []Node, lifted Barrier) []Barrier {
 	affinity := nodeaffinity.GetRequiredNodeAffinity(pod)
 	tolerations := slices.Clone(pod.Spec.Tolerations)
 	for name := range requests {
-		// Many clusters have the admission plugin ExtendedResourceToleration, which will add this toleration.
+		// Many clusters enable the ExtendedResourceToleration admission plugin, which will add this toleration.
 		if isDevice(name) && !isCreated(pod) {
 			tolerations = append(tolerations, corev1.Toleration{Key: string(name), Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule})
 		}
@@ -66,14 +69,16 @@ func barriers(pod *corev1.Pod, requests Amounts, nodes []Node, lifted Barrier) [
 	return found
 }
 
-// stateTaints are the taints with which Kubernetes marks the state of a node.
+// stateTaints maps the taints with which Kubernetes marks a node's state to the corresponding BarrierKind.
 var stateTaints = map[string]BarrierKind{
 	corev1.TaintNodeNotReady: NotReady, corev1.TaintNodeUnreachable: NotReady, corev1.TaintNodeUnschedulable: Cordoned,
 }
 
-// untolerated returns the taints of a node that a Pod does not tolerate.
+// untolerated returns a Barrier for each of the node's taints that prevents scheduling and that the tolerations do not
+// cover.
 func (n *Node) untolerated(tolerations []corev1.Toleration) (found []Barrier) {
-	// The taints for the state of a node follow that state with a delay.
+	// taints includes the taints for a NotReady or cordoned node right away, because Kubernetes adds them only after a
+	// delay.
 	var taints []corev1.Taint
 	if !n.isReady() && !slices.ContainsFunc(n.Spec.Taints, func(t corev1.Taint) bool { return stateTaints[t.Key] == NotReady }) {
 		taints = append(taints, corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoSchedule})

@@ -24,9 +24,10 @@ type gpuNodes struct {
 	// withPlugin lists the nodes that offer their GPUs through a device plugin, as pluginResource, while the Pods claim them through DRA.
 	withPlugin     []string
 	pluginResource corev1.ResourceName
-	// withoutDevices lists the nodes that the Pods may use, if none of them offers enough of the devices that the Pods claim.
+	// withoutDevices lists the nodes that the Pods may use. It is set only if none of those nodes offers enough of the
+	// devices that the Pods claim.
 	withoutDevices []string
-	// mayUseDRA is true if missing permissions hide which nodes use DRA.
+	// mayUseDRA is true if some nodes might use DRA, but the caller lacks the permissions to find out.
 	mayUseDRA bool
 }
 
@@ -45,7 +46,7 @@ func (c *Cluster) gpuNodesOf(q fitQuery, s *Shortage) (found gpuNodes) {
 		hasTaints := func(sh podShape) bool { return mayUse(sh) && sh.devices.lacksTolerationOn(node.Name) }
 		switch {
 		case isOnlyForPlugin && node.Allocatable[resource] == 0 && dra.Replaces(catalog, node.Name, resource):
-			// A node can lose the labels that the Pods select along with its device plugin.
+			// When a node's device plugin is removed, the node can also lose the labels that the Pods select.
 			if s.Cause == NoResource || slices.ContainsFunc(q.shapes, mayUse) {
 				found.withDRA = append(found.withDRA, node.Name)
 			}
@@ -62,7 +63,8 @@ func (c *Cluster) gpuNodesOf(q fitQuery, s *Shortage) (found gpuNodes) {
 	return found
 }
 
-// driverOf returns the driver that provides a vendor's DeviceClass for GPUs, as gpu.nvidia.com provides mig.nvidia.com.
+// driverOf returns the name of the DRA driver that provides a vendor's DeviceClass for GPUs. For example, the driver
+// gpu.nvidia.com provides the class mig.nvidia.com.
 func driverOf(class string) string {
 	_, vendor, _ := strings.Cut(class, ".")
 	return "gpu." + vendor
@@ -90,7 +92,7 @@ func (g gpuNodes) why(resource corev1.ResourceName) (sentences []string) {
 	return sentences
 }
 
-// fixes returns how the Pods could get the GPUs of the listed nodes.
+// fixes returns suggestions that would let the Pods use the GPUs of the listed nodes.
 func (g gpuNodes) fixes(resource corev1.ResourceName) (fixes []string) {
 	if len(g.withDRA) > 0 {
 		fixes = append(fixes, fmt.Sprintf("replace the limit on %s with a resource claim (for a model from kubectl gangway serve, add --dra --overwrite)", resource))
@@ -108,7 +110,8 @@ func useLimit(resource corev1.ResourceName) string {
 	return fmt.Sprintf("replace the claim with a limit on %s (for a model from kubectl gangway serve, add --dra=false --overwrite)", resource)
 }
 
-// waysToGet returns the suggested fixes for a device that no node offers. request describes what one Pod requests.
+// fixesForMissingDevice returns the suggested fixes for a device that no node offers. request describes what one Pod
+// requests.
 func (g gpuNodes) waysToGet(request string) []string {
 	const startPlugin = "start the device plugin on "
 	addNodes := "add nodes with " + request
@@ -123,7 +126,9 @@ func (g gpuNodes) waysToGet(request string) []string {
 	return []string{addNodes, startPlugin + "the nodes that have the hardware"}
 }
 
-// withPluginNodes corrects the advice for claims that lack a DRA driver for GPUs, if nodes offer GPUs through a device plugin.
+// withPluginNodes adjusts the fixes of a problem that suggests installing a DRA driver for GPUs, if nodes already offer
+// those GPUs through a device plugin. It then suggests a resource limit first, and warns against running both on one
+// node.
 func (c *Cluster) withPluginNodes(p *claimProblem, requests Amounts) *claimProblem {
 	if !p.lacksGPUDriver {
 		return p

@@ -14,13 +14,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// maxListed is the number of items that a sentence lists. The others are counted.
+// maxListed is the number of items that a message lists by name. Further items are summarized as a count.
 const maxListed = 3
 
-// Need says what Pods request, as in "3 Pods with 8 nvidia.com/gpu and 16 cpu each".
+// Need describes what the Pods request, as in "3 Pods with 8 nvidia.com/gpu and 16 cpu each".
 func Need(pods []*corev1.Pod) string { return (*DRA)(nil).Need(pods) }
 
-// Need is like the function Need, but includes the devices of the Pods' claims.
+// Need describes what the Pods request, like the package-level Need, and includes the devices of the Pods'
+// ResourceClaims.
 func (d *DRA) Need(pods []*corev1.Pod) string {
 	var shapes []podShape
 	for _, pod := range pods {
@@ -54,7 +55,8 @@ func (sh podShape) need() string {
 	return words.Count(sh.count, "Pod") + " with " + sh.requests.String() + " each"
 }
 
-// String returns such as "8 nvidia.com/gpu and 16 cpu". Every Pod takes a place for a Pod, so that goes without saying.
+// String returns a text such as "8 nvidia.com/gpu and 16 cpu". It omits the "pods" resource, because every Pod needs
+// one.
 func (a Amounts) String() string {
 	var parts []string
 	for _, name := range a.names() {
@@ -65,7 +67,7 @@ func (a Amounts) String() string {
 	return cmp.Or(words.Join(parts), "capacity for one Pod")
 }
 
-// Lack names what the Pods wait for: "GPUs", "CPU", "memory", "disk", or another resource.
+// Lack returns a noun for what the Pods are waiting for, such as "GPUs", "CPU", "memory", "disk" or "nodes".
 func (s Shortage) Lack() string {
 	nouns := map[corev1.ResourceName]string{corev1.ResourceCPU: "CPU", corev1.ResourceEphemeralStorage: "disk", corev1.ResourcePods: "nodes"}
 	switch {
@@ -81,7 +83,8 @@ func (s Shortage) Lack() string {
 	return string(s.Resource)
 }
 
-// Why returns sentences with the cause and its numbers, for a reader in a namespace.
+// Why returns sentences that explain the shortage, with its numbers. namespace is the user's namespace, which is
+// omitted from the names of other workloads.
 func (s Shortage) Why(namespace string) []string {
 	why := []string{s.cause()}
 	if s.Cause >= Releasing && len(s.Holders) > 0 {
@@ -137,7 +140,8 @@ func areNeeded(amount string) string {
 	return amount + " are needed"
 }
 
-// DescribeHolders returns such as "ms/llama is using 24 and job/train in namespace research is using 4".
+// DescribeHolders describes which workloads use a resource, as in "ms/llama is using 24 and job/train in namespace
+// research is using 4".
 func DescribeHolders(holders []Holder, resource corev1.ResourceName, namespace string) string {
 	var parts []string
 	var rest int64
@@ -170,14 +174,15 @@ func (s Shortage) barriers() string {
 	return words.Join(parts) + " that would be large enough"
 }
 
-// passingTaint matches the taints of a node that is ill, still starts, or is about to be removed. A model that tolerated
-// them would be evicted, or would not start.
+// transientTaint matches the taints of a node that is unhealthy, still starting, or about to be removed. A model that
+// tolerated these taints would be evicted, or would not start.
 var passingTaint = regexp.MustCompile(`^(node\.(cloudprovider\.)?kubernetes\.io/|karpenter\.sh/|ToBeDeletedByClusterAutoscaler)|/agent-not-ready`)
 
-// IsTransientTaint reports whether a taint says that its node is ill, still starts, or is about to be removed.
+// IsTransientTaint reports whether a taint marks a node that is unhealthy, still starting, or about to be removed.
 func IsTransientTaint(taint string) bool { return passingTaint.MatchString(taint) }
 
-// Ways returns what a reader in a namespace can do. Each way alone ends the shortage.
+// Ways returns the suggested fixes, worded for a user in the given namespace. Each fix resolves the shortage on its
+// own.
 func (s Shortage) Ways(namespace string) []string { return s.ways(namespace, nil) }
 
 func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
@@ -185,7 +190,8 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 		return s.problem.ways
 	}
 	var ways []string
-	// If the nodes are only full, another mechanism is a poor fix. It also strands a model whose volume is on such a node.
+	// If the nodes are merely full, switching between a device plugin and DRA is a poor fix. It would also strand a
+	// model whose volume is on one of those nodes.
 	if s.Cause <= TooFewNodes {
 		ways = s.gpuNodes.fixes(s.Resource)
 	}

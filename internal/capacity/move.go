@@ -9,17 +9,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// Move describes the deletion of some Pods in order to recreate them on other nodes.
+// Move describes a set of Pods that are deleted in order to be recreated on other nodes.
 type Move struct {
-	// Pods are deleted and recreated. From is the node that they leave.
+	// Pods lists the Pods that are deleted and recreated. From is the node that they leave.
 	Pods []*corev1.Pod
 	From string
-	// Dismissed are the Pods that the move makes unnecessary, so their resources become free too.
+	// Dismissed lists the Pods that the move makes unnecessary, so their resources are freed too.
 	Dismissed []*corev1.Pod
 }
 
-// HasRoomToMove reports whether the Pods of a move would get nodes again, even if the Pods that are already waiting are
-// scheduled first. all has the unfinished Pods of the cluster.
+// HasRoomToMove reports whether the Pods of a move could be scheduled again, even if the Pods that are already pending
+// are scheduled first. The argument all holds the cluster's unfinished Pods.
 func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	deleted := slices.Concat(m.Pods, m.Dismissed)
 	isDeleted := func(pod *corev1.Pod) bool {
@@ -37,7 +37,8 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 			rivals = append(rivals, pod)
 		}
 	}
-	// A volume or an affinity may allow only the current nodes, so these must stay free if the estimate is incomplete.
+	// A volume or an affinity may restrict the Pods to their current nodes. If the estimate ignores such a constraint,
+	// no competing Pod may be able to take those nodes.
 	if counted, q := after.ask(recreated); len(counted.notCounted(recreated, q)) > 0 && after.couldTakeNodesOf(m.Pods, rivals) {
 		return false
 	}
@@ -47,7 +48,8 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	return after.HasRoom(recreated) && after.Limits.haveRoomBeside(recreated, rivals)
 }
 
-// FitsAfter reports whether pods still fit on the nodes if their rivals are scheduled first, on the nodes that pods could use.
+// FitsAfter reports whether pods still fit on the nodes if the competing Pods are scheduled first, on the nodes that
+// pods could use. It ignores quotas and queues.
 func FitsAfter(c *Cluster, rivals, pods []*corev1.Pod) bool {
 	after := c.OnNodes(func(string) bool { return true })
 	after.placeInTheWay(rivals, pods)
@@ -59,7 +61,8 @@ func IsWaiting(pod *corev1.Pod) bool {
 	return pod.Spec.NodeName == "" && !isTerminating(pod) && !isFinished(pod) && len(pod.Spec.SchedulingGates) == 0
 }
 
-// competes reports whether a Pod needs the same kind of device as some other Pods. If those need no device, every Pod competes.
+// competes reports whether pod needs the same kind of device as the Pods in others. If those Pods do not need any
+// device, every Pod competes with them.
 func (c *Cluster) competes(pod *corev1.Pod, others []*corev1.Pod) bool {
 	hasClaims := func(p *corev1.Pod) bool {
 		isFromDRA := func(name corev1.ResourceName) bool { return c.DRA.Devices().ClassFor(name) != nil }
@@ -77,7 +80,7 @@ func (c *Cluster) competes(pod *corev1.Pod, others []*corev1.Pod) bool {
 	return slices.ContainsFunc(names, func(name corev1.ResourceName) bool { return requests[name] > 0 })
 }
 
-// couldTakeNodesOf reports whether any rival fits on a node of some Pods.
+// couldTakeNodesOf reports whether any of the competitors might fit on a node to which one of pods is assigned.
 func (c *Cluster) couldTakeNodesOf(pods, rivals []*corev1.Pod) bool {
 	own := c.OnNodes(func(name string) bool {
 		return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == name })
@@ -85,7 +88,8 @@ func (c *Cluster) couldTakeNodesOf(pods, rivals []*corev1.Pod) bool {
 	return slices.ContainsFunc(rivals, func(pod *corev1.Pod) bool { return own.verdictFor([]*corev1.Pod{pod}) != DoesNotFit })
 }
 
-// placeInTheWay assumes the worst of the scheduler: each rival goes to a node that one of the Pods could use, if it fits there.
+// placeCompetitors simulates the worst case of scheduling: it assigns each competitor to a node that one of pods could
+// use, if the competitor fits there.
 func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
 	c.promised = map[string][]*dra.Device{}
 	for _, pod := range rivals {
@@ -93,7 +97,7 @@ func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
 		_, rival := c.ask([]*corev1.Pod{pod})
 		for i := range c.Nodes {
 			if node := &c.Nodes[i]; rival.hasSlotOn(i) && q.hasSlotOn(i) {
-				node.Free = maps.Clone(node.Free) // Other readers share the original.
+				node.Free = maps.Clone(node.Free) // The original map is shared with other readers.
 				node.Free.add(rival.shapes[0].requests, -1)
 				c.promise(&rival.shapes[0], node, contested)
 				break
@@ -102,7 +106,8 @@ func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
 	}
 }
 
-// haveRoomBeside reports whether the limits that apply to some Pods have room for both these Pods and their rivals.
+// allowTogether reports whether every quota and queue that applies to pods has enough left for both pods and their
+// competitors.
 func (l Limits) haveRoomBeside(pods, rivals []*corev1.Pod) bool {
 	return !slices.ContainsFunc(l.all, func(one limit) bool {
 		return one.appliesTo(pods) && one.count(slices.Concat(pods, rivals), l.gone, nil).IsOver()

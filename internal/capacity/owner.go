@@ -13,10 +13,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// labelLeaderWorkerSet is on the Pods of a LeaderWorkerSet, which has a StatefulSet for each of its groups.
+// labelLeaderWorkerSet names the LeaderWorkerSet that a Pod belongs to. The Pod's owner reference is not enough,
+// because a LeaderWorkerSet has a StatefulSet for each of its groups.
 const labelLeaderWorkerSet = "leaderworkerset.sigs.k8s.io/name"
 
-// OwnerOf returns the object that a user would scale or delete to remove a Pod, as far as the Pod itself tells.
+// OwnerOf returns the object that a user would scale or delete to remove a Pod, as far as the Pod's own labels and
+// owner reference show.
 func OwnerOf(pod *corev1.Pod) modelinfo.ID {
 	for _, top := range [...]struct{ label, kind string }{
 		{podmeta.LabelModelServing, modelinfo.ModelServing}, {podmeta.LabelVLLMService, modelinfo.VLLMService}, {labelLeaderWorkerSet, "leaderworkerset"},
@@ -36,16 +38,18 @@ func OwnerOf(pod *corev1.Pod) modelinfo.ID {
 	return modelinfo.ID{Namespace: pod.Namespace, Kind: strings.ToLower(controller.Kind), Name: controller.Name}
 }
 
-// Owner is an alias that keeps the field name Holder.Owner, which is public through the released explain.Observed.
+// Owner identifies the workload that a Pod belongs to. The alias preserves the field name Holder.Owner, which is public
+// through the released explain.Observed.
 type Owner = modelinfo.ID
 
-// Holder is an owner, and how much of a resource its Pods hold.
+// Holder is a workload, and the amount of a resource that its Pods use.
 type Holder struct {
 	Owner
 	Amount int64
 }
 
-// Holders returns who holds a resource with some Pods, the largest holder first.
+// Holders returns how much of a resource the given Pods occupy on nodes, summed by owner and with the largest amount
+// first.
 func Holders(pods []*corev1.Pod, resource corev1.ResourceName) []Holder {
 	return (*DRA)(nil).holders(pods, resource)
 }

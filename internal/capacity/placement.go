@@ -8,23 +8,26 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// podShape is a number of Pods that are alike to the estimate.
+// podShape is a group of Pods that the estimate treats as identical, because they have the same requests, devices and
+// node constraints.
 type podShape struct {
 	example  *corev1.Pod
 	count    int
 	requests Amounts
-	// barriers has an entry for each node of the cluster.
+	// barriers holds, for each node of the cluster, what keeps the Pods off that node, or the zero Barrier.
 	barriers []Barrier
 
 	devices podDevices
-	// surplus is what a Pod needs on some nodes beyond its requests, by the node's index. For example, a claim for all of a
-	// node's GPUs needs more on a larger node.
+	// surplus is what a Pod needs on particular nodes in addition to its requests, keyed by the node's index. For
+	// example, a ResourceClaim for all of a node's GPUs needs more on a larger node.
 	surplus map[int]Amounts
-	// isApproximate means that enough free DRA devices may still not be a combination that satisfies all requests.
+	// isApproximate is true if counting DRA devices is not exact: even if enough are free, there may be no combination
+	// that satisfies all requests.
 	isApproximate bool
 }
 
-// requestsOn returns what one of the Pods takes from a node. The caller must not change it.
+// requestsOn returns the resources that one Pod of the shape would use on the node with the given index. The caller
+// must not modify the result.
 func (sh podShape) requestsOn(node int) Amounts {
 	if len(sh.surplus[node]) == 0 {
 		return sh.requests
@@ -34,18 +37,21 @@ func (sh podShape) requestsOn(node int) Amounts {
 	return requests
 }
 
-// fitQuery is whether some Pods have room. The causes of a shortage are found by asking it again with one thing changed.
+// fitQuery holds the inputs for checking whether a set of Pods fits on the nodes. The cause of a shortage is found by
+// evaluating the query again with one input changed.
 type fitQuery struct {
 	shapes []podShape
-	// free has an entry for each node of the cluster.
+	// free holds the free capacity of each node, in the order of Cluster.Nodes.
 	free []Amounts
 }
 
-// maxSteps ends a search after a fraction of a second. Only a gang of many different Pods that nearly fits gets that far.
+// maxSteps limits a placement search to a fraction of a second. Only a gang of many different Pods that nearly fits
+// reaches this limit.
 const maxSteps = 100_000
 
-// answer searches for a place for each Pod. The search is complete, since a scheduler may find a placement that a greedy
-// one misses: on nodes with 4 and 3 free GPUs, Pods of 3, 2 and 2 fit only if the largest Pod gets the smaller node.
+// evaluate searches for an assignment of all Pods to nodes. The search is exhaustive up to maxSteps, because a
+// scheduler may find a placement that a greedy search misses: on nodes with 4 and 3 free GPUs, Pods with 3, 2 and 2
+// GPUs fit only if the largest Pod gets the smaller node.
 func (q fitQuery) answer() Verdict {
 	if len(q.shapes) == 1 {
 		return q.answerForOneShape()
@@ -73,7 +79,8 @@ func (q fitQuery) answer() Verdict {
 	return DoesNotFit
 }
 
-// answerForOneShape needs no search, because identical Pods can take each other's places.
+// evaluateOneShape evaluates a query whose Pods are all identical. Counting how many fit on each node is enough,
+// because the Pods are interchangeable.
 func (q fitQuery) answerForOneShape() Verdict {
 	left := q.shapes[0].count
 	for node := 0; node < len(q.free) && left > 0; node++ {
@@ -85,7 +92,8 @@ func (q fitQuery) answerForOneShape() Verdict {
 	return Fits
 }
 
-// slotsOn returns how many of the Pods a node could take, if it took no others.
+// slotsOn returns how many of the shape's Pods would fit on a node with the given free capacity, if no other Pods were
+// added.
 func (sh podShape) slotsOn(node int, free Amounts) int {
 	if sh.barriers[node] != (Barrier{}) {
 		return 0
@@ -93,29 +101,31 @@ func (sh podShape) slotsOn(node int, free Amounts) int {
 	return min(sh.count, free.holds(sh.requestsOn(node)))
 }
 
-// hasSlotOn reports whether a node could take at least one of the Pods.
+// hasSlotOn reports whether at least one of the query's Pods fits on the node with the given index.
 func (q fitQuery) hasSlotOn(node int) bool {
 	return slices.ContainsFunc(q.shapes, func(sh podShape) bool { return sh.slotsOn(node, q.free[node]) > 0 })
 }
 
-// placementSearch fills one node after the other, and takes Pods back when the rest do not fit.
+// placementSearch is a backtracking search for an assignment of Pods to nodes. It fills one node after another, and
+// undoes assignments when the remaining Pods do not fit.
 type placementSearch struct {
 	shapes []podShape
 	nodes  []candidate
-	// left is the number of Pods of each shape that have no place yet.
+	// left is the number of Pods of each shape that are not assigned to a node yet.
 	left []int
-	// failed has, for a value of left, the first node from which on those Pods are known not to fit.
+	// failed caches dead ends. It maps a value of left to the lowest node index for which those Pods are known not to
+	// fit on that node and the later nodes.
 	failed map[string]int
 	steps  int
 }
 
-// candidate is a node that could take a Pod.
+// candidate is a node on which at least one Pod of a placement search fits.
 type candidate struct {
 	index int
 	free  Amounts
-	// slots is slotsOn for each shape.
+	// slots holds, for each shape, how many of its Pods would fit on this node if the other shapes were ignored.
 	slots []int
-	// slotsFromHere and freeFromHere are sums over this node and all later ones.
+	// slotsFromHere and freeFromHere are the sums of slots and free over this node and all later nodes.
 	slotsFromHere []int
 	freeFromHere  Amounts
 }
@@ -134,7 +144,7 @@ func (s *placementSearch) sumUp() {
 	}
 }
 
-// placeFrom reports whether the Pods that are left fit on a node and the later ones.
+// placeFrom reports whether the unassigned Pods fit on the given node and the nodes after it.
 func (s *placementSearch) placeFrom(node int) bool {
 	if slices.Max(s.left) == 0 {
 		return true
@@ -169,7 +179,8 @@ func (s *placementSearch) sumsSuffice(from *candidate) bool {
 	return true
 }
 
-// fill tries each number of Pods of one shape on a node, the largest number first, and goes on with the next shape.
+// fill tries every possible number of Pods of one shape on a node, largest number first, and recurses into the next
+// shape. It reports whether all remaining Pods could be placed.
 func (s *placementSearch) fill(node, shape int) bool {
 	if shape == len(s.shapes) {
 		s.steps++

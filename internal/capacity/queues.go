@@ -12,16 +12,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// This file counts queues as Volcano's plugins proportion and capacity do. A queue counts the Pods that have nodes and are
-// not terminating. Before it admits a further gang, it also counts the minimum of each admitted gang that has no nodes yet.
+// This file counts queue usage in the same way as Volcano's proportion and capacity plugins. A queue counts the Pods
+// that are scheduled and not terminating. Before it admits another gang, it also counts the minimum resources of each
+// admitted gang that is not scheduled yet.
 
-// defaultQueue takes the Pods that name no queue.
+// defaultQueue is the Volcano queue for Pods that do not specify a queue.
 const defaultQueue = "default"
 
-// Queue is a queue of Volcano that has a capability.
+// Queue is a Volcano queue whose spec.capability limits the resources of its Pods.
 type Queue struct {
 	Name string
-	// Descendants are the queues below this queue, whose Pods count too.
+	// Descendants lists the queues below this queue in the hierarchy. Their Pods also count against this queue.
 	Descendants           []string
 	Capability, Allocated corev1.ResourceList
 }
@@ -30,15 +31,16 @@ func (q *Queue) covers(name string) bool {
 	return name == q.Name || slices.Contains(q.Descendants, name)
 }
 
-// Gang is a PodGroup of Volcano.
+// Gang describes a Volcano PodGroup, which is a set of Pods that are scheduled together.
 type Gang struct {
 	types.NamespacedName
 	Queue      string
 	IsAdmitted bool
-	// Reserved is what the queue keeps for the gang until the gang runs.
+	// Reserved is the amount of resources that the queue reserves for the gang until the gang runs.
 	Reserved corev1.ResourceList
-	// FollowsPods says that the PodGroup is created and deleted with its Pods. Only the Pods that exist then count as reserved.
-	// Otherwise a model that has just woken would find its room taken by its own PodGroup.
+	// FollowsPods is true if the PodGroup is created and deleted together with its Pods. In that case, only the Pods
+	// that exist count as reserved. Otherwise, a model that has just begun a cold start would find its capacity taken
+	// by its own PodGroup.
 	FollowsPods bool
 }
 
@@ -61,10 +63,11 @@ func (r *Rules) queueLimits(pods []corev1.Pod) (limits []limit) {
 		for _, resource := range slices.Sorted(maps.Keys(queue.Capability)) {
 			l := limit{Limit: Limit{KindQueue, "", queue.Name, resource, resource, amountOf(resource, queue.Capability[resource])}}
 			if l.Most == 0 && (resource == corev1.ResourceCPU || resource == corev1.ResourceMemory) {
-				continue // For these two resources, Volcano takes 0 for no limit.
+				continue // For CPU and memory, Volcano treats 0 as unlimited.
 			}
 			l.takes = func(pod *corev1.Pod) int64 {
-				// Without the PodGroups, it is not known which queue the old Pods of a rollout would leave.
+				// If the PodGroups could not be read, the Pod is not counted, because it is unknown in which queue a
+				// rollout's old Pods would free capacity.
 				if !usesVolcano(pod) || r.UnreadGangs.has(pod.Namespace) || !queue.covers(queueOf(pod)) {
 					return 0
 				}

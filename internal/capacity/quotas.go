@@ -13,25 +13,27 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// This file counts ResourceQuotas as pkg/quota/v1/evaluator/core/pods.go of Kubernetes does.
+// This file counts ResourceQuota usage in the same way as pkg/quota/v1/evaluator/core/pods.go in Kubernetes.
 
-// IsQuotaRefusal reports whether a message has the words with which the API server refuses an object for a full quota.
-// The ResourceQuota admission plugin sets no typed cause.
+// IsQuotaRefusal reports whether a message contains the words with which the API server rejects an object that exceeds
+// a ResourceQuota. The text must be matched, because the ResourceQuota admission plugin does not set a typed cause.
 func IsQuotaRefusal(message string) bool { return strings.Contains(message, quotaRefusal) }
 
-// BeginsWithQuotaRefusal is false for a refusal by a webhook or a policy, which begins with its name and can quote the same words.
+// BeginsWithQuotaRefusal reports whether a rejection message begins with "exceeded quota". Unlike IsQuotaRefusal, it
+// returns false for a rejection by a webhook or an admission policy, which begins with the webhook's or policy's name
+// and may quote the same words.
 func BeginsWithQuotaRefusal(reason string) bool { return strings.HasPrefix(reason, quotaRefusal) }
 
 const quotaRefusal = "exceeded quota"
 
-// keyOfAllPods also counts the Pods that have finished.
+// keyOfAllPods is the ResourceQuota key that counts all Pod objects, including Pods that have finished.
 const keyOfAllPods = "count/pods"
 
 func (r *Rules) quotaLimits(pods []corev1.Pod) (limits []limit) {
 	for i := range r.Quotas {
 		quota := &r.Quotas[i]
 		hard := quota.Status.Hard
-		if len(hard) == 0 { // The quota is so new that its controller has not seen it.
+		if len(hard) == 0 { // The quota controller has not processed this new quota yet.
 			hard = quota.Spec.Hard
 		}
 		for _, key := range slices.Sorted(maps.Keys(hard)) {
@@ -46,7 +48,8 @@ func (r *Rules) quotaLimits(pods []corev1.Pod) (limits []limit) {
 	return limits
 }
 
-// quotaLimit counts Pods, their claims, or both. A measure is nil if the quota does not count that kind of object.
+// quotaLimit returns the limit for one key of a ResourceQuota, which counts Pods, their ResourceClaims, or both.
+// measure or measureClaim is nil if the key does not count that kind of object.
 func (r *Rules) quotaLimit(l Limit, quota *corev1.ResourceQuota, pods []corev1.Pod, measure func(*corev1.Pod) Amounts, measureClaim claimMeasure) limit {
 	takenByPod := func(pod *corev1.Pod) int64 {
 		if pod.Namespace != quota.Namespace || measure == nil {
@@ -76,8 +79,9 @@ func (r *Rules) quotaLimit(l Limit, quota *corev1.ResourceQuota, pods []corev1.P
 	})}
 }
 
-// usesOfQuota adds up the Pods if they are all known. The quota's status still counts a Pod for a moment after the Pod has
-// gone, and in that moment a second model would give way in vain.
+// usesOfQuota computes a quota's usage from the namespace's Pods rather than from the quota's status. The status still
+// counts a Pod for a moment after the Pod is deleted, and during that moment a second model would be swapped out
+// unnecessarily.
 func (r *Rules) usesOfQuota(namespace string, pods []corev1.Pod, takes func(*corev1.Pod) int64) (uses []limitUse) {
 	for i := range pods {
 		if pod := &pods[i]; pod.Namespace == namespace && !isFinished(pod) && !r.isStuck(pod) {
@@ -87,13 +91,15 @@ func (r *Rules) usesOfQuota(namespace string, pods []corev1.Pod, takes func(*cor
 	return uses
 }
 
-// isStuck reports whether a Pod has been terminating for so long, as on a lost node, that quotas no longer count it.
+// isStuck reports whether a Pod has been terminating for so long that quotas stop counting it, as happens on a lost
+// node.
 func (r *Rules) isStuck(pod *corev1.Pod) bool {
 	grace := pod.DeletionGracePeriodSeconds
 	return isTerminating(pod) && grace != nil && r.Now.After(pod.DeletionTimestamp.Add(time.Duration(*grace)*time.Second))
 }
 
-// parseQuotaKey returns a nil measure for a key that limits no Pods, such as "services" or "limits.nvidia.com/gpu".
+// parseQuotaKey returns the resource that a ResourceQuota key limits, and a function that measures a Pod's usage. The
+// function is nil for a key that does not limit Pods, such as "services" or "limits.nvidia.com/gpu".
 func parseQuotaKey(key corev1.ResourceName) (_ corev1.ResourceName, measure func(*corev1.Pod) Amounts) {
 	if key == corev1.ResourcePods || key == keyOfAllPods {
 		return corev1.ResourcePods, Requests
@@ -165,8 +171,9 @@ func hasAffinityToOtherNamespaces(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(terms, func(t corev1.PodAffinityTerm) bool { return len(t.Namespaces) > 0 || t.NamespaceSelector != nil })
 }
 
-// afterAdmission returns a Pod with its default PriorityClass and the defaults of the LimitRanges. It leaves init containers
-// as they are, because Gangway's own init containers decline a default that a quota has no room for.
+// afterAdmission returns a Pod as admission would create it, with the default PriorityClass and the LimitRange defaults
+// applied. It leaves init containers unchanged, because Gangway's own init containers opt out of a default that would
+// exceed a quota.
 func (r *Rules) afterAdmission(pod *corev1.Pod) *corev1.Pod {
 	if isCreated(pod) {
 		return pod

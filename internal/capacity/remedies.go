@@ -12,22 +12,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Remedies are changes that give the Pods room. The estimate has tried each change alone.
+// Remedies lists changes that would let the Pods fit. The estimate has verified each change on its own.
 type Remedies struct {
-	// AddNodes is a number of further nodes like the node Example; 0 if no number of them is enough.
+	// AddNodes is how many more nodes like the node named Example would let the Pods fit. It is 0 if no number of such
+	// nodes is enough.
 	AddNodes int
 	Example  string
-	// Remove are owners whose Pods would have to go together.
+	// Remove lists the workloads whose Pods would all have to be removed for the pending Pods to fit.
 	Remove []modelinfo.ID
-	// Lift are barriers that keep the Pods off nodes with room. Lifting any one barrier is enough.
+	// Lift lists the barriers, such as taints, that keep the Pods off nodes with free capacity. Removing any one of the
+	// barriers is enough.
 	Lift []Barrier
-	// Lower is a request for the resource with which each Pod has room; 0 for none.
+	// Lower is a reduced per-Pod request for the lacking resource at which all Pods would fit, or 0 if there is none.
 	Lower int64
-	// Spread says that the same GPUs have room if they are split into more Pods, each with as many GPUs as the Largest node has.
+	// Spread is true if the same number of GPUs would fit if it were split across more Pods, each with Shortage.Largest
+	// GPUs.
 	Spread bool
 }
 
-// remedies tries changes that could end a shortage. self is the owner of the Pods that wait.
+// remedies tries changes that could resolve a shortage, and returns the changes that work. self is the owner of the
+// pending Pods.
 func (c *Cluster) remedies(q fitQuery, s Shortage, self modelinfo.ID) Remedies {
 	var r Remedies
 	if s.Cause == Releasing {
@@ -43,15 +47,16 @@ func (c *Cluster) remedies(q fitQuery, s Shortage, self modelinfo.ID) Remedies {
 		}
 	}
 	r.Spread = s.Cause == TooLarge && IsGPU(s.Resource) && s.Largest > 0 && q.spreading(s.Resource, s.Largest).answer() == Fits
-	// The size of a model fixes its number of GPUs, but other requests are often generous.
+	// A model's size determines its number of GPUs, but other requests are often higher than necessary.
 	if !isDevice(s.Resource) && s.Resource != corev1.ResourcePods {
 		r.Lower = q.largestRequestThatFits(s.Resource, s.NeededByOne)
 	}
 	return r
 }
 
-// spreading asks the question for Pods that are split into parts with at most so much of a resource. It counts no other
-// resource of those Pods, because it is not known what the parts would request.
+// spreading returns the query with each Pod that requests more than the amount most of a resource split into several
+// Pods that request that amount. It ignores the other resources of the split Pods, because it is unknown what the
+// smaller Pods would request.
 func (q fitQuery) spreading(resource corev1.ResourceName, most int64) fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
@@ -69,7 +74,8 @@ func sortedBarriers(barriers map[Barrier]int) []Barrier {
 	})
 }
 
-// lifting asks the question without one barrier. A node can have further barriers behind it, which stay.
+// lifting returns the query as it would be if one barrier were removed. Any other barriers on the same nodes still
+// apply.
 func (c *Cluster) lifting(q fitQuery, lifted Barrier) fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
@@ -78,7 +84,8 @@ func (c *Cluster) lifting(q fitQuery, lifted Barrier) fitQuery {
 	return q
 }
 
-// nodesToAdd returns how many copies of the best matching node make room.
+// nodesToAdd picks the matching node that could run the most Pods, and returns its name and how many copies of it must
+// be added for the Pods to fit. It returns 0 if no number of copies is enough.
 func (c *Cluster) nodesToAdd(q fitQuery, matching []int) (count int, example string) {
 	best, bestSlots, pods := 0, 0, 0
 	for _, node := range matching {
@@ -104,7 +111,8 @@ func (c *Cluster) nodesToAdd(q fitQuery, matching []int) (count int, example str
 	return count, c.Nodes[best].Name
 }
 
-// newCopy returns a further node of the same pool. It has another name, and only the Pods that each such node has.
+// newCopy returns a simulated new node in the same node pool as the node at index original. The copy has a different
+// name, and runs only DaemonSet Pods and static Pods.
 func (c *Cluster) newCopy(original int) Node {
 	alone := *c
 	alone.Nodes, alone.Limits = c.Nodes[original:original+1], Limits{}
@@ -131,17 +139,19 @@ func (q fitQuery) withCopies(node Node, original, n int) fitQuery {
 	return q
 }
 
-// belongsToNode reports whether a Pod is a static Pod, such as kube-proxy, or is a DaemonSet's.
+// belongsToNode reports whether a Pod belongs to a DaemonSet or is a static Pod, such as kube-proxy.
 func belongsToNode(pod *corev1.Pod) bool {
 	controller := metav1.GetControllerOfNoCopy(pod)
 	return controller != nil && (controller.Kind == "Node" || controller.Kind == "DaemonSet")
 }
 
-// maxRemovals is the number of owners that are tried. Nobody follows advice to remove more.
+// maxRemovals is the maximum number of workloads that are considered for removal. A user would not follow advice to
+// remove more.
 const maxRemovals = 16
 
-// ownersToRemove returns owners whose removal makes room, and of which none can be spared. It begins with the nodes on
-// which the most is free already. Terminating Pods count as gone, since their owner has been scaled down already.
+// ownersToRemove returns a minimal set of workloads whose removal would let the Pods fit. It prefers the workloads on
+// the nodes that already have the most free capacity. Terminating Pods count as deleted, because their owner has
+// already been scaled down.
 func (c *Cluster) ownersToRemove(q fitQuery, resource corev1.ResourceName, matching []int, self modelinfo.ID) []modelinfo.ID {
 	c, matching = c.Without(isTerminating), slices.Clone(matching)
 	slices.SortStableFunc(matching, func(a, b int) int { return cmp.Compare(c.Nodes[b].Free[resource], c.Nodes[a].Free[resource]) })
@@ -154,7 +164,8 @@ func (c *Cluster) ownersToRemove(q fitQuery, resource corev1.ResourceName, match
 	return fewestOwners(holders, self, func(gone func(*corev1.Pod) bool) bool { return q.on(c.Without(gone)).answer() == Fits })
 }
 
-// fewestOwners returns holders without which there is room, and prefers the first holders. It returns nil if it finds no such set.
+// fewestOwners returns a minimal set of holders, other than self, whose removal satisfies fitsWithout. It prefers the
+// holders that come first, and returns nil if it does not find such a set.
 func fewestOwners(holders []Holder, self modelinfo.ID, hasRoomWithout func(gone func(*corev1.Pod) bool) bool) (owners []modelinfo.ID) {
 	for _, h := range holders {
 		if len(owners) < maxRemovals && h.Owner != self && !slices.Contains(owners, h.Owner) {
@@ -175,9 +186,10 @@ func fewestOwners(holders []Holder, self modelinfo.ID, hasRoomWithout func(gone 
 	return owners
 }
 
-// largestRequestThatFits returns the highest limit on each Pod's request for a resource with which all Pods fit.
+// largestRequestThatFits returns the highest value to which each Pod's request for a resource could be capped so that
+// all Pods fit, or 0 if there is none.
 func (q fitQuery) largestRequestThatFits(resource corev1.ResourceName, now int64) int64 {
-	step := int64(1 << 20) // Bytes are advised in whole mebibytes, and CPUs in tenths.
+	step := int64(1 << 20) // Suggest bytes in whole mebibytes, and CPUs in tenths.
 	if resource == corev1.ResourceCPU {
 		step = 100
 	}

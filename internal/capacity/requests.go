@@ -8,7 +8,7 @@ import (
 	resourcehelper "k8s.io/component-helpers/resource"
 )
 
-// Requests returns what a Pod takes from its node, including one of the node's places for Pods.
+// Requests returns the resources that a Pod occupies on its node, including one unit of the node's "pods" resource.
 func Requests(pod *corev1.Pod) Amounts {
 	requests := amountsOf(RequestList(pod))
 	requests[corev1.ResourcePods] = 1
@@ -23,11 +23,11 @@ func (d *DRA) sumOfRequests(pods []*corev1.Pod) Amounts {
 	return sum
 }
 
-// HasRequests reports whether a Pod asks for more than a place on a node.
+// HasRequests reports whether a Pod requests any resource other than the unit of "pods" that every Pod uses.
 func HasRequests(pod *corev1.Pod) bool { return len(Requests(pod)) > 1 }
 
-// RequestList returns the requests of a Pod as the scheduler adds them up. For a Pod that is not created yet, it applies
-// the defaults of the API server: a limit without a request is also the request.
+// RequestList returns a Pod's total requests as the scheduler computes them. For a Pod that is not created yet, it
+// first applies the API server's defaults: a limit without a request also becomes the request.
 func RequestList(pod *corev1.Pod) corev1.ResourceList {
 	if !isCreated(pod) {
 		pod = &corev1.Pod{Spec: pod.Spec}
@@ -38,7 +38,8 @@ func RequestList(pod *corev1.Pod) corev1.ResourceList {
 	return resourcehelper.PodRequests(pod, resourcehelper.PodResourcesOptions{UseStatusResources: true})
 }
 
-// isCreated reports whether a Pod has passed the defaults and the admission of the API server.
+// isCreated reports whether a Pod exists in the API server, so that defaulting and admission have already been applied
+// to it.
 func isCreated(pod *corev1.Pod) bool { return pod.ResourceVersion != "" }
 
 func withDefaultRequests(containers []corev1.Container) []corev1.Container {
@@ -53,8 +54,8 @@ func withDefaultRequests(containers []corev1.Container) []corev1.Container {
 	return containers
 }
 
-// defaultPodRequests sets the Pod-level requests that follow from Pod-level limits: the sum of the
-// containers' requests or, when there are none, the limit.
+// defaultPodRequests sets the Pod-level requests that the API server derives from Pod-level limits. Each request is the
+// sum of the containers' requests or, if they have none, the limit.
 func defaultPodRequests(pod *corev1.Pod) {
 	r := pod.Spec.Resources
 	if r == nil || len(r.Limits) == 0 {

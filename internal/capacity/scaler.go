@@ -10,26 +10,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Scaler has the fields that decide how many replicas a model or one of its roles asks room for.
+// Scaler identifies the object and the fields that determine the desired replica count of a model or one of its roles.
 type Scaler struct {
-	// Object is a name such as "modelautoscaler/chat". It is empty for the model's own spec.
+	// Object names the object that sets the replica count, such as "modelautoscaler/chat". It is empty for the model's
+	// own spec.
 	Object string
-	// Bounds are in the order in which they can be lowered, so a minimum comes before its maximum.
+	// Bounds lists the fields in the order in which they can be lowered, so a minimum comes before its maximum.
 	Bounds []Bound
 }
 
-// Bound is a field of a Scaler.
+// Bound is the name and value of a field that sets or bounds a replica count, such as minReplicas.
 type Bound struct {
 	Field string
 	Value int32
 }
 
-// FixedScaler returns the Scaler of an object whose field replicas decides.
+// FixedScaler returns the Scaler for an object whose replicas field alone sets the replica count.
 func FixedScaler(object string, replicas int32) Scaler {
 	return Scaler{object, []Bound{{"replicas", replicas}}}
 }
 
-// Lower returns the edits after which there are at most so many replicas.
+// Lower returns instructions for the user, such as "lower replicas to 2", that reduce the replica count to at most the
+// given number.
 func (s Scaler) Lower(replicas int) (edits []string) {
 	for _, b := range s.Bounds {
 		if s.Object != "" {
@@ -42,10 +44,12 @@ func (s Scaler) Lower(replicas int) (edits []string) {
 	return edits
 }
 
-// ScalerLookup returns the Scalers of any owner of Pods, with the keys of View.Scalers. A nil ScalerLookup finds none.
+// ScalerLookup returns the Scalers of a workload, keyed by role, with "" for the whole model. A nil ScalerLookup finds
+// nothing.
 type ScalerLookup func(modelinfo.ID) map[string]Scaler
 
-// remark names the fields that would undo a plain scale-down of an owner. It is empty if there are none.
+// scalerNote returns a parenthetical note that names the fields, such as an autoscaler's minReplicas, that would undo a
+// manual scale-down of owner. It returns "" if there are no such fields.
 func (lookup ScalerLookup) remark(owner modelinfo.ID) string {
 	if lookup == nil {
 		return ""

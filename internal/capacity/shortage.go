@@ -10,61 +10,69 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// Cause is the kind of a shortage.
+// Cause classifies why Pods do not fit on the nodes.
 type Cause int
 
-// The causes, from that which the least can be done about. The first that applies is reported.
+// These are the causes of a shortage, ordered from the hardest to the easiest to fix. The first cause that applies is
+// reported.
 const (
-	// NoNodes means that the cluster has no node at all, as when all of its pools are at zero.
+	// NoNodes means that the cluster has no nodes at all, for example because all of its node pools are scaled to zero.
 	NoNodes Cause = iota + 1
 	// NoResource means that no node offers the resource.
 	NoResource
 	// TooLarge means that a Pod needs more of the resource than any node has.
 	TooLarge
-	// Excluded means that barriers keep the Pods off the nodes that they need.
+	// Excluded means that barriers, such as taints or node selectors, keep the Pods off the nodes that they need.
 	Excluded
 	// TooFewNodes means that the Pods would not fit even if the nodes were empty.
 	TooFewNodes
-	// Releasing means that the Pods fit as soon as terminating Pods have gone.
+	// Releasing means that the Pods will fit as soon as terminating Pods have released their resources.
 	Releasing
-	// Held means that other Pods hold the resource.
+	// Held means that other Pods are using the resource.
 	Held
-	// Scattered means that enough of the resource is free, but not on the nodes where a Pod could use it.
+	// Scattered means that the capacity is fragmented: enough of the resource is free in total, but not on nodes where
+	// a Pod could use it.
 	Scattered
 )
 
-// Shortage says why some Pods have no room.
+// Shortage explains why a set of Pods does not fit on the nodes.
 type Shortage struct {
 	Cause Cause
-	// Resource is what is lacking.
+	// Resource is the resource that the nodes lack.
 	Resource corev1.ResourceName
-	// Needed is how much of the resource the Pods need together, and NeededByOne how much the largest of them needs.
+	// Needed is how much of the resource the Pods need in total, and NeededByOne is how much the largest Pod needs.
 	Needed, NeededByOne int64
 	largestPod          Amounts
-	// isPinned means that a shared ResourceClaim ties some of the Pods to one node, so new nodes are of no use to them.
+	// isPinned is true if a shared ResourceClaim ties some of the Pods to one node, so that adding nodes would not help
+	// them.
 	isPinned bool
 
-	// matching are the nodes that the Pods may use, and that are large enough for one of the Pods.
+	// matching holds the indexes of the nodes that the Pods may use and that are large enough for at least one of the
+	// Pods.
 	matching []int
-	// Offered and Free are sums of the resource over those nodes. MostFree is the most that is free on one of them.
+	// Offered and Free are the allocatable and free amounts of the resource, summed over the matching nodes. MostFree
+	// is the largest free amount on a single matching node.
 	Offered, Free, MostFree int64
-	// Largest is the most of the resource that a node offers which has everything else that the Pod needs.
+	// Largest is the largest amount of the resource that a single node offers. If a Pod is TooLarge even though some
+	// node offers enough of the resource, only the nodes with enough of the Pod's scarcer resources are considered.
 	Largest int64
-	// Barriers counts the nodes that are large enough and do not match, by what keeps the Pods off them.
+	// Barriers counts the nodes that are large enough but that the Pods cannot use, by the barrier that excludes them.
 	Barriers map[Barrier]int
-	// Holders hold the resource on the nodes that match.
+	// Holders lists the workloads that use the resource on the matching nodes.
 	Holders []Holder
-	// IsPartial says that not all Pods are known: Free and MostFree are upper limits, and there may be further holders.
+	// IsPartial is true if some of the cluster's Pods or ResourceClaims are not known. Free and MostFree are then upper
+	// bounds, and Holders may be incomplete.
 	IsPartial bool
 
 	Remedies
 	gpuNodes gpuNodes
 
-	// If problem is set, it replaces all figures.
+	// problem is set if the Pods' ResourceClaims cannot be satisfied at all. Messages then describe the problem instead
+	// of the amounts.
 	problem *claimProblem
 }
 
-// shortage explains a question whose answer is DoesNotFit.
+// shortage explains a query that evaluates to DoesNotFit.
 func (c *Cluster) shortage(q fitQuery) Shortage {
 	s := Shortage{IsPartial: c.isPartial()}
 	s.Cause, s.Resource = c.cause(q)
@@ -97,7 +105,8 @@ func (c *Cluster) shortage(q fitQuery) Shortage {
 	return s
 }
 
-// cause asks the question again under better and better conditions, to find the first one that is not met.
+// cause returns why the query's Pods do not fit, and which resource is lacking. It evaluates the query under several
+// relaxed conditions, such as empty nodes, and reports the first requirement that is not met.
 func (c *Cluster) cause(q fitQuery) (Cause, corev1.ResourceName) {
 	if len(c.Nodes) == 0 {
 		return NoNodes, q.resources()[0]
@@ -128,8 +137,9 @@ func (c *Cluster) cause(q fitQuery) (Cause, corev1.ResourceName) {
 	return Held, q.lacking()
 }
 
-// lacking returns the first resource at which the Pods no longer fit, if the scarcer kinds of resources count too. So a
-// node with free GPUs and no free memory lacks memory, and a node with neither lacks GPUs.
+// lacking returns the resource that keeps the Pods from fitting. It adds one resource at a time, scarcest kind first,
+// until the Pods do not fit. So a node with free GPUs and no free memory lacks memory, and a node with neither lacks
+// GPUs.
 func (q fitQuery) lacking() corev1.ResourceName {
 	names := q.resources()
 	for i, name := range names {
@@ -140,7 +150,8 @@ func (q fitQuery) lacking() corev1.ResourceName {
 	return names[0]
 }
 
-// largestWithScarcer returns the most of a resource that a node offers which has enough of the scarcer resources.
+// largestWithScarcer returns the largest amount of a resource among the nodes that offer too little of it for a Pod,
+// but enough of that Pod's scarcer resources, such as GPUs.
 func (c *Cluster) largestWithScarcer(q fitQuery, resource corev1.ResourceName) (largest int64) {
 	names := q.resources()
 	scarcer := q.countingOnly(names[:slices.Index(names, resource)])
@@ -154,8 +165,8 @@ func (c *Cluster) largestWithScarcer(q fitQuery, resource corev1.ResourceName) (
 	return largest
 }
 
-// matching returns the nodes that could take one of the Pods that request a resource if they were empty, and what
-// excludes the other nodes that are large enough.
+// matching returns the indexes of the nodes that, if they were empty, could run one of the Pods that request the
+// resource. It also counts, by barrier, the nodes that are large enough but excluded.
 func (c *Cluster) matching(q fitQuery, resource corev1.ResourceName) (nodes []int, barriers map[Barrier]int) {
 	barriers = map[Barrier]int{}
 	for i := range c.Nodes {
@@ -176,7 +187,7 @@ func (c *Cluster) matching(q fitQuery, resource corev1.ResourceName) (nodes []in
 	return nodes, barriers
 }
 
-// resources returns what the Pods request, the scarcest kinds first.
+// resources returns the names of the resources that the query's Pods request, scarcest kinds first.
 func (q fitQuery) resources() []corev1.ResourceName {
 	all := Amounts{}
 	for _, sh := range q.shapes {
@@ -185,7 +196,7 @@ func (q fitQuery) resources() []corev1.ResourceName {
 	return all.names()
 }
 
-// onEmpty asks the question of the cluster's nodes without their Pods.
+// onEmpty returns the query as it would be if no Pods were running on the nodes of c.
 func (q fitQuery) onEmpty(c *Cluster) fitQuery {
 	q.free = make([]Amounts, len(c.Nodes))
 	for i := range c.Nodes {
@@ -194,7 +205,7 @@ func (q fitQuery) onEmpty(c *Cluster) fitQuery {
 	return q
 }
 
-// countingOnly asks the question for some of the resources.
+// countingOnly returns a copy of the query that considers only the named resources.
 func (q fitQuery) countingOnly(names []corev1.ResourceName) fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	only := func(all Amounts) Amounts {
@@ -212,7 +223,8 @@ func (q fitQuery) countingOnly(names []corev1.ResourceName) fitQuery {
 	return q
 }
 
-// withoutBarriers asks the question as if the Pods could use all nodes.
+// withoutBarriers returns a copy of the query in which the Pods may use every node, regardless of taints, selectors and
+// other barriers.
 func (q fitQuery) withoutBarriers() fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {

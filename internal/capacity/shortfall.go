@@ -6,7 +6,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Shortfall is what another system, such as Kueue, has reported as missing in one of its quotas. The size of the quota is unknown.
+// Shortfall is an amount that another system, such as Kueue, has reported as missing from one of its quotas. The size
+// of the quota is unknown.
 type Shortfall struct {
 	Kind, Name string
 	// Missing is the amount that must be freed, and Held is the amount that each existing Pod frees when it stops. Both use the same unit.
@@ -14,9 +15,12 @@ type Shortfall struct {
 	Held    map[*corev1.Pod]int64
 }
 
-// WithShortfalls returns a copy of the cluster in which the waiting Pod exceeds a limit until the removed Pods cover each shortfall. The
-// keys of Held must point into pods, which are the Pods that the cluster was built from. It is not a method because exported
-// signatures reach Cluster, so a release would freeze Shortfall too.
+// WithShortfalls returns a copy of the cluster with an extra limit for each shortfall. The waiting Pod exceeds that
+// limit until enough Pods are removed to cover the shortfall. The keys of Held must point into pods, the slice that the
+// cluster was built from.
+//
+// WithShortfalls is not a method because Cluster appears in released signatures, so a method would make Shortfall part
+// of the released API too.
 func WithShortfalls(c *Cluster, waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
 	if len(shortfalls) == 0 {
 		return c

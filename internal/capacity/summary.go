@@ -8,14 +8,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// Summary collects just enough about the Pods of a cluster for HasRoomToMove. Most Pods only add to a total for their node, so
-// its size does not depend on their number. The zero value is empty.
+// Summary collects just enough information about a cluster's Pods for HasRoomToMove. Most Pods are only added to a
+// per-node total, so they do not increase the Summary's size. The zero value is an empty Summary.
 type Summary struct {
 	pods []corev1.Pod
 	used map[string]Amounts
 }
 
-// Add counts an existing Pod. It keeps the Pod only if the Pod may take a node, may move, or affects a queue or a DRA resource.
+// Add counts an existing Pod. It keeps a trimmed copy only if the Pod is waiting for a node, belongs to a ModelServing
+// and so may move, or uses Volcano or DRA.
 func (s *Summary) Add(pod *corev1.Pod) {
 	isNeeded := pod.Labels[podmeta.LabelModelServing] != "" || usesVolcano(pod) || podstate.UsesClaims(pod)
 	switch {
@@ -32,10 +33,11 @@ func (s *Summary) Add(pod *corev1.Pod) {
 	}
 }
 
-// Pods returns the Pods that the Summary has kept. They include all that use DRA.
+// Pods returns the Pods that the Summary has kept, which include all Pods that use DRA.
 func (s *Summary) Pods() []corev1.Pod { return s.pods }
 
-// View returns the cluster. Quotas count the Pods that were not kept through the usage in their status.
+// View builds a View of the cluster from the Summary. The Pods that the Summary did not keep count against quotas
+// through the usage in each quota's status.
 func (s *Summary) View(nodes *corev1.NodeList, rules Rules) View {
 	rules.UnreadPods = Unread{Any: true}
 	v := NewView(nodes, s.pods, rules)
@@ -45,7 +47,8 @@ func (s *Summary) View(nodes *corev1.NodeList, rules Rules) View {
 	return v
 }
 
-// schedulingFields returns a Pod with one container for all of its resources, and with the fields that nodes, quotas and queues read.
+// schedulingFields returns a trimmed copy of a Pod, with one container that holds all of its resources, and only the
+// fields that are needed to check nodes, quotas and queues.
 func schedulingFields(pod *corev1.Pod) corev1.Pod {
 	resources := corev1.ResourceRequirements{Requests: RequestList(pod), Limits: limitList(pod)}
 	small := corev1.Pod{

@@ -9,7 +9,8 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 )
 
-// uncounted lists what a scheduler considers and the estimate does not, and whether it concerns a Pod.
+// uncounted lists constraints that a scheduler considers and the estimate ignores, each with a function that reports
+// whether a Pod has the constraint.
 var uncounted = []struct {
 	name     string
 	concerns func(*corev1.Pod) bool
@@ -54,7 +55,8 @@ func (c *Cluster) notCounted(pods []*corev1.Pod, q fitQuery) []string {
 // partOfGPU matches the resources with which Volcano and HAMi divide the memory and the cores of a shared GPU.
 var partOfGPU = regexp.MustCompile(`^volcano\.sh/vgpu-(memory|memory-percentage|cores)$|^nvidia\.com/(gpumem|gpumem-percentage|gpucores|priority)$`)
 
-// isLeftToScheduler reports whether a Pod can get a resource although no node offers it.
+// isLeftToScheduler reports whether the estimate must ignore a resource, because a Pod can get it even though it is not
+// in any node's allocatable resources.
 func (c *Cluster) isLeftToScheduler(name corev1.ResourceName) bool {
 	if class := c.DRA.Devices().ClassFor(name); class != nil {
 		return c.DRA.offers.of(&resourcev1.DeviceSubRequest{DeviceClassName: class.Name}).uncounted != ""

@@ -8,23 +8,26 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// View is what a user may read of a cluster.
+// View is the part of a cluster's capacity and usage that a user is permitted to read.
 type View struct {
-	// Cluster is nil if the user may not list nodes.
+	// Cluster holds the nodes and their Pods. It is nil if the user is not permitted to list nodes.
 	Cluster *Cluster
-	// Limits are also in the Cluster. A user who may not list nodes can often read the quotas.
+	// Limits holds the quotas and queues. It duplicates Cluster.Limits, because a user who cannot list nodes can often
+	// still read the quotas.
 	Limits Limits
-	// DRA is also in the Cluster and the Limits.
+	// DRA holds the DRA devices and claims. Cluster and Limits refer to the same value.
 	DRA *DRA `json:"-"`
-	// Pods are the Pods of all namespaces, or of the user's namespace.
+	// Pods holds the Pods of all namespaces, or only of the user's namespace.
 	Pods []corev1.Pod
-	// Scalers overrule the spec of the model that the user asks about: by role, and under "" for the whole model.
+	// Scalers holds the objects, such as autoscalers, that override the replica counts in the spec of the model that
+	// the user asks about. The key is the role's name, or "" for the whole model.
 	Scalers map[string]Scaler
-	// HolderScalers is asked only about the owners that the user is advised to scale down, since a cluster has many.
+	// HolderScalers looks up the Scalers of other workloads. It is called only for the workloads that the user is
+	// advised to scale down, because a cluster has many.
 	HolderScalers ScalerLookup `json:"-"`
 }
 
-// NewView relates the objects that were read to each other. nodes is nil if they could not be read.
+// NewView builds a View from the objects that were read from a cluster. nodes is nil if the nodes could not be read.
 func NewView(nodes *corev1.NodeList, pods []corev1.Pod, rules Rules) View {
 	v := View{Limits: NewLimits(rules, pods), DRA: rules.DRA, Pods: pods}
 	if nodes != nil {
@@ -34,10 +37,10 @@ func NewView(nodes *corev1.NodeList, pods []corev1.Pod, rules Rules) View {
 	return v
 }
 
-// Need says what Pods request, including their DRA devices.
+// Need describes what the Pods request, including their DRA devices.
 func (v View) Need(pods []*corev1.Pod) string { return v.DRA.Need(pods) }
 
-// Without returns the view with the room that there would be if some Pods had gone.
+// Without returns the view with the capacity that would be free if the Pods for which gone returns true were deleted.
 func (v View) Without(gone func(*corev1.Pod) bool) View {
 	if v.Cluster != nil {
 		v.Cluster = v.Cluster.Without(gone)
@@ -46,27 +49,30 @@ func (v View) Without(gone func(*corev1.Pod) bool) View {
 	return v
 }
 
-// MayHaveRoom reports whether nothing that the user can read stands in the way of some Pods.
+// MayHaveRoom reports whether the Pods might fit, as far as the nodes, quotas and queues that the user can read show.
 func (v View) MayHaveRoom(pods []*corev1.Pod) bool {
 	return len(v.Limits.Exceeded(pods)) == 0 && (v.Cluster == nil || v.Cluster.MayHaveRoom(pods))
 }
 
-// Account is an estimate in words, for a user in the namespace of the Pods.
+// Account is a human-readable explanation of whether Pods fit, worded for a user in the Pods' namespace.
 type Account struct {
-	// HasRoom is true if the verdict is Fits.
+	// HasRoom is true if the Pods fit into the capacity that is free now.
 	HasRoom bool
-	// Lack names what the Pods wait for, such as "GPUs" or "its quota". It is empty unless the estimate has found a shortage.
+	// Lack names what the Pods are waiting for, such as "GPUs" or "its quota". It is empty unless the estimate has
+	// found a shortage.
 	Lack string
-	// LacksNodes says that the nodes have a shortage. Exceeded are the quotas and queues that have too little left.
+	// LacksNodes is true if the nodes lack capacity for the Pods. Exceeded lists the quotas and queues that have too
+	// little left.
 	LacksNodes bool
 	Exceeded   []Excess
-	// Why has a sentence for each finding.
+	// Why holds one explanatory sentence for each finding.
 	Why []string
-	// Ways are what the user can do. Each one alone makes room.
+	// Ways lists the suggested fixes. Each fix is enough on its own to let the Pods fit.
 	Ways []string
 }
 
-// Explain says whether some Pods, at least one, have room.
+// Explain describes whether the Pods fit on the nodes and within their quotas and queues, and suggests fixes if they do
+// not. pods must not be empty.
 func (v View) Explain(pods []*corev1.Pod) Account {
 	a, limits := v.explainNodes(pods), v.ExplainLimits(pods)
 	if limits.Lack == "" {
@@ -77,12 +83,13 @@ func (v View) Explain(pods []*corev1.Pod) Account {
 	return a
 }
 
-// ExplainLimits is like Explain, but leaves out the nodes.
+// ExplainLimits is like Explain, but checks only quotas and queues, not the nodes.
 func (v View) ExplainLimits(pods []*corev1.Pod) Account {
 	return v.Limits.explain(pods, v.HolderScalers)
 }
 
-// waysPastBoth adds the first way past the limits to each way that only makes room on the nodes.
+// combineFixes merges the fixes for a node shortage with the fixes for exceeded quotas and queues. If both exist, it
+// appends the first fix in limits to each fix that only helps with the nodes.
 func waysPastBoth(nodes, limits []string) (both []string) {
 	if len(nodes) == 0 || len(limits) == 0 {
 		return slices.Concat(nodes, limits)
@@ -134,7 +141,7 @@ func (v View) explainNodes(pods []*corev1.Pod) Account {
 	if e.Verdict != DoesNotFit {
 		a.Why = append(a.Why, describeUncounted(e.NotCounted)...)
 	} else if caveat := v.Limits.KueueCaveat(pods); caveat != "" {
-		// The tolerations of a flavor can make more nodes eligible.
+		// The tolerations of a Kueue ResourceFlavor can make more nodes eligible.
 		a.Why = append(a.Why, describeUncounted([]string{caveat})...)
 	}
 	return a
@@ -147,7 +154,8 @@ func describeUncounted(names []string) []string {
 	return []string{"not counted: " + strings.Join(names, ", ")}
 }
 
-// holders says who holds the scarcest resource that the Pods need, as far as the user can see.
+// holders returns a sentence that names the workloads, among those visible to the user, that use the scarcest resource
+// that the Pods need. It returns nil if there are none.
 func (v View) holders(pods []*corev1.Pod) []string {
 	resource := v.DRA.sumOfRequests(pods).names()[0]
 	var visible []*corev1.Pod
@@ -161,5 +169,5 @@ func (v View) holders(pods []*corev1.Pod) []string {
 	return []string{"for " + string(resource) + ", " + DescribeHolders(holders, resource, pods[0].Namespace)}
 }
 
-// Advice joins ways to one sentence.
+// Advice joins alternative fixes into one sentence.
 func Advice(ways []string) string { return strings.Join(ways, ", or ") }

@@ -17,7 +17,7 @@ import (
 // Disabled is the bind address that disables a server.
 const Disabled = "0"
 
-// Invalid returns an error for the value of a flag.
+// Invalid returns a validation error that says that a flag's value violates the given rule.
 func Invalid(flag string, value any, rule string) *field.Error {
 	if d, ok := value.(time.Duration); ok {
 		value = d.String()
@@ -64,7 +64,8 @@ func SplitAddress(address string) (host, port string, err error) {
 	return host, port, nil
 }
 
-// CheckPorts binds each address once, so that an address in use is reported with its flag before the program starts.
+// CheckPorts briefly binds each address, so that an address that is already in use is reported with its flag before the
+// program starts.
 func CheckPorts(ctx context.Context, listeners []Listener) error {
 	for _, l := range listeners {
 		bound, err := (&net.ListenConfig{}).Listen(ctx, "tcp", l.Address)
@@ -86,7 +87,8 @@ func CheckPorts(ctx context.Context, listeners []Listener) error {
 	return nil
 }
 
-// Cause returns the error of the operating system without the path of the file.
+// Cause returns the message of an error. For an os.PathError, it returns only the underlying error, without the file's
+// path.
 func Cause(err error) string {
 	if path := (*os.PathError)(nil); errors.As(err, &path) {
 		return path.Err.Error()
@@ -94,7 +96,8 @@ func Cause(err error) string {
 	return err.Error()
 }
 
-// IsLoopback reports whether only this machine can reach a host:port.
+// IsLoopback reports whether the host in a host:port address is localhost or a loopback IP address, so that only this
+// machine can reach it.
 func IsLoopback(address string) bool {
 	host, _, _ := net.SplitHostPort(address)
 	return host == "localhost" || net.ParseIP(host).IsLoopback()

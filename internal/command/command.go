@@ -1,5 +1,5 @@
-// Package command has what the command lines of Gangway's programs have in common: flags in groups, errors, exit codes,
-// the version and the log. It has no client of the Kubernetes API, because data planes use it too.
+// Package command provides the command-line code that Gangway's programs share: grouped flags, error reporting, exit
+// codes, the version and logging. It does not import a Kubernetes API client, because the proxy uses this package too.
 package command
 
 import (
@@ -16,34 +16,35 @@ import (
 	cliflag "k8s.io/component-base/cli/flag"
 )
 
-// Exit codes.
+// These are the exit codes of Gangway's programs.
 const (
 	ExitOK     = 0
 	ExitFailed = 1 // the program did not start, or stopped with an error
 	ExitUsage  = 2 // a flag or an argument is invalid; nothing was started
 )
 
-// UsageError is an error in the command line.
+// UsageError is an error caused by an invalid flag or argument. Execute returns ExitUsage for it.
 type UsageError struct{ Err error }
 
 func (e UsageError) Error() string { return e.Err.Error() }
 func (e UsageError) Unwrap() error { return e.Err }
 
-// Program describes a program that has flags and no arguments.
+// Program describes a command-line program that takes flags but no positional arguments.
 type Program struct {
 	// Name is the name of the executable file.
 	Name string
-	// Short describes the program in one line, and Long at the start of its help.
+	// Short is a one-line description of the program, and Long is the text at the start of its help.
 	Short, Long string
 	Flags       cliflag.NamedFlagSets
-	// Run runs the program with the values of the flags until the context is cancelled.
+	// Run runs the program until the context is cancelled. It is called after the flags have been parsed.
 	Run func(context.Context) error
 }
 
-// New returns the command of a program. It also has the flags --help and --version, and the subcommand version.
+// New returns the Cobra command for a program. It adds the --help and --version flags and the version subcommand.
 func New(p Program) *cobra.Command {
 	flags := p.Flags
-	// Cobra's own flag needs text/template, with which the linker keeps all unused methods.
+	// version replaces Cobra's built-in --version flag. That flag needs text/template, which keeps the linker from
+	// removing unused methods.
 	var version bool
 	printVersion := func(cmd *cobra.Command, _ []string) error {
 		_, err := fmt.Fprintln(cmd.OutOrStdout(), p.Name+" "+BuildVersion().String())
@@ -102,7 +103,8 @@ func printHelp(w io.Writer, cmd *cobra.Command, flags cliflag.NamedFlagSets) {
 	cliflag.PrintSections(w, flags, Columns(w))
 }
 
-// Columns returns the width of the terminal, or 0 if w is not a terminal. With 0, lines are not wrapped.
+// Columns returns the width of the terminal that w writes to. It returns 0 if w is not a terminal, which disables line
+// wrapping.
 func Columns(w io.Writer) int {
 	file, ok := w.(*os.File)
 	if !ok {
@@ -124,7 +126,7 @@ func noArguments(cmd *cobra.Command, args []string) error {
 
 // Execute runs the command, prints its errors to stderr and returns the exit code.
 func Execute(ctx context.Context, cmd *cobra.Command, args []string, stdout, stderr io.Writer) int {
-	cmd.SetArgs(append([]string{}, args...)) // for nil, cobra uses os.Args
+	cmd.SetArgs(append([]string{}, args...)) // With a nil slice, Cobra would use os.Args.
 	cmd.SetOut(stdout)
 	cmd.SetErr(stderr)
 	err := cmd.ExecuteContext(ctx)
@@ -141,7 +143,7 @@ func Execute(ctx context.Context, cmd *cobra.Command, args []string, stdout, std
 	return ExitFailed
 }
 
-// lines returns the messages of an error, each on one line.
+// lines returns one single-line message for each error in an aggregate, or for err itself if it is not an aggregate.
 func lines(err error) []string {
 	var out []string
 	if many := utilerrors.Aggregate(nil); errors.As(err, &many) {

@@ -28,13 +28,13 @@ const (
 
 var logFormats = []string{formatJSON, formatConsole}
 
-// Logging has the options of the log.
+// Logging holds the values of the --log-level and --log-format flags.
 type Logging struct{ Level, Format string }
 
-// DefaultLogging returns the default options.
+// DefaultLogging returns the default logging options, which are JSON output at the info level.
 func DefaultLogging() Logging { return Logging{Level: "info", Format: formatJSON} }
 
-// AddFlags adds the flags that set the options.
+// AddFlags registers the --log-level and --log-format flags.
 func (l *Logging) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&l.Level, "log-level", l.Level,
 		"The log `level`: error, warn, info, debug, or a number from 0 (same as info) to 10 (most verbose).")
@@ -42,7 +42,7 @@ func (l *Logging) AddFlags(fs *pflag.FlagSet) {
 		"The log `format`. json: one object per line. console: text.")
 }
 
-// Validate returns all errors in the options.
+// Validate returns an error for each invalid logging option.
 func (l Logging) Validate() field.ErrorList {
 	var errs field.ErrorList
 	if _, err := verbosity(l.Level); err != nil {
@@ -54,7 +54,7 @@ func (l Logging) Validate() field.ErrorList {
 	return errs
 }
 
-// verbosity returns zap's level for --log-level. V(n) of logr is level -n.
+// verbosity converts a value of --log-level to a zap level. logr's V(n) corresponds to zap's level -n.
 func verbosity(level string) (zapcore.Level, error) {
 	switch level {
 	case "error":
@@ -92,7 +92,7 @@ func (l Logging) SetUp(w io.Writer) (logr.Logger, error) {
 	logger := zapr.NewLogger(raw)
 	ctrllog.SetLogger(logger)
 	klog.SetLoggerWithOptions(logger.WithName("client-go"), klog.ContextualLogger(true))
-	// klog filters by its own level first.
+	// klog applies its own verbosity filter first, so its level must be set too.
 	flags := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(flags)
 	if err := flags.Set("v", strconv.Itoa(max(0, -int(level)))); err != nil {

@@ -6,10 +6,10 @@ import (
 	"runtime/debug"
 )
 
-// unknown is the value of fields that the build did not record.
+// unknown is shown in place of version information that the build did not record.
 const unknown = "unknown"
 
-// The linker sets these variables in the programs of a release, see hack/release.
+// release and commit are set by the linker in release builds. See hack/release.
 var release, commit string
 
 // Version is the build information that the Go toolchain recorded.
@@ -38,7 +38,8 @@ func BuildVersion() Version {
 	return v
 }
 
-// versionOf returns the version in the build information, if there is any.
+// versionOf extracts the Version from the results of debug.ReadBuildInfo. If ok is false, the module version and the
+// commit are unknown.
 func versionOf(info *debug.BuildInfo, ok bool) Version {
 	v := Version{Module: unknown, revision: unknown, goVer: runtime.Version()}
 	if !ok {

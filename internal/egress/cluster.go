@@ -8,13 +8,16 @@ import (
 )
 
 const (
-	// ClusterParameter is the parameter of a GatewayClass that adds to the ranges which the cluster reports.
+	// ClusterParameter is the GatewayClass parameter that lists cluster address ranges in addition to the ranges that
+	// the cluster itself reports.
 	ClusterParameter = "clusterRanges"
-	// ClusterFilter gives them to data planes. Its configuration is a list of ranges in JSON.
+	// ClusterFilter is the name of the xDS filter that sends the cluster's address ranges to proxy Pods. Its
+	// configuration is a JSON list of ranges.
 	ClusterFilter = "cluster-ranges"
 )
 
-// ParseRanges reads a list of ranges and addresses with commas or spaces between them. It leaves out what is invalid.
+// ParseRanges parses a list of CIDR ranges and IP addresses that are separated by commas or spaces. It skips invalid
+// entries.
 func ParseRanges(list string) (ranges []netip.Prefix) {
 	for item := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == ',' || unicode.IsSpace(r) }) {
 		if a, err := netip.ParseAddr(item); err == nil {
@@ -27,13 +30,14 @@ func ParseRanges(list string) (ranges []netip.Prefix) {
 	return ranges
 }
 
-// Public returns the fewest of the ranges that a Guard needs as its Cluster, sorted. In most clusters these are none, so
-// that Pods and nodes come and go without a change for the data planes.
+// Public returns the sorted ranges that Guard.Cluster needs: it drops the ranges that are private anyway or that
+// another range covers. In most clusters the result is empty, so Pods and nodes can come and go without changing the
+// proxy Pods' configuration.
 func Public(ranges []netip.Prefix) (needed []netip.Prefix) {
 	ranges = slices.DeleteFunc(slices.Clone(ranges), func(p netip.Prefix) bool {
 		return slices.ContainsFunc(private, func(outer netip.Prefix) bool { return covers(outer, p) })
 	})
-	// A range follows the ones that cover it.
+	// After sorting, each range comes after the ranges that cover it.
 	slices.SortFunc(ranges, netip.Prefix.Compare)
 	for _, p := range ranges {
 		if len(needed) == 0 || !covers(needed[len(needed)-1], p) {

@@ -1,5 +1,5 @@
-// Package egress decides which addresses Gangway connects to when a URL comes from a user, and whether through the HTTP proxy of
-// a company. Transport has the rules.
+// Package egress protects against server-side request forgery. It decides which addresses Gangway may connect to when a
+// URL comes from a user, and whether the connection goes through a company's HTTP proxy. Transport describes the rules.
 package egress
 
 import (
@@ -11,30 +11,33 @@ import (
 	"syscall"
 )
 
-// ErrRefused says that a Guard does not allow an address.
+// ErrRefused is returned if a Guard does not allow connections to an address.
 var ErrRefused = errors.New("the address is not allowed")
 
-// Guard keeps the author of a URL from what only this process can reach. The zero Guard allows public addresses.
+// Guard is an address filter that keeps a user-supplied URL from reaching destinations that only this process can
+// access. The zero Guard allows only public addresses.
 type Guard struct {
-	// Private are the ranges in which private addresses are allowed.
+	// Private lists the ranges in which private addresses are allowed.
 	Private []netip.Prefix
-	// Cluster are the addresses of Services, Pods and nodes. They count as private.
+	// Cluster lists the address ranges of the cluster's Services, Pods and nodes. They are treated as private.
 	Cluster []netip.Prefix
 }
 
 var (
-	// metadata has the services of AWS, Google, Alibaba, Oracle and Azure that are not link-local.
+	// metadata lists the addresses of the AWS, Google, Alibaba, Oracle and Azure metadata services that are not
+	// link-local.
 	metadata = prefixes("fd00:ec2::/32", "fd20:ce::254/128", "100.100.100.200/32", "192.0.0.192/32", "168.63.129.16/32")
-	// reserved has "this network", and the tunnels that hide an IPv4 address.
+	// reserved lists the "this network" range, and the IPv6 tunneling ranges that embed an IPv4 address.
 	reserved = prefixes("0.0.0.0/8", "::/96", "::ffff:0:0:0/96", "2001::/32", "2002::/16")
-	// private has all that is not routed in the Internet, which is more than netip calls so.
+	// private lists the ranges that are not routed on the Internet, which are more than netip's IsPrivate covers.
 	private = prefixes("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7",
 		"100.64.0.0/10", "192.0.0.0/24", "192.0.2.0/24", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24",
 		"240.0.0.0/4", "64:ff9b:1::/48", "2001:db8::/32", "fec0::/10")
 	nat64 = netip.MustParsePrefix("64:ff9b::/96")
 )
 
-// Forbidden returns why no Guard allows an address, such as "a loopback address", or "".
+// Forbidden returns the reason why an address is rejected regardless of a Guard's settings, such as "a loopback
+// address". It returns "" for any other address.
 func Forbidden(a netip.Addr) string {
 	switch a = canonical(a); {
 	case a.IsLoopback():
@@ -49,7 +52,7 @@ func Forbidden(a netip.Addr) string {
 	return ""
 }
 
-// Check returns ErrRefused, with the reason, if an address is not allowed.
+// Check returns an error that wraps ErrRefused and gives the reason if an address is not allowed.
 func (g Guard) Check(a netip.Addr) error {
 	a = canonical(a)
 	if kind := Forbidden(a); kind != "" {
@@ -65,8 +68,9 @@ func (g Guard) Check(a netip.Addr) error {
 	return nil
 }
 
-// Control is for net.Dialer, which calls it for each address after name resolution, so that DNS cannot give the Guard
-// and the connection different answers. It also refuses the addresses of this host.
+// Control implements net.Dialer.Control, and rejects the addresses that Check rejects and the addresses of this host.
+// The dialer calls it for each address after name resolution, so DNS cannot return one address for the check and
+// another for the connection.
 func (g Guard) Control(_, address string, _ syscall.RawConn) error {
 	own, err := net.InterfaceAddrs()
 	if err != nil {
@@ -89,7 +93,8 @@ func (g Guard) control(address string, own []net.Addr) error {
 	return g.Check(a)
 }
 
-// canonical returns the address that a connection reaches in the end.
+// canonical returns the address that a connection to a ultimately reaches. It removes the IPv6 zone, and unwraps
+// IPv4-mapped and NAT64 addresses.
 func canonical(a netip.Addr) netip.Addr {
 	if a = a.WithZone("").Unmap(); nat64.Contains(a) {
 		return netip.AddrFrom4([4]byte(a.AsSlice()[12:]))

@@ -11,41 +11,45 @@ import (
 )
 
 const (
-	// ProxyFilter gives a Proxy to data planes, in JSON.
+	// ProxyFilter is the name of the xDS filter that sends the HTTP proxy settings to Gangway's proxy Pods, as a Proxy
+	// in JSON.
 	ProxyFilter = "http-proxy"
-	// LoginFilter has the Login of that Proxy as its secret. It is a filter of its own so that data planes can save their
-	// configuration without it.
+	// LoginFilter is the name of the xDS filter whose secret holds the HTTP proxy's Login. It is a separate filter so
+	// that proxy Pods can save their configuration without the password.
 	LoginFilter = "http-proxy-login"
 )
 
-// Proxy is what the chart's value gateway.httpProxy says, with the content of its Secret and its ConfigMap. The zero Proxy
-// changes nothing.
+// Proxy holds the settings for a company's outbound HTTP proxy. They come from the chart value gateway.httpProxy, and
+// from the Secret and ConfigMap that it names. The zero Proxy has no effect.
 type Proxy struct {
-	// URL has no user and no password. It is empty if the company has only authorities of its own.
+	// URL is the HTTP proxy's URL, without a username or password. It is empty if the company has only its own
+	// certificate authorities and no proxy.
 	URL string `json:"url,omitempty"`
-	// Bypass has the domains, addresses and ranges to which Gangway connects directly.
+	// Bypass lists the domains, addresses and ranges to which Gangway connects directly.
 	Bypass []string `json:"bypass,omitempty"`
-	// Resolves has the domains whose names go to the proxy although Gangway cannot resolve them.
+	// Resolves lists the domains whose hosts are sent to the HTTP proxy even if Gangway cannot resolve them.
 	Resolves []string `json:"resolves,omitempty"`
-	// Authorities are trusted beside those of the system. They are in PEM.
+	// Authorities holds PEM-encoded CA certificates that are trusted in addition to the system's.
 	Authorities string `json:"authorities,omitempty"`
-	// Problem says why no request can pass the proxy, with the way out.
+	// Problem, if set, explains why no request can be sent through the HTTP proxy, and how to fix that.
 	Problem string `json:"problem,omitempty"`
 
-	// NeedsLogin says that the chart names a Secret.
+	// NeedsLogin is true if the chart names a Secret with credentials for the HTTP proxy.
 	NeedsLogin bool `json:"needsLogin,omitempty"`
-	// Login is for the control plane, and for the data planes in the Namespaces.
+	// Login holds the HTTP proxy's credentials. They are given to the control plane, and to the proxy Pods in the
+	// namespaces that Namespaces lists.
 	Login      Login    `json:"-"`
 	Namespaces []string `json:"-"`
 }
 
-// Login has the form USER:PASSWORD.
+// Login holds the credentials for the HTTP proxy, in the form USER:PASSWORD.
 type Login string
 
-// Format implements fmt.Formatter, so that no message can have the password.
+// Format implements fmt.Formatter. It prints REDACTED, so that the password cannot appear in a formatted message.
 func (Login) Format(f fmt.State, _ rune) { _, _ = f.Write([]byte("REDACTED")) }
 
-// For returns the Proxy of the data planes in a namespace. A team can read what its data planes have.
+// For returns the settings to send to the proxy Pods in a namespace. It withholds the password unless Namespaces lists
+// that namespace, because a team can read whatever its proxy Pods receive.
 func (p Proxy) For(namespace string) Proxy {
 	if p.NeedsLogin && !slices.Contains(p.Namespaces, namespace) {
 		p.Login = ""
@@ -56,7 +60,8 @@ func (p Proxy) For(namespace string) Proxy {
 	return p
 }
 
-// ReadProxy returns the Proxy of a data plane, given the configuration of ProxyFilter and the secret of LoginFilter.
+// ReadProxy builds a proxy Pod's HTTP proxy settings from the configuration of ProxyFilter and the secret of
+// LoginFilter.
 func ReadProxy(config, login []byte) (p Proxy, err error) {
 	if err := json.Unmarshal(config, &p); err != nil {
 		return Proxy{}, err
@@ -68,7 +73,8 @@ func ReadProxy(config, login []byte) (p Proxy, err error) {
 	return p, nil
 }
 
-// IsBypassedBy reports whether the host of a URL is reached directly, whatever a name server says of it.
+// IsBypassedBy reports whether a URL's host is reached directly rather than through the HTTP proxy, regardless of what
+// the host resolves to.
 func (p Proxy) IsBypassedBy(host string, g Guard) bool {
 	if p.URL == "" {
 		return true
@@ -80,15 +86,16 @@ func (p Proxy) IsBypassedBy(host string, g Guard) bool {
 	return isInCluster || inDomains(host, p.Bypass)
 }
 
-// isBypassedAt reports whether an address is reached directly. A public address passes the proxy even if allowedPrivateRanges
-// covers it, since 0.0.0.0/0 there means all private addresses.
+// isBypassedAt reports whether an address is reached directly rather than through the HTTP proxy. A public address goes
+// through the proxy even if allowedPrivateRanges covers it, because 0.0.0.0/0 in that parameter means all private
+// addresses.
 func (p Proxy) isBypassedAt(a netip.Addr, g Guard) bool {
 	a = canonical(a)
 	isInternal := contains(private, a) || contains(g.Cluster, a)
 	return isInternal && contains(g.Private, a) || contains(ParseRanges(strings.Join(p.Bypass, ",")), a)
 }
 
-// urlWithLogin returns the URL as net/http wants it.
+// urlWithLogin returns the HTTP proxy's URL with the credentials included, as net/http expects.
 func (p Proxy) urlWithLogin() (*url.URL, error) {
 	u, err := url.Parse(p.URL)
 	if user, password, found := strings.Cut(string(p.Login), ":"); found && err == nil {
@@ -97,16 +104,16 @@ func (p Proxy) urlWithLogin() (*url.URL, error) {
 	return u, err
 }
 
-// inDomains reports whether a name is one of the domains, or below one.
+// inDomains reports whether a name equals one of the domains, or is a subdomain of one.
 func inDomains(name string, domains []string) bool {
 	return slices.ContainsFunc(domains, func(domain string) bool { return strings.HasSuffix("."+Domain(name), "."+Domain(domain)) })
 }
 
-// Domain returns example.com for its usual spellings, such as .example.com, *.example.com and Example.com.
+// Domain normalizes a domain name. For example, it returns example.com for .example.com, *.example.com and Example.com.
 func Domain(text string) string {
 	text = strings.TrimPrefix(strings.TrimPrefix(text, "*."), ".")
 	return strings.ToLower(strings.TrimSuffix(text, "."))
 }
 
-// Equal reports whether two Proxies are the same.
+// Equal reports whether p and other have identical settings, including the credentials.
 func (p Proxy) Equal(other Proxy) bool { return reflect.DeepEqual(p, other) }

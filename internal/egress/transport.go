@@ -17,69 +17,73 @@ import (
 )
 
 const (
-	// Where only the proxy resolves outside names, a name server often takes long to give up. For a name that the chart lists,
-	// that is the normal case, so Gangway waits less.
+	// lookupTimeout limits a DNS lookup. In networks where only the HTTP proxy can resolve external names, a name
+	// server often takes a long time to fail. That is the normal case for a name in Proxy.Resolves, so the shorter
+	// listedLookupTimeout applies to those names.
 	lookupTimeout, lookupTimeoutOfListed = 5 * time.Second, 2 * time.Second
 )
 
-// lookUp is replaced by tests.
+// lookUp resolves a host name. It is a variable so that tests can replace it.
 var lookUp = func(ctx context.Context, host string) ([]netip.Addr, error) {
 	return net.DefaultResolver.LookupNetIP(ctx, "ip", host)
 }
 
-// Dial opens a TCP connection, with the Control of a net.Dialer, which can be nil.
+// Dial opens a TCP connection. It uses check, which can be nil, as the net.Dialer's Control function.
 type Dial func(ctx context.Context, address string, check Control) (net.Conn, error)
 
-// Control is that of a net.Dialer.
+// Control is the type of net.Dialer.Control, a function that can reject an address before a connection is opened.
 type Control = func(network, address string, c syscall.RawConn) error
 
-// DialWithin returns a Dial with a timeout.
+// DialWithin returns a Dial that fails if the connection is not established within timeout.
 func DialWithin(timeout time.Duration) Dial {
 	return func(ctx context.Context, address string, check Control) (net.Conn, error) {
 		return (&net.Dialer{Timeout: timeout, Control: check}).DialContext(ctx, "tcp", address)
 	}
 }
 
-// Options says how requests leave.
+// Options configures how a Transport checks and sends outbound requests.
 type Options struct {
 	Guard Guard
 	Proxy Proxy
-	// Authorities are those that the author of the URL names, in PEM. They replace those of the system.
+	// Authorities holds the PEM-encoded CA certificates that the user specified along with the URL. They replace the
+	// system's CAs.
 	Authorities string
 	Dial        Dial
 }
 
-// Transport is the way out for the URLs of users: those of issuers, providers and Wasm modules. It ignores the variables of the
-// environment, such as HTTPS_PROXY.
+// Transport sends requests to user-supplied URLs, namely those of OIDC issuers, providers and Wasm modules. It ignores
+// environment variables such as HTTPS_PROXY.
 //
-// A direct connection is checked by the Guard when it is opened. Through the proxy, the Guard would see only the proxy's address,
-// so the Transport resolves the host first. Each request, and so each redirect, takes the first of these ways that applies:
+// The Guard checks a direct connection when it is opened. For a connection through the HTTP proxy, the Guard would see
+// only the proxy's address, so the Transport resolves the host first. Each request, including each redirect, follows
+// the first of these rules that applies:
 //
-//	the name is in the cluster, or in Bypass                  directly
-//	an address is in allowedPrivateRanges, or in Bypass       directly
-//	the Guard refuses one of the addresses                    not at all
-//	the name cannot be resolved, and is not in Resolves       not at all
-//	otherwise                                                 through the proxy
+//  1. If the name is in the cluster or in Bypass, the request is sent directly.
+//  2. If one of the addresses is in allowedPrivateRanges or in Bypass, the request is sent directly.
+//  3. If the Guard rejects one of the addresses, the request is not sent.
+//  4. If the name cannot be resolved and is not in Resolves, the request is not sent.
+//  5. Otherwise, the request is sent through the HTTP proxy.
 //
-// The proxy gets the name and not the checked address, because companies allow hosts by their names.
+// The HTTP proxy receives the name rather than the checked address, because companies allow hosts by name.
 //
-// A Transport remembers the way to each host, so replace it about once a minute.
+// A Transport caches its decision for each host, so replace it about once a minute.
 type Transport struct {
 	way    Options
 	direct *http.Transport
-	// proxied is nil without a proxy.
+	// proxied sends requests through the HTTP proxy. It is nil if no proxy is configured.
 	proxied *tunnels
-	// isDirect has a bool for each host that has passed the checks.
+	// isDirect maps each host that has passed the checks to a bool that is true if the host is reached directly.
 	isDirect sync.Map
 }
 
-// NewTransport returns a Transport with the limits and timeouts of a template.
+// NewTransport returns a Transport that copies its connection limits and timeouts from template.
 func NewTransport(w Options, template *http.Transport) *Transport {
 	t := &Transport{way: w, direct: template.Clone()}
 	t.direct.DialContext = func(ctx context.Context, _, address string) (net.Conn, error) {
 		return w.Dial(ctx, address, w.Guard.Control)
 	}
-	// Nobody stands in the middle of a direct connection, so the company's authorities do not join those that an author names.
+	// No proxy intercepts TLS on a direct connection, so the company's CAs are not added to the CAs that the user
+	// specified.
 	t.direct.TLSClientConfig = trusting(w.Authorities, "")
 	if w.Authorities == "" {
 		t.direct.TLSClientConfig = trusting("", w.Proxy.Authorities)
@@ -90,7 +94,8 @@ func NewTransport(w Options, template *http.Transport) *Transport {
 	return t
 }
 
-// trusting returns a configuration that trusts some authorities, or those of the system if there are none, and further ones.
+// newTLSConfig returns a TLS configuration that trusts the PEM-encoded CAs in authorities, or the system's CAs if
+// authorities is empty. In both cases, it also trusts the CAs in further.
 func trusting(authorities, further string) *tls.Config {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if authorities == "" && further == "" {
@@ -104,7 +109,8 @@ func trusting(authorities, further string) *tls.Config {
 	return config
 }
 
-// RoundTrip implements http.RoundTripper. An error is a *ProxyError if the proxy or its settings are the cause.
+// RoundTrip implements http.RoundTripper. The error is a *ProxyError if the HTTP proxy or its settings caused the
+// failure.
 func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if t.proxied == nil {
 		return t.direct.RoundTrip(r)
@@ -122,7 +128,7 @@ func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return t.proxied.roundTrip(r)
 }
 
-// CloseIdleConnections does what that of an http.Transport does.
+// CloseIdleConnections closes the idle connections, both the direct ones and those through the HTTP proxy.
 func (t *Transport) CloseIdleConnections() {
 	t.direct.CloseIdleConnections()
 	if t.proxied != nil {
@@ -135,7 +141,7 @@ func (t *Transport) choose(ctx context.Context, host string) (isDirect bool, err
 		return known.(bool), nil
 	}
 	isDirect, err = t.way.choose(ctx, host)
-	// A lookup that was cut short says nothing of the name.
+	// Do not cache the result of an interrupted lookup, which says nothing about the name.
 	if err == nil && ctx.Err() == nil {
 		t.isDirect.Store(host, isDirect)
 	}
@@ -153,7 +159,7 @@ func (w *Options) choose(ctx context.Context, host string) (isDirect bool, err e
 	if slices.ContainsFunc(addresses, func(a netip.Addr) bool { return w.Proxy.isBypassedAt(a, w.Guard) }) {
 		return true, nil
 	}
-	// The proxy may connect to any of them.
+	// Check every address, because the HTTP proxy may connect to any of them.
 	for _, a := range addresses {
 		if err := w.Guard.Check(a); err != nil {
 			return false, err
@@ -165,12 +171,14 @@ func (w *Options) choose(ctx context.Context, host string) (isDirect bool, err e
 	return false, nil
 }
 
-// resolve returns no addresses and no error for a name that only the proxy resolves.
+// resolve returns the addresses of a host. If the lookup fails for a name in p.Resolves, which only the HTTP proxy
+// needs to resolve, it returns no addresses and no error.
 func (p Proxy) resolve(ctx context.Context, host string) ([]netip.Addr, error) {
 	if address, err := netip.ParseAddr(host); err == nil {
 		return []netip.Addr{address}, nil
 	}
-	// net/http would send the proxy another spelling than the one that is checked here.
+	// net/http would convert a non-ASCII name, so the HTTP proxy would receive a different name than the one checked
+	// here.
 	if strings.ContainsFunc(host, func(r rune) bool { return r > unicode.MaxASCII }) {
 		return nil, &ProxyError{Reason: "only ASCII host names are sent to the HTTP proxy; write the host in Punycode", IsRefusal: true, host: host}
 	}

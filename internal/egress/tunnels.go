@@ -19,20 +19,22 @@ import (
 	"time"
 )
 
-// handshakeTimeout limits the TLS handshake with a proxy whose URL has https.
+// handshakeTimeout limits the TLS handshake with an HTTP proxy that has an https URL.
 const handshakeTimeout = 10 * time.Second
 
-// ProxyError says why a request has not passed the proxy. It has no text that the proxy has sent, which could quote the password.
+// ProxyError explains why a request did not get through the HTTP proxy. It never includes text that the proxy sent,
+// because that text could quote the password.
 type ProxyError struct {
-	// Reason has the way out. It names no address, so the clients of a Gateway may see it.
+	// Reason describes the problem and its fix. It does not contain any address, so it may be shown to a Gateway's
+	// clients.
 	Reason string
-	// IsRefusal says that another attempt would fail too. Repeating a wrong password can lock the account.
+	// IsRefusal is true if a retry would fail too. Retrying with a wrong password could also lock the account.
 	IsRefusal bool
-	// IsUnknownCA says that the certificate which came through the proxy is the cause.
+	// IsUnknownCA is true if the certificate received through the HTTP proxy is signed by an unknown CA.
 	IsUnknownCA bool
 
 	host string
-	// detail is what has happened to the connection to the proxy.
+	// detail describes how the connection to the HTTP proxy failed.
 	detail string
 }
 
@@ -43,7 +45,8 @@ func (e *ProxyError) Error() string {
 	return fmt.Sprintf("%s (the host is %.100s)", e.Reason, e.host)
 }
 
-// tunnels sends requests through the proxy, and tells the failures of the proxy from those of the servers.
+// tunnels sends requests through the HTTP proxy, and distinguishes the proxy's failures from the destination servers'
+// failures.
 type tunnels struct {
 	way       Options
 	transport *http.Transport
@@ -57,8 +60,8 @@ func newTunnels(w Options, template *http.Transport) *tunnels {
 		t.transport.Proxy = func(*http.Request) (*url.URL, error) { return nil, err }
 		return t
 	}
-	// net/http would give the proxy's own TLS the authorities and the protocols that are meant for the server. So it is told of
-	// a plain proxy, and dial adds the TLS.
+	// For the TLS connection to the HTTP proxy itself, net/http would use the CAs and protocols that are meant for the
+	// destination server. So net/http is given a plain http URL for the proxy, and dial adds the TLS.
 	plain := *proxy
 	plain.Scheme = "http"
 	t.transport.Proxy = http.ProxyURL(&plain)
@@ -72,7 +75,8 @@ func newTunnels(w Options, template *http.Transport) *tunnels {
 	return t
 }
 
-// dial needs no Guard, because the address comes from the chart.
+// dial connects to the HTTP proxy, with TLS if its URL is https. It does not need a Guard, because the address comes
+// from the Helm chart and not from a user.
 func (t *tunnels) dial(ctx context.Context, proxy *url.URL) (net.Conn, error) {
 	address := net.JoinHostPort(proxy.Hostname(), cmp.Or(proxy.Port(), proxy.Scheme))
 	conn, err := t.way.Dial(ctx, address, nil)
@@ -101,7 +105,7 @@ func (t *tunnels) encrypt(ctx context.Context, conn net.Conn, name string) (net.
 	return encrypted, nil
 }
 
-// connect opens a tunnel for a client that does not use net/http.
+// connect opens a CONNECT tunnel to address through the HTTP proxy, for a client that does not use net/http.
 func (t *tunnels) connect(ctx context.Context, address string) (net.Conn, error) {
 	proxy, err := t.way.Proxy.urlWithLogin()
 	if err != nil {
@@ -118,7 +122,7 @@ func (t *tunnels) connect(ctx context.Context, address string) (net.Conn, error)
 	}
 	var response *http.Response
 	if err = request.Write(conn); err == nil {
-		// The server can speak first, so the reader must not consume anything after the response's headers.
+		// The server can send data first, so the reader must not consume anything after the response's headers.
 		response, err = http.ReadResponse(bufio.NewReader(byteByByte{conn}), request) //nolint:bodyclose // The body is the tunnel.
 	}
 	switch {
@@ -153,8 +157,9 @@ func (t *tunnels) roundTrip(r *http.Request) (*http.Response, error) {
 	return response, nil
 }
 
-// isFromProxy reports whether the proxy has answered in place of the server. It does so for a URL without TLS. A squid that opens
-// TLS even accepts the tunnel to a forbidden host, and refuses the request in it.
+// isFromProxy reports whether a response came from the HTTP proxy instead of the destination server, as can happen for
+// a URL without TLS. A Squid proxy that intercepts TLS even accepts the tunnel to a forbidden host, and then rejects
+// the request inside the tunnel.
 func isFromProxy(r *http.Response) bool {
 	return r.StatusCode == http.StatusProxyAuthRequired || r.StatusCode >= http.StatusBadRequest && r.Header.Get("X-Squid-Error") != ""
 }
@@ -174,7 +179,8 @@ func (t *tunnels) errorFor(status int, host string) error {
 	return &ProxyError{Reason: "the HTTP proxy " + fmt.Sprintf(reason, status), IsRefusal: status < http.StatusInternalServerError, host: host}
 }
 
-// explain returns a *ProxyError for what the proxy has caused. hasPassed says that the proxy has opened the way to the server.
+// explain converts err to a *ProxyError if the HTTP proxy caused it, and otherwise returns err unchanged. isTunnelOpen
+// is true if the request got as far as a connection through the proxy.
 func explain(r *http.Request, err error, hasPassed bool) error {
 	if ofProxy, ok := errors.AsType[*ProxyError](err); ok {
 		return ofProxy
@@ -190,7 +196,8 @@ func explain(r *http.Request, err error, hasPassed bool) error {
 		"or read the HTTP proxy's log"}
 }
 
-// steadyText leaves out local ports, name servers and the time, because each new text is a write of a status.
+// stableErrorText returns an error's message without the parts that vary between attempts: local ports, name servers
+// and the time. Every new message would cause a status update.
 func steadyText(err error) string {
 	if _, ok := errors.AsType[*net.DNSError](err); ok {
 		return "the name cannot be resolved"

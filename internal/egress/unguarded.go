@@ -7,8 +7,9 @@ import (
 	"net/http"
 )
 
-// Unguarded connects to one host that the cluster's operator has chosen. Such a host may have any address, so no Guard applies.
-// It trusts the company's authorities in addition to those of the system, and ignores variables such as HTTPS_PROXY.
+// Unguarded connects to one host that the cluster's operator has configured. That host may have any address, so no
+// Guard checks it. Unguarded trusts the company's CAs in addition to the system's, and ignores environment variables
+// such as HTTPS_PROXY.
 type Unguarded struct {
 	proxy Proxy
 	dial  Dial
@@ -17,7 +18,8 @@ type Unguarded struct {
 	proxied *tunnels
 }
 
-// NewUnguarded returns an Unguarded with the limits of a template. It connects directly if the Proxy has no URL or bypasses the host.
+// NewUnguarded returns an Unguarded for host that copies its connection limits from template. It connects directly if
+// the Proxy has no URL or bypasses the host.
 func NewUnguarded(host string, p Proxy, dial Dial, template *http.Transport) *Unguarded {
 	u := &Unguarded{proxy: p, dial: dial}
 	if !p.IsBypassedBy(host, Guard{}) {
@@ -30,10 +32,11 @@ func NewUnguarded(host string, p Proxy, dial Dial, template *http.Transport) *Un
 	return u
 }
 
-// TLSConfig is for a connection from Dial.
+// TLSConfig returns the TLS configuration to use on a connection that Dial has opened.
 func (u *Unguarded) TLSConfig() *tls.Config { return trusting("", u.proxy.Authorities) }
 
-// Dial opens a connection for a client that does not use RoundTrip. An error is a *ProxyError if the proxy is the cause.
+// Dial opens a connection for a client that does not use RoundTrip. The error is a *ProxyError if the HTTP proxy caused
+// the failure.
 func (u *Unguarded) Dial(ctx context.Context, address string) (net.Conn, error) {
 	switch {
 	case u.direct != nil:
@@ -44,7 +47,7 @@ func (u *Unguarded) Dial(ctx context.Context, address string) (net.Conn, error) 
 	return u.proxied.connect(ctx, address)
 }
 
-// RoundTrip implements http.RoundTripper. An error is a *ProxyError if the proxy is the cause.
+// RoundTrip implements http.RoundTripper. The error is a *ProxyError if the HTTP proxy caused the failure.
 func (u *Unguarded) RoundTrip(r *http.Request) (*http.Response, error) {
 	switch {
 	case u.direct != nil:
@@ -58,7 +61,7 @@ func (u *Unguarded) RoundTrip(r *http.Request) (*http.Response, error) {
 	return u.proxied.roundTrip(r)
 }
 
-// CloseIdleConnections closes the idle connections of RoundTrip.
+// CloseIdleConnections closes the idle connections that RoundTrip has opened.
 func (u *Unguarded) CloseIdleConnections() {
 	if u.direct != nil {
 		u.direct.CloseIdleConnections()

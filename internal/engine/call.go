@@ -10,36 +10,41 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// form is how a container starts the engine.
+// form describes how a container starts the engine: directly, from a shell script, or through a wrapper.
 type form int
 
 const (
-	// hidden: a program of the user starts the engine, with flags that nobody here can see.
+	// hidden means that the user's own program, a wrapper, starts the engine with flags that Gangway cannot see.
 	hidden form = iota
-	// inScript: the text of a shell script has the call. The plugins read it, and do not edit it.
+	// inScript means that an inline shell script invokes the engine. Pod plugins read the script, but do not edit it.
 	inScript
-	// direct: the call is in command and args, so flags can be appended.
+	// direct means that the container's command and args invoke the engine, so flags can be appended.
 	direct
 )
 
-// call is the engine's command line as the user wrote it.
+// call describes how a container invokes the engine, with the command line as the user wrote it.
 type call struct {
 	form form
-	// arguments follow the program. In a direct call, they are the last entries of command and args.
+	// arguments holds the words that follow the engine's executable. If form is direct, they are the last entries of
+	// the container's command and args.
 	arguments commandline.Command
-	// isModule is true for python -m, which takes no positional model.
+	// isModule is true if the engine is started with python -m, which does not accept a positional model argument.
 	isModule bool
-	// command is that of a direct call: the container's, or the engine's usual one if it has none.
+	// command is set if form is direct. It is the container's command, or the engine's usual command if the container
+	// does not set one.
 	command []string
-	// isAssumed says that an image of unknown origin has the command, so its entrypoint may add flags.
+	// isAssumed is true if command is only a guess at the entrypoint of an unknown image. The real entrypoint may add
+	// flags.
 	isAssumed bool
-	// alternatives are set if a script has several calls. The arguments are then those of all of them.
+	// alternatives holds the arguments of each invocation if a script invokes the engine more than once. The arguments
+	// field then concatenates all of them.
 	alternatives []commandline.Command
 }
 
 func (c call) hasBranches() bool { return len(c.alternatives) > 0 }
 
-// branches returns each call that may be the one that runs.
+// branches returns each engine invocation that might be the one that runs. There are several only if a script invokes
+// the engine more than once.
 func (c call) branches() (all []call) {
 	if !c.hasBranches() {
 		return []call{c}
@@ -50,10 +55,12 @@ func (c call) branches() (all []call) {
 	return all
 }
 
-// interpreter matches a first argument that is a program, as images without an entrypoint allow.
+// interpreter matches a first argument that is a shell, Python or a script. An image without an entrypoint runs that
+// argument as its program.
 var interpreter = regexp.MustCompile(`(^|/)((ba|da|a|z)?sh|python[\d.]*)$|\.(sh|py)$`)
 
-// readCall also takes a nil engine. getsCommand says that a plugin gives a command to a container without one.
+// readCall parses how a container invokes the engine. The receiver may be nil. getsCommand is true if a Pod plugin will
+// set the command of a container that has none.
 func (e *Engine) readCall(c corev1.Container, getsCommand bool) call {
 	if e == nil {
 		return call{form: hidden, arguments: commandline.Own(&c)}
@@ -68,7 +75,7 @@ func (e *Engine) readCall(c corev1.Container, getsCommand bool) call {
 			isAssumed: usesEntrypoint && len(c.Command) > 0 && !isKnownImage,
 		}
 	}
-	// A wrapper usually passes its arguments on.
+	// Assume that a wrapper passes its arguments on to the engine, as most do.
 	found := call{form: hidden, arguments: own}
 	for _, command := range commandline.All(&c) {
 		switch start := e.argumentsStart(command.Words); {
@@ -76,7 +83,7 @@ func (e *Engine) readCall(c corev1.Container, getsCommand bool) call {
 		case found.form == hidden:
 			found = call{form: inScript, isModule: command.Words[start-1] == e.module, arguments: command.From(start)}
 		default:
-			// Nobody here can tell which of the branches runs.
+			// Gangway cannot tell which branch of the script will run.
 			if !found.hasBranches() {
 				found.alternatives = []commandline.Command{found.arguments}
 			}
@@ -104,14 +111,16 @@ func (e *Engine) commandFor(c *corev1.Container) []string {
 	}
 }
 
-// last returns the flag that counts. vLLM and SGLang accept any prefix of a name that no other flag has, and refuse other
-// prefixes. So this must not be asked for a flag whose name begins with the whole name of another one, unless standsFor knows that.
+// last returns the last occurrence of a flag with one of the names, which is the occurrence that takes effect. It also
+// matches abbreviations, because vLLM and SGLang accept any unambiguous prefix of a flag's name and reject ambiguous
+// ones. Therefore, do not use it for a flag whose name begins with the full name of another flag, unless matchesFlag
+// handles that case.
 func (c call) last(names ...string) (_ commandline.Flag, found bool) {
 	return c.arguments.Last(func(written string) bool { return standsFor(written, names) })
 }
 
 func standsFor(written string, names []string) bool {
-	// The keys after a dot are those of a JSON object, and have no abbreviations.
+	// The part after a dot is a key of a JSON object, and cannot be abbreviated.
 	canBeShort := len(written) > len("--") && strings.HasPrefix(written, "--") && !strings.Contains(written, ".") && written != VLLMDataSizeFlag
 	return slices.ContainsFunc(names, func(name string) bool { return name == written || canBeShort && strings.HasPrefix(name, written) })
 }
@@ -126,7 +135,8 @@ func (c call) has(names ...string) bool {
 	return found
 }
 
-// number returns the positive value of a flag, byDefault without the flag, and 0 for any other value.
+// number returns a flag's value if it is a positive integer, byDefault if the flag is absent, and 0 for any other
+// value.
 func (c call) number(byDefault int, names ...string) int {
 	if value, found := c.value(names...); found {
 		return commandline.Number(value)
@@ -134,7 +144,7 @@ func (c call) number(byDefault int, names ...string) int {
 	return byDefault
 }
 
-// turnsOn reports whether a switch is written, and is not followed by its opposite.
+// turnsOn reports whether a boolean flag is present and is not overridden by a later --no- form of the flag.
 func (c call) turnsOn(names ...string) bool {
 	opposite := oppositeOf(names[0])
 	flag, found := c.arguments.Last(func(written string) bool { return written == opposite || standsFor(written, names) })
@@ -143,7 +153,7 @@ func (c call) turnsOn(names ...string) bool {
 
 func oppositeOf(flag string) string { return "--no-" + strings.TrimPrefix(flag, "--") }
 
-// ConfigFlag names a file with more flags.
+// ConfigFlag is the engine flag that names a configuration file with additional flags.
 const ConfigFlag = "--config"
 
 func (c call) hasConfigFile() bool { return c.arguments.Has(ConfigFlag) }
@@ -153,11 +163,13 @@ func (c call) showsAllFlags() bool {
 	return c.form != hidden && !c.isAssumed && !c.hasConfigFile() && !hasOpenVariable
 }
 
-// mayHideFlags is narrower than the opposite of showsAllFlags: it is true only if the user has written a place for more flags.
+// mayHideFlags reports whether the user has explicitly added a source of more flags, namely a config file or a shell
+// variable. Unlike !showsAllFlags, it is not true merely because of a wrapper or an unknown entrypoint.
 func (c call) mayHideFlags() bool { return c.hasConfigFile() || c.hasVariableForFlags() }
 
-// hasVariableForFlags reports whether a script has an unknown variable among the flags. The shell splits it into any number of them,
-// but one that follows the name of a flag is meant as its value.
+// hasVariableForFlags reports whether a script has a variable with an unknown value among the engine's flags. The shell
+// can expand that variable into any number of flags. A variable that directly follows a flag's name does not count,
+// because it is meant as that flag's value.
 func (c call) hasVariableForFlags() bool {
 	for i, word := range c.arguments.Words {
 		if c.form == inScript && word == commandline.Unreadable && i > 0 && !vllmTakesValue(c.arguments.Words[i-1]) {
@@ -167,5 +179,6 @@ func (c call) hasVariableForFlags() bool {
 	return false
 }
 
-// IsReadable is false for a value that is known only when the container runs. The kubelet also changes "$$".
+// IsReadable reports whether a value is known before the container runs. It is false for a value that contains a
+// variable or a command substitution, and also for "$$", which the kubelet rewrites.
 func IsReadable(value string) bool { return !strings.ContainsAny(value, commandline.Unreadable+"$`") }

@@ -8,10 +8,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// This file has what admission needs to tell whether a command can start.
+// This file provides the checks with which the admission webhooks tell whether an engine's command can start.
 
-// IsCertain reports whether the Arguments reach the engine as they are: through no script, no wrapper, and no entrypoint of an
-// unknown image.
+// IsCertain reports whether the Arguments reach the engine unchanged, without passing through a script, a wrapper or
+// the entrypoint of an unknown image.
 func (s *Server) IsCertain() bool {
 	if !s.IsDirect() || s.call.isAssumed {
 		return false
@@ -23,13 +23,15 @@ func (s *Server) IsCertain() bool {
 	return s.Engine.IsProgram(words[0]) || path.Base(words[0]) == "env"
 }
 
-// IsProgram reports whether a word is the engine's program, or the Python that runs its module.
+// IsProgram reports whether a word names the engine's executable, or a Python interpreter that could run the engine's
+// module.
 func (e *Engine) IsProgram(word string) bool {
 	name := path.Base(word)
 	return name == e.Name || strings.TrimRight(name, "0123456789.") == "python"
 }
 
-// RepeatsEntrypoint reports whether args begin with a program, although the image starts the engine, which takes that for its model.
+// RepeatsEntrypoint reports whether the container's args begin with a program or the engine's subcommand, even though
+// the image's entrypoint already starts the engine. The engine would treat that word as its model.
 func (s *Server) RepeatsEntrypoint() bool {
 	c, e := s.Container(), s.Engine
 	if e == nil || e.isEntrypointOf == nil || !e.isEntrypointOf(c.Image) || len(c.Command) > 0 || len(c.Args) < 2 {
@@ -38,17 +40,19 @@ func (s *Server) RepeatsEntrypoint() bool {
 	return c.Args[0] == e.subcommand || !commandline.IsFlag(c.Args[0]) && (s.IsInScript() || e.argumentsStart(c.Args) > 0)
 }
 
-// LacksEntrypoint reports whether the container relies on an official image to start the engine, which that image does not do.
+// LacksEntrypoint reports whether the container has no command and uses an official image whose entrypoint is not known
+// to start the engine.
 func (s *Server) LacksEntrypoint() bool {
 	return s.call.isAssumed && s.Engine.isOfficialImage(s.Container().Image)
 }
 
-// LacksModel reports whether it is certain that nothing names a model.
+// LacksModel reports whether it is certain that the engine's command line does not specify a model.
 func (s *Server) LacksModel() bool {
 	return s.ShowsAllFlags() && s.WrittenModel() == ""
 }
 
-// LacksSubcommand reports whether the container calls the engine's program without the word that starts a server.
+// LacksSubcommand reports whether the container runs an engine's executable without the subcommand that starts a
+// server, such as "vllm" without "serve".
 func (s *Server) LacksSubcommand() bool {
 	words := slices.Concat(s.Container().Command, s.Container().Args)
 	isBare := len(words) == 1 || len(words) > 1 && commandline.IsFlag(words[1])
@@ -57,7 +61,8 @@ func (s *Server) LacksSubcommand() bool {
 	})
 }
 
-// Written returns the Arguments of a direct call before the kubelet replaces their variables, and otherwise none.
+// Written returns the engine's arguments as they appear in the container's command and args, before the kubelet expands
+// variables. The result is empty unless IsDirect is true.
 func (s *Server) Written() commandline.Command {
 	if !s.IsDirect() {
 		return commandline.Command{}
@@ -66,7 +71,7 @@ func (s *Server) Written() commandline.Command {
 	return commandline.Command{Words: words[len(words)-len(s.call.arguments.Words):]}
 }
 
-// NumberFlags returns the flags among the Arguments that take nothing but a whole number.
+// NumberFlags returns the flags among the Arguments whose value must be an integer.
 func (s *Server) NumberFlags() (flags []commandline.Flag) {
 	if s.Engine == nil {
 		return nil
@@ -79,10 +84,10 @@ func (s *Server) NumberFlags() (flags []commandline.Flag) {
 	return flags
 }
 
-// JoinFlag returns the flag with the address at which the Pods of a role replica meet.
+// JoinFlag returns the flag that sets the address at which the Pods of a multi-node role replica connect to each other.
 func (s *Server) JoinFlag() (_ commandline.Flag, found bool) { return s.Last(s.Engine.joinFlag...) }
 
-// IsNoValue reports whether one of the Arguments cannot be a value of the flag before it.
+// IsNoValue reports whether the word at index in the Arguments cannot be a value of a preceding flag.
 func (s *Server) IsNoValue(index int) bool {
 	words := s.call.arguments.Words[:index]
 	for i, word := range slices.Backward(words) {

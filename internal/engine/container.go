@@ -11,8 +11,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// FindContainer returns the index of the engine's container, or -1 if no sign singles one out. If the Pod must run the engine,
-// its only container needs no sign.
+// FindContainer returns the index of the container that runs the engine, or -1 if no single container can be
+// identified. It tries the container's name, command, image and devices, in that order. If mustRunEngine is true, a
+// container that is the only candidate is chosen without any such evidence.
 func (e *Engine) FindContainer(containers []corev1.Container, mustRunEngine bool) int {
 	signs := []func(*corev1.Container) bool{
 		func(c *corev1.Container) bool { return c.Name == e.Name },
@@ -35,12 +36,13 @@ func (e *Engine) FindContainer(containers []corev1.Container, mustRunEngine bool
 	return -1
 }
 
-// likeliestContainer is FindContainer for a Pod whose engine no plugin names. It always chooses one.
+// likeliestContainer returns the index of the container that most likely runs the engine, for a Pod whose engine is not
+// named by a plugin. Unlike FindContainer, it always chooses a container.
 func likeliestContainer(containers []corev1.Container) int {
 	if len(containers) <= 1 {
 		return 0
 	}
-	// A sidecar can have the engine's image or name, but it gets no devices while the engine has none.
+	// A sidecar can have the engine's image or name, but it would not request devices while the engine requests none.
 	likeliest := 0
 	for i := range containers {
 		if likelihood(&containers[i]) > likelihood(&containers[likeliest]) {
@@ -57,14 +59,15 @@ func likeliestContainer(containers []corev1.Container) int {
 	return likeliest
 }
 
-// LikeliestPod returns the first of some Pods that runs an engine, and not a router.
+// LikeliestPod returns the Pod that most likely runs an engine rather than a router. Ties go to the first Pod.
 func LikeliestPod(pods []*corev1.PodSpec) *corev1.PodSpec {
 	return slices.MaxFunc(pods, func(a, b *corev1.PodSpec) int {
 		return likelihood(Read(a).Container()) - likelihood(Read(b).Container())
 	})
 }
 
-// MayLoadWeights reports whether anything in a Pod shows a use for the weights: an engine, GPUs, or a mention of their folder.
+// MayLoadWeights reports whether a Pod shows any sign of using the model's weights: it runs an engine, requests
+// devices, or refers to the weights directory.
 func MayLoadWeights(pod *corev1.PodSpec) bool {
 	isFromModelPath := func(v corev1.EnvVar) bool { return strings.Contains(v.Value, weightsmount.EnvModelPath) }
 	return slices.ContainsFunc(slices.Concat(pod.Containers, pod.InitContainers), func(c corev1.Container) bool {
@@ -72,7 +75,8 @@ func MayLoadWeights(pod *corev1.PodSpec) bool {
 	})
 }
 
-// likelihood tells any engine, also an unknown one, from routers and sidecars: by its GPUs, or else by its use of the weights.
+// likelihood scores how likely a container is to run an engine, even an unknown engine, rather than a router or a
+// sidecar. Requesting devices such as GPUs scores highest, followed by referring to the weights directory.
 func likelihood(c *corev1.Container) int {
 	switch {
 	case requestsDevices(c):
@@ -84,7 +88,8 @@ func likelihood(c *corev1.Container) int {
 	}
 }
 
-// engineOf returns the engine that a container runs, or nil. What it calls counts more than its image and its name.
+// engineOf returns the engine that a container runs, or nil. The container's command takes precedence over its image
+// and its name.
 func engineOf(c *corev1.Container) *Engine {
 	commands := commandline.All(c)
 	if called := firstEngine(func(e *Engine) bool { return e.isAmong(commands) }); called != nil || runsRouter(c) {
@@ -106,13 +111,13 @@ func (e *Engine) isImageOf(c *corev1.Container) bool {
 	return len(c.Command) == 0 && e.isInNameOf(c.Image)
 }
 
-// IsMentionedBy reports whether the image or the command line of a container has the engine's name anywhere.
+// IsMentionedBy reports whether the engine's name appears anywhere in a container's image, command or args.
 func (e *Engine) IsMentionedBy(c *corev1.Container) bool {
 	return containsAny(c.Image, e.imageNames) || mentions(c, e.imageNames)
 }
 
-// OtherServer says what a container runs in place of the engine, or returns "". It recognizes the other engines that have a
-// plugin, and the engines' routers, whose images have similar names or are the same.
+// OtherServer names what a container runs instead of this engine, or returns "". It recognizes the other engines that
+// have a Pod plugin, and the engines' routers, whose images have similar or identical names.
 func (e *Engine) OtherServer(c *corev1.Container) string {
 	commands := commandline.All(c)
 	if e.isAmong(commands) {
@@ -134,7 +139,7 @@ func runsRouter(c *corev1.Container) bool {
 	return slices.ContainsFunc(engines, func(e *Engine) bool { return containsAny(c.Image, e.routerNames) || mentions(c, e.routerNames) })
 }
 
-// mentions reports whether command or args have one of some texts.
+// mentions reports whether the container's command or args contain any of the given substrings.
 func mentions(c *corev1.Container, texts []string) bool {
 	hasText := func(word string) bool { return containsAny(word, texts) }
 	return slices.ContainsFunc(c.Command, hasText) || slices.ContainsFunc(c.Args, hasText)
@@ -142,7 +147,7 @@ func mentions(c *corev1.Container, texts []string) bool {
 
 func requestsDevices(c *corev1.Container) bool { return len(Devices(c))+len(c.Resources.Claims) > 0 }
 
-// Devices returns the extended resources of a container, such as nvidia.com/gpu.
+// Devices returns the names of the extended resources in a container's limits, such as nvidia.com/gpu.
 func Devices(c *corev1.Container) []corev1.ResourceName {
 	all := slices.Sorted(maps.Keys(c.Resources.Limits))
 	return slices.DeleteFunc(all, func(name corev1.ResourceName) bool { return !strings.Contains(string(name), "/") })

@@ -12,35 +12,36 @@ import (
 
 const tmpPath = "/tmp"
 
-// IsPath returns false for a model ID and for a URL.
+// IsPath reports whether a model is given as a file system path, rather than as a model ID or a URL.
 func IsPath(model string) bool {
 	return strings.HasPrefix(model, "/") || strings.HasPrefix(model, ".") || strings.HasPrefix(model, "~")
 }
 
-// CacheVolume returns the name of the volume that the engine downloads and compiles to.
+// CacheVolume returns the name of the volume in which the engine stores its downloads and compiled kernels.
 func (e *Engine) CacheVolume() string { return e.Name + "-cache" }
 
-// Directories gives an engine places to download and compile to, where its image has none that it can write. The Pod templates
-// of VLLMServices depend on it, so a change needs a new version of the defaults in plan/vllm.
+// Directories adds writable directories for an engine's downloads and compiled kernels, if the container would
+// otherwise have none. The Pod templates of VLLMServices depend on it, so a change requires a new version of the
+// defaults in plan/vllm.
 type Directories struct {
 	Engine *Engine
 	Pod    *corev1.PodSpec
-	// Container is the engine's. It need not be in Pod yet.
+	// Container is the container that runs the engine. It does not have to be in Pod yet.
 	Container *corev1.Container
-	// Model is a path, an ID or a URL.
+	// Model is the model that the engine loads, as a path, a model ID or a URL.
 	Model string
-	// KeepsDownloads asks for the cache also where the engine could write without it, so that a download outlasts a restart of
-	// the container. A CacheVolume of the user is then always mounted.
+	// KeepsDownloads requests the cache volume even if the engine could write without it, so that a download survives a
+	// container restart. If the user has defined a volume with the CacheVolume name, it is then always mounted.
 	KeepsDownloads bool
 }
 
-// Add appends the volumes, mounts and variables that are missing.
+// Add appends the volumes, mounts and environment variables that the Pod and the container are missing.
 func (d Directories) Add() {
 	if d.hasReadOnlyRoot() && !d.mounts(tmpPath) {
 		MountEmptyDir(d.Pod, d.Container, d.Engine.Name+"-tmp", tmpPath, corev1.EmptyDirVolumeSource{})
 	}
 	if d.runsAsUnknownUser() {
-		d.addEnv("USER", d.Engine.Name) // PyTorch fails for a user without a name.
+		d.addEnv("USER", d.Engine.Name) // PyTorch fails if the user ID has no name.
 	}
 	if !d.needsCacheVolume() {
 		return
@@ -49,7 +50,8 @@ func (d Directories) Add() {
 	if !d.mounts(cachePath) {
 		MountEmptyDir(d.Pod, d.Container, d.Engine.CacheVolume(), cachePath, corev1.EmptyDirVolumeSource{})
 	}
-	// HF_HOME and VLLM_CACHE_ROOT default to folders below XDG_CACHE_HOME. Setting them would override envFrom and the image.
+	// HF_HOME and VLLM_CACHE_ROOT default to directories under XDG_CACHE_HOME. Setting them directly would override
+	// values from envFrom and the image.
 	d.addEnv("XDG_CACHE_HOME", cachePath)
 	if d.needsWritableHome() {
 		d.addEnv("HOME", cachePath) // SGLang, Triton and FlashInfer write their compiled kernels to the home directory.
@@ -61,7 +63,8 @@ func (d Directories) hasReadOnlyRoot() bool {
 	return security != nil && ptr.Deref(security.ReadOnlyRootFilesystem, false)
 }
 
-// runsAsUnknownUser reports whether the image has no account for the user. The official images are made for root.
+// runsAsUnknownUser reports whether the container runs as a user that has no account in the image. That is assumed for
+// a non-root user in an official image, because those images are built for root.
 func (d Directories) runsAsUnknownUser() bool {
 	ofContainer := ptr.Deref(d.Container.SecurityContext, corev1.SecurityContext{}).RunAsUser
 	ofPod := ptr.Deref(d.Pod.SecurityContext, corev1.PodSecurityContext{}).RunAsUser
@@ -69,8 +72,9 @@ func (d Directories) runsAsUnknownUser() bool {
 	return user != 0 && d.Engine.isOfficialImage(d.Container.Image)
 }
 
-// needsWritableHome is true only for official images. Other images may keep their packages in the home directory, and
-// would not find them in another one.
+// needsWritableHome reports whether HOME must point to the cache volume because the image's home directory is not
+// writable. It is true only for official images. Other images may keep their packages in the home directory, and would
+// not find them if HOME changed.
 func (d Directories) needsWritableHome() bool {
 	return d.Engine.isOfficialImage(d.Container.Image) && (d.runsAsUnknownUser() || d.hasReadOnlyRoot())
 }
@@ -89,7 +93,8 @@ func (d Directories) needsCacheVolume() bool {
 	return d.KeepsDownloads && !IsPath(d.Model) || d.hasReadOnlyRoot()
 }
 
-// hasOwnCache reports whether the model may already be in the place where the engine looks by default.
+// hasOwnCache reports whether the model may already be in the engine's default cache directory, because the image
+// contains it or the user has set up that directory.
 func (d Directories) hasOwnCache() bool {
 	movesHubCache := d.hasEnv("HF_HOME") || d.hasEnv("HF_HUB_CACHE") || d.hasEnv("XDG_CACHE_HOME")
 	usesDefaultHubCache := !IsPath(d.Model) && !movesHubCache
@@ -111,7 +116,8 @@ func (d Directories) mounts(at string) bool {
 	return slices.ContainsFunc(d.Container.VolumeMounts, func(m corev1.VolumeMount) bool { return path.Clean(m.MountPath) == at })
 }
 
-// MountEmptyDir mounts an emptyDir, or the volume of the user that has its name.
+// MountEmptyDir adds an emptyDir volume to the Pod and mounts it in the container. If the user has already defined a
+// volume with that name, that volume is mounted instead.
 func MountEmptyDir(pod *corev1.PodSpec, c *corev1.Container, name, at string, dir corev1.EmptyDirVolumeSource) {
 	// A volume with a size is added even if its name is taken. The API server then rejects the duplicate, which is better
 	// than silently ignoring the size.

@@ -9,30 +9,31 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// DraftMethod is a method of speculative decoding, by its name in vLLM.
+// DraftMethod is a speculative decoding method, identified by its name in vLLM.
 type DraftMethod string
 
 const (
-	// MethodDraftModel runs a small, complete language model with the same vocabulary.
+	// MethodDraftModel runs a small, complete language model that has the same vocabulary as the main model.
 	MethodDraftModel DraftMethod = "draft_model"
-	// MethodEAGLE runs a head that reads the model's last hidden state.
+	// MethodEAGLE runs a draft head that reads the main model's last hidden state.
 	MethodEAGLE DraftMethod = "eagle"
-	// MethodEAGLE3 runs a head that reads the hidden states of several layers.
+	// MethodEAGLE3 runs a draft head that reads the hidden states of several of the main model's layers.
 	MethodEAGLE3 DraftMethod = "eagle3"
 	// MethodDFlash proposes a whole block of tokens from the hidden states of several layers.
 	MethodDFlash DraftMethod = "dflash"
 	// MethodDSpark is a variant of MethodDFlash whose weights can also be part of the model.
 	MethodDSpark DraftMethod = "dspark"
-	// MethodMTP runs the model's own layers for multi-token prediction.
+	// MethodMTP runs the model's own multi-token prediction layers.
 	MethodMTP DraftMethod = "mtp"
-	// MethodLookup stands for the methods that search earlier text, such as ngram and suffix.
+	// MethodLookup represents the methods that propose tokens by searching earlier text, such as ngram and suffix.
 	MethodLookup DraftMethod = "ngram"
-	// MethodOther stands for the remaining methods of the pinned engines, about which nothing is assumed.
+	// MethodOther represents all other methods of the engine versions that Gangway pins. Gangway assumes nothing about
+	// them.
 	MethodOther DraftMethod = "other"
 )
 
 const (
-	// VLLMDraftMethodFlag selects vLLM's method of speculative decoding.
+	// VLLMDraftMethodFlag selects vLLM's speculative decoding method.
 	VLLMDraftMethodFlag = "--spec-method"
 	// VLLMDraftTokensFlag sets the number of tokens that vLLM proposes in each step.
 	VLLMDraftTokensFlag = "--spec-tokens"
@@ -57,7 +58,8 @@ var (
 	}
 )
 
-// DraftMethodArgument returns the argument that selects a method, such as --spec-method=eagle3.
+// DraftMethodArgument returns the engine argument that selects a speculative decoding method, such as
+// --spec-method=eagle3.
 func (e *Engine) DraftMethodArgument(method DraftMethod) string {
 	if e != SGLang {
 		return VLLMDraftMethodFlag + "=" + string(method)
@@ -66,23 +68,28 @@ func (e *Engine) DraftMethodArgument(method DraftMethod) string {
 	return SGLangDraftMethodFlag + "=" + cmp.Or(name, strings.ToUpper(string(method)))
 }
 
-// Draft is what the flags of an engine say about speculative decoding. It is zero without such flags.
+// Draft holds the speculative decoding settings from an engine's flags. It is zero if there are no such flags.
 type Draft struct {
-	// Model is a name on the hub or a folder. It is empty without a draft, and for a model that drafts with its own layers.
+	// Model is the draft model, as a Hugging Face Hub repository or a directory, and Revision is its revision. Model is
+	// empty if there is no separate draft model, as when the main model drafts with its own layers.
 	Model, Revision string
-	// IsUndivided says that tensor parallelism leaves the draft whole.
+	// IsUndivided is true if tensor parallelism does not split the draft model across GPUs.
 	IsUndivided bool
-	// MethodName is the method as the user has written it. Method is empty if the pinned engine does not know that name.
+	// MethodName is the speculative decoding method as the user wrote it, and Method is its parsed form. Method is
+	// empty if the engine version that Gangway pins does not know that name.
 	MethodName string
 	Method     DraftMethod
-	// HasTokens reports whether the flags set the number of speculative tokens. Tokens is 0 if only the Pod knows that number.
+	// HasTokens is true if the flags set the number of speculative tokens. Tokens is that number, or 0 if it is known
+	// only when the Pod runs.
 	HasTokens bool
 	Tokens    int
-	// ReusesState reports whether the engine verifies the tokens without keeping a recurrent state for each of them.
+	// ReusesState is true if the engine verifies the speculative tokens without keeping a separate recurrent state for
+	// each token.
 	ReusesState bool
 }
 
-// Draft returns the settings for speculative decoding of vLLM or SGLang, or an error if the engine would reject them.
+// Draft returns the speculative decoding settings of a vLLM or SGLang server, or an error if the engine would reject
+// them.
 func (s *Server) Draft() (Draft, error) {
 	if s.Engine == SGLang {
 		return s.sglangDraft()
@@ -92,7 +99,7 @@ func (s *Server) Draft() (Draft, error) {
 
 func (s *Server) sglangDraft() (d Draft, err error) {
 	d.Model, _ = s.Value(sglangDraftFlag...)
-	// s.Value would take --speculative-draft-model, which names the draft, for an abbreviation of this flag.
+	// s.Value would mistake --speculative-draft-model, which names the draft model, for an abbreviation of this flag.
 	d.Revision, _ = s.Arguments().Value("--speculative-draft-model-revision")
 	d.MethodName, _ = s.Value(SGLangDraftMethodFlag)
 	d.Method = sglangDraftMethods[strings.ToUpper(d.MethodName)]

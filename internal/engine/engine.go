@@ -1,12 +1,16 @@
-// Package engine says what a server is. It reads a Pod or a template, of either kind of model, and returns a Server: its
-// container, engine and flags, its port, its role, its ranks, the names and weights that it serves, its size and its GPUs.
+// Package engine works out which inference server a Pod runs, and how that server is configured. It reads a Pod or a
+// Pod template of a ModelServing or a VLLMService, and returns a Server that describes the container, the engine and
+// its flags, the port, the role, the data-parallel ranks, the model names and weights, the concurrency limit and the
+// GPUs.
 //
-// Pods differ from the spec during each rollout, so whoever asks about a Pod reads that Pod, or the template of its revision.
+// During every rollout, some Pods differ from the spec. To learn about a Pod, read that Pod or the template of its
+// revision.
 //
-// Any fact can be unknown: a wrapper, a file or a Secret can hide it. A wrong fact would refuse a request or leave a GPU idle,
-// whereas a missing one only loses an improvement. So in doubt, a fact is unknown.
+// Any fact can be unknown, because a wrapper, a file or a Secret can hide it. A wrong fact would reject a request or
+// leave a GPU idle, whereas a missing fact only disables an optimization. So when in doubt, this package reports a fact
+// as unknown.
 //
-// All that is particular to an engine is in the files of its name.
+// The code that is specific to one engine is in the files named after that engine.
 package engine
 
 import (
@@ -21,67 +25,78 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Engine is a program that serves a model. What it lacks is zero.
+// Engine describes an inference engine, such as vLLM: its flags, its defaults and its engine-specific behavior. A field
+// is zero if it does not apply to the engine.
 type Engine struct {
-	// Name is that of its program, and of its plugin if it has one.
+	// Name is the name of the engine's executable, and also of its Pod plugin if it has one.
 	Name string
-	// Protocol is the one that it speaks between prefill and decode.
+	// Protocol is the protocol that the engine uses between prefill and decode servers.
 	Protocol workloadv1alpha1.PrefillDecodeProtocol
-	// DefaultPort is where it listens without --port.
+	// DefaultPort is the port on which the engine listens if --port is not set.
 	DefaultPort int32
-	// ProbeTimeoutSeconds is how long its health check can take.
+	// ProbeTimeoutSeconds is how long the engine's health check may take.
 	ProbeTimeoutSeconds int32
-	// MaxNames is how many served names it takes.
+	// MaxNames is the maximum number of served model names that the engine accepts.
 	MaxNames int
-	// NeedsModel says that it does not start without one.
+	// NeedsModel is true if the engine does not start unless a model is specified.
 	NeedsModel bool
-	// DTypes are the values of --dtype.
+	// DTypes lists the values that the engine accepts for --dtype.
 	DTypes []string
 
-	// The names of flags. The first one of each is the usual one.
+	// These fields list the names of the flags that set the model, the number of nodes, the node rank, the
+	// tensor-parallel size and the LoRA adapters. The first name in each list is the usual spelling.
 	ModelFlag, NodesFlag, RankFlag, TensorFlag []string
 	adapterFlag                                []string
-	// PrefixFlag and PrefixVariable put all of its paths below a prefix.
+	// PrefixFlag and PrefixVariable name the flag and the environment variable that put all of the engine's HTTP paths
+	// under a prefix.
 	PrefixFlag     []string
 	PrefixVariable string
-	// adapterVariables let it load adapters while it runs.
+	// adapterVariables lists the environment variables that let the engine load LoRA adapters at runtime.
 	adapterVariables []string
-	// joinFlag has the address at which its Pods meet.
+	// joinFlag lists the names of the flag that sets the address at which the Pods of a multi-node engine connect to
+	// each other.
 	joinFlag []string
-	// numberFlags take a whole number, as do those for the port and the nodes.
+	// numberFlags lists the flags that take an integer, in addition to the flags for the port, the number of nodes and
+	// the node rank.
 	numberFlags [][]string
-	// parserFlags turn on tool calls and the parsing of reasoning.
+	// parserFlags lists the flags that enable tool calling and reasoning parsing.
 	parserFlags []string
 
-	// subcommand follows the program. module is the other way to start the server, with python -m.
+	// subcommand is the word after the executable that starts the server, as in "vllm serve". module is the Python
+	// module that starts the server with python -m instead.
 	subcommand, module string
-	// imageNames are parts of the names of its images, and routerNames of the images and programs of its router.
+	// imageNames lists substrings that identify the engine's images. routerNames lists substrings that identify the
+	// images and executables of the engine's router.
 	imageNames, routerNames []string
-	// officialImage begins the names of the images that its makers publish, after any registry.
+	// officialImage is the prefix of the image names that the engine's project publishes, not counting the registry.
 	officialImage string
-	// listensLocally says that its default host is localhost.
+	// listensLocally is true if the engine listens only on localhost by default.
 	listensLocally bool
 
-	// isEntrypointOf reports whether an image is known to start the server, and to add no flags.
+	// isEntrypointOf reports whether an image's entrypoint is known to start the server without adding any flags.
 	isEntrypointOf func(image string) bool
-	// isLateModel reports whether a word that follows other arguments is the positional model.
+	// isLateModel reports whether word is the positional model argument, even though it comes after the arguments in
+	// before.
 	isLateModel func(before []string, word string) bool
-	// checksNames reports whether a server refuses the names that its flags do not have.
+	// checksNames reports whether a server rejects requests for model names that its flags do not list.
 	checksNames func(*Server) bool
-	// size returns what a command states with this engine's flags. It has an Origin but no Slots if a value cannot be read.
+	// size returns the concurrency limit that a command sets with this engine's flags. The result has an Origin but no
+	// Slots if a flag's value cannot be read.
 	size func(commandline.Command) demand.Size
-	// layout returns what is particular to the engine, and the flags whose product is the number of devices.
+	// layout returns the engine-specific fields of a Layout, and the flags whose values multiply to the number of GPUs.
 	layout func(call) (Layout, [][]string)
-	// ranks returns those of a call that takes requests. reducedRanks returns the least flags from which it reads them.
+	// ranks returns the data-parallel ranks of an engine invocation that accepts requests. reducedRanks returns the
+	// minimal flags for which ranks returns the given Ranks.
 	ranks        func(call) Ranks
 	reducedRanks func(Ranks) []string
-	// rankFault implements Replica.RankProblem for this engine.
+	// rankProblem implements Replica.RankProblem for this engine.
 	rankFault func(Replica) *RankProblem
-	// These are behind the methods of Server with the same names.
+	// These functions implement Server.Transport, Server.UnusedRDMA and Server.RankFlagConflict for this engine.
 	transport, unusedRDMA func(*Server) string
 	ranksContradiction    func(*Server) *FlagConflict
 
-	// What its plugin adds: flags, variables, the time for open requests after SIGTERM, and all else.
+	// These functions provide what the engine's Pod plugin adds: flags, environment variables, the time for in-flight
+	// requests after SIGTERM, and any other changes to the container.
 	settings        func(*Server) []Setting
 	variables       func(*Server, *corev1.Container) []corev1.EnvVar
 	shutdownSeconds func(*Server) int64
@@ -90,10 +105,10 @@ type Engine struct {
 
 var engines = []*Engine{VLLM, SGLang, LlamaCpp}
 
-// All returns the engines that Gangway knows.
+// All returns the inference engines that Gangway recognizes.
 func All() []*Engine { return slices.Clone(engines) }
 
-// Named returns nil for other names than those of engines.
+// Named returns the engine with the given name, or nil if there is none.
 func Named(name string) *Engine {
 	return firstEngine(func(e *Engine) bool { return e.Name == name })
 }
@@ -105,7 +120,8 @@ func firstEngine(matches func(*Engine) bool) *Engine {
 	return nil
 }
 
-// ModelFlags returns the flags that name the model, in any engine and in TGI.
+// ModelFlags returns the flags that specify the model in any known engine, and in Hugging Face's Text Generation
+// Inference (TGI).
 func ModelFlags() []string {
 	flags := []string{"--model-id"}
 	for _, e := range engines {
@@ -114,7 +130,8 @@ func ModelFlags() []string {
 	return flags
 }
 
-// argumentsStart returns the index of the word after the engine's program, or 0 if the words do not call it.
+// argumentsStart returns the index in words at which the engine's arguments begin, or 0 if words does not invoke the
+// engine.
 func (e *Engine) argumentsStart(words []string) int {
 	for i, word := range words {
 		switch {
@@ -133,13 +150,13 @@ func (e *Engine) isInNameOf(image string) bool { return containsAny(path.Base(im
 
 func (e *Engine) isOfficialImage(image string) bool { return isImage(image, e.officialImage) }
 
-// IsOfficialImage reports whether the makers of vLLM or SGLang publish an image of this name. The Pod templates of VLLMServices
-// depend on it, so its answers must not change.
+// IsOfficialImage reports whether an image is named like an official vLLM or SGLang image, in any registry. The Pod
+// templates of VLLMServices depend on this function, so its results must not change.
 func IsOfficialImage(image string) bool {
 	return VLLM.isOfficialImage(image) || SGLang.isOfficialImage(image)
 }
 
-// isImage reports whether the name of an image, in any registry, begins with a name.
+// isImage reports whether an image reference, ignoring its registry, begins with name.
 func isImage(image, name string) bool { return name != "" && strings.Contains("/"+image, "/"+name) }
 
 func containsAny(text string, parts []string) bool {

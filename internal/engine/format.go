@@ -6,7 +6,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// WeightsFormat returns the copy of the weights that the server wants, if a repository has Mistral's beside the usual one.
+// WeightsFormat returns the format of the weights that the server needs. It matters for repositories that contain a
+// copy in Mistral's format next to the usual Hugging Face copy.
 func (s *Server) WeightsFormat() download.Format {
 	load, _ := s.Value("--load-format")
 	config, _ := s.Value("--config-format")
@@ -17,6 +18,6 @@ func (s *Server) WeightsFormat() download.Format {
 	case s.Engine != VLLM, slices.Contains([]string{load, config, tokenizer}, "hf"):
 		return download.HuggingFace
 	}
-	// Mistral's tokenizer works with either copy.
+	// Mistral's tokenizer works with either format.
 	return download.Auto
 }

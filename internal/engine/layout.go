@@ -12,40 +12,47 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// Layout is how the flags divide a model among the Pods of a role replica.
+// Layout describes how an engine's parallelism flags divide a model among the Pods of a role replica.
 type Layout struct {
-	// Sizes are the written parallel sizes.
+	// Sizes lists the parallel sizes that the command line sets, such as the tensor-parallel size.
 	Sizes Sizes
-	// WorldSize is their product, or 0 if it is not known. It is the number of devices that the role replica needs.
+	// WorldSize is the number of GPUs that the role replica needs, which is the product of Sizes. It is 0 if it is
+	// unknown.
 	WorldSize int
-	// DataSize is vLLM's number of data-parallel ranks in all Pods, or 0 if it is not known.
+	// DataSize is the total number of vLLM's data-parallel ranks across all Pods, or 0 if it is unknown.
 	DataSize int
-	// Nodes is the written number of nodes, or 0. FixedRank is the written rank of the node, unless that is a variable.
+	// Nodes is the number of nodes that the command line sets, or 0. FixedRank is the node rank that the command line
+	// sets, or "" if the rank is absent or comes from a variable.
 	Nodes     int
 	FixedRank string
-	// PortsFlag is the flag that chooses other Ports than OnePort, or "".
+	// PortsFlag is the flag that makes data-parallel ranks accept requests on more than one port (any Ports other than
+	// OnePort), or "" if there is none.
 	PortsFlag string
-	// FixedFirstRank is the flag that numbers the data-parallel ranks of the Pod, with its value, unless that is a variable.
+	// FixedFirstRank is the flag, with its value, that sets the Pod's first data-parallel rank. It is "" if the flag is
+	// absent or its value comes from a variable.
 	FixedFirstRank string
-	// LocalCopies is the number of data-parallel copies of the model that the engine can run only within one Pod, or 0.
+	// LocalCopies is the number of data-parallel copies of the model, if the engine can run those copies only within a
+	// single Pod. Otherwise, it is 0.
 	LocalCopies int
-	// HasOwnCluster says that the flags connect Pods in another way than a plugin would, such as with Ray.
+	// HasOwnCluster is true if the user's flags connect the Pods differently than a Pod plugin would, such as with Ray.
 	HasOwnCluster bool
-	// MaySpread says that the flags can put ranks into Pods that the model does not count.
+	// MaySpread is true if the flags can place ranks in Pods that are not part of the role replica.
 	MaySpread bool
 }
 
-// ParallelSize is one factor of the number of ranks.
+// ParallelSize is a parallelism flag, such as --tensor-parallel-size, whose value is one factor of the total number of
+// ranks.
 type ParallelSize struct {
-	// Names are all that its flag has. The first is the usual one.
+	// Names lists all spellings of the flag. The first is the usual spelling.
 	Names   []string
 	Written commandline.Flag
 }
 
-// Sizes are the factors of a number of ranks.
+// Sizes is a list of parallel sizes, whose product is the total number of ranks.
 type Sizes []ParallelSize
 
-// Product returns the least number of ranks. It is not exact if a size cannot be read.
+// Product returns the total number of ranks. If a size cannot be read, isExact is false and the result is a lower
+// bound.
 func (sizes Sizes) Product() (ranks int, isExact bool) {
 	ranks, isExact = 1, true
 	for _, size := range sizes {
@@ -55,7 +62,7 @@ func (sizes Sizes) Product() (ranks int, isExact bool) {
 	return ranks, isExact
 }
 
-// String returns the sizes as flags.
+// String formats the sizes as command-line flags.
 func (sizes Sizes) String() string {
 	var flags []string
 	for _, size := range sizes {
@@ -64,7 +71,8 @@ func (sizes Sizes) String() string {
 	return strings.Join(flags, " ")
 }
 
-// Layout is zero for an engine that does not divide models.
+// Layout returns how the server's flags divide the model among GPUs and Pods. The result is zero for an engine that is
+// unknown or does not divide models.
 func (s *Server) Layout() Layout {
 	if s.Engine == nil || s.Engine.layout == nil {
 		return Layout{}
@@ -88,7 +96,8 @@ func (s *Server) Layout() Layout {
 	return l
 }
 
-// GPUs returns those that the server's container requests. It returns 0 if it has none, or if they cannot be counted.
+// GPUs returns the resource name and the number of whole GPUs that the server's container requests. The number is 0 if
+// the container requests none, or if it can have devices that its limits do not show.
 func (s *Server) GPUs() (resource corev1.ResourceName, gpus int) {
 	for _, name := range dra.WholeGPUResources {
 		if limit := s.Container().Resources.Limits[name]; limit.Sign() > 0 && !s.HasUncountedDevices() {
@@ -98,7 +107,7 @@ func (s *Server) GPUs() (resource corev1.ResourceName, gpus int) {
 	return "", 0
 }
 
-// HasUncountedDevices reports whether the server can have more devices than the limits of its container show.
+// HasUncountedDevices reports whether the server can have more devices than its container's limits show.
 func (s *Server) HasUncountedDevices() bool {
 	return len(s.Container().Resources.Claims) > 0 || s.ReachesOtherDevices()
 }

@@ -11,8 +11,9 @@ import (
 
 const llamaProgram = "llama-server"
 
-// LlamaCpp has no plugin, and answers to any name. Variables can replace each of its flags, and its images set some of them, so
-// its defaults are unknown.
+// LlamaCpp describes llama.cpp's server, which has no Pod plugin and serves requests for any model name. Its defaults
+// are unknown, because each flag can also be set by an environment variable, and its images set some of those
+// variables.
 var LlamaCpp = &Engine{
 	Name:       llamaProgram,
 	ModelFlag:  []string{"--model", "-m", "-hf", "--hf-repo"},
@@ -24,8 +25,8 @@ var LlamaCpp = &Engine{
 	size: llamaSize,
 }
 
-// llamaSize reads only arguments that may be those of llama.cpp. Other programs, such as mpirun and curl, have flags of the
-// same names.
+// llamaSize returns the number of parallel slots that a command sets for llama.cpp. It reads only the arguments that
+// may belong to llama.cpp, because other programs, such as mpirun and curl, have flags with the same names.
 func llamaSize(c commandline.Command) demand.Size {
 	program := slices.IndexFunc(c.Words, func(word string) bool { return path.Base(word) == llamaProgram })
 	value, _ := c.From(program+1).Value(string(demand.LlamaCppFlag), "-np")

@@ -11,29 +11,29 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// Model is what a ModelServing, or one of its revisions, says of its servers.
+// Model holds the parts of a ModelServing, or of one of its revisions, that determine how its servers are configured.
 type Model struct {
-	// Roles have the templates as the plugins vllm and sglang have completed them.
+	// Roles holds the roles, with their Pod templates as completed by the vllm and sglang plugins.
 	Roles []workloadv1alpha1.Role
-	// Plugins are those that change each Pod.
+	// Plugins lists the Pod plugins that modify each Pod.
 	Plugins []workloadv1alpha1.PluginSpec
 	Weights *workloadv1alpha1.WeightsSpec
-	// Commit is that of the Weights, or "" until they are downloaded.
+	// Commit is the commit of the downloaded Weights, or "" until they are downloaded.
 	Commit string
 	Route  Route
 }
 
-// ModelOf returns the Model of a spec whose templates are complete.
+// ModelOf returns the Model for a ModelServing whose Pod templates the engine plugins have already completed.
 func ModelOf(ms *workloadv1alpha1.ModelServing) Model {
 	return Model{Roles: ms.Spec.Template.Roles, Plugins: plugins.Effective(ms.Spec.Plugins), Weights: ms.Spec.Weights, Route: RouteOf(ms)}
 }
 
-// Entry returns the server of a role's entry Pods.
+// Entry returns the Server that a role's entry Pods run.
 func (m Model) Entry(role *workloadv1alpha1.Role) *Server {
 	return read(&role.EntryTemplate, m.RoleContextOf(role, false))
 }
 
-// Worker returns what the workers of a role run, or nil if it has none.
+// Worker returns the Server that a role's worker Pods run, or nil if the role has no workers.
 func (m Model) Worker(role *workloadv1alpha1.Role) *Server {
 	if role.WorkerReplicas <= 0 || role.WorkerTemplate == nil {
 		return nil
@@ -56,14 +56,15 @@ func (m Model) RoleContextOf(role *workloadv1alpha1.Role, isWorker bool) RoleCon
 	}
 	for _, p := range m.Plugins {
 		if p.Name == plugins.PodTweaks && plugins.Applies(p, role.Name, !isWorker) {
-			tweaks, _ := plugins.TweaksOf(p) // Only valid plugins change Pods.
+			tweaks, _ := plugins.TweaksOf(p) // The error can be ignored, because only valid plugins modify Pods.
 			place.tweaks = append(place.tweaks, tweaks.Env...)
 		}
 	}
 	return place
 }
 
-// partnerOf returns the entry template of the role that has the other phase, or nil.
+// partnerOf returns the entry template of the decode role if own is Prefill, or of the prefill role if own is Decode.
+// It returns nil if there is no such role.
 func (m Model) partnerOf(own Phase) *workloadv1alpha1.PodTemplateSpec {
 	for i := range m.Roles {
 		if phase := m.Route.PhaseOf(m.Roles[i].Name); phase != "" && phase != own {
@@ -73,10 +74,11 @@ func (m Model) partnerOf(own Phase) *workloadv1alpha1.PodTemplateSpec {
 	return nil
 }
 
-// Route is what the gatewayRef of a ModelServing says of its servers. Revisions store and hash it, so a new field needs omitempty.
+// Route holds the fields of a ModelServing's gatewayRef that affect its servers. Revisions store and hash it, so a new
+// field needs omitempty.
 type Route struct {
 	Models []string `json:"models,omitempty"`
-	// Role and Port are empty unless the user has set them.
+	// Role and Port select the role and the port that receive requests. They are empty unless the user has set them.
 	Role string `json:"role,omitempty"`
 	Port int32  `json:"port,omitempty"`
 
@@ -85,7 +87,7 @@ type Route struct {
 	DecodeRole  string `json:"decodeRole,omitempty"`
 }
 
-// RouteOf returns zero for a model without a gatewayRef.
+// RouteOf returns the Route for a ModelServing's gatewayRef, or the zero Route if there is no gatewayRef.
 func RouteOf(ms *workloadv1alpha1.ModelServing) Route {
 	ref := ms.Spec.GatewayRef
 	if ref == nil {
@@ -98,7 +100,8 @@ func RouteOf(ms *workloadv1alpha1.ModelServing) Route {
 	}
 }
 
-// RequestRole returns the name of the role whose entry Pods get requests: that of the gatewayRef, the decode role, or the first one.
+// RequestRole returns the name of the role whose entry Pods receive requests. That is the role named in gatewayRef, or
+// else the decode role, or else the first role.
 func RequestRole(ms *workloadv1alpha1.ModelServing) string {
 	return RouteOf(ms).requestRole(ms.Spec.Template.Roles)
 }
@@ -110,16 +113,17 @@ func (r Route) requestRole(roles []workloadv1alpha1.Role) string {
 	return roles[0].Name
 }
 
-// Phase is the part of a request that a role computes; "" for all of it.
+// Phase is the inference phase, prefill or decode, that a role computes. It is "" for a role that computes both.
 type Phase string
 
-// The phases of a model with gatewayRef.prefillDecode.
+// These are the phases of a model that sets gatewayRef.prefillDecode.
 const (
 	Prefill Phase = "prefill"
 	Decode  Phase = "decode"
 )
 
-// PhaseOf returns that of a role.
+// PhaseOf returns whether a role computes prefill or decode. It returns "" for other roles, and if the model does not
+// separate the phases.
 func (r Route) PhaseOf(role string) Phase {
 	switch {
 	case r.Protocol == "":

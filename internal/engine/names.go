@@ -10,45 +10,50 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// Flags of vLLM and SGLang.
+// These flags have the same names in vLLM and SGLang.
 const (
 	ServedNameFlag     = "--served-model-name"
 	EnableAdaptersFlag = "--enable-lora"
 )
 
-// Names are those by which clients can ask a server for a model.
+// Names describes the model names that clients can request from a server.
 type Names struct {
-	// Base are the names of the model itself, and Adapters the names of its LoRA adapters, as far as the flags show them.
+	// Base lists the names of the base model, and Adapters lists the names of its LoRA adapters, as far as the flags
+	// show them.
 	Base, Adapters []string
 	Others         OtherNames
 }
 
-// OtherNames is what is known of the names that the flags of a server do not list. A higher value leaves less open.
+// OtherNames describes whether a server may accept model names that its flags do not list. The higher the value, the
+// more certain it is that the server rejects them.
 type OtherNames int
 
 const (
-	// OthersAccepted is for an engine that ignores the name in a request, and for an unknown program.
+	// OthersAccepted means that any name is assumed to work, because the engine ignores the model name in requests or
+	// the program is unknown.
 	OthersAccepted OtherNames = iota
-	// OthersHidden says that a wrapper, a file or a sidecar can give the server any further name.
+	// OthersHidden means that a wrapper, a config file or a sidecar could give the server any additional name.
 	OthersHidden
-	// OthersLoaded says that the server loads further adapters while it runs.
+	// OthersLoaded means that the server can load additional LoRA adapters at runtime.
 	OthersLoaded
-	// OthersUnlikely says that only envFrom could let it load adapters. envFrom usually holds only credentials.
+	// OthersUnlikely means that only a variable from envFrom could let the server load additional adapters. That is
+	// unlikely, because envFrom usually holds only credentials.
 	OthersUnlikely
-	// OthersRefused says that the server has no further name.
+	// OthersRefused means that the server rejects every name that its flags do not list.
 	OthersRefused
 )
 
-// Lists reports whether the flags of the server have a name.
+// Lists reports whether the server's flags list name, as either a base model or an adapter.
 func (n Names) Lists(name string) bool {
 	return slices.Contains(n.Base, name) || slices.Contains(n.Adapters, name)
 }
 
-// Refuses reports whether the server is known to refuse a name.
+// Refuses reports whether the server is known to reject requests for a model name.
 func (n Names) Refuses(name string) bool { return n.Others == OthersRefused && !n.Lists(name) }
 
-// MayLack reports whether the server refuses a name, or only may have a name that another revision of its model lists. That
-// is reason enough to prefer the other revision. A server whose own name is hidden probably has the name of the others.
+// MayLack reports whether the server might not serve a model name: either it is known to reject the name, or it checks
+// names and does not list a name that one of the given revisions lists. That is reason enough to prefer the other
+// revision. If the server's own base name is unknown, it is assumed to have the same base name as the other revisions.
 func (n Names) MayLack(name string, revisions ...Names) bool {
 	comesFirst := func(other Names) bool {
 		return slices.Contains(other.Adapters, name) || len(n.Base) > 0 && slices.Contains(other.Base, name)
@@ -56,14 +61,15 @@ func (n Names) MayLack(name string, revisions ...Names) bool {
 	return n.Refuses(name) || n.Others != OthersAccepted && !n.Lists(name) && slices.ContainsFunc(revisions, comesFirst)
 }
 
-// Lacks is MayLack with enough certainty to report a fault. A server that loads adapters can have any adapter, but hardly the
-// name that another revision gives the model itself.
+// Lacks is a stricter form of MayLack, which is certain enough to report an error. A server that loads adapters at
+// runtime could have any adapter, but is unlikely to have an adapter with another revision's base model name.
 func (n Names) Lacks(name string, revisions ...Names) bool {
 	isOfModel := slices.ContainsFunc(revisions, func(other Names) bool { return slices.Contains(other.Base, name) })
 	return n.MayLack(name, revisions...) && (n.Others > OthersLoaded || n.Others == OthersLoaded && isOfModel)
 }
 
-// NamesAt returns the names for requests to a port of the Pod. A sidecar on that port may accept further names.
+// NamesAt returns the model names that requests to one of the Pod's ports can use. A sidecar on that port may accept
+// additional names.
 func (s *Server) NamesAt(port int32) Names {
 	names := s.Names()
 	if s.IsPortOfSidecar(port) {
@@ -72,7 +78,8 @@ func (s *Server) NamesAt(port int32) Names {
 	return names
 }
 
-// Names returns the names of the engine itself. The arguments of a wrapper count, because it usually passes them on.
+// Names returns the model names that the engine itself serves, ignoring sidecars. A wrapper's arguments count, because
+// a wrapper usually passes them on to the engine.
 func (s *Server) Names() (names Names) {
 	showsAll := false
 	if s.Engine != nil && !s.call.hasBranches() {
@@ -94,12 +101,14 @@ func (s *Server) Names() (names Names) {
 	return names
 }
 
-// mayTurnOn is TurnsOn with the variables that the model gives a template.
+// mayTurnOn reports whether a boolean environment variable may be enabled for the server. Unlike TurnsOn, it also
+// considers the variables that Gangway adds to the template's Pods.
 func (s *Server) mayTurnOn(variable string) bool {
 	return isOn(s.Arguments().Variable(variable)) || TurnsOn(s.Container(), variable)
 }
 
-// TurnsOn reports whether a container may turn on what a variable of an engine stands for.
+// TurnsOn reports whether a container may enable a boolean environment variable of an engine, either in its env or on
+// its command line.
 func TurnsOn(c *corev1.Container, variable string) bool {
 	hasVariable := mentions(c, []string{variable}) || slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == variable })
 	return hasVariable && isOn(commandline.Text(c).Variable(variable))
@@ -110,7 +119,8 @@ func isOn(value string) bool {
 	return value != "" && value != "0" && !strings.EqualFold(value, "false")
 }
 
-// baseNames returns nil if one of them is unknown. Without the flag, the name of a model is its path.
+// baseNames returns the names under which the base model is served, or nil if any of them is unknown. Without
+// --served-model-name, the name is the model's path or ID.
 func (s *Server) baseNames() (names []string) {
 	switch flag, isWritten := s.call.last(ServedNameFlag); {
 	case isWritten:
@@ -131,10 +141,12 @@ func (s *Server) baseNames() (names []string) {
 
 func isRedirection(word string) bool { return strings.ContainsAny(word, "<>") }
 
-// adapterInJSON matches the name of an adapter in the JSON of either engine. The words of a script have lost their quotes.
+// adapterInJSON matches the name of a LoRA adapter in the JSON arguments of vLLM or SGLang. Quotes are optional,
+// because parsing a script removes them.
 var adapterInJSON = regexp.MustCompile(`\b(?:lora_)?name[\\"]*\s*:\s*[\\"]*([^\s\\",}]+)`)
 
-// Adapters returns the names of the LoRA adapters that the arguments have, as NAME=PATH or in JSON, and whether it could read all.
+// Adapters returns the names of the LoRA adapters that the arguments specify, as NAME=PATH or in JSON. areAll is false
+// if some names could not be read.
 func (s *Server) Adapters() (names []string, areAll bool) {
 	areAll = true
 	for flag := range s.call.arguments.Flags() {

@@ -5,8 +5,9 @@ import (
 	"strings"
 )
 
-// Object returns the JSON object of one of vLLM's flags, or nil if there is none that can be read. vLLM also takes the members one
-// by one, as in --speculative-config.model=NAME, and these replace an object that is written whole.
+// Object returns the JSON object that is the value of a vLLM flag, or nil if the flag is absent or cannot be parsed.
+// vLLM also accepts individual fields, as in --speculative-config.model=NAME. If any field is given that way, the
+// flag's JSON form is ignored.
 func (s *Server) Object(names ...string) (object map[string]any) {
 	members := map[string]any{}
 	for flag := range s.call.arguments.Flags() {

@@ -1,15 +1,17 @@
 package engine
 
-// The flags with which vLLM and SGLang find tool calls and reasoning in the output of a model.
+// These flags select how vLLM and SGLang parse tool calls and reasoning in a model's output.
 const (
 	ToolParserFlag      = "--tool-call-parser"
 	ReasoningParserFlag = "--reasoning-parser"
-	// VLLMAutoToolsFlag is needed beside the parser. Without it, vLLM answers a request with tools with 400.
+	// VLLMAutoToolsFlag is required in addition to ToolParserFlag. Without it, vLLM responds with 400 to a request that
+	// includes tools.
 	VLLMAutoToolsFlag = "--enable-auto-tool-choice"
 )
 
-// DroppedParserFlags returns the flags for tools and reasoning that an earlier server had, and that this server lacks although
-// its engine has them. It returns none if the flags may have moved to a file or a variable.
+// DroppedParserFlags returns the tool-calling and reasoning flags that the server before had, and that s lacks even
+// though its engine supports them. It returns nil if the flags may have moved to a wrapper, a config file or a
+// variable.
 func (s *Server) DroppedParserFlags(before *Server) (dropped []string) {
 	if s.Engine == nil || s.call.form == hidden || s.call.mayHideFlags() {
 		return nil

@@ -9,20 +9,22 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// This file has what the Pod of any engine needs: probes, shared memory and time to stop. These values are in the Pod template of
-// each VLLMService, so a change of one needs a new version of the defaults in plan/vllm, or an upgrade would restart those Pods.
+// This file defines what the Pod of any engine needs: probes, shared memory and time to shut down. These values appear
+// in the Pod template of every VLLMService, so changing any of them requires a new version of the defaults in
+// plan/vllm. Otherwise, an upgrade would restart those Pods.
 
 // StartupSeconds is how long a large model may take to load.
 const StartupSeconds int32 = 30 * 60
 
-// StartupPeriodSeconds is the period of the startup probe. A cold start waits half a period on average after the engine is ready.
-// The readiness probe adds no delay, because the kubelet runs it as soon as the startup probe succeeds.
+// StartupPeriodSeconds is the period of the startup probe. On average, a cold start waits for half a period after the
+// engine is ready. The readiness probe does not add a delay, because the kubelet runs it as soon as the startup probe
+// succeeds.
 //
-// Frequent probes are cheap. vLLM refuses connections until it is ready, SGLang returns 503 without generating a token, and the
-// kubelet rate-limits the Events.
+// Frequent probes are cheap. vLLM refuses connections until it is ready, SGLang returns 503 without generating a token,
+// and the kubelet rate-limits the Events.
 const StartupPeriodSeconds int32 = 1
 
-// The defaults of a probe.
+// These are the default settings for an engine's probes.
 const (
 	HealthPath                  = "/health"
 	ProbePeriodSeconds    int32 = 10
@@ -30,7 +32,7 @@ const (
 	ProbeFailureThreshold int32 = 3
 )
 
-// Probe returns a probe with those defaults.
+// Probe returns an HTTP GET probe with the default period, timeout and failure threshold.
 func Probe(urlPath string, port intstr.IntOrString) *corev1.Probe {
 	return &corev1.Probe{
 		ProbeHandler:     corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: urlPath, Port: port, Scheme: corev1.URISchemeHTTP}},
@@ -41,36 +43,41 @@ func Probe(urlPath string, port intstr.IntOrString) *corev1.Probe {
 	}
 }
 
-// StartupFailures returns the failureThreshold with which a startup probe waits for StartupSeconds.
+// StartupFailures returns the failureThreshold that makes a startup probe with the given period wait for
+// StartupSeconds.
 func StartupFailures(periodSeconds int32) int32 {
 	return max(1, (StartupSeconds+periodSeconds-1)/periodSeconds)
 }
 
-// The processes of an engine exchange data in /dev/shm, of which a container gets only 64 MiB by default.
+// These constants define the volume that enlarges /dev/shm. An engine's processes exchange data there, and a container
+// gets only 64 MiB by default.
 const (
 	SharedMemoryVolume = "dshm"
 	SharedMemoryPath   = "/dev/shm"
 )
 
-// HasSharedMemory reports whether a container already has more than that default.
+// HasSharedMemory reports whether a container already replaces the default 64 MiB of /dev/shm, through hostIPC or a
+// volume mount.
 func HasSharedMemory(hostIPC bool, mounts []corev1.VolumeMount) bool {
 	return hostIPC || slices.ContainsFunc(mounts, func(m corev1.VolumeMount) bool { return path.Clean(m.MountPath) == SharedMemoryPath })
 }
 
-// SharedMemory returns the volume for SharedMemoryPath. Without a size, only the Pod's memory limits it.
+// SharedMemory returns the in-memory volume to mount at SharedMemoryPath. If size is nil, only the Pod's memory limit
+// restricts the volume.
 func SharedMemory(size *resource.Quantity) corev1.EmptyDirVolumeSource {
 	return corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory, SizeLimit: size}
 }
 
 const (
-	// ShutdownSeconds is the default time for open requests after SIGTERM. It can be long, because an engine exits as soon as
-	// its last request ends.
+	// ShutdownSeconds is how long an engine waits for in-flight requests after SIGTERM by default. It can be long,
+	// because an engine exits as soon as its last request ends.
 	ShutdownSeconds = 120
-	// ExitSeconds is the time for an engine to stop its processes after that.
+	// ExitSeconds is the time that an engine gets to stop its processes after it has waited for in-flight requests.
 	ExitSeconds = 10
 )
 
-// GraceSeconds returns the time from SIGTERM to SIGKILL for an engine that waits for its open requests.
+// GraceSeconds returns the termination grace period for an engine that waits up to shutdownSeconds for its in-flight
+// requests.
 func GraceSeconds(shutdownSeconds int64) int64 {
 	return max(corev1.DefaultTerminationGracePeriodSeconds, shutdownSeconds+ExitSeconds)
 }

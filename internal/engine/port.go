@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// The flags with which all engines are told where to listen.
+// These flags set the listen address in all engines.
 const (
 	HostFlag = "--host"
 	PortFlag = "--port"
@@ -34,7 +34,8 @@ func (s *Server) ListenPort() int32 {
 	}
 }
 
-// LocalFlag returns the flag with which the engine takes connections only from its own Pod, or "".
+// LocalFlag returns the flag that makes the engine accept connections only from its own Pod, such as --host=localhost,
+// or "" if there is none.
 func (s *Server) LocalFlag() string {
 	if host, _ := s.Value(HostFlag); host == "127.0.0.1" || host == "::1" || host == "localhost" {
 		return HostFlag + "=" + host
@@ -45,21 +46,22 @@ func (s *Server) LocalFlag() string {
 	return ""
 }
 
-// ListensLocally reports whether the engine is known to take connections only from its own Pod, with a flag or by default.
+// ListensLocally reports whether the engine is known to accept connections only from its own Pod, either because of a
+// flag or by default.
 func (s *Server) ListensLocally() bool {
 	return s.LocalFlag() != "" || s.ShowsAllFlags() && s.Engine.listensLocally && !s.Has(HostFlag)
 }
 
-// RequestPort returns the port on which the Pod takes requests. ofRoute is the port of the spec's route, and newest is the spec's
-// server of the same role, or nil. A revision does not say which of its ports the route had, so an older Pod gets its requests on
-// the counterpart of the newest one's port.
+// RequestPort returns the port on which this server's Pod accepts requests. ofRoute is the port of the current spec's
+// route, and newest is the current spec's server for the same role, or nil. A revision does not record which of its
+// ports the route used, so an older Pod receives requests on the port that corresponds to the newest server's port.
 func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 	if newest == nil || newest == s {
 		return s.portFor(ofRoute)
 	}
 	own, ofNewest := s.ports(), newest.ports()
 	wanted, listens := newest.portFor(ofRoute), s.ListenPort()
-	// A Pod that declares other ports than the one that was read from its flags knows better.
+	// If the Pod declares ports and the port from its flags is not among them, trust the declared ports.
 	isListenPortUsable := listens > 0 && !s.ListensLocally() && (len(own) == 0 || slices.ContainsFunc(own, hasNumber(listens)))
 	switch {
 	case isListenPortUsable && newest.ListenPort() == wanted && !newest.IsPortOfSidecar(wanted):
@@ -76,21 +78,22 @@ func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 		return listens
 	}
 	if i := slices.IndexFunc(ofNewest, hasNumber(wanted)); i >= 0 && len(own) == len(ofNewest) {
-		return own[i].ContainerPort // The edit has only changed numbers.
+		return own[i].ContainerPort // The edit changed only the port numbers.
 	}
 	if len(own) == 0 && newest.hasNamedPort && s.isStartedLike(newest) {
-		return wanted // The edit has only declared the port that the route already had.
+		return wanted // The edit only declared the port that the route already used.
 	}
 	return cmp.Or(s.firstPort(), podmeta.DefaultPort)
 }
 
-// isStartedLike reports whether two servers have the same command line and variables.
+// isStartedLike reports whether two servers have the same command, args and environment variables.
 func (s *Server) isStartedLike(other *Server) bool {
 	a, b := s.Container(), other.Container()
 	return slices.Equal(a.Command, b.Command) && slices.Equal(a.Args, b.Args) && reflect.DeepEqual(a.Env, b.Env)
 }
 
-// portFor returns the port of the route if the Pod declares it or none, and otherwise its first one.
+// portFor returns the route's port if the Pod declares that port or has no default port. Otherwise, it returns the
+// Pod's first port.
 func (s *Server) portFor(ofRoute int32) int32 {
 	if s.DeclaresPort(hasNumber(ofRoute)) {
 		return ofRoute
@@ -98,7 +101,8 @@ func (s *Server) portFor(ofRoute int32) int32 {
 	return cmp.Or(s.firstPort(), ofRoute)
 }
 
-// firstPort returns 0 if no container declares a port. Those of native sidecars are never the default.
+// firstPort returns the first port that a regular container declares, or 0 if there is none. The ports of native
+// sidecars are never used as the default.
 func (s *Server) firstPort() int32 {
 	for i := range s.template.Spec.Containers {
 		if ports := s.template.Spec.Containers[i].Ports; len(ports) > 0 {
@@ -108,7 +112,7 @@ func (s *Server) firstPort() int32 {
 	return 0
 }
 
-// ports returns all that the Pod declares.
+// ports returns the ports that the Pod's containers and init containers declare.
 func (s *Server) ports() (all []corev1.ContainerPort) {
 	for _, containers := range [...][]corev1.Container{s.template.Spec.Containers, s.template.Spec.InitContainers} {
 		for i := range containers {
@@ -118,13 +122,15 @@ func (s *Server) ports() (all []corev1.ContainerPort) {
 	return all
 }
 
-// DeclaresPort reports whether any container of the Pod has a port that matches.
+// DeclaresPort reports whether any container or init container of the Pod declares a port for which matches returns
+// true.
 func (s *Server) DeclaresPort(matches func(corev1.ContainerPort) bool) bool {
 	declares := func(c corev1.Container) bool { return slices.ContainsFunc(c.Ports, matches) }
 	return slices.ContainsFunc(s.template.Spec.Containers, declares) || slices.ContainsFunc(s.template.Spec.InitContainers, declares)
 }
 
-// IsPortOfSidecar reports whether another container of the Pod declares a port, and the engine's does not.
+// IsPortOfSidecar reports whether a port is declared by another container of the Pod, and not by the engine's
+// container.
 func (s *Server) IsPortOfSidecar(number int32) bool {
 	return !slices.ContainsFunc(s.Container().Ports, hasNumber(number)) && s.DeclaresPort(hasNumber(number))
 }

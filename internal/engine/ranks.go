@@ -8,39 +8,43 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// An engine with data parallelism has several ranks, each with a cache and a queue of its own. This file says how requests reach
-// them. For four ranks in two Pods:
+// An engine with data parallelism has several ranks, each with its own KV cache and queue. This file determines how
+// requests reach those ranks. For four ranks in two Pods:
 //
-//	OnePort          entry:8000 has ranks 0 to 3, and the worker takes no requests
-//	PortForEachPod   entry:8000 has ranks 0 and 1, and worker:8000 has 2 and 3
-//	PortForEachRank  entry:8000, entry:8001, worker:8000 and worker:8001 have one each
+//   - OnePort: entry:8000 serves ranks 0 to 3, and the worker does not accept requests.
+//   - PortForEachPod: entry:8000 serves ranks 0 and 1, and worker:8000 serves ranks 2 and 3.
+//   - PortForEachRank: entry:8000, entry:8001, worker:8000 and worker:8001 serve one rank each.
 
-// Ports says at which ports the ranks of a role replica take requests.
+// Ports describes on which ports the data-parallel ranks of a role replica accept requests.
 type Ports int
 
-// The values of Ports.
+// These are the values of Ports: all ranks share one port on the entry Pod, each Pod has one port for its ranks, or
+// each rank has its own port.
 const (
 	OnePort Ports = iota
 	PortForEachPod
 	PortForEachRank
 )
 
-// maxRanks is more than any role replica has. Each of them costs memory in the control plane and in all data planes.
+// maxRanks limits the number of data-parallel ranks, because each rank costs memory in the control plane and in every
+// proxy Pod. It is higher than any real role replica needs.
 const maxRanks = 1024
 
-// Ranks are the data-parallel ranks for which a Pod takes requests. They are zero if it has only one, and if nothing is known.
+// Ranks describes the data-parallel ranks for which a Pod accepts requests. It is zero if the engine has only one rank,
+// or if nothing is known about its ranks.
 type Ranks struct {
 	Ports Ports
-	// Count is 0 if it is unknown. The Pod's port is then one server.
+	// Count is the number of ranks, or 0 if it is unknown. In that case, the Pod's port is treated as a single server.
 	Count int
-	// First is the number of the first one within the role replica. A template has that of the entry Pod.
+	// First is the index of the Pod's first rank within the role replica. For a Pod template, it is the entry Pod's
+	// value.
 	First int
 }
 
-// AreOnWorkers reports whether the workers of a role replica take requests too.
+// AreOnWorkers reports whether a role replica's worker Pods accept requests too, and not only its entry Pod.
 func (r Ranks) AreOnWorkers() bool { return r.Ports != OnePort }
 
-// PortCount returns on how many consecutive ports the Pod takes requests.
+// PortCount returns the number of consecutive ports on which the Pod accepts requests.
 func (r Ranks) PortCount() int {
 	if r.Ports == PortForEachRank {
 		return max(1, r.Count)
@@ -48,10 +52,10 @@ func (r Ranks) PortCount() int {
 	return 1
 }
 
-// PerPort returns how many servers are behind each of these ports.
+// PerPort returns how many ranks are behind each port on which the Pod accepts requests.
 func (r Ranks) PerPort() int { return max(1, r.Count) / r.PortCount() }
 
-// Ranks returns those of the engine itself.
+// Ranks returns the data-parallel ranks that the engine's flags configure, ignoring any sidecar in front of the engine.
 func (s *Server) Ranks() Ranks {
 	if s.call.form == hidden || s.Engine.ranks == nil {
 		return Ranks{}
@@ -78,8 +82,8 @@ func (s *Server) Ranks() Ranks {
 	return r
 }
 
-// RanksAt returns the Ranks for requests to a port of the Pod. Their number is unknown behind a sidecar, which may choose among them
-// itself.
+// RanksAt returns the data-parallel ranks behind one of the Pod's ports. Their number is unknown if the port belongs to
+// a sidecar, because the sidecar may choose among the ranks itself.
 func (s *Server) RanksAt(port int32) Ranks {
 	r, listens := s.Ranks(), s.ListenPort()
 	isOtherPort := listens > 0 && listens != port || s.IsPortOfSidecar(port)
@@ -89,7 +93,8 @@ func (s *Server) RanksAt(port int32) Ranks {
 	return r
 }
 
-// ReplicaPorts returns on how many ports the role replica of an entry Pod takes requests. Each of them has the server's Size.
+// ReplicaPorts returns the total number of ports on which a role replica accepts requests, where s is the replica's
+// entry Pod. The server's Size applies to each of those ports.
 func (s *Server) ReplicaPorts() int {
 	r := s.Ranks()
 	if r.AreOnWorkers() {
@@ -98,13 +103,14 @@ func (s *Server) ReplicaPorts() int {
 	return 1
 }
 
-// groupSize returns the number of Pods in the role replica. A Pod that is read alone has it as a variable too.
+// groupSize returns the number of Pods in the role replica. It reads an environment variable, so it also works for a
+// Pod that is read without its model.
 func (c call) groupSize() int {
 	return max(1, commandline.Number(c.arguments.Variable(podmeta.EnvGroupSize)))
 }
 
-// SupervisorPort returns where a Pod with a PortForEachRank reports the health of all of them. It is 0 for other Pods, and if it is
-// unknown.
+// SupervisorPort returns the port on which a Pod with PortForEachRank reports the health of all of its ranks. It
+// returns 0 for other Pods, or if the port is unknown.
 func (s *Server) SupervisorPort() int32 {
 	if s.Ranks().Ports != PortForEachRank {
 		return 0
@@ -112,9 +118,9 @@ func (s *Server) SupervisorPort() int32 {
 	return vllmSupervisorPort(s.call)
 }
 
-// FlagConflict is a reason why some flags cannot start an engine together.
+// FlagConflict describes a combination of flags with which an engine cannot start.
 type FlagConflict struct {
-	// Flags are the written ones, and Fix is the way out.
+	// Flags quotes the conflicting flags, and Fix says how to resolve the conflict.
 	Flags, Fix string
 }
 

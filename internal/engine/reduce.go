@@ -10,15 +10,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Reduce returns a small Pod for a cache, whose server has the same Size, Ranks, ReplicaPorts, RequestPort and Weights, and refuses the same names.
-// It has at least one container.
+// Reduce returns a minimal PodSpec that is cheap to cache. Its server has the same Size, Ranks, ReplicaPorts,
+// RequestPort and Weights as the original, and rejects the same model names. The result has at least one container.
 func Reduce(pod *corev1.PodSpec) corev1.PodSpec {
 	s := Read(pod)
 	reduced := corev1.PodSpec{InitContainers: onlyPorts(pod.InitContainers)}
 	names := s.Names()
 	own := corev1.Container{Args: s.reducedArguments(names)}
 	if s.Engine == nil {
-		// Nothing would single this container out, so it must be the only one.
+		// Without a known engine, nothing would identify this container, so it must be the only one.
 		for _, c := range onlyPorts(pod.Containers) {
 			own.Ports = append(own.Ports, c.Ports...)
 		}
@@ -43,7 +43,7 @@ func (s *Server) reducedArguments(names Names) (args []string) {
 	}
 	if size := s.Size(); size.IsKnown() {
 		if size.Origin == demand.VLLMFlag && s.Engine == VLLM {
-			size.Slots = (size.Slots + ranks.PerPort() - 1) / ranks.PerPort() // That flag is for one rank.
+			size.Slots = (size.Slots + ranks.PerPort() - 1) / ranks.PerPort() // vLLM's flag applies to each rank.
 		}
 		args = append(args, string(size.Origin), strconv.Itoa(size.Slots))
 	}
@@ -58,7 +58,7 @@ func (s *Server) reducedArguments(names Names) (args []string) {
 	}
 	if s.Engine == VLLM {
 		if names.Others == OthersHidden {
-			args = append(args, "--middleware", "unknown") // It stands for whatever leaves the names open.
+			args = append(args, "--middleware", "unknown") // This flag represents whatever may hide additional names.
 		}
 		if len(names.Base) > 0 {
 			args = append(append(args, ServedNameFlag), names.Base...)

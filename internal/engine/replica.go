@@ -11,17 +11,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// ComparedPods is how many of a role replica's Pods are inspected to check its ranks. The entry Pod and two workers suffice, because
-// all workers have the same template.
+// ComparedPods is how many of a role replica's Pods are inspected to check its ranks. The entry Pod and two workers are
+// enough, because all workers have the same template.
 const ComparedPods = 3
 
-// Replica describes the Pods that together form one server.
+// Replica describes the entry and worker Pods of one role replica, which together run one engine.
 type Replica struct {
-	// Pods is the number of Pods.
+	// Pods is the number of Pods in the replica, including the entry Pod.
 	Pods int
 	// Servers describes the first ComparedPods Pods, starting with the entry Pod.
 	Servers []*Server
-	// MayHavePeers is true if another role or model could start the ranks that a single Pod lacks.
+	// MayHavePeers is true if another role or model could start the ranks that a single-Pod replica lacks.
 	MayHavePeers bool
 }
 
@@ -31,14 +31,16 @@ type RankProblem struct {
 	Pod int
 	// Problem names the flags, and Fix says how to change them.
 	Problem, Fix string
-	// Nodes is the number of nodes that the flags expect, if the problem is that it differs from the number of Pods.
+	// Nodes is the number of nodes that the flags expect. It is set only if the problem is that this number differs
+	// from the number of Pods.
 	Nodes int
 }
 
 // condition matches a shell conditional, with which a script might run different commands in different Pods.
 var condition = regexp.MustCompile(`\b(if|case)\b`)
 
-// RankProblem returns the first missing, duplicate or out-of-range rank. It returns nil if there is none, or if that is unknown.
+// RankProblem returns the first problem with the replica's ranks, such as a missing, duplicate or out-of-range rank. It
+// returns nil if there is no problem, or if the flags cannot be checked.
 func (r Replica) RankProblem() *RankProblem {
 	entry := r.Servers[0]
 	for _, s := range r.Servers {
@@ -82,7 +84,7 @@ func (c call) lastInteger(names ...string) (_ commandline.Flag, found bool) {
 	return flag, found
 }
 
-// has reports whether any Pod has a flag.
+// has reports whether any inspected Pod of the replica sets a flag with one of the names.
 func (r Replica) has(names ...string) bool {
 	return slices.ContainsFunc(r.Servers, func(s *Server) bool {
 		_, found := s.call.lastInteger(names...)
@@ -116,12 +118,13 @@ func wrongRank(flag string, got, want, pod int) string {
 	return fmt.Sprintf("%s is %d instead of %d in %s", flag, got, want, podName(pod))
 }
 
-// nodeFault checks the flags that number the nodes. Requests and the other nodes reach the entry Pod, so it must be node 0.
+// nodeProblem checks the flags that set the number of nodes and the node rank. The entry Pod must be node 0, because
+// requests and the other nodes connect to it.
 func (r Replica) nodeFault() *RankProblem {
 	e := r.Servers[0].Engine
 	meansToJoin := r.Pods > 1 && (r.has(e.joinFlag...) || r.has(headlessFlag))
 	if !meansToJoin && !r.has(e.NodesFlag...) && !r.has(e.RankFlag...) {
-		return nil // Each Pod can be a server of its own.
+		return nil // Each Pod can be an independent server.
 	}
 	for i, s := range r.Servers {
 		nodes, hasNodes := s.call.integer(1, e.NodesFlag...)
@@ -141,7 +144,7 @@ func (r Replica) nodeFault() *RankProblem {
 	return nil
 }
 
-// sizeFault checks that all Pods have the same parallel sizes, and that the nodes can divide the ranks evenly.
+// sizeProblem checks that all Pods have the same parallel sizes, and that the ranks divide evenly among the nodes.
 func (r Replica) sizeFault(nodes int) *RankProblem {
 	entry := r.Servers[0]
 	_, sizeFlags := entry.Engine.layout(entry.call)

@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// These flags can name another repository than the model, as can the adapterFlag of each engine.
+// These flags can name a repository other than the model's, as can each engine's adapterFlag.
 var (
 	tokenizerFlag     = []string{"--tokenizer", "--tokenizer-path"}
 	configurationFlag = []string{"--hf-config-path"}
@@ -18,18 +18,20 @@ var (
 	vllmDraftSettings = []string{"--speculative-config", "-sc"}
 )
 
-// repositoryInJSON matches the member of an adapter or of a speculative config that says where its files are. The words of
-// a script have lost their quotes.
+// repositoryInJSON matches the JSON field that gives the location of an adapter's or a draft model's files. Quotes are
+// optional, because parsing a script removes them.
 var repositoryInJSON = regexp.MustCompile(`\b(?:model|path|lora_path)"?\s*:\s*"?([^\s",}]+)`)
 
-// maxRepositories limits the work for a command of any length.
+// maxRepositories limits how many repositories are extracted from JSON arguments, which bounds the work for a very long
+// command.
 const maxRepositories = 100
 
-// IsRepository reports whether a text names a model on the hub. It requires an owner, because a single word is more often a
-// mode or a folder.
+// IsRepository reports whether text is the name of a repository on the Hugging Face Hub. It requires the form
+// OWNER/NAME, because a single word is more often a mode or a directory.
 func IsRepository(text string) bool { return strings.Contains(text, "/") && download.IsHubName(text) }
 
-// OtherRepositories returns the adapters, draft models and tokenizers that a command of any engine names on the hub.
+// OtherRepositories returns the Hugging Face Hub repositories that a command of any engine names in addition to its
+// model, such as adapters, draft models and tokenizers.
 func OtherRepositories(command commandline.Command) []string {
 	names := slices.Concat(tokenizerFlag, configurationFlag, sglangDraftFlag, vllmDraftFlag)
 	for _, name := range vllmDraftSettings {
@@ -41,19 +43,21 @@ func OtherRepositories(command commandline.Command) []string {
 	return repositoriesIn(command, func(flag string) bool { return slices.Contains(names, flag) })
 }
 
-// AdapterRepositories returns the LoRA adapters that the arguments name on the hub.
+// AdapterRepositories returns the Hugging Face Hub repositories of the LoRA adapters in the server's arguments.
 func (s *Server) AdapterRepositories() []string {
 	return repositoriesIn(s.call.arguments, func(flag string) bool { return s.Engine != nil && standsFor(flag, s.Engine.adapterFlag) })
 }
 
-// Tokenizer returns the repository or folder that replaces the model's own tokenizer, or "".
+// Tokenizer returns the repository or directory, and its revision, that the flags specify in place of the model's own
+// tokenizer. name is "" if there is none.
 func (s *Server) Tokenizer() (name, revision string) {
 	name, _ = s.Value(tokenizerFlag...)
 	revision, _ = s.Arguments().Value("--tokenizer-revision")
 	return name, revision
 }
 
-// Configuration returns the repository or folder that replaces the model's own config.json, or "".
+// Configuration returns the repository or directory that the flags specify in place of the model's own config.json, or
+// "".
 func (s *Server) Configuration() string {
 	name, _ := s.Value(configurationFlag...)
 	return name

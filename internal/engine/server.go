@@ -12,12 +12,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// Server is what a Pod runs. It is read-only, and shares memory with the Pod or template that it was read from. Reading takes
-// some microseconds, so a loop over Pods reads each of their templates once.
+// Server describes the inference server that a Pod runs. It is read-only, and shares memory with the Pod or template
+// that it was read from. Reading a Server takes a few microseconds, so a loop over Pods should read each template only
+// once.
 type Server struct {
-	// Engine is nil if the container shows no sign of one that Gangway knows.
+	// Engine is the engine that the server runs. It is nil if the container shows no sign of an engine that Gangway
+	// knows.
 	Engine *Engine
-	// Index is that of the server's container.
+	// Index is the index of the server's container in the Pod's containers.
 	Index int
 	RoleContext
 
@@ -25,33 +27,38 @@ type Server struct {
 	call     call
 }
 
-// RoleContext is what a model says of the Pods of one template. A Pod that is read alone has none.
+// RoleContext is the information that a model provides about the Pods of one template, such as their role. It is zero
+// for a Pod that is read without its model.
 type RoleContext struct {
 	Role     string
 	Phase    Phase
 	IsWorker bool
-	// IsHeadless is true for a worker that takes no requests, which is the usual kind.
+	// IsHeadless is true for a worker Pod that does not accept requests, which is the usual case.
 	IsHeadless bool
-	// Pods is the size of a role replica.
+	// Pods is the number of Pods in a role replica, including the entry Pod.
 	Pods int
-	// TakesRequests is true for the Pods of the role that the model's route leads to, unless they are headless.
+	// TakesRequests is true if the Pods belong to the role that receives the model's requests, and are not headless
+	// workers.
 	TakesRequests bool
-	// ModelPath is the folder of spec.weights, or "".
+	// ModelPath is the directory that contains the files of spec.weights, or "" if spec.weights is not set.
 	ModelPath string
-	// HasOwnCluster says that the entry's flags connect the Pods in another way than a plugin would. Only plugins set it.
+	// HasOwnCluster is true if the entry Pod's flags connect the Pods differently than a Pod plugin would, such as with
+	// Ray. Only plugins set this field.
 	HasOwnCluster bool
 
 	// entry is the template of the role's entry Pods.
 	entry *workloadv1alpha1.PodTemplateSpec
-	// partner is that of the role with the other Phase, or nil.
+	// partner is the entry template of the decode role for a prefill role, and vice versa. It is nil for other roles.
 	partner *workloadv1alpha1.PodTemplateSpec
-	// hasNamedPort says that the route names its port, which otherwise follows the ports that the Pods declare.
+	// hasExplicitPort is true if the model's gatewayRef sets a port. Otherwise, the route uses the ports that the Pods
+	// declare.
 	hasNamedPort bool
-	// tweaks are the variables that a plugin adds to each container.
+	// tweaks holds the environment variables that the PodTweaks plugin adds to each container.
 	tweaks []corev1.EnvVar
 }
 
-// Read returns the server of a Pod, or of a template that has all variables of its Pods, such as that of a Deployment.
+// Read returns the Server that a Pod runs. It also accepts a template that already contains all environment variables
+// of its Pods, such as a Deployment's template.
 func Read(pod *corev1.PodSpec) *Server {
 	return read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, RoleContext{})
 }
@@ -64,15 +71,16 @@ func read(template *workloadv1alpha1.PodTemplateSpec, place RoleContext) *Server
 	return s
 }
 
-// Read returns the server in one container of a template, for the engine's plugin: where the container has no command, it is
-// read with the one that the plugin gives it.
+// Read returns the Server in the container at the given index of a template, for use by the engine's Pod plugin. A
+// container without a command is read as if it had the command that the plugin will set.
 func (e *Engine) Read(template *workloadv1alpha1.PodTemplateSpec, index int, place RoleContext) *Server {
 	s := &Server{Engine: e, Index: index, RoleContext: place, template: template}
 	s.call = e.readCall(s.started(), true)
 	return s
 }
 
-// Behind returns the server of a worker with what follows from that of its entry Pod.
+// Behind returns a copy of a worker's Server with the fields that depend on its entry Pod: HasOwnCluster, IsHeadless
+// and TakesRequests.
 func (s *Server) Behind(entry *Server) *Server {
 	worker := *s
 	worker.HasOwnCluster, worker.IsHeadless = entry.HasOwnCluster, !entry.Ranks().AreOnWorkers() || !s.Ranks().AreOnWorkers()
@@ -80,7 +88,8 @@ func (s *Server) Behind(entry *Server) *Server {
 	return &worker
 }
 
-// started returns the container with the variables that all of its Pods get, because the arguments can refer to them.
+// containerWithEnv returns a copy of the server's container that includes the environment variables that Gangway adds
+// to all of the template's Pods, because the arguments can refer to them.
 func (s *Server) started() corev1.Container {
 	var known []corev1.EnvVar
 	if s.Pods > 0 {
@@ -96,10 +105,11 @@ func (s *Server) started() corev1.Container {
 	return c
 }
 
-// Template returns what the server was read from.
+// Template returns the Pod template that the server was read from.
 func (s *Server) Template() *workloadv1alpha1.PodTemplateSpec { return s.template }
 
-// Container returns the server's container. It is empty for a Pod without any, which the API server refuses.
+// Container returns the container that runs the server. It returns an empty container for a Pod without containers,
+// which the API server would reject.
 func (s *Server) Container() *corev1.Container {
 	if len(s.template.Spec.Containers) == 0 {
 		return &corev1.Container{}
@@ -107,32 +117,37 @@ func (s *Server) Container() *corev1.Container {
 	return &s.template.Spec.Containers[s.Index]
 }
 
-// Arguments returns the words that follow the engine's program. Behind a wrapper, they are all words of the container.
+// Arguments returns the command-line words that follow the engine's executable. If a wrapper starts the engine, they
+// are all words of the container's command and args.
 func (s *Server) Arguments() commandline.Command { return s.call.arguments }
 
-// Last returns the last flag with one of the names, which may be abbreviated.
+// Last returns the last flag on the command line that has one of the names, or an abbreviation of one.
 func (s *Server) Last(names ...string) (_ commandline.Flag, found bool) { return s.call.last(names...) }
 
-// Value returns that of the Last flag.
+// Value returns the value of the last flag on the command line that has one of the names, or an abbreviation of one.
 func (s *Server) Value(names ...string) (value string, found bool) { return s.call.value(names...) }
 
-// Has reports whether Value finds a flag.
+// Has reports whether the command line contains a flag with one of the names, or an abbreviation of one.
 func (s *Server) Has(names ...string) bool { return s.call.has(names...) }
 
-// IsDirect reports whether command and args call the engine, without a script. The Arguments are then their last entries.
+// IsDirect reports whether the container's command and args invoke the engine without a script. In that case, the
+// Arguments are the last entries of command and args.
 func (s *Server) IsDirect() bool { return s.call.form == direct }
 
-// IsInScript reports whether the text of a script calls the engine.
+// IsInScript reports whether the engine is invoked from an inline shell script in the container's command or args.
 func (s *Server) IsInScript() bool { return s.call.form == inScript }
 
-// IsModule is true for python -m, which takes no positional model.
+// IsModule reports whether the engine is started with python -m, which does not accept a positional model argument.
 func (s *Server) IsModule() bool { return s.call.isModule }
 
-// Command returns that of a direct call: the container's, or the engine's usual one if the container has none.
+// Command returns the container's command, or the engine's usual command if the container does not set one. It returns
+// nil unless IsDirect is true.
 func (s *Server) Command() []string { return s.call.command }
 
-// HasConfigFile reports whether a file can have more flags. The command line overrides it.
+// HasConfigFile reports whether the command line names a --config file, which can contain more flags. Flags on the
+// command line override the file.
 func (s *Server) HasConfigFile() bool { return s.call.hasConfigFile() }
 
-// ShowsAllFlags is false if a file, a program or a variable of a shell can add flags.
+// ShowsAllFlags reports whether the Arguments include all of the engine's flags. It is false if a config file, another
+// program or a shell variable can add flags.
 func (s *Server) ShowsAllFlags() bool { return s.call.showsAllFlags() }

@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// SGLang answers chats and completions for any name.
+// SGLang describes the SGLang engine, which serves chat and completion requests for any model name.
 var SGLang = &Engine{
 	Name:           plugins.SGLang,
 	subcommand:     "serve",
@@ -28,7 +28,7 @@ var SGLang = &Engine{
 	NeedsModel:     true,
 	MaxNames:       1,
 	DTypes:         []string{"auto", "bfloat16", "float16", "float32", "half", "float"},
-	// SGLang's /health generates a token.
+	// The timeout is longer than the default, because SGLang's /health endpoint generates a token.
 	ProbeTimeoutSeconds: 10,
 
 	ModelFlag:   []string{"--model-path"},
@@ -54,22 +54,24 @@ var SGLang = &Engine{
 	rankFault:          sglangRankFault,
 }
 
-// The flags that divide a model among devices.
+// These are SGLang's flags for dividing a model among GPUs.
 var (
 	sglangTensorSize   = []string{"--tp-size", "--tensor-parallel-size"}
 	sglangPipelineSize = []string{"--pp-size", "--pipeline-parallel-size"}
 	sglangDataSize     = []string{"--dp-size", "--data-parallel-size", "--dp"}
-	// sglangAttentionSize makes data-parallel ranks of the tensor-parallel ones, so it needs no more devices. --dwdp-size sets it too.
+	// sglangAttentionSize is the flag that divides the tensor-parallel ranks into data-parallel ranks, so it does not
+	// require more GPUs. --dwdp-size also sets this size.
 	sglangAttentionSize = []string{"--attn-dp-size", "--attention-data-parallel-size", "--dwdp-size"}
 )
 
-// dpAttentionFlag changes the meaning of --dp-size. SGLang 1.0 replaces the pair with --attn-dp-size.
+// dpAttentionFlag makes --dp-size divide the tensor-parallel ranks instead of adding copies of the model. SGLang 1.0
+// replaces this pair of flags with --attn-dp-size.
 const dpAttentionFlag = "--enable-dp-attention"
 
 func sglangLayout(c call) (l Layout, sizeFlags [][]string) {
 	sizeFlags = [][]string{sglangTensorSize, sglangPipelineSize}
 	if c.has(dpAttentionFlag) {
-		return l, sizeFlags // The data-parallel ranks are among the tensor-parallel ones.
+		return l, sizeFlags // The data-parallel ranks are a subdivision of the tensor-parallel ranks.
 	}
 	if size, _ := c.value(sglangDataSize...); c.showsAllFlags() {
 		l.LocalCopies = commandline.Number(size)
@@ -77,10 +79,10 @@ func sglangLayout(c call) (l Layout, sizeFlags [][]string) {
 	return l, append(sizeFlags, sglangDataSize)
 }
 
-// sglangRanks are all behind the port of the entry Pod.
+// sglangRanks returns SGLang's data-parallel ranks, which are all behind the entry Pod's port.
 func sglangRanks(c call) Ranks {
 	if backend, isElastic := c.value("--elastic-ep-backend"); isElastic && backend != "none" {
-		return Ranks{} // They come and go while the engine runs.
+		return Ranks{} // Elastic ranks are added and removed at runtime.
 	}
 	return Ranks{Count: c.number(1, sglangDataSize...) * c.number(1, sglangAttentionSize...)}
 }
@@ -107,8 +109,8 @@ func sglangRanksContradiction(s *Server) *FlagConflict {
 	return nil
 }
 
-// sglangRankFault checks the node ranks and parallel sizes. It does not check a Pod's data-parallel ranks, because SGLang derives them
-// from the node rank.
+// sglangRankProblem checks the node ranks and parallel sizes. It does not check a Pod's data-parallel ranks, because
+// SGLang derives them from the node rank.
 func sglangRankFault(r Replica) *RankProblem {
 	entry := r.Servers[0]
 	nodes, _ := entry.call.integer(1, entry.Engine.NodesFlag...)
@@ -121,10 +123,12 @@ func sglangRankFault(r Replica) *RankProblem {
 	return cmp.Or(r.differingSize(sglangDataSize, sglangAttentionSize), r.sizeFault(nodes))
 }
 
-// SGLangCopiesFix is the advice for Layout.LocalCopies in a replica of several Pods.
+// SGLangCopiesFix is the advice for a multi-Pod replica that uses SGLang's --dp-size to run copies of the model
+// (Layout.LocalCopies).
 const SGLangCopiesFix = "SGLang does not support this flag across nodes: raise the role's replicas instead, or use --attn-dp-size"
 
-// sglangSize counts all data-parallel ranks. With data-parallel attention, they divide --max-running-requests among them.
+// sglangSize returns the concurrency limit that --max-running-requests sets, summed over all data-parallel ranks. With
+// data-parallel attention, the ranks divide the flag's value among themselves.
 func sglangSize(c commandline.Command) demand.Size {
 	value, found := c.Value(string(demand.SGLangFlag))
 	if !found {
@@ -139,7 +143,7 @@ func sglangSize(c commandline.Command) demand.Size {
 
 func sglangSettings(s *Server) (settings []Setting) {
 	if s.JoinsPods() {
-		// SGLang itself waits until the name resolves.
+		// SGLang itself waits until the entry Pod's name resolves.
 		address := Setting{s.Engine.joinFlag, []string{Reference(podmeta.EnvEntryAddress) + ":20000"}, PerReplica}
 		settings = append(settings, address, NewSetting(Optional, "--dist-timeout", joinSeconds))
 	}
@@ -148,7 +152,7 @@ func sglangSettings(s *Server) (settings []Setting) {
 	if s.Phase != "" {
 		settings = append(settings, NewSetting(Required, SGLangModeFlag, string(s.Phase)), NewSetting(Optional, TransferBackendFlag, defaultBackend(s)))
 	}
-	// The Gateway expects a prefill server at the port of the annotation.
+	// The Gateway expects a prefill server to use the bootstrap port in the annotation.
 	if s.Phase == Prefill && annotatedBootstrapPort(s.entry) != "" {
 		port, _ := BootstrapPort(s.entry)
 		settings = append(settings, NewSetting(Required, bootstrapPortFlag, strconv.Itoa(port)))
@@ -156,21 +160,23 @@ func sglangSettings(s *Server) (settings []Setting) {
 	return settings
 }
 
-// What SGLang needs for prefill and decode.
+// These constants configure SGLang for separate prefill and decode servers.
 const (
-	// SGLangModeFlag has the Phase of a server.
+	// SGLangModeFlag sets whether an SGLang server computes prefill or decode.
 	SGLangModeFlag = "--disaggregation-mode"
-	// TransferBackendFlag selects how SGLang moves the cache from prefill to decode.
+	// TransferBackendFlag selects how SGLang transfers the KV cache from prefill to decode.
 	TransferBackendFlag = "--disaggregation-transfer-backend"
-	// AnnotationBootstrapPort on a Pod template is also what the router of SGLang reads.
+	// AnnotationBootstrapPort sets a prefill server's bootstrap port on a Pod template. SGLang's own router reads the
+	// same annotation.
 	AnnotationBootstrapPort = "sglang.ai/bootstrap-port"
 
 	bootstrapPortFlag    = "--disaggregation-bootstrap-port"
 	defaultBootstrapPort = 8998
 )
 
-// BootstrapPort returns the port on which a prefill server of SGLang meets decode servers: that of the annotation, or else
-// that of the last flag. If this is no port, such as a variable, it returns the default, and the text as unreadable.
+// BootstrapPort returns the port on which decode servers contact an SGLang prefill server. The port comes from the
+// annotation, or else from the last --disaggregation-bootstrap-port flag. If that text is not a port number, for
+// example because it is a variable, BootstrapPort returns the default port, and returns the text as unreadable.
 func BootstrapPort(t *workloadv1alpha1.PodTemplateSpec) (port int, unreadable string) {
 	var text string
 	for i := range t.Spec.Containers {
@@ -192,7 +198,8 @@ func annotatedBootstrapPort(t *workloadv1alpha1.PodTemplateSpec) string {
 	return t.Metadata.Annotations[AnnotationBootstrapPort]
 }
 
-// TransferBackend returns the value of TransferBackendFlag in the command line that the plugin completes; "" if it has none.
+// TransferBackend returns the value that TransferBackendFlag will have after the Pod plugin has completed the command
+// line, or "" if the flag will not be set.
 func (s *Server) TransferBackend() string {
 	if s.Engine != SGLang || s.Phase == "" {
 		return ""
@@ -208,17 +215,18 @@ func completedBackend(s *Server) string {
 	return defaultBackend(s)
 }
 
-// The values of TransferBackendFlag. The first is SGLang's default.
+// These are values of TransferBackendFlag. backendMooncake is SGLang's default.
 const (
 	backendMooncake    = "mooncake"
 	backendMooncakeTCP = "mooncake_tcp"
 	backendNIXL        = "nixl"
 )
 
-// sglangNIXLBackend is the variable that selects how backendNIXL reaches the network.
+// sglangNIXLBackend is the environment variable that selects the network backend that NIXL uses in SGLang.
 const sglangNIXLBackend = "SGLANG_DISAGGREGATION_NIXL_BACKEND"
 
-// defaultBackend avoids SGLang's own default where that would not start, for lack of RDMA.
+// defaultBackend chooses the KV cache transfer backend for the server's network devices. It avoids SGLang's own default
+// if that backend would fail to start for lack of RDMA.
 func defaultBackend(s *Server) string {
 	switch {
 	case s.usesEFA() && s.Arguments().Variable("MOONCAKE_PROTOCOL") == "efa":
@@ -234,12 +242,14 @@ func defaultBackend(s *Server) string {
 	}
 }
 
-// mooncakeTCPLimits let any prompt pass Mooncake's queue for TCP. SGLang gives it an entry for each layer, for keys and for
-// values, and for each run of neighbors in the cache. Mooncake fails the request above 2,048 of them, and SGLang then takes
-// decode for dead. A chat with a model of 28 layers has that many after some dozen turns.
+// mooncakeTCPLimits holds the environment variables that let a prompt of any length fit into Mooncake's TCP transfer
+// queue. SGLang queues one entry for each combination of layer, keys or values, and contiguous range of the KV cache.
+// By default, Mooncake fails a request with more than 2,048 entries, and SGLang then considers the decode server dead.
+// A chat with a 28-layer model reaches that number after a few dozen turns.
 //
-// The longest queue that Mooncake allows is still too short for a long prompt in a scattered cache. So SGLang also sends the
-// prompt in parts: those of its four threads then fit together, for up to 127 layers.
+// Even the longest queue that Mooncake allows is too short for a long prompt in a fragmented cache. So SGLang is also
+// told to send the prompt in batches, which are small enough that the batches of its four threads fit together for up
+// to 127 layers.
 var mooncakeTCPLimits = []corev1.EnvVar{
 	{Name: "MC_TCP_MAX_QUEUED_TRANSFERS_PER_PEER", Value: "65535"},
 	{Name: "SGLANG_MOONCAKE_MAX_TRANSFER_BATCH_INDICES", Value: "64"},
@@ -251,7 +261,7 @@ func sglangVariables(s *Server, _ *corev1.Container) []corev1.EnvVar {
 	}
 	backend := completedBackend(s)
 	if backend == "" || !IsReadable(backend) {
-		backend = defaultBackend(s) // A file or a script chooses, and the variables do no harm if it chooses another.
+		backend = defaultBackend(s) // A config file or a script chooses the backend. The variables do no harm if it chooses a different one.
 	}
 	switch {
 	case backend == backendNIXL && s.usesEFA():

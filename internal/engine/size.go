@@ -9,11 +9,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Size returns how many sequences the server runs at once. The control plane takes the defaults of queues and autoscalers from
-// that, and admission warns of values that contradict it.
+// Size returns how many sequences the server runs at once. The control plane derives the defaults for queues and
+// autoscalers from this number, and admission warns about settings that conflict with it.
 //
-// The flags that state a size are unmistakable, so they count in any container and behind any wrapper. The size is zero if the
-// Pod states none, or different ones, as the branches of a script can. The data planes then ask the engine.
+// The flags that set the size are unambiguous, so they count in any container and behind any wrapper. The size is zero
+// if the Pod does not set it, or sets different values, as the branches of a script can. The proxy Pods then ask the
+// engine.
 func (s *Server) Size() demand.Size {
 	containers := slices.Clone(s.template.Spec.Containers)
 	if len(containers) > 0 {
@@ -22,7 +23,8 @@ func (s *Server) Size() demand.Size {
 	return SizeOf(&corev1.PodSpec{Containers: containers})
 }
 
-// SizeOf returns the Size of a Pod's server for much less than Read costs, for loops over Pods that need nothing else.
+// SizeOf returns how many sequences a Pod's server runs at once. It is much cheaper than Read, so it suits loops over
+// Pods that need only the size.
 func SizeOf(pod *corev1.PodSpec) demand.Size {
 	var stated []demand.Size
 	for i := range pod.Containers {
@@ -49,7 +51,9 @@ func statedSize(c commandline.Command) demand.Size {
 	return demand.Size{}
 }
 
-// SizeInQueue returns the size of a server behind a queue, whose requestsPerServer can be 0.
+// SizeInQueue returns a server's effective concurrency limit behind the Gateway's queue, which is the lower of the
+// server's own size and the queue's requestsPerServer. A requestsPerServer of 0 means that the queue does not set a
+// limit.
 func SizeInQueue(server demand.Size, requestsPerServer int) demand.Size {
 	if requestsPerServer > 0 && (!server.IsKnown() || requestsPerServer < server.Slots) {
 		return demand.Size{Slots: requestsPerServer, Origin: demand.QueueLimit}

@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// VLLM answers 404 to a name that it does not have.
+// VLLM describes the vLLM engine, which responds with 404 to a model name that it does not serve.
 var VLLM = &Engine{
 	Name:                plugins.VLLM,
 	subcommand:          "serve",
@@ -62,28 +62,29 @@ var VLLM = &Engine{
 	rankFault:          vllmRankFault,
 }
 
-// Variables of vLLM.
+// These are environment variables that vLLM reads.
 const (
 	VLLMKey             = "VLLM_API_KEY"
 	VLLMDevelopmentMode = "VLLM_SERVER_DEV_MODE"
 	VLLMRuntimeAdapters = "VLLM_ALLOW_RUNTIME_LORA_UPDATING"
-	// VLLMAdapterFolder is where vLLM looks for an adapter of any name.
+	// VLLMAdapterFolder sets the directory in which vLLM looks for a LoRA adapter of any requested name.
 	VLLMAdapterFolder = "VLLM_LORA_RESOLVER_CACHE_DIR"
-	// EnvSideChannelHost has the address at which the NixlConnector is reached.
+	// EnvSideChannelHost sets the address at which other servers reach this server's NixlConnector.
 	EnvSideChannelHost = "VLLM_NIXL_SIDE_CHANNEL_HOST"
 )
 
-// Flags of vLLM.
+// These are command-line flags of vLLM.
 const (
-	// VLLMConnectorFlag says how the cache gets from prefill to decode.
+	// VLLMConnectorFlag configures how the KV cache is transferred from prefill to decode.
 	VLLMConnectorFlag = "--kv-transfer-config"
-	// VLLMOffloadFlag has the GiB of ordinary memory in which each data-parallel rank keeps more of its cache. vLLM does that with
-	// a connector, which silently replaces the one in VLLMConnectorFlag.
+	// VLLMOffloadFlag sets the GiB of host memory into which each data-parallel rank offloads its KV cache. vLLM
+	// implements offloading with a connector, which silently replaces the connector in VLLMConnectorFlag.
 	VLLMOffloadFlag = "--kv-offloading-size"
-	// VLLMShutdownFlag sets how many seconds vLLM waits for open requests at SIGTERM. Without it, vLLM 0.18 and later aborts
-	// them. Earlier versions do not start with that flag, and their open requests hang until SIGKILL.
+	// VLLMShutdownFlag sets how many seconds vLLM waits for in-flight requests after SIGTERM. Without the flag, vLLM
+	// 0.18 and later aborts those requests. Earlier versions fail to start with the flag, and their in-flight requests
+	// hang until SIGKILL.
 	VLLMShutdownFlag = "--shutdown-timeout"
-	// VLLMContextSizeFlag is the latest of the parallel sizes.
+	// VLLMContextSizeFlag sets the prefill context-parallel size, which is the newest of vLLM's parallel sizes.
 	VLLMContextSizeFlag = "--prefill-context-parallel-size"
 
 	vllmJoinFlag     = "--master-addr"
@@ -92,11 +93,11 @@ const (
 )
 
 var (
-	// VLLMListFlags take several values, each as an argument of its own. With a comma, the server starts, and then refuses
-	// the requests.
+	// VLLMListFlags lists the flags that take several values, each as a separate argument. If the values are joined
+	// with commas instead, the server starts but rejects the requests.
 	VLLMListFlags = []string{ServedNameFlag, vllmAdapterFlag}
 
-	// These divide a model among devices.
+	// These flags divide a model among GPUs.
 	vllmTensorSize   = []string{"--tensor-parallel-size", "-tp"}
 	vllmPipelineSize = []string{"--pipeline-parallel-size", "-pp"}
 	vllmContextSize  = []string{VLLMContextSizeFlag, "-pcp"}
@@ -105,13 +106,15 @@ var (
 	vllmNodeRank    = []string{"--node-rank", "-r"}
 	vllmServerCount = []string{"--api-server-count", "-asc"}
 
-	// vllmSwitch matches the usual flags that take no value.
+	// vllmSwitch matches vLLM's common boolean flags, which do not take a value.
 	vllmSwitch = regexp.MustCompile(`^-(ep|dp[hem])$|^--data.parallel.*.lb$|^--(enable|no|enforce|trust|async|skip|disable.(log|custom|uvicorn))[-_][^.]*$`)
-	// vllmNameList matches the flags that take several values which can look like a model.
+	// vllmNameList matches the flags that take several values, any of which could be mistaken for the positional model
+	// argument.
 	vllmNameList = regexp.MustCompile(`^--(served|lora|api.k|ignore)`)
 )
 
-// vllmIsLateModel reports whether a word cannot be a value of the flag before it. In doubt, it is one.
+// vllmIsLateModel reports whether word is the positional model argument, because it cannot be a value of the preceding
+// flag. When in doubt, it treats the word as a flag's value.
 func vllmIsLateModel(before []string, word string) bool {
 	if last := before[len(before)-1]; commandline.IsFlag(last) {
 		return !vllmTakesValue(last)
@@ -125,7 +128,8 @@ func vllmTakesValue(word string) bool {
 	return commandline.IsFlag(word) && !strings.Contains(word, "=") && !vllmSwitch.MatchString(word)
 }
 
-// vllmChecksNames is false where vLLM can have more names than the flags for them show.
+// vllmChecksNames reports whether vLLM rejects every model name that --served-model-name and --lora-modules do not
+// list. It is false if other settings can add names or disable the check.
 func vllmChecksNames(s *Server) bool {
 	_, hasOtherAdapters := s.Arguments().Last(func(name string) bool {
 		return name == "--default-mm-loras" || strings.HasPrefix(name, vllmAdapterFlag) && name != vllmAdapterFlag
@@ -143,7 +147,7 @@ func vllmLayout(c call) (l Layout, sizeFlags [][]string) {
 			l.FixedFirstRank = names[0] + "=" + first
 		}
 	}
-	// Where each Pod has the same command, the address of the ranks is no sign that the user starts the workers.
+	// If every Pod has the same command, --data-parallel-address does not imply that the user starts the workers.
 	isSameInAllPods := l.PortsFlag != "" && c.form == direct
 	joinsRanksItself := c.has(vllmDataAddress...) && !isSameInAllPods
 	executor, hasExecutor := c.value(vllmExecutorFlag)
@@ -152,16 +156,17 @@ func vllmLayout(c call) (l Layout, sizeFlags [][]string) {
 	return l, [][]string{vllmTensorSize, vllmPipelineSize, vllmContextSize, vllmDataSize}
 }
 
-// vllmUsesLauncher reports whether Ray or another program places the ranks.
+// vllmUsesLauncher reports whether Ray or another external launcher starts vLLM's ranks.
 func vllmUsesLauncher(c call) bool {
 	executor, _ := c.value(vllmExecutorFlag)
 	dataParallel, _ := c.value(vllmDataBackend...)
 	return executor == "ray" || executor == "external_launcher" || dataParallel == "ray"
 }
 
-// vllmSize counts the data-parallel ranks behind one port. Each of them runs --max-num-seqs.
+// vllmSize returns how many sequences vLLM runs at once behind one port. That is --max-num-seqs for each data-parallel
+// rank behind the port.
 func vllmSize(c commandline.Command) demand.Size {
-	// vLLM accepts any prefix that no other flag has.
+	// vLLM accepts any unambiguous prefix of a flag's name.
 	value, found := c.Value(string(demand.VLLMFlag), "--max-num-seq", "--max-num-se")
 	if !found {
 		return demand.Size{}
@@ -175,21 +180,23 @@ func vllmSize(c commandline.Command) demand.Size {
 
 const vllmOfficialImage = "vllm/vllm-openai"
 
-// IsOfficialVLLMImage reports whether vLLM's makers publish an image of this name.
+// IsOfficialVLLMImage reports whether an image is named like the vLLM project's official image, in any registry.
 func IsOfficialVLLMImage(image string) bool { return isImage(image, vllmOfficialImage) }
 
 var (
-	// servesImage matches the official images of 0.12 and later, whose entrypoint is "vllm serve". The tag latest of a
-	// mirror can have any age.
+	// servesImage matches the official images of vLLM 0.12 and later, whose entrypoint is "vllm serve". It does not
+	// match a mirror's latest tag, which could be any version.
 	servesImage = regexp.MustCompile(`^vllm/vllm-openai(:latest|:nightly)?$|(^|/)vllm/vllm-openai:v(0\.(1[2-9]|[2-9]\d|\d{3})|[1-9])\.`)
-	// serveCommand matches "vllm serve" with any path, also behind a wrapper or in the script of a shell.
+	// serveCommand matches "vllm serve" with any path to the executable, including behind a wrapper or in a shell
+	// script.
 	serveCommand = regexp.MustCompile(`\bvllm\s+serve(\s|$)`)
 	// versionedImage matches an image with vllm in its name and a tag that starts with a version.
 	versionedImage = regexp.MustCompile(`vllm[^/:@]*:v?(\d)\.(\d{1,3})\b[^/]*$`)
 )
 
-// RunsVLLMServe reports whether a container is known to start "vllm serve", and not the api_server module, which is the
-// entrypoint of other images. The Pod templates of VLLMServices depend on it, so its answers must not change.
+// RunsVLLMServe reports whether a container is known to start "vllm serve" rather than the api_server module, which is
+// the entrypoint of other images. The Pod templates of VLLMServices depend on this function, so its results must not
+// change.
 func RunsVLLMServe(image string, command []string) bool {
 	if len(command) > 0 {
 		return serveCommand.MatchString(strings.Join(command, " "))
@@ -197,31 +204,33 @@ func RunsVLLMServe(image string, command []string) bool {
 	return servesImage.MatchString(image)
 }
 
-// Support is whether an image accepts a flag.
+// Support describes whether the engine in an image accepts a particular flag.
 type Support int
 
-// The values of Support.
+// These are the values of Support. SupportUnknown means that the image does not reveal whether it accepts the flag.
 const (
 	SupportUnknown Support = iota
 	Unsupported
 	Supported
 )
 
-// VLLMShutdownSupport returns what the tag of an image shows of VLLMShutdownFlag.
+// VLLMShutdownSupport returns whether an image accepts VLLMShutdownFlag, based on the vLLM version in its tag.
 func VLLMShutdownSupport(image string) Support { return vllmSupportSince(18, image) }
 
-// VLLMCachedTokens makes vLLM report in each response how many tokens of the prompt came from its cache.
+// VLLMCachedTokens is the setting that makes vLLM report in each response how many prompt tokens came from its prefix
+// cache.
 var VLLMCachedTokens = NewSetting(Optional, "--enable-prompt-tokens-details")
 
-// TakesVLLMCachedTokens reports whether a container is known to start with VLLMCachedTokens. The Pod templates of VLLMServices
-// depend on it, so its answers must not change.
+// TakesVLLMCachedTokens reports whether a container's vLLM is known to accept the VLLMCachedTokens flag. The Pod
+// templates of VLLMServices depend on this function, so its results must not change.
 func TakesVLLMCachedTokens(image string, command []string) bool {
 	support := vllmSupportSince(7, image)
 	return support == Supported || support == SupportUnknown && RunsVLLMServe(image, command)
 }
 
-// vllmSupportSince returns what the tag of an image shows of a flag that vLLM has from version 0.firstMinor on. A wrong Supported
-// would keep the Pods from starting, so tags that may be the version of a vendor's product show nothing.
+// vllmSupportSince returns whether an image accepts a flag that was added in vLLM 0.firstMinor, based on the image's
+// tag. A wrong Supported would keep the Pods from starting, so a tag that may be a vendor's own product version yields
+// SupportUnknown.
 func vllmSupportSince(firstMinor int, image string) Support {
 	m := versionedImage.FindStringSubmatch(image)
 	if m == nil {
@@ -239,7 +248,8 @@ func vllmSupportSince(firstMinor int, image string) Support {
 	return Unsupported
 }
 
-// hasTimeoutFlags reports whether the image is known to be vLLM 0.18 or later. An older one would not start with these flags.
+// hasTimeoutFlags reports whether the image is known to contain vLLM 0.18 or later. An older version would fail to
+// start with --shutdown-timeout or --distributed-timeout-seconds.
 func hasTimeoutFlags(s *Server) bool { return VLLMShutdownSupport(s.Container().Image) == Supported }
 
 func vllmShutdownSeconds(s *Server) int64 {
@@ -277,8 +287,9 @@ func vllmSettings(s *Server) (settings []Setting) {
 	return append(settings, connectorSettings(s)...)
 }
 
-// vllmVariables leaves it to the startup probe to end a slow start. With several API servers, as with data parallelism, these
-// would give up on their engines after ten minutes. The Pod templates of VLLMServices depend on it.
+// vllmVariables returns the environment variable that extends vLLM's startup timeout, so that only the startup probe
+// ends a slow startup. If vLLM runs several API servers, as it does with data parallelism, they would otherwise give up
+// on their engines after ten minutes. The Pod templates of VLLMServices depend on this function.
 func vllmVariables(s *Server, c *corev1.Container) []corev1.EnvVar {
 	maybeSeveral := func(names ...string) bool {
 		number, isWritten := s.Value(names...)
@@ -287,7 +298,7 @@ func vllmVariables(s *Server, c *corev1.Container) []corev1.EnvVar {
 	if s.ShowsAllFlags() && !maybeSeveral(vllmDataSize...) && !maybeSeveral(vllmServerCount...) {
 		return nil
 	}
-	seconds := 2 * int64(StartupSeconds) // The longest that a default probe waits.
+	seconds := 2 * int64(StartupSeconds) // This is the longest time that a default startup probe waits.
 	if p := c.StartupProbe; p != nil {
 		period, failures := cmp.Or(p.PeriodSeconds, ProbePeriodSeconds), cmp.Or(p.FailureThreshold, ProbeFailureThreshold)
 		seconds = max(seconds, int64(p.InitialDelaySeconds)+int64(period)*int64(failures))
@@ -298,7 +309,8 @@ func vllmVariables(s *Server, c *corev1.Container) []corev1.EnvVar {
 
 const nixlConnector = "NixlConnector"
 
-// writtenConnector returns the keys and values of the connector's flags as one text.
+// writtenConnector returns the names and values of all --kv-transfer-config flags, including their dotted forms, as one
+// string.
 func writtenConnector(s *Server) string {
 	var words []string
 	for flag := range s.Arguments().Flags() {
@@ -323,7 +335,8 @@ func connectorSettings(s *Server) []Setting {
 		}
 		return []Setting{NewSetting(Required, config, "{"+members+"}")}
 	}
-	// vLLM merges dotted keys with each other, and then ignores the JSON form. The second names are as the reader spells them.
+	// vLLM merges dotted keys with each other, and then ignores the JSON form. The second name of each Setting is the
+	// spelling that Gangway's flag parser produces.
 	connector := Setting{[]string{config + ".kv_connector", config + ".kv-connector"}, []string{nixlConnector}, Required}
 	settings := []Setting{connector, {[]string{config + ".kv_role", config + ".kv-role"}, []string{role}, Required}}
 	written, isWritten := s.Value(connector.Names...)
@@ -339,7 +352,8 @@ func hasDottedConnector(s *Server) bool {
 	return isDotted
 }
 
-// vllmTransport knows only NIXL's default, and the backend that the plugin sets.
+// vllmTransport returns the NIXL backend that transfers the KV cache. It recognizes only NIXL's default, UCX, and the
+// libfabric backend that the Pod plugin sets, and otherwise returns "".
 func vllmTransport(s *Server) string {
 	connector := writtenConnector(s)
 	switch {
@@ -354,7 +368,8 @@ func vllmTransport(s *Server) string {
 	}
 }
 
-// vllmUnusedRDMA is only about EFA, because NIXL's default backend finds other devices by itself.
+// vllmUnusedRDMA returns a warning if the server requests EFA but NIXL is not configured to use it. Only EFA is
+// checked, because NIXL's default backend finds other RDMA devices by itself.
 func vllmUnusedRDMA(s *Server) string {
 	if !s.usesEFA() || hasDottedConnector(s) || vllmTransport(s) != "UCX" {
 		return ""
@@ -362,7 +377,8 @@ func vllmUnusedRDMA(s *Server) string {
 	return fmt.Sprintf(`it requests %s: add "kv_connector_extra_config":{"backends":[%q]} to %s`, efaResource, libfabricBackend, VLLMConnectorFlag)
 }
 
-// waitForEntry runs the words that follow it once the entry Pod has an address. They never become part of the script.
+// waitForEntry is a command prefix that waits until the entry Pod's name resolves, and then runs the words that follow
+// it. Those words are passed as arguments, so they never become part of the shell script.
 var waitForEntry = []string{"sh", "-c", `until getent hosts "$` + podmeta.EnvEntryAddress + `"; do sleep 2; done; exec "$@"`, "wait-for-entry"}
 
 func completeVLLM(s *Server, c *corev1.Container) {
@@ -372,21 +388,23 @@ func completeVLLM(s *Server, c *corev1.Container) {
 	if !s.JoinsPods() || !s.IsDirect() {
 		return
 	}
-	// An entry with ranks on its workers binds sockets to its own name, and exits if that does not resolve yet.
+	// An entry Pod whose workers also accept requests binds sockets to its own DNS name, and exits if that name does
+	// not resolve yet.
 	if s.IsWorker || s.Ranks().AreOnWorkers() {
 		c.Command = slices.Concat(waitForEntry, c.Command)
 	}
 	if s.IsHeadless && s.Has(vllmServerCount...) {
-		c.Args = append(c.Args, "--api-server-count=0") // The number is meant for the entry, and a worker refuses any other.
+		c.Args = append(c.Args, "--api-server-count=0") // The user's value is meant for the entry Pod, and a headless worker accepts only 0.
 	}
 }
 
-// CannotBeWorker is true for vLLM's Python module, which starts an API server in spite of --headless.
+// CannotBeWorker reports whether the server is unable to run as a worker. That is true for vLLM's Python module, which
+// starts an API server even with --headless.
 func (s *Server) CannotBeWorker() bool { return s.Engine == VLLM && s.IsModule() }
 
 func isSideChannel(v corev1.EnvVar) bool { return v.Name == EnvSideChannelHost }
 
-// AddSideChannel sets EnvSideChannelHost to the address of the Pod, unless the container has the variable.
+// AddSideChannel sets EnvSideChannelHost to the Pod's IP address, unless the container already sets that variable.
 func AddSideChannel(c *corev1.Container) {
 	if !slices.ContainsFunc(c.Env, isSideChannel) {
 		address := &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: "status.podIP"}}
@@ -394,8 +412,9 @@ func AddSideChannel(c *corev1.Container) {
 	}
 }
 
-// LacksSideChannel reports whether a prefill Pod of vLLM is without EnvSideChannelHost, as one that is older than the settings
-// can be. Its hand-overs would name localhost, and a decode engine dies when it finds itself there.
+// LacksSideChannel reports whether a vLLM prefill Pod does not set EnvSideChannelHost, as can happen if the Pod
+// predates the model's prefill and decode settings. Such a Pod would tell decode servers to fetch the KV cache from
+// localhost, and a decode engine crashes when it reaches itself at that address.
 func LacksSideChannel(ms *workloadv1alpha1.ModelServing, pod *corev1.PodSpec) bool {
 	return prefilldecode.Of(ms).Protocol == workloadv1alpha1.ProtocolVLLM && !slices.ContainsFunc(pod.Containers, func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Env, isSideChannel) || mentions(&c, []string{EnvSideChannelHost + "="})

@@ -11,13 +11,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// This file has vLLM's data parallelism. Only flags count: its variables VLLM_DP_SIZE and VLLM_DP_RANK are for offline inference.
+// This file parses vLLM's data parallelism settings. It reads only flags, because the environment variables
+// VLLM_DP_SIZE and VLLM_DP_RANK are for offline inference.
 
-// Flags of vLLM for data parallelism.
+// These are vLLM's data parallelism flags.
 const (
 	VLLMDataSizeFlag  = "--data-parallel-size"
 	VLLMLocalSizeFlag = "--data-parallel-size-local"
-	// VLLMHybridFlag chooses a PortForEachPod, and VLLMMultiPortFlag a PortForEachRank.
+	// VLLMHybridFlag gives each Pod its own port (PortForEachPod), and VLLMMultiPortFlag gives each rank its own port
+	// (PortForEachRank).
 	VLLMHybridFlag    = "--data-parallel-hybrid-lb"
 	VLLMMultiPortFlag = "--data-parallel-multi-port-external-lb"
 
@@ -35,15 +37,17 @@ var (
 
 	vllmHybrid    = []string{VLLMHybridFlag, "-dph"}
 	vllmMultiPort = []string{VLLMMultiPortFlag, "-dpm"}
-	// vllmExternal is vllmHybrid with one rank in each Pod.
+	// vllmExternal is the flag that gives each Pod its own port, like vllmHybrid, but with one rank per Pod.
 	vllmExternal = []string{"--data-parallel-external-lb", "-dpe"}
 
-	// These number the ranks of a Pod. Without another choice, the first implies vllmHybrid, and the second vllmExternal.
+	// These flags set a Pod's first data-parallel rank. Unless another flag selects the mode, vllmStartRank implies
+	// vllmHybrid, and vllmOwnRank implies vllmExternal.
 	vllmStartRank = []string{"--data-parallel-start-rank", "-dpr"}
 	vllmOwnRank   = []string{"--data-parallel-rank", "-dpn"}
 )
 
-// vllmPortFlags returns the flags that choose the Ports. vLLM starts only with one of them, or none.
+// vllmPortFlags returns the flags on the command line that select how the ranks are exposed on ports. vLLM does not
+// start with more than one of them.
 func vllmPortFlags(c call) (flags []string) {
 	for _, names := range [][]string{vllmMultiPort, vllmHybrid} {
 		if c.turnsOn(names...) {
@@ -65,7 +69,8 @@ func vllmPortFlags(c call) (flags []string) {
 
 func hasOneRankInEachPod(flag string) bool { return flag == vllmExternal[0] || flag == vllmOwnRank[0] }
 
-// vllmWrittenRanks takes the flags of a call for complete. Its Count is 1 without data parallelism.
+// vllmWrittenRanks returns the data-parallel ranks that the visible flags configure, assuming that there are no hidden
+// flags. Count is 1 without data parallelism.
 func vllmWrittenRanks(c call) Ranks {
 	size, flags := c.number(1, vllmDataSize...), vllmPortFlags(c)
 	if len(flags) == 0 {
@@ -84,7 +89,8 @@ func vllmWrittenRanks(c call) Ranks {
 	case size%nodes == 0:
 		r.Count = size / nodes
 	}
-	// Scripts compute the first rank where nobody here can read it, but they count the Pods in order, as vLLM itself does.
+	// A script may compute the first rank in a way that Gangway cannot read. Assume that it numbers the Pods in order,
+	// as vLLM itself does.
 	node := cmp.Or(c.number(0, vllmNodeRank...), commandline.Number(c.arguments.Variable(podmeta.EnvWorkerIndex)))
 	r.First = cmp.Or(c.number(0, vllmOwnRank...), c.number(0, vllmStartRank...), node*max(1, r.Count))
 	return r
@@ -93,19 +99,19 @@ func vllmWrittenRanks(c call) Ranks {
 func vllmRanks(c call) Ranks {
 	r := vllmWrittenRanks(c)
 	if !r.AreOnWorkers() && c.turnsOn(vllmElasticFlag) {
-		return Ranks{} // Their number changes while the engine runs.
+		return Ranks{} // The number of ranks changes at runtime.
 	}
 	switch isChosen := c.turnsOn(vllmMultiPort...) || c.turnsOn(vllmHybrid...) || c.turnsOn(vllmExternal...); {
 	case !c.mayHideFlags():
 	case !isChosen:
-		return Ranks{} // A hidden flag can choose other Ports, or make the Pod headless.
+		return Ranks{} // A hidden flag could select a different Ports mode, or make the Pod headless.
 	case !c.has(vllmLocalSize...):
 		r.Count = 0
 	}
 	return r
 }
 
-// vllmReducedRanks returns the flags from which vllmRanks reads the same again.
+// vllmReducedRanks returns the minimal flags for which vllmRanks returns r again.
 func vllmReducedRanks(r Ranks) []string {
 	count := strconv.Itoa(r.Count)
 	if !r.AreOnWorkers() {
@@ -115,8 +121,10 @@ func vllmReducedRanks(r Ranks) []string {
 	return []string{flag, VLLMLocalSizeFlag, count, vllmStartRank[0], strconv.Itoa(r.First)}
 }
 
-// vllmRankSettings leaves the first rank of each Pod to vLLM, which multiplies --node-rank by the local size. The kubelet could not.
-// vLLM also takes the address of the ranks from --master-addr, and adds each rank to the port of NIXL's side channel.
+// vllmRankSettings returns the flag that sets the number of data-parallel ranks per Pod, if the server needs it. The
+// other values are left to vLLM. It computes each Pod's first rank by multiplying --node-rank by the local size, which
+// the kubelet's variable expansion could not do. It also takes the ranks' address from --master-addr, and adds each
+// rank to the port of NIXL's side channel.
 func vllmRankSettings(s *Server) []Setting {
 	if r := s.Ranks(); r.AreOnWorkers() && r.Count > 1 && !s.IsHeadless {
 		return []Setting{{vllmLocalSize, []string{strconv.Itoa(r.Count)}, Required}}
@@ -132,7 +140,8 @@ func vllmSupervisorPort(c call) int32 {
 	return 0
 }
 
-// LacksLocalSize reports whether vLLM certainly does not start, because only a plugin would say how many ranks its Pod has.
+// LacksLocalSize reports whether vLLM is certain to fail at startup because it needs --data-parallel-size-local, the
+// number of ranks in its Pod, which the user has not set and only a Pod plugin would add.
 func (s *Server) LacksLocalSize() bool {
 	if s.Engine != VLLM || !s.ShowsAllFlags() || s.Has(vllmLocalSize...) {
 		return false

@@ -9,9 +9,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// vLLM has two methods of assigning data-parallel ranks to Pods. With --nnodes, it divides the ranks evenly by node rank. Without that
-// flag, each Pod specifies its number of ranks and its first rank. The entry Pod waits forever for a missing rank, and exits if a
-// duplicate or unknown rank connects.
+// vllmRankProblem checks the flags that assign vLLM's ranks to Pods, for which there are two methods. With --nnodes,
+// vLLM divides the data-parallel ranks evenly by node rank. Without that flag, each Pod specifies its number of ranks
+// and its first rank. The entry Pod waits forever for a missing rank, and exits if a duplicate or unknown rank
+// connects.
 
 func vllmRankFault(r Replica) *RankProblem {
 	entry := r.Servers[0].call
@@ -56,7 +57,8 @@ func vllmFirstRank(c call) (flag string, first int, isKnown bool) {
 
 func vllmHasOneRank(c call) bool { return slices.ContainsFunc(vllmPortFlags(c), hasOneRankInEachPod) }
 
-// vllmDividedRanksFault checks that no flag contradicts the even division of the ranks among the nodes.
+// vllmDividedRanksProblem checks that no flag conflicts with an even division of the data-parallel ranks among the
+// nodes.
 func vllmDividedRanksFault(r Replica, size, nodes int) *RankProblem {
 	ofSize, each := fmt.Sprint(VLLMDataSizeFlag, "=", size), max(1, size/nodes)
 	if size%nodes != 0 && nodes%size != 0 {
@@ -95,7 +97,8 @@ func vllmDropFix(s *Server, flag string) string {
 	return "remove " + flag
 }
 
-// vllmStatedRanksFault checks that the Pods' ranks are consecutive, and that their number equals the data-parallel size.
+// vllmStatedRanksProblem checks that the ranks that the Pods specify are consecutive, and that their number equals the
+// data-parallel size.
 func vllmStatedRanksFault(r Replica, size int) *RankProblem {
 	locals, total := make([]int, len(r.Servers)), 0
 	for i, s := range r.Servers {

@@ -11,13 +11,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// Weights identifies the model that the server loads, or returns "" if that is unknown. It is the path or the ID of the model, with
-// the value of --revision. The folder of spec.weights has their commit in its path, and any other path on a volume begins with what
-// is mounted, because new weights often come under the same path.
+// Weights returns a string that identifies the weights that the server loads, or "" if they are unknown. The string is
+// the model's path or ID, followed by the value of --revision. The directory of spec.weights already has the commit in
+// its path. Any other path on a volume is prefixed with the volume's source, because new weights are often mounted at
+// the same path.
 func (s *Server) Weights() string {
 	model := s.WrittenModel()
 	if model == "" || !IsReadable(model) || s.call.hasBranches() {
-		// A wrapper or a file names the model, and spec.weights are there to be used.
+		// A wrapper or a config file names the model, so assume that the engine loads spec.weights.
 		model = s.call.arguments.Variable(weightsmount.EnvModelPath)
 	}
 	model = s.onVolume(model)
@@ -30,7 +31,8 @@ func (s *Server) Weights() string {
 	return model
 }
 
-// onVolume returns where a path of the container is stored, or the path itself if no volume with a name of its own has it.
+// onVolume converts a path in the container to its storage location, such as "claim:NAME/PATH". It returns the path
+// unchanged if the path is not on a PersistentVolumeClaim, image, hostPath or NFS volume that it can identify.
 func (s *Server) onVolume(file string) string {
 	if !path.IsAbs(file) || strings.HasPrefix(file, weightsmount.ClaimPath+"/") {
 		return file
@@ -64,7 +66,7 @@ func (s *Server) onVolume(file string) string {
 	}
 }
 
-// WrittenModel returns the model of the command line, or "" if that has none.
+// WrittenModel returns the model path or ID on the command line, or "" if the command line does not specify a model.
 func (s *Server) WrittenModel() string {
 	if i := s.PositionalModel(); i >= 0 {
 		return s.call.arguments.Words[i]
@@ -73,7 +75,7 @@ func (s *Server) WrittenModel() string {
 		return s.ModelPath
 	}
 	if s.Engine == nil {
-		// For an unknown program, a short flag can mean anything, as python's -m does.
+		// In an unknown program, a short flag can mean anything. For example, python's -m does not name a model.
 		model, _ := s.call.arguments.Value(slices.DeleteFunc(ModelFlags(), isShortFlag)...)
 		return model
 	}
@@ -83,7 +85,8 @@ func (s *Server) WrittenModel() string {
 
 func isShortFlag(name string) bool { return !commandline.IsFlag(name[1:]) }
 
-// PositionalModel returns the index of the model among the Arguments, or -1 if it is not one of its own.
+// PositionalModel returns the index of the positional model argument in the Arguments, or -1 if the model is not given
+// as a positional argument.
 func (s *Server) PositionalModel() int {
 	if s.call.isModule || s.call.form == hidden || s.Engine.subcommand == "" {
 		return -1

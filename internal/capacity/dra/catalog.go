@@ -23,11 +23,13 @@ var ErrInvalidSelector = errors.New("invalid device selector")
 // Compiler compiles a selector's CEL expression. Use celselector.Compile.
 type Compiler func(expression string) (matches func(*Device) (bool, error), err error)
 
-// Catalog contains a cluster's devices and DeviceClasses. It is safe for concurrent use, and the methods of a nil Catalog find nothing.
+// Catalog contains a cluster's DRA devices and DeviceClasses. It is safe for concurrent use, and the methods of a nil
+// Catalog find nothing.
 type Catalog struct {
-	// Devices contains only the devices in each pool's highest generation.
+	// Devices lists the devices of each resource pool's latest generation. Outdated ResourceSlices are ignored.
 	Devices []*Device
-	// IsDenied means that the reader may not list ResourceSlices or DeviceClasses, so the cluster may have devices that are not known.
+	// IsDenied is true if the caller is not permitted to list ResourceSlices or DeviceClasses, so the cluster may have
+	// devices that the Catalog does not contain.
 	IsDenied bool
 
 	byID     map[ID]*Device
@@ -43,11 +45,12 @@ type Catalog struct {
 type selection struct {
 	devices []*Device
 	err     error
-	// failure is the first error of a selector that matches other devices.
+	// failure is the first error from a selector that failed on one device but matched others.
 	failure error
 }
 
-// NewCatalog keeps pointers into both slices.
+// NewCatalog indexes the devices in a cluster's ResourceSlices, and its DeviceClasses. It keeps pointers into both
+// arguments.
 func NewCatalog(all []resourcev1.ResourceSlice, classes []resourcev1.DeviceClass, compile Compiler) *Catalog {
 	c := &Catalog{
 		byID: map[ID]*Device{}, byNode: map[string][]*Device{}, counters: map[counter]int64{},
@@ -85,7 +88,8 @@ func (c *Catalog) add(s *resourcev1.ResourceSliceSpec) {
 	}
 }
 
-// Taint applies DeviceTaintRules. Call it before the Catalog is shared.
+// Taint adds the taints of DeviceTaintRules to the devices that the rules select. Call it before the Catalog is shared
+// between goroutines.
 func (c *Catalog) Taint(rules []resourcev1.DeviceTaintRule) {
 	for i := range rules {
 		s := rules[i].Spec.DeviceSelector
@@ -97,7 +101,7 @@ func (c *Catalog) Taint(rules []resourcev1.DeviceTaintRule) {
 	}
 }
 
-// Device returns nil if no current slice lists the device.
+// Device returns the device with the given ID, or nil if no current ResourceSlice lists it.
 func (c *Catalog) Device(id ID) *Device {
 	if c == nil {
 		return nil
@@ -113,7 +117,7 @@ func (c *Catalog) OnNode(name string) []*Device {
 	return c.byNode[name]
 }
 
-// Class returns nil if the class does not exist.
+// Class returns the DeviceClass with the given name, or nil if it does not exist.
 func (c *Catalog) Class(name string) *resourcev1.DeviceClass {
 	if c == nil {
 		return nil
@@ -121,7 +125,7 @@ func (c *Catalog) Class(name string) *resourcev1.DeviceClass {
 	return c.classes[name]
 }
 
-// ClassNames returns the sorted names of all classes.
+// ClassNames returns the sorted names of all DeviceClasses.
 func (c *Catalog) ClassNames() []string {
 	if c == nil {
 		return nil
@@ -129,8 +133,8 @@ func (c *Catalog) ClassNames() []string {
 	return slices.Sorted(maps.Keys(c.classes))
 }
 
-// ClassFor returns the class whose devices a container gets if it requests an extended resource on a node without a device plugin
-// for that resource, or nil. As in the scheduler, the newest class wins, and then the first by name.
+// ClassFor returns the DeviceClass that provides an extended resource on nodes without a device plugin for it, or nil.
+// As in the scheduler, the newest class wins, and ties go to the first class by name.
 func (c *Catalog) ClassFor(resource corev1.ResourceName) (found *resourcev1.DeviceClass) {
 	if name, isImplicit := strings.CutPrefix(string(resource), resourcev1.ResourceDeviceClassPrefix); isImplicit || c == nil {
 		return c.Class(name)
@@ -146,15 +150,17 @@ func (c *Catalog) ClassFor(resource corev1.ResourceName) (found *resourcev1.Devi
 	return found
 }
 
-// Select returns the devices of a class that match further selectors, regardless of taints. The caller must not change the result.
-// A selector can fail on some devices, for example by reading an attribute that they lack. That is an error only if nothing matches.
+// Select returns the devices of a DeviceClass that also match the given selectors, regardless of taints. The caller
+// must not modify the result. A selector can fail on some devices, for example by reading an attribute that they lack.
+// Select returns that error only if the selector does not match any device.
 func (c *Catalog) Select(className string, selectors []resourcev1.DeviceSelector) ([]*Device, error) {
 	result := c.evaluate(className, selectors)
 	return result.devices, result.err
 }
 
-// SelectorFailure returns an error of a selector that Select ignores because other devices match. If the scheduler evaluates the
-// selector on the failing device, it abandons the Pod's scheduling attempt on all nodes.
+// SelectorFailure returns the error of a selector that fails on a device, in the case that Select ignores because other
+// devices match. If the scheduler evaluates the selector on the failing device, it abandons the Pod's scheduling
+// attempt on all nodes.
 func (c *Catalog) SelectorFailure(className string, selectors []resourcev1.DeviceSelector) error {
 	return c.evaluate(className, selectors).failure
 }
@@ -166,7 +172,8 @@ func (c *Catalog) evaluate(className string, selectors []resourcev1.DeviceSelect
 	}
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
-	// Each prefix of the selectors is cached, so all requests for a class share the evaluation of the class's own selectors.
+	// The result for each prefix of the selector list is cached, so all requests for a class share the evaluation of
+	// the class's own selectors.
 	result, key := selection{devices: c.Devices}, ""
 	for _, selector := range slices.Concat(class.Spec.Selectors, selectors) {
 		if selector.CEL == nil || result.err != nil {

@@ -4,13 +4,14 @@ import (
 	"slices"
 )
 
-// counter is a counter in a pool's counter set. Partitions of one GPU, such as dynamic MIG devices, overlap by consuming the same counters.
+// counter identifies a shared counter in one of a resource pool's counter sets. Partitions of one GPU, such as dynamic
+// MIG devices, overlap if they consume the same counters.
 type counter struct {
 	set  ID
 	name string
 }
 
-// consumption returns thousandths of each counter.
+// consumption returns how much the device consumes of each shared counter, in thousandths.
 func (d *Device) consumption() map[counter]int64 {
 	amounts := map[counter]int64{}
 	for _, c := range d.Spec.ConsumesCounters {
@@ -21,7 +22,8 @@ func (d *Device) consumption() map[counter]int64 {
 	return amounts
 }
 
-// IsPartition reports whether allocating the device can make other devices unavailable.
+// IsPartition reports whether the device consumes shared counters, so that allocating it can make other devices
+// unavailable.
 func (d *Device) IsPartition() bool { return len(d.Spec.ConsumesCounters) > 0 }
 
 // Available returns how many of the candidates can be allocated together while the held devices stay allocated. The number is
@@ -77,7 +79,7 @@ func consumedBy(held []*Device) map[counter]int64 {
 	return used
 }
 
-// timesLeft returns how often the unused counters cover some needs, up to a limit.
+// timesLeft returns how many times needs fits into the unused part of the shared counters, up to limit.
 func (c *Catalog) timesLeft(needs, used map[counter]int64, limit int64) int64 {
 	for name, amount := range needs {
 		if amount > 0 {
@@ -87,7 +89,8 @@ func (c *Catalog) timesLeft(needs, used map[counter]int64, limit int64) int64 {
 	return limit
 }
 
-// leastOf returns the smallest amount of each counter that any of the partitions consumes. It overwrites the first map.
+// leastOf returns, for each counter, the smallest amount that any of the partitions consumes. It overwrites the first
+// map in all.
 func leastOf(all []map[counter]int64) map[counter]int64 {
 	least := all[0]
 	for _, needs := range all[1:] {

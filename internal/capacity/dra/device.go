@@ -1,6 +1,8 @@
-// Package dra describes the devices that Dynamic Resource Allocation (DRA) offers, and the claims that request them.
+// Package dra describes the devices that Dynamic Resource Allocation (DRA) offers, and the ResourceClaims that request
+// them.
 //
-// The planner imports this package and must not depend on the API server's libraries, so package celselector evaluates selectors.
+// Device selectors are evaluated in the separate package celselector, because the planner imports this package and must
+// not depend on the API server's libraries.
 package dra
 
 import (
@@ -21,50 +23,51 @@ const ClassGPU = "gpu.nvidia.com"
 // ClassMIG is NVIDIA's DeviceClass for MIG devices.
 const ClassMIG = "mig.nvidia.com"
 
-// TypeGPU is the Type of a whole GPU.
+// TypeGPU is the value of Device.Type for a whole GPU.
 const TypeGPU = "gpu"
 
-// TypeMIG is the Type of a MIG device.
+// TypeMIG is the value of Device.Type for a MIG device.
 const TypeMIG = "mig"
 
-// TypeVFIO is the Type of a GPU that is passed through to a virtual machine.
+// TypeVFIO is the value of Device.Type for a GPU that is passed through to a virtual machine.
 const TypeVFIO = "vfio"
 
-// ID identifies a device in a cluster.
+// ID uniquely identifies a DRA device in a cluster.
 type ID struct{ Driver, Pool, Name string }
 
-// Device is a device in a ResourceSlice.
+// Device is a DRA device, such as a GPU, that a driver publishes in a ResourceSlice.
 type Device struct {
 	ID
-	// Node is empty if the device is not local to one node.
+	// Node is the name of the device's node. It is empty if the device is not local to one node.
 	Node string
 	Spec *resourcev1.Device
-	// ruleTaints come from DeviceTaintRules.
+	// ruleTaints holds the taints that DeviceTaintRules add to the device.
 	ruleTaints []resourcev1.DeviceTaint
 }
 
-// Type returns NVIDIA's attribute "type". Like the other attributes, it is empty if the device does not have it.
+// Type returns NVIDIA's "type" attribute, such as TypeGPU or TypeMIG. Like the other attribute getters, it returns ""
+// if the device does not have the attribute.
 func (d *Device) Type() string { return d.attribute("type") }
 
-// Product returns a name such as "NVIDIA L4".
+// Product returns the device's product name, such as "NVIDIA L4".
 func (d *Device) Product() string { return d.attribute("productName") }
 
-// Architecture returns a name such as "Hopper".
+// Architecture returns the name of the GPU's architecture, such as "Hopper".
 func (d *Device) Architecture() string { return d.attribute("architecture") }
 
-// Profile returns a MIG profile such as "1g.10gb".
+// Profile returns the device's MIG profile, such as "1g.10gb".
 func (d *Device) Profile() string { return d.attribute("profile") }
 
-// UUID identifies a GPU or a static MIG device.
+// UUID returns the unique identifier of a GPU or a static MIG device.
 func (d *Device) UUID() string { return d.attribute("uuid") }
 
-// ComputeCapability returns a semantic version such as "9.0.0".
+// ComputeCapability returns the GPU's CUDA compute capability as a semantic version, such as "9.0.0".
 func (d *Device) ComputeCapability() string { return d.attribute("cudaComputeCapability") }
 
-// DriverVersion returns a semantic version such as "580.65.6".
+// DriverVersion returns the GPU driver's version as a semantic version, such as "580.65.6".
 func (d *Device) DriverVersion() string { return d.attribute("driverVersion") }
 
-// Memory returns the device's memory in bytes, or 0.
+// Memory returns the device's memory in bytes, or 0 if the driver does not publish it.
 func (d *Device) Memory() int64 {
 	memory := lookUp(d.Spec.Capacity, d.Driver, "memory").Value
 	return memory.Value()
@@ -73,8 +76,9 @@ func (d *Device) Memory() int64 {
 // IsShared reports whether the scheduler can allocate the device to several claims at once.
 func (d *Device) IsShared() bool { return ptr.Deref(d.Spec.AllowMultipleAllocations, false) }
 
-// ReservesMemory reports whether a claim without capacity requests gets all of the device's memory. On a shared device, such a claim
-// consumes the default of the request policy, which NVIDIA's driver sets to zero unless it shares GPUs by memory.
+// ReservesMemory reports whether a ResourceClaim without capacity requests gets all of the device's memory. On a shared
+// device, such a claim consumes the request policy's default amount, which NVIDIA's driver sets to zero unless it
+// shares GPUs by memory.
 func (d *Device) ReservesMemory() bool {
 	memory := lookUp(d.Spec.Capacity, d.Driver, "memory")
 	policy := memory.RequestPolicy
@@ -94,7 +98,8 @@ func (d *Device) attribute(name string) string {
 	return ptr.Deref(a.StringValue, ptr.Deref(a.VersionValue, ""))
 }
 
-// lookUp finds a name in the driver's domain, which a slice can spell out or omit.
+// lookUp returns the device attribute or capacity with the given name. A ResourceSlice may write the name with or
+// without the driver's domain as a prefix.
 func lookUp[T any](values map[resourcev1.QualifiedName]T, driver, name string) T {
 	if value, found := values[resourcev1.QualifiedName(name)]; found {
 		return value
@@ -102,7 +107,8 @@ func lookUp[T any](values map[resourcev1.QualifiedName]T, driver, name string) T
 	return values[resourcev1.QualifiedName(driver+"/"+name)]
 }
 
-// UsualClass returns the name of the DeviceClass that the device's driver installs for it. By convention, that is the driver's name.
+// UsualClass returns the name of the DeviceClass that the device's driver installs for it. By convention, that is the
+// driver's name, but NVIDIA has separate classes for MIG and VFIO devices.
 func (d *Device) UsualClass() string {
 	switch kind := d.Type(); {
 	case d.Driver == Driver && kind == TypeMIG:
@@ -122,12 +128,13 @@ var gpuClass = regexp.MustCompile(`^(gpu|mig|tpu|neuron)\.`)
 // a class that an administrator has defined, only Catalog.Select can tell.
 func IsGPUClass(name string) bool { return strings.Count(name, ".") > 1 && gpuClass.MatchString(name) }
 
-// IsTolerated reports whether a request with some tolerations can get the device.
+// IsTolerated reports whether the given tolerations cover all of the device's taints that prevent allocation.
 func (d *Device) IsTolerated(tolerations []resourcev1.DeviceToleration) bool {
 	return d.Untolerated(tolerations) == nil
 }
 
-// Untolerated returns the first taint that keeps a request with some tolerations from getting the device, or nil.
+// Untolerated returns the first of the device's taints that prevents allocation and that the given tolerations do not
+// cover, or nil.
 func (d *Device) Untolerated(tolerations []resourcev1.DeviceToleration) *resourcev1.DeviceTaint {
 	for _, taint := range slices.Concat(d.Spec.Taints, d.ruleTaints) {
 		tolerates := func(t resourcev1.DeviceToleration) bool {

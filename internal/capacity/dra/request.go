@@ -4,7 +4,8 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 )
 
-// Alternatives returns the ways to satisfy a request in order of preference, with the API server's default count.
+// Alternatives returns the subrequests that can satisfy a device request, in order of preference. An unset count
+// becomes 1, which is the API server's default.
 func Alternatives(request *resourcev1.DeviceRequest) []resourcev1.DeviceSubRequest {
 	var all []resourcev1.DeviceSubRequest
 	if e := request.Exactly; e != nil {
@@ -20,8 +21,9 @@ func Alternatives(request *resourcev1.DeviceRequest) []resourcev1.DeviceSubReque
 	return all
 }
 
-// GPUCount returns how many GPUs a claim gives to a container that names one of its requests, or all of them with "". Only the classes
-// of IsGPUClass count. The number is not known if it depends on the node, as with allocationMode All or alternatives of different sizes.
+// GPUCount returns how many GPUs a container gets from the named request of a ResourceClaim, or from all of its
+// requests if request is "". It counts only the DeviceClasses that IsGPUClass accepts. isKnown is false if the number
+// depends on the node, as with allocationMode All or alternatives of different sizes.
 func GPUCount(spec *resourcev1.ResourceClaimSpec, request string) (n int64, isKnown bool) {
 	for i := range spec.Devices.Requests {
 		r := &spec.Devices.Requests[i]

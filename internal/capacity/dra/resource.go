@@ -9,13 +9,13 @@ import (
 	resourcev1 "k8s.io/api/resource/v1"
 )
 
-// gpuResource matches accelerators, their MIG slices, partitions and time slices. Other extended resources are network cards, or
-// the memory and cores of a shared GPU.
+// gpuResource matches the extended resources for accelerators and for their MIG slices, partitions and time slices. It
+// does not match other extended resources, such as network cards, or the memory and cores of a shared GPU.
 var gpuResource = regexp.MustCompile(`/(v?gpu|gpu\.shared|vgpu-number|tpu|neuron|neuroncore|gaudi|mig-.*)$|^gpu\.intel\.com/(i915|xe)$|` +
 	`^amd\.com/\wpx_nps\d$|^huawei\.com/Ascend\w+$`)
 
-// IsGPUResource reports whether an extended resource counts GPUs, or the parts of GPUs that one Pod gets. That includes the resource
-// that Kubernetes derives from a DeviceClass's name.
+// IsGPUResource reports whether an extended resource stands for GPUs, or for GPU partitions that are given to a single
+// Pod. That includes the implicit resource that Kubernetes derives from the name of a GPU DeviceClass.
 func IsGPUResource(name corev1.ResourceName) bool {
 	if class, isDRA := strings.CutPrefix(string(name), resourcev1.ResourceDeviceClassPrefix); isDRA {
 		return IsGPUClass(class)
@@ -36,7 +36,7 @@ func DriverFor(name corev1.ResourceName) string {
 	switch {
 	case strings.HasPrefix(string(name), resourcev1.ResourceDeviceClassPrefix) || !IsGPUResource(name):
 		return ""
-	case domain == "volcano.sh": // Volcano's device plugin divides NVIDIA's GPUs.
+	case domain == "volcano.sh": // Volcano's device plugin shares NVIDIA GPUs.
 		return Driver
 	case IsGPUClass(domain):
 		return domain
@@ -44,8 +44,9 @@ func DriverFor(name corev1.ResourceName) string {
 	return "gpu." + domain
 }
 
-// PluginResource returns the resource under which a device plugin also offers the GPUs that a DRA driver manages on a node, or "".
-// Neither mechanism knows what the other has allocated, so two Pods can get the same GPU on such a node.
+// PluginResource returns the extended resource under which a device plugin on the node offers the same kind of GPUs as
+// the named DRA driver, or "". If a node runs both, neither knows what the other has allocated, so two Pods can get the
+// same GPU.
 func PluginResource(node *corev1.Node, driver string) (found corev1.ResourceName) {
 	for name, units := range node.Status.Allocatable {
 		if units.Sign() > 0 && DriverFor(name) == driver && (found == "" || name < found) {
@@ -55,7 +56,8 @@ func PluginResource(node *corev1.Node, driver string) (found corev1.ResourceName
 	return found
 }
 
-// Replaces reports whether a DRA driver manages the GPUs that a device plugin offers, or used to offer, as a resource of a node.
+// Replaces reports whether a DRA driver on the node manages the GPUs that a device plugin offers, or previously
+// offered, under the given resource name.
 func Replaces(c *Catalog, node string, name corev1.ResourceName) bool {
 	onNode := c.OnNode(node)
 	if len(onNode) == 0 {

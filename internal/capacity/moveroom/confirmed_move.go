@@ -11,16 +11,18 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// claimTimeout keeps a model that cannot create its Pods from blocking all other moves.
+// moveTimeout is how long a confirmed move can block all other moves. It matters if a model cannot create its new Pods.
 const claimTimeout = 5 * time.Minute
 
-// confirmedMove follows a confirmed move until its new Pods exist. Until then, no view shows that the move needs capacity.
+// confirmedMove tracks a replica's move to other nodes from its confirmation until its new Pods exist. Until then,
+// reading the cluster would not show the capacity that the move needs.
 type confirmedMove struct {
 	model types.NamespacedName
 	since time.Time
-	// leaving are the Pods of the moving replica, and dismissed are those of its pending replacement.
+	// leaving contains the UIDs of the moving replica's Pods, and dismissed contains the UIDs of its pending
+	// replacement's Pods.
 	leaving, dismissed sets.Set[types.UID]
-	// wanted is the number of Pods that the model has after the move.
+	// wanted is the number of Pods that the model will have after the move.
 	wanted int
 }
 
@@ -37,7 +39,8 @@ func (c *confirmedMove) begin(ms *workloadv1alpha1.ModelServing, pods []*corev1.
 	}
 }
 
-// isComplete reports whether the new Pods exist, or the move has ended in another way. It counts Pods because their names can change.
+// isComplete reports whether the move's new Pods exist, or the move has ended for another reason. It counts Pods
+// instead of matching names, because the names can change.
 func (c *confirmedMove) isComplete(pods []*corev1.Pod, status *workloadv1alpha1.ModelServingStatus) bool {
 	if !slices.ContainsFunc(status.FailedStarts, isMoving) {
 		return true
@@ -59,7 +62,8 @@ func isMoving(record workloadv1alpha1.FailedStartsStatus) bool {
 	return record.State == workloadv1alpha1.ReasonMoving
 }
 
-// newMove returns the earlier record of the replica that a plan begins to move, or nil.
+// newMove finds the replica that the planned status begins to move, and returns its FailedStarts record from the status
+// before. It returns nil if no move begins.
 func newMove(before, planned *workloadv1alpha1.ModelServingStatus) *workloadv1alpha1.FailedStartsStatus {
 	for i := range before.FailedStarts {
 		old := &before.FailedStarts[i]

@@ -14,39 +14,48 @@ import (
 )
 
 const (
-	// viewLifetime is how long a view is used. It is also the shortest pause between two reads.
+	// viewLifetime is how long a view of the cluster's capacity is used after it was read. It is also the shortest
+	// pause between two reads.
 	viewLifetime = 10 * time.Second
-	// recheckInterval is the pause between reads for replicas that have no capacity. It grows after every ten reads.
+	// recheckInterval is the pause between reads while there is no capacity for a move. The pause grows after every ten
+	// reads, up to maxRecheckInterval.
 	recheckInterval, maxRecheckInterval = time.Minute, 5 * time.Minute
 	readTimeout                         = time.Minute
-	// readPoll and movePoll say how soon a model asks again during a read, and during the move of another model.
+	// readPoll is how soon a model checks again while the cluster is being read, and movePoll is how soon it checks
+	// again while another move is in progress.
 	readPoll, movePoll = time.Second, 5 * time.Second
 )
 
-// Gate confirms capacity for all models of a manager. It reads the cluster rarely and in the background, so a slow API server
-// does not block a reconcile. A view confirms at most one move, and the next view is read after that move's new Pods exist.
+// Gate confirms that there is capacity to move failing replicas, for all models of a manager. It reads a view of the
+// cluster infrequently and in the background, so a slow API server does not block a reconcile. Each view confirms at
+// most one move, and the next view is read after that move's new Pods exist.
 type Gate struct {
-	// Read reads the cluster. After an error, no replica has capacity until the next read.
+	// Read reads the cluster's capacity. After an error, no move is confirmed until the next read.
 	Read func(context.Context) (capacity.View, error)
 	Now  func() time.Time
 
 	mu sync.Mutex
-	// view is nil during a read, after a failed read, and some time after it has expired.
+	// view is the last result of Read. It is nil during a read, after a failed read, and from some time after the view
+	// has expired.
 	view                 *capacity.View
 	readAt               time.Time
 	isReading, hasFailed bool
-	// missesPods is true if the manager has planned Pods that compete for capacity since the last read began. The view can then
-	// still show that a replica has no capacity, so such a replica does not wait for the moves of all other models.
+	// missesPods is true if, since the last read began, the manager has planned Pods that compete for capacity. The
+	// view then cannot confirm a move. It can still show that a replica has no capacity, so that replica does not have
+	// to wait for the moves of all other models.
 	missesPods bool
-	// isOutdated is true if the last view showed capacity, but cannot confirm a move any longer. The next read then comes early.
+	// isOutdated is true if the last view showed free capacity, but is too stale to confirm a move. The next read then
+	// happens early.
 	isOutdated bool
-	// rechecks counts the reads since a replica last began to need capacity or found some.
+	// rechecks counts the reads since a replica last began to need capacity or found capacity. It lengthens the pause
+	// between reads.
 	rechecks int
 	claim    *confirmedMove
 }
 
-// Confirm is like the function Confirm, but postpones the result while it has no usable view. Call Planned with the status that
-// results from the snapshot, and call Release at the end of the reconcile.
+// Confirm records in nodes which failing replicas have capacity to move, like the package-level Confirm, but postpones
+// the result while the Gate has no usable view. Call Planned with the status that the planner computes from the
+// snapshot, and call Release at the end of the reconcile.
 func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) {
 	all := candidates(ms, pods, nodes)
 	if len(all) == 0 {
@@ -68,7 +77,8 @@ func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, p
 	confirm(nodes, fitting)
 }
 
-// currentView returns a view, or how long to wait for one. It returns neither after a failed read.
+// currentView returns a recent view of the cluster, or else how long to wait before trying again, and starts a
+// background read if a read is due. It returns nil and 0 after a failed read.
 func (g *Gate) currentView(ctx context.Context, isNew bool) (*capacity.View, time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -123,7 +133,7 @@ func (g *Gate) read(ctx context.Context) {
 	})
 }
 
-// tryClaim gives a model the sole use of a view.
+// tryReserve gives a model exclusive use of a view for one move, and reports whether it succeeded.
 func (g *Gate) tryClaim(view *capacity.View, model types.NamespacedName) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -138,7 +148,8 @@ func (g *Gate) tryClaim(view *capacity.View, model types.NamespacedName) bool {
 	return true
 }
 
-// Planned tells the gate the status that a plan has computed from a model and its Pods. These must include the manager's own writes.
+// Planned informs the Gate of the status that the planner has computed from a model and its Pods, so that the Gate can
+// track when a move begins and ends. ms and pods must reflect the manager's own recent writes.
 func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, planned *workloadv1alpha1.ModelServingStatus) {
 	moved := newMove(&ms.Status, planned)
 	g.mu.Lock()
@@ -156,7 +167,7 @@ func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pl
 	}
 }
 
-// Release lets other models use the view if a model has not begun the move that the view confirmed.
+// Release lets other models use the current view if ms has not begun the move that the view confirmed.
 func (g *Gate) Release(ms *workloadv1alpha1.ModelServing) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -165,7 +176,7 @@ func (g *Gate) Release(ms *workloadv1alpha1.ModelServing) {
 	}
 }
 
-// Forget ends the move of a model that is being deleted, so that other models need not wait for its Pods.
+// Forget stops tracking the move of a model that is being deleted, so that other models do not wait for its Pods.
 func (g *Gate) Forget(model types.NamespacedName) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -1,7 +1,8 @@
 // Package moveroom tells the planner which failing replicas can be recreated on other nodes without losing their GPUs.
 //
-// The planner does not see the Pods of other workloads, and its snapshot is a released struct. So the result travels as an
-// annotation on the snapshot's copy of a Node, which is never written to the API server.
+// The planner does not see the Pods of other workloads, and its input, the snapshot, is a struct in the released API.
+// The result is therefore passed as an annotation on the snapshot's copy of a Node, which is never written to the API
+// server.
 package moveroom
 
 import (
@@ -20,23 +21,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// These prefixes of annotations are followed by the name of a Pod.
+// These are the prefixes of the Node annotations that carry results to the planner. Each is followed by the name of a
+// Pod.
 const (
-	// The value is the node that the Pod's replica can leave.
+	// annotationPrefix marks a confirmed move. The annotation's value is the node that the Pod's replica can leave.
 	annotationPrefix = "room-to-move.gangway.dev/"
-	// The value is how long to wait before asking again.
+	// postponedPrefix marks a postponed check. The annotation's value is how long to wait before checking again.
 	postponedPrefix = "move-postponed.gangway.dev/"
 )
 
-// candidate is a Pod whose replica lacks only capacity in order to move. other is a node that matches it.
+// candidate is a Pod of a failing replica that meets every condition for a move except the capacity check. other is the
+// name of another node that could run the Pod.
 type candidate struct {
 	record *workloadv1alpha1.FailedStartsStatus
 	pod    *corev1.Pod
 	other  string
 }
 
-// Confirm notes in nodes which replicas of a model have room to move. It calls read at most once, and only if a replica lacks
-// nothing else in order to move. It suits a caller that does not act on the result. The manager uses a Gate.
+// Confirm checks which failing replicas of a model have capacity to move, and records the result as annotations in
+// nodes. It calls read at most once, and only if a replica meets all other conditions for a move. Confirm is meant for
+// callers that do not act on the result. The manager uses a Gate instead.
 func Confirm(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node, read func() (capacity.View, error)) error {
 	all := candidates(ms, pods, nodes)
 	if len(all) == 0 {
@@ -81,7 +85,8 @@ func annotate(nodes map[string]*corev1.Node, all []candidate, prefix string, val
 	}
 }
 
-// Postponed returns how long to wait if the Gate cannot say yet whether the replica of a Pod has room. Otherwise it returns 0.
+// Postponed returns how long to wait if the Gate cannot tell yet whether there is capacity to move a Pod's replica.
+// Otherwise, it returns 0.
 func Postponed(pod *corev1.Pod, nodes map[string]*corev1.Node) time.Duration {
 	for _, node := range nodes {
 		if wait, err := time.ParseDuration(node.Annotations[postponedPrefix+pod.Name]); err == nil {
@@ -91,7 +96,7 @@ func Postponed(pod *corev1.Pod, nodes map[string]*corev1.Node) time.Duration {
 	return 0
 }
 
-// IsConfirmed reports whether Confirm has found room for the replica of a scheduled Pod to leave that Pod's node.
+// IsConfirmed reports whether Confirm has found capacity to move a scheduled Pod's replica off that Pod's node.
 func IsConfirmed(pod *corev1.Pod, nodes map[string]*corev1.Node) bool {
 	for _, node := range nodes {
 		if node.Annotations[annotationPrefix+pod.Name] == pod.Spec.NodeName {
@@ -106,13 +111,15 @@ func hasRoom(view *capacity.View, ms *workloadv1alpha1.ModelServing, record *wor
 		move := capacity.Move{Pods: podsOf(pods, record.Group, roleID), From: from, Dismissed: waitingReplacement(ms, record, pods)}
 		return view.Cluster != nil && view.Cluster.HasRoomToMove(move, view.Pods)
 	}
-	// With this policy, the planner recreates either the role replica or its group, depending on whether the group serves.
+	// With this recovery policy, the planner recreates either the role replica or its whole ServingGroup, depending on
+	// whether the group is serving.
 	mayRecreateGroup := ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup
 	return fits(record.RoleID) && (!mayRecreateGroup || fits(""))
 }
 
-// waitingReplacement returns the Pods of a replacement replica that lacks nodes. It must not count as a rival of the replica
-// that it replaces, because only one of them remains after the move.
+// waitingReplacement returns the Pods of the failing replica's replacement, if that replacement is not fully scheduled.
+// The replacement must not count as competing with the replica that it replaces, because only one of the two remains
+// after the move.
 func waitingReplacement(ms *workloadv1alpha1.ModelServing, record *workloadv1alpha1.FailedStartsStatus, pods []*corev1.Pod) []*corev1.Pod {
 	for _, s := range ms.Status.StandIns {
 		isInPool := s.RoleID == "" || s.Group == record.Group && roleOf(s.RoleID) == roleOf(record.RoleID)
@@ -125,14 +132,14 @@ func waitingReplacement(ms *workloadv1alpha1.ModelServing, record *workloadv1alp
 	return nil
 }
 
-// roleOf strips the ordinal from the ID of a role replica.
+// roleOf returns the ID of a role replica without its ordinal.
 func roleOf(roleID string) string { return strings.TrimRight(roleID, "0123456789") }
 
 func hasFailedOn(record *workloadv1alpha1.FailedStartsStatus, node string) bool {
 	return slices.ContainsFunc(record.Nodes, func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Node == node })
 }
 
-// podsOf returns the Pods of a role replica or, without a roleID, of a group.
+// podsOf returns the Pods of a role replica, or of the whole ServingGroup if roleID is empty.
 func podsOf(pods []*corev1.Pod, group, roleID string) (own []*corev1.Pod) {
 	for _, pod := range pods {
 		if pod.Labels[podmeta.LabelGroup] == group && (roleID == "" || pod.Labels[podmeta.LabelRoleID] == roleID) {
