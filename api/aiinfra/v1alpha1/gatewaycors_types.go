@@ -25,8 +25,6 @@ type GatewayCORS struct {
 	// +kubebuilder:validation:items:MaxLength=16
 	AllowMethods []string `json:"allowMethods,omitempty"`
 
-	// All headers are allowed by default because SDKs send many of their own.
-
 	// AllowHeaders lists the allowed request headers.
 	// Default: all headers, because SDKs send many custom ones.
 	// +optional

@@ -4,8 +4,9 @@ import "k8s.io/apimachinery/pkg/types"
 
 // GatewayReference attaches a VLLMService to a listener of an existing Gateway.
 type GatewayReference struct {
-	// The validating webhook checks the required fields instead of the schema: the API server reports
-	// schema errors first, and users would see the webhook's errors only after they have corrected those.
+	// The required fields are optional in the schema, and the validating webhook checks them instead. The API server
+	// reports schema errors first, so users would otherwise see the webhook's errors only after fixing the schema
+	// errors.
 
 	// Name is the name of an existing Gateway. Required.
 	// +optional
@@ -32,7 +33,7 @@ type GatewayReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	Host string `json:"host,omitempty"`
 
-	// The lists are pointers, so that a GatewayReference can be compared with ==.
+	// The list fields of GatewayReference are pointers to slices, so that the struct can be compared with ==.
 
 	// Models lists the names that select this object in a request's `model` field. The engine must accept these names.
 	// Objects that list different models can share a host. An object that omits this field receives all other requests for
@@ -158,15 +159,16 @@ type GatewayReference struct {
 type TransferParamsPolicy string
 
 const (
-	// TransferParamsForward forwards the fields to the engine.
+	// TransferParamsForward forwards request fields such as `kv_transfer_params` to the engine.
 	TransferParamsForward TransferParamsPolicy = "Forward"
-	// TransferParamsRemove removes the fields, and rejects a body that is neither JSON nor a form.
+	// TransferParamsRemove removes request fields such as `kv_transfer_params`, and rejects a request whose body is
+	// neither JSON nor a form.
 	TransferParamsRemove TransferParamsPolicy = "Remove"
 )
 
 // HostStatus records an object's claim on a hostname, so that newer objects cannot take over the hostname.
 type HostStatus struct {
-	// This status and the HostClaimed condition are valid only for this claim.
+	// The other fields of HostStatus and the HostClaimed condition are valid only for the host that Claim identifies.
 
 	// Claim identifies the claimed host, in the form `NAMESPACE/GATEWAY/LISTENER/HOST`.
 	// Since: Gangway 0.4.0.
@@ -178,7 +180,8 @@ type HostStatus struct {
 	// +optional
 	Admitted bool `json:"admitted"`
 
-	// These objects can revoke the access. The list is empty for objects in the namespace that owns the host.
+	// The objects in AdmittedBy can revoke the access that they granted. The list is empty for an object in the
+	// namespace that owns the host.
 
 	// AdmittedBy lists the UIDs of the objects that granted this object access to the host.
 	// Since: Gangway 0.3.0.

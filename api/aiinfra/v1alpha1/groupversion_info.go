@@ -1,5 +1,5 @@
-// Package v1alpha1 contains the VLLMService API of group aiinfra.example.com.
-// Existing manifests of this group apply unchanged.
+// Package v1alpha1 defines the VLLMService API, which serves one model with a vLLM Deployment. Its API group is
+// aiinfra.example.com, and existing manifests for that group apply unchanged.
 //
 // +kubebuilder:object:generate=true
 // +groupName=aiinfra.example.com

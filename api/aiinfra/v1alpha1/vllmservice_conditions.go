@@ -2,8 +2,8 @@ package v1alpha1
 
 // Condition types of a VLLMService.
 const (
-	// ConditionReady summarizes the other conditions for kstatus, Argo CD and kubectl wait.
-	// It ignores MonitoringReady: a model serves requests without being monitored.
+	// ConditionReady summarizes the other conditions for kstatus, Argo CD and kubectl wait. It ignores MonitoringReady,
+	// because a model can serve requests without being monitored.
 	ConditionReady = "Ready"
 	// ConditionAvailable is True when all desired replicas are Ready.
 	ConditionAvailable = "Available"
@@ -11,50 +11,55 @@ const (
 	ConditionDeploymentReady = "DeploymentReady"
 	// ConditionStorageReady is True when the PersistentVolumeClaim is bound.
 	ConditionStorageReady = "StorageReady"
-	// ConditionRouteReady is True when the Gateway has accepted the route. It is set only with a gatewayRef.
+	// ConditionRouteReady is True when the Gateway has accepted the HTTPRoute. The condition is present only if
+	// `gatewayRef` is set.
 	ConditionRouteReady = "RouteReady"
-	// ConditionMonitoringReady is True when the ServiceMonitor exists. It is set only with monitoring enabled.
+	// ConditionMonitoringReady is True when the ServiceMonitor exists. The condition is present only if monitoring is
+	// enabled.
 	ConditionMonitoringReady = "MonitoringReady"
 )
 
-// Reasons of a VLLMService's conditions. RouteReady has the reasons of a ModelServing's RouteReady.
+// Reasons for a VLLMService's conditions. The RouteReady condition uses the same reasons as it does on a ModelServing.
 const (
-	// ReasonReady: all conditions that Ready summarizes are True.
+	// ReasonReady means that all conditions that the Ready condition summarizes are True.
 	ReasonReady = "Ready"
-	// ReasonNameNotServed: no Pod knows a name that the route lists. It is a reason of ConditionReady.
+	// ReasonNameNotServed means that the route lists a model name that none of the Pods serves. The Ready condition
+	// uses this reason.
 	ReasonNameNotServed = "NameNotServed"
-	// ReasonReplicasReady: all desired replicas are Ready.
+	// ReasonReplicasReady means that all desired replicas are Ready.
 	ReasonReplicasReady = "ReplicasReady"
-	// ReasonReplicasNotReady: some replicas are not Ready yet.
+	// ReasonReplicasNotReady means that some replicas are not Ready yet.
 	ReasonReplicasNotReady = "ReplicasNotReady"
-	// ReasonScaledToZero: replicas is 0 and no Pod exists.
+	// ReasonScaledToZero means that the desired number of replicas is 0 and no Pods exist.
 	ReasonScaledToZero = "ScaledToZero"
-	// ReasonDeploymentProgressing: the Deployment is being created or rolled out.
+	// ReasonDeploymentProgressing means that the Deployment is being created or rolled out.
 	ReasonDeploymentProgressing = "DeploymentProgressing"
-	// ReasonRolledOut: all Pods of the Deployment run the current spec.
+	// ReasonRolledOut means that all of the Deployment's Pods run the current spec.
 	ReasonRolledOut = "RolledOut"
-	// ReasonProgressDeadlineExceeded: the rollout has made no progress within the Deployment's
-	// progressDeadlineSeconds.
+	// ReasonProgressDeadlineExceeded means that the rollout has not progressed within the Deployment's
+	// `progressDeadlineSeconds`.
 	ReasonProgressDeadlineExceeded = "ProgressDeadlineExceeded"
-	// ReasonReplicaFailure: Pods cannot be created, for example because of a quota or an admission policy.
-	// The message is the API server's.
+	// ReasonReplicaFailure means that Pods cannot be created, for example because of a quota or an admission policy.
+	// The condition's message comes from the API server.
 	ReasonReplicaFailure = "ReplicaFailure"
-	// ReasonNameConflict: an object that Gangway does not control has a name that Gangway needs.
+	// ReasonNameConflict means that Gangway needs to create an object whose name is taken by an object that Gangway
+	// does not control.
 	ReasonNameConflict = "NameConflict"
-	// ReasonCreateFailed: the API server refused an object. The message is the API server's.
+	// ReasonCreateFailed means that the API server rejected an object. The condition's message comes from the API
+	// server.
 	ReasonCreateFailed = "CreateFailed"
-	// ReasonTerminating: an earlier object of the same name is still being deleted.
+	// ReasonTerminating means that an earlier object with the same name is still being deleted.
 	ReasonTerminating = "Terminating"
-	// ReasonPVCBound: the PersistentVolumeClaim is bound.
+	// ReasonPVCBound means that the PersistentVolumeClaim is bound.
 	ReasonPVCBound = "PVCBound"
-	// ReasonPVCNotFound: the PersistentVolumeClaim does not exist.
+	// ReasonPVCNotFound means that the PersistentVolumeClaim does not exist.
 	ReasonPVCNotFound = "PVCNotFound"
-	// ReasonPVCNotBound: the PersistentVolumeClaim is not bound to a volume yet.
+	// ReasonPVCNotBound means that the PersistentVolumeClaim is not bound to a volume yet.
 	ReasonPVCNotBound = "PVCNotBound"
-	// ReasonPVCLost: the volume of the PersistentVolumeClaim no longer exists.
+	// ReasonPVCLost means that the PersistentVolumeClaim's volume no longer exists.
 	ReasonPVCLost = "PVCLost"
-	// ReasonServiceMonitorReady: the ServiceMonitor exists.
+	// ReasonServiceMonitorReady means that the ServiceMonitor exists.
 	ReasonServiceMonitorReady = "ServiceMonitorReady"
-	// ReasonPrometheusOperatorNotInstalled: the ServiceMonitor CRD is not installed.
+	// ReasonPrometheusOperatorNotInstalled means that the ServiceMonitor CRD is not installed.
 	ReasonPrometheusOperatorNotInstalled = "PrometheusOperatorNotInstalled"
 )

@@ -10,11 +10,11 @@ import (
 type VLLMServicePhase string
 
 const (
-	// PhasePending: some replicas are not Ready yet.
+	// PhasePending means that some replicas are not Ready yet.
 	PhasePending VLLMServicePhase = "Pending"
-	// PhaseRunning: all replicas are Ready.
+	// PhaseRunning means that all replicas are Ready.
 	PhaseRunning VLLMServicePhase = "Running"
-	// PhaseFailed: the VLLMService cannot become Ready without a change to it or to the cluster.
+	// PhaseFailed means that the VLLMService cannot become Ready until its spec or the cluster changes.
 	PhaseFailed VLLMServicePhase = "Failed"
 )
 
@@ -84,7 +84,7 @@ type VLLMServiceStatus struct {
 	// +listType=atomic
 	Weights []workloadv1alpha1.WeightsStatus `json:"weights,omitempty"`
 
-	// The list contains the revision being rolled out and any failed revisions that are still relevant.
+	// JudgedRevisions contains the revision being rolled out and any failed revisions that are still relevant.
 
 	// JudgedRevisions lists the new revisions that the Gateway is checking for errors or has marked as failing.
 	// Since: Gangway 0.7.0.
@@ -124,7 +124,7 @@ type PodDefaultsStatus struct {
 	// +optional
 	Version int32 `json:"version,omitempty"`
 
-	// The newer defaults take effect when the hash changes.
+	// Pending Pod defaults take effect when the Pod template's hash no longer matches TemplateHash.
 
 	// TemplateHash is the hash of the Pod template. This field is set only while newer defaults are pending, or Kueue is in use.
 	// Since: Gangway 0.2.0.

@@ -34,8 +34,6 @@ type VLLMService struct {
 	// Spec is the desired state.
 	Spec VLLMServiceSpec `json:"spec"`
 
-	// The default tells tools such as Flux that Gangway has not processed a new object yet.
-
 	// Status is the observed state. The default status tells tools such as Flux that Gangway has not processed the
 	// object yet.
 	// +kubebuilder:default:={"observedGeneration":-1}
@@ -340,10 +338,10 @@ type EngineArgs struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=3
 	// +kubebuilder:example={maxModelLen,maxNumSeqs}
-	Omit *[]EngineArg `json:"omit,omitempty"` // A pointer keeps the type comparable.
+	Omit *[]EngineArg `json:"omit,omitempty"` // Omit is a pointer so that EngineArgs can be compared with ==.
 }
 
-// EngineArg is the name of a field of EngineArgs that has a default.
+// EngineArg is the name of an `engineArgs` field that has a default value and can be listed in `omit`.
 // +kubebuilder:validation:Enum=dtype;maxModelLen;maxNumSeqs
 type EngineArg string
 

@@ -9,8 +9,8 @@ import (
 // AIServiceKind is the kind of AIService in references.
 const AIServiceKind = "AIService"
 
-// LabelAIService allows the AIServices of a namespace to use a Secret. Its value is the host that may get the
-// credential, or "true" for any host.
+// LabelAIService is the label on a Secret that allows AIServices in the same namespace to use the Secret. The value is
+// the host to which the credential can be sent, or "true" for any host.
 const LabelAIService = "gangway.dev/ai-service"
 
 // AIService represents a model outside the cluster. HTTPRoutes on Gangway's Gateway can use an AIService as a

@@ -8,7 +8,8 @@ import (
 // BackendLBPolicyKind is the kind of BackendLBPolicy in references.
 const BackendLBPolicyKind = "BackendLBPolicy"
 
-// LabelHealthCheck, with the value "true", allows the BackendLBPolicies of a namespace to send a Secret to their servers.
+// LabelHealthCheck is the label on a Secret that allows BackendLBPolicies in the same namespace to send the Secret's
+// API key to their servers in health checks. The value must be "true".
 const LabelHealthCheck = "gangway.dev/health-check"
 
 // BackendLBPolicy configures load balancing and health checks for a backend of Gangway's Gateway.
@@ -88,8 +89,8 @@ type BackendLBPolicySpec struct {
 	// +optional
 	Timeouts *TokenTimeouts `json:"timeouts,omitempty"`
 
-	// Queue holds requests in the proxy Pods while the servers are at capacity. The proxy Pods order queued requests by
-	// priority and client. If unset, requests wait in the engine in order of arrival.
+	// Queue makes requests wait in the proxy Pods while the servers are at capacity. The proxy Pods order queued
+	// requests by priority and client. If unset, requests wait in the engine in order of arrival.
 	// Since: Gangway 0.3.0.
 	// +optional
 	Queue *BackendQueue `json:"queue,omitempty"`

@@ -1,4 +1,5 @@
-// Package v1alpha1 contains the APIs of group gangway.dev, which have no counterpart in other projects.
+// Package v1alpha1 defines the APIs of the gangway.dev group, which configure Gangway's Gateway and autoscaling. These
+// APIs have no counterpart in other projects.
 //
 // +kubebuilder:object:generate=true
 // +groupName=gangway.dev
@@ -10,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// GroupName is the API group of RoleScalingAdapter.
+// GroupName is the API group of the types in this package.
 const GroupName = "gangway.dev"
 
 // RoleScalingAdapterKind is the kind of RoleScalingAdapter in references.

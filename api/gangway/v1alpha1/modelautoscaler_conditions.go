@@ -1,46 +1,58 @@
 package v1alpha1
 
-// Reasons of ConditionReady of a ModelAutoscaler that follows the load, in addition to ReasonScaled: the target has the
-// replicas that the load needs.
+// Reasons for the Ready condition of a ModelAutoscaler that is scaling with the load. The condition also uses
+// ReasonScaled, which here means that the target has as many replicas as the load requires.
 const (
-	// ReasonReplicasLoading: some replicas do not serve yet. They count as present.
+	// ReasonReplicasLoading means that some replicas are not serving yet. The autoscaler already counts these replicas
+	// as capacity.
 	ReasonReplicasLoading = "ReplicasLoading"
-	// ReasonScaleDownDelayed: the load needs fewer replicas, but not for scaleDownDelay yet.
+	// ReasonScaleDownDelayed means that fewer replicas would be enough, but the load has not yet stayed low for
+	// `scaleDownDelay`.
 	ReasonScaleDownDelayed = "ScaleDownDelayed"
-	// ReasonRequestsWait: requests wait, although the replicas are enough by targetRequests.
+	// ReasonRequestsWait means that requests are queued even though there are enough replicas according to
+	// `targetRequests`.
 	ReasonRequestsWait = "RequestsWait"
-	// ReasonAtMaxReplicas: the load needs more than maxReplicas.
+	// ReasonAtMaxReplicas means that the load requires more replicas than `maxReplicas` allows.
 	ReasonAtMaxReplicas = "AtMaxReplicas"
-	// ReasonNamesDiffer: the revisions of the model know different names, so replicas stay for a name, or none is added because
-	// it would not get the requests.
+	// ReasonNamesDiffer means that the model's revisions serve different model names, which restricts scaling. Either
+	// the autoscaler keeps replicas so that a name stays served, or it does not add a replica because that replica
+	// would not serve the overloaded name.
 	ReasonNamesDiffer = "NamesDiffer"
-	// ReasonAsleep: the model sleeps, and wakes with the desired replicas.
+	// ReasonAsleep means that the model is scaled to zero. When the model is activated, it starts with the desired
+	// number of replicas.
 	ReasonAsleep = "Asleep"
 )
 
-// Reasons of ConditionReady of a ModelAutoscaler that cannot follow the load, in addition to ReasonScaledToZero and
-// ReasonUpdateRejected.
+// Reasons for the Ready condition of a ModelAutoscaler that cannot scale with the load. The condition also uses
+// ReasonScaledToZero and ReasonUpdateRejected.
 const (
-	// ReasonUnschedulable: there is no room for some replicas, so none is added.
+	// ReasonUnschedulable means that some replicas are waiting for a node or for quota, so the autoscaler does not add
+	// more.
 	ReasonUnschedulable = "Unschedulable"
-	// ReasonReportsMissing: not all data planes report the load, so no replica is removed.
+	// ReasonReportsMissing means that not all proxy Pods report the model's load, so the autoscaler does not remove
+	// replicas.
 	ReasonReportsMissing = "ReportsMissing"
-	// ReasonSizeUnknown: there is no targetRequests, and neither a flag nor the engine states a size, so the replicas stay.
+	// ReasonSizeUnknown means that the autoscaler does not scale because it does not know how many concurrent requests
+	// a replica can run: `targetRequests` is unset, and neither an engine flag nor the engine itself provides the
+	// number.
 	ReasonSizeUnknown = "SizeUnknown"
-	// ReasonNameWithoutReplica: the revisions of the model know different names, and maxReplicas is too low for one of each.
+	// ReasonNameWithoutReplica means that the model's revisions serve different model names, and `maxReplicas` is too
+	// low to keep a replica of each revision.
 	ReasonNameWithoutReplica = "NameWithoutReplica"
-	// ReasonWindowIgnored: the control plane cannot read a window, for example because its time zone is newer than the release.
+	// ReasonWindowIgnored means that the control plane ignores a schedule that it cannot interpret, for example because
+	// the time zone is newer than this Gangway release.
 	ReasonWindowIgnored = "WindowIgnored"
-	// ReasonTargetNotFound: the target, or the model or role of an adapter, does not exist.
+	// ReasonTargetNotFound means that the scale target does not exist, or that the target is a RoleScalingAdapter whose
+	// model or role does not exist.
 	ReasonTargetNotFound = "TargetNotFound"
-	// ReasonOtherAutoscaler: a HorizontalPodAutoscaler or an older ModelAutoscaler scales the same replicas.
+	// ReasonOtherAutoscaler means that a HorizontalPodAutoscaler or an older ModelAutoscaler scales the same replicas.
 	ReasonOtherAutoscaler = "OtherAutoscaler"
 )
 
-// Reasons of the Events of a ModelAutoscaler, in addition to those of a condition that becomes False.
+// Reasons for a ModelAutoscaler's Events. When a condition becomes False, its reason is also used for an Event.
 const (
-	// EventScaledUp: the autoscaler has added replicas.
+	// EventScaledUp reports that the autoscaler added replicas.
 	EventScaledUp = "ScaledUp"
-	// EventScaledDown: the autoscaler has removed replicas.
+	// EventScaledDown reports that the autoscaler removed replicas.
 	EventScaledDown = "ScaledDown"
 )

@@ -89,7 +89,7 @@ type ModelAutoscalerSpec struct {
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=32
-	Schedules *[]ScheduleWindow `json:"schedules,omitempty"` // A pointer keeps the type comparable.
+	Schedules *[]ScheduleWindow `json:"schedules,omitempty"` // Schedules is a pointer so that the spec can be compared with ==.
 }
 
 // ScaleTargetRef references the object to scale. The object must be in the ModelAutoscaler's namespace.
@@ -123,7 +123,8 @@ type ModelAutoscalerStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// The status is also updated if the actual number differs from this value by a factor of two for some time.
+	// Gangway also updates the status if the actual number of requests differs from Requests by a factor of two for
+	// some time.
 
 	// Requests is the number of in-flight and queued requests at the last status update.
 	// +optional

@@ -1,22 +1,22 @@
 package v1alpha1
 
-// ConditionReady is True when the role of the ModelServing has the desired number of replicas in its spec. The
-// conditions of the ModelServing say whether their Pods are available.
+// ConditionReady is True on a RoleScalingAdapter when the ModelServing's spec sets the role to the desired number of
+// replicas. The ModelServing's own conditions report whether the role's Pods are available.
 const ConditionReady = "Ready"
 
-// Reasons of ConditionReady.
+// Reasons for a RoleScalingAdapter's Ready condition.
 const (
-	// ReasonScaled: the ModelServing has the desired number of role replicas.
+	// ReasonScaled means that the ModelServing specifies the desired number of role replicas.
 	ReasonScaled = "Scaled"
-	// ReasonScaledToZero: the ModelServing has no ServingGroup, so the role is not scaled.
+	// ReasonScaledToZero means that the ModelServing has no ServingGroups, so the adapter does not scale the role.
 	ReasonScaledToZero = "ScaledToZero"
-	// ReasonModelServingNotFound: the ModelServing does not exist.
+	// ReasonModelServingNotFound means that the ModelServing does not exist.
 	ReasonModelServingNotFound = "ModelServingNotFound"
-	// ReasonRoleNotFound: the ModelServing has no role of that name.
+	// ReasonRoleNotFound means that the ModelServing does not have the role that `spec.role` names.
 	ReasonRoleNotFound = "RoleNotFound"
-	// ReasonOtherAdapter: an older RoleScalingAdapter scales the same role.
+	// ReasonOtherAdapter means that an older RoleScalingAdapter scales the same role.
 	ReasonOtherAdapter = "OtherAdapter"
-	// ReasonUpdateRejected: the API server rejects the number, for example because minRoleReplicas is higher.
-	// The message is the API server's.
+	// ReasonUpdateRejected means that the API server rejects the new replica count, for example because it is below
+	// `minRoleReplicas`. The condition's message comes from the API server.
 	ReasonUpdateRejected = "UpdateRejected"
 )

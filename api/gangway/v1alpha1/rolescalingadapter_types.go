@@ -27,8 +27,6 @@ type RoleScalingAdapter struct {
 	// Spec is the desired state.
 	Spec RoleScalingAdapterSpec `json:"spec"`
 
-	// The default tells tools such as Flux that Gangway has not processed a new object yet.
-
 	// Status is the observed state. The default status tells tools such as Flux that Gangway has not processed the
 	// object yet.
 	// +kubebuilder:default:={"observedGeneration":-1}

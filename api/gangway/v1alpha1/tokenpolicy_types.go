@@ -256,7 +256,7 @@ type TokenPolicyClient struct {
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=512
-	ClaimValues *[]string `json:"claimValues,omitempty"` // A pointer keeps the type comparable.
+	ClaimValues *[]string `json:"claimValues,omitempty"` // ClaimValues is a pointer so that the struct can be compared with ==.
 
 	// Models restricts the client to these model names. Requests for other names receive a 404 response, and
 	// `/v1/models` does not list those names. List each alias and adapter separately.
@@ -268,7 +268,7 @@ type TokenPolicyClient struct {
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=256
-	Models *[]string `json:"models,omitempty"` // A pointer keeps the type comparable.
+	Models *[]string `json:"models,omitempty"` // Models is a pointer so that the struct can be compared with ==.
 
 	// Budget replaces the policy's entire `budget` for this client.
 	// Since: Gangway 0.5.0.

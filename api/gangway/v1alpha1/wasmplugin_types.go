@@ -83,7 +83,7 @@ type WasmPluginSpec struct {
 	FailOpen bool `json:"failOpen,omitempty"`
 }
 
-// WasmHook is a part of a request or its response.
+// WasmHook selects a part of a request or response on which a plugin runs.
 // +kubebuilder:validation:Enum=onRequest;onResponse;onStreamChunk
 type WasmHook string
 
@@ -124,7 +124,7 @@ type WasmSource struct {
 	SHA256 string `json:"sha256,omitempty"`
 }
 
-// WasmConfigMapReference is a file in a ConfigMap.
+// WasmConfigMapReference references a module that is stored in a ConfigMap.
 type WasmConfigMapReference struct {
 	// Name is the name of the ConfigMap.
 	// +kubebuilder:example=deny-text

@@ -1,5 +1,5 @@
-// Package v1alpha1 contains the ModelServing API of group workload.serving.volcano.sh.
-// Existing manifests of this group apply unchanged.
+// Package v1alpha1 defines the ModelServing API, which serves a large model with groups of Pods. Its API group is
+// workload.serving.volcano.sh, and existing manifests for that group apply unchanged.
 //
 // +kubebuilder:object:generate=true
 // +groupName=workload.serving.volcano.sh

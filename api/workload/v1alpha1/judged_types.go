@@ -2,13 +2,15 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// The values of gatewayRef.holdRolloutOn, for both kinds of model.
+// The values of `gatewayRef.holdRolloutOn` in a ModelServing or VLLMService. They select which errors count against a
+// new revision.
 const (
-	// HoldOnServerErrors counts 500, 502, and an error event before the first token.
+	// HoldOnServerErrors counts 500 responses, 502 responses, and error events that precede the first token as failures
+	// of a new revision.
 	HoldOnServerErrors = "ServerErrors"
-	// HoldOnAllErrors also counts 400, 404 and 422.
+	// HoldOnAllErrors counts 400, 404, and 422 responses in addition to the errors that HoldOnServerErrors counts.
 	HoldOnAllErrors = "AllErrors"
-	// HoldNever counts nothing.
+	// HoldNever disables the check of a new revision for errors.
 	HoldNever = "Never"
 )
 
@@ -26,13 +28,13 @@ type JudgedRevision struct {
 	// Since: Gangway 0.7.0.
 	HoldRolloutOn string `json:"holdRolloutOn"`
 
-	// Earlier requests do not count.
+	// Requests from before the time in Since do not count in the analysis of the revision.
 
 	// Since is when the Gateway began checking the revision for errors, or when it last found a suspect Pod.
 	// Since: Gangway 0.7.0.
 	Since metav1.Time `json:"since"`
 
-	// A failure ends the comparison with the old Pods.
+	// Once Failure is set, the revision's responses are no longer compared with responses from the old Pods.
 
 	// Failure is set if Gangway marks the revision as failing. The Pods of a failing revision receive a request only if no
 	// other Pod can serve it.
@@ -46,7 +48,7 @@ type JudgedRevision struct {
 	Suspects *Suspects `json:"suspects,omitempty"`
 }
 
-// Suspects lists the new Pods that Gangway has blamed for failed requests instead of their revision.
+// Suspects lists the new Pods whose failed requests Gangway attributes to the Pod itself and not to its revision.
 type Suspects struct {
 	// Pods lists the suspects that still exist. They receive a request only if no other Pod can serve it.
 	// Gangway holds a ModelServing's rollout until they are deleted.

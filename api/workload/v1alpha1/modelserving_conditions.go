@@ -9,172 +9,200 @@ const (
 	// ConditionProgressing is True while ServingGroups are being created, replaced or recovered, and
 	// False when their rollout has stalled.
 	ConditionProgressing = "Progressing"
-	// ConditionUpdateInProgress is True while ServingGroups are not at the update revision yet.
+	// ConditionUpdateInProgress is True while some ServingGroups are not at the update revision yet.
 	ConditionUpdateInProgress = "UpdateInProgress"
 	// ConditionGangSchedulingReady is True when the gangs of all ServingGroups are scheduled.
 	ConditionGangSchedulingReady = "GangSchedulingReady"
-	// ConditionSchedulingSupported is False when the gang scheduler ignores a part of the spec. Otherwise it is not set.
+	// ConditionSchedulingSupported is False when the gang scheduler ignores part of the spec. Otherwise, the condition
+	// is absent.
 	ConditionSchedulingSupported = "SchedulingSupported"
-	// ConditionRouteReady is True when the Gateway has accepted the route. It is set only with a gatewayRef.
+	// ConditionRouteReady is True when the Gateway has accepted the HTTPRoute. The condition is present only if
+	// `gatewayRef` is set.
 	ConditionRouteReady = "RouteReady"
-	// ConditionCoordinatedRoleRolloutBlocked is True while roles wait for one another. It is set only with a roleCoordination,
-	// and while a RoleRollingUpdate changes the weights of prefill or decode.
+	// ConditionCoordinatedRoleRolloutBlocked is True while one role's rollout waits for another role. The condition is
+	// present only if `roleCoordination` is set, or while a RoleRollingUpdate changes the weights of the prefill or
+	// decode role.
 	ConditionCoordinatedRoleRolloutBlocked = "CoordinatedRoleRolloutBlocked"
-	// ConditionPodsStuck is True while Pods that cannot stop are replaced under other names. Otherwise it is not set.
+	// ConditionPodsStuck is True while Pods that cannot terminate are being replaced by Pods with different names.
+	// Otherwise, the condition is absent.
 	ConditionPodsStuck = "PodsStuck"
-	// ConditionEnginesHung is True while engines that have failed healthCheck.replaceAfter are not deleted yet. Otherwise it is
-	// not set. A VLLMService has it too.
+	// ConditionEnginesHung is True while Pods whose engines have been unresponsive for `healthCheck.replaceAfter` have
+	// not been deleted yet. Otherwise, the condition is absent. VLLMServices also use this condition.
 	ConditionEnginesHung = "EnginesHung"
-	// ReasonNoToken is its reason.
+	// ReasonNoToken is the reason for ConditionEnginesHung. It means that an engine does not generate tokens.
 	ReasonNoToken = "NoToken"
-	// ConditionRolloutStalled is True while a rollout is held because its new Pods fail requests. Otherwise it is not set.
+	// ConditionRolloutStalled is True while a rollout is held because its new Pods fail requests. Otherwise, the
+	// condition is absent.
 	ConditionRolloutStalled = "RolloutStalled"
 )
 
-// Reasons of ConditionReady, ConditionAvailable, ConditionProgressing and ConditionUpdateInProgress.
+// Reasons for ConditionReady, ConditionAvailable, ConditionProgressing and ConditionUpdateInProgress.
 const (
-	// ReasonAllGroupsAvailable: all desired ServingGroups are available.
+	// ReasonAllGroupsAvailable means that all desired ServingGroups are available.
 	ReasonAllGroupsAvailable = "AllGroupsAvailable"
-	// ReasonScaledToZero: replicas is 0 and no ServingGroup exists. Of UpdateInProgress: the rollout waits for replicas.
+	// ReasonScaledToZero means that the desired number of ServingGroups is 0 and none exists. On the UpdateInProgress
+	// condition, it means that the rollout is suspended until there are replicas to update.
 	ReasonScaledToZero = "ScaledToZero"
-	// ReasonGroupsCreating: ServingGroups or role replicas are being created or deleted.
+	// ReasonGroupsCreating means that ServingGroups or role replicas are being created or deleted.
 	ReasonGroupsCreating = "GroupsCreating"
-	// ReasonPodsNotReady: all Pods exist, but some are not Ready yet.
+	// ReasonPodsNotReady means that all Pods exist, but some are not Ready yet.
 	ReasonPodsNotReady = "PodsNotReady"
-	// ReasonNoPair: all Pods are Ready, but the prefill and the decode replicas have the weights of different revisions.
+	// ReasonNoPair means that all Pods are Ready, but the prefill and decode replicas cannot be paired because they use
+	// weights from different revisions.
 	ReasonNoPair = "NoPair"
-	// ReasonGangPending: the scheduler cannot place a gang. The message is the scheduler's.
+	// ReasonGangPending means that the scheduler cannot place a gang. The condition's message comes from the scheduler.
 	ReasonGangPending = "GangPending"
-	// ReasonQueueNotFound: the queue of the gangs does not exist.
+	// ReasonQueueNotFound means that the scheduler queue for the model's gangs does not exist.
 	ReasonQueueNotFound = "QueueNotFound"
-	// ReasonQueueNotOpen: the queue of the gangs is closed, or not open yet.
+	// ReasonQueueNotOpen means that the scheduler queue for the model's gangs is closed or not open yet.
 	ReasonQueueNotOpen = "QueueNotOpen"
-	// ReasonWaitingForQuota means that Kueue has not admitted some Pods. The message has the queue and Kueue's reason.
+	// ReasonWaitingForQuota means that Kueue has not admitted some Pods. The message names the queue and gives Kueue's
+	// reason.
 	// Since: Gangway 0.8.0.
 	ReasonWaitingForQuota = "WaitingForQuota"
 	// ReasonKueueUnavailable means that Kueue is not installed, is not running, or does not manage the model's namespace.
 	// Since: Gangway 0.8.0.
 	ReasonKueueUnavailable = "KueueUnavailable"
-	// ReasonUnschedulable: the scheduler cannot place a Pod. The message is the scheduler's.
+	// ReasonUnschedulable means that the scheduler cannot place a Pod. The condition's message comes from the
+	// scheduler.
 	ReasonUnschedulable = "Unschedulable"
-	// ReasonWithheld: further replicas get no Pods until the first replica of another model has its nodes.
+	// ReasonWithheld means that Gangway delays creating the Pods of additional replicas until another model that is
+	// being swapped in has its first replica scheduled.
 	ReasonWithheld = "Withheld"
-	// ReasonImagePullFailed: the kubelet cannot pull an image.
+	// ReasonImagePullFailed means that the kubelet cannot pull an image.
 	ReasonImagePullFailed = "ImagePullFailed"
-	// ReasonCrashLooping: a container crashes repeatedly.
+	// ReasonCrashLooping means that a container crashes repeatedly.
 	ReasonCrashLooping = "CrashLooping"
-	// ReasonInitContainerFailed: an init container fails.
+	// ReasonInitContainerFailed means that an init container is failing.
 	ReasonInitContainerFailed = "InitContainerFailed"
-	// ReasonContainerConfigError: the kubelet cannot create a container from its configuration.
+	// ReasonContainerConfigError means that the kubelet cannot create a container from its configuration.
 	ReasonContainerConfigError = "ContainerConfigError"
-	// ReasonPodFailed: a Pod is in phase Failed or Succeeded and will not run again.
+	// ReasonPodFailed means that a Pod is in the Failed or Succeeded phase and will not run again.
 	ReasonPodFailed = "PodFailed"
-	// ReasonRecovering: a failed ServingGroup or role replica is being recreated, or waits for its back-off
-	// or grace period.
+	// ReasonRecovering means that a failed ServingGroup or role replica is being recreated, or is waiting for its
+	// backoff or grace period to end.
 	ReasonRecovering = "Recovering"
-	// ReasonPodTerminating: Pods, a PodGroup or a Service that are being replaced are still terminating.
+	// ReasonPodTerminating means that Pods, a PodGroup or a Service that Gangway is replacing are still terminating.
 	ReasonPodTerminating = "PodTerminating"
-	// ReasonNameConflict: an object that Gangway does not control has a name that Gangway needs.
+	// ReasonNameConflict means that Gangway needs to create an object whose name is taken by an object that Gangway
+	// does not control.
 	ReasonNameConflict = "NameConflict"
-	// ReasonCreateFailed: the API server refused an object, for example because of a quota or an admission
-	// policy. The message is the API server's.
+	// ReasonCreateFailed means that the API server rejected an object, for example because of a quota or an admission
+	// policy. The condition's message comes from the API server.
 	ReasonCreateFailed = "CreateFailed"
-	// ReasonOverwritten: an admission webhook or policy changes an object so that it cannot do its job.
+	// ReasonOverwritten means that an admission webhook or policy modifies one of the model's objects in a way that
+	// makes the object unusable.
 	ReasonOverwritten = "Overwritten"
-	// ReasonQuotaExceeded: a ResourceQuota refuses Pods, so ServingGroups are completed one at a time in
-	// order of their ordinals. Only Progressing has it; the other conditions have ReasonCreateFailed.
+	// ReasonQuotaExceeded means that a ResourceQuota rejects Pods, so Gangway creates the missing Pods for one
+	// ServingGroup at a time, in ordinal order. Only the Progressing condition uses this reason. The other conditions
+	// use ReasonCreateFailed.
 	ReasonQuotaExceeded = "QuotaExceeded"
-	// ReasonRollingUpdate: a rollout is in progress.
+	// ReasonRollingUpdate means that a rollout is in progress.
 	ReasonRollingUpdate = "RollingUpdate"
-	// ReasonRolloutPaused: ServingGroups are outdated and the rollout is paused.
+	// ReasonRolloutPaused means that some ServingGroups are outdated and the rollout is paused.
 	ReasonRolloutPaused = "RolloutPaused"
-	// ReasonRolloutStalled: the rollout has made no progress for progressDeadlineSeconds. Progressing also has this reason
-	// while the rollout is held.
+	// ReasonRolloutStalled means that the rollout has not progressed for `progressDeadlineSeconds`. The Progressing
+	// condition also uses this reason while the rollout is held.
 	ReasonRolloutStalled = "RolloutStalled"
-	// ReasonNewRevisionFails: new Pods have failed requests that old Pods then answered. It is also the reason of
-	// ConditionRolloutStalled, and a VLLMService has it too.
+	// ReasonNewRevisionFails means that new Pods failed requests that old Pods then served successfully.
+	// ConditionRolloutStalled and VLLMServices also use this reason.
 	ReasonNewRevisionFails = "NewRevisionFails"
 	// ReasonNewPodFails is used instead of ReasonNewRevisionFails if one new Pod fails requests that other new Pods serve.
 	// Since: Gangway 0.8.0.
 	ReasonNewPodFails = "NewPodFails"
-	// ReasonUpToDate: no ServingGroup is waiting for the update revision.
+	// ReasonUpToDate means that no ServingGroup is waiting to be updated.
 	ReasonUpToDate = "UpToDate"
-	// ReasonInvalidSpec: the spec is invalid and was stored while the validating webhook was not in use.
+	// ReasonInvalidSpec means that the spec is invalid. An invalid spec can be stored while the validating webhook is
+	// not in use.
 	ReasonInvalidSpec = "InvalidSpec"
-	// ReasonRouteNotReady: the ServingGroups are available, but the route is not ready.
+	// ReasonRouteNotReady means that the ServingGroups are available, but the route is not ready.
 	ReasonRouteNotReady = "RouteNotReady"
-	// ReasonNameNotServed: no Pod knows a name that the route lists. It is a reason of ConditionReady.
+	// ReasonNameNotServed means that the route lists a model name that none of the Pods serves. The Ready condition
+	// uses this reason.
 	ReasonNameNotServed = "NameNotServed"
 )
 
-// Reasons of ConditionGangSchedulingReady, in addition to ReasonGangPending, ReasonQueueNotFound and ReasonQueueNotOpen.
+// Reasons for ConditionGangSchedulingReady. The condition also uses ReasonGangPending, ReasonQueueNotFound and
+// ReasonQueueNotOpen.
 const (
-	// ReasonGangScheduled: the gangs of all ServingGroups are scheduled.
+	// ReasonGangScheduled means that the gangs of all ServingGroups are scheduled.
 	ReasonGangScheduled = "GangScheduled"
-	// ReasonVolcanoNotInstalled: the PodGroup CRD is not installed; Pods are created without a gang.
+	// ReasonVolcanoNotInstalled means that Volcano's PodGroup CRD is not installed, so Pods are created without gang
+	// scheduling.
 	ReasonVolcanoNotInstalled = "VolcanoNotInstalled"
-	// ReasonPodGroupsNotServed: the cluster does not serve the PodGroups of Kubernetes; Pods are created without a gang.
+	// ReasonPodGroupsNotServed means that the cluster does not serve the Kubernetes PodGroup API, so Pods are created
+	// without gang scheduling.
 	// Since: Gangway 0.3.0.
 	ReasonPodGroupsNotServed = "PodGroupsNotServed"
-	// ReasonSchedulerHasNoGangs: the spec asks for the gangs of no scheduler; no PodGroup is created.
+	// ReasonSchedulerHasNoGangs means that the spec does not request gang scheduling from a scheduler that supports it,
+	// so Gangway does not create PodGroups.
 	ReasonSchedulerHasNoGangs = "SchedulerHasNoGangs"
 	// ReasonOutsideQueue means that the model names a Kueue queue, but some of its Pods do not count against that queue's quota.
 	// Since: Gangway 0.8.0.
 	ReasonOutsideQueue = "OutsideQueue"
 )
 
-// ReasonFeatureIgnored is the reason of ConditionSchedulingSupported. The message names the fields and what to change.
+// ReasonFeatureIgnored is the reason for ConditionSchedulingSupported. The condition's message names the fields that
+// the scheduler ignores and says what to change.
 const ReasonFeatureIgnored = "FeatureIgnored"
 
-// Reasons of ConditionRouteReady.
+// Reasons for ConditionRouteReady.
 const (
-	// ReasonRouteAccepted: the Gateway has accepted the route and resolved its backends.
+	// ReasonRouteAccepted means that the Gateway has accepted the route and resolved its backends.
 	ReasonRouteAccepted = "RouteAccepted"
-	// ReasonGatewayNotFound: the Gateway does not exist.
+	// ReasonGatewayNotFound means that the Gateway does not exist.
 	ReasonGatewayNotFound = "GatewayNotFound"
-	// ReasonListenerNotFound: the Gateway has no listener of that name.
+	// ReasonListenerNotFound means that the Gateway does not have the listener that `gatewayRef.sectionName` names.
 	ReasonListenerNotFound = "ListenerNotFound"
-	// ReasonListenerProtocolNotHTTP: the listener's protocol is neither HTTP nor HTTPS.
+	// ReasonListenerProtocolNotHTTP means that the listener's protocol is neither HTTP nor HTTPS.
 	ReasonListenerProtocolNotHTTP = "ListenerProtocolNotHTTP"
-	// ReasonNotAllowedByListener: the listener's allowedRoutes exclude the namespace or HTTPRoutes.
+	// ReasonNotAllowedByListener means that the listener's `allowedRoutes` field excludes the model's namespace or the
+	// HTTPRoute kind.
 	ReasonNotAllowedByListener = "NotAllowedByListener"
-	// ReasonHostnameMismatch: the host does not match the listener's hostname.
+	// ReasonHostnameMismatch means that `gatewayRef.host` does not match the listener's hostname.
 	ReasonHostnameMismatch = "HostnameMismatch"
-	// ReasonGatewayAPINotInstalled: the Gateway API CRDs are not installed.
+	// ReasonGatewayAPINotInstalled means that the Gateway API CRDs are not installed.
 	ReasonGatewayAPINotInstalled = "GatewayAPINotInstalled"
-	// ReasonHostConflict: another object was first to use the host or one of the models on the same listener.
+	// ReasonHostConflict means that another object on the same listener claimed the host, or one of the model names,
+	// first.
 	ReasonHostConflict = "HostConflict"
-	// ReasonRouteShadowed: another route or listener gets requests that are meant for the model.
+	// ReasonRouteShadowed means that another route or listener receives requests that are meant for the model.
 	ReasonRouteShadowed = "RouteShadowed"
-	// ReasonClosedByPolicy: the Gateway fails the model's requests because it cannot enforce a policy. The message names it.
+	// ReasonClosedByPolicy means that the Gateway fails the model's requests because it cannot enforce a policy. The
+	// condition's message names the policy.
 	ReasonClosedByPolicy = "ClosedByPolicy"
-	// ReasonRouteNotAccepted: the Gateway controller refused the route. The message is the controller's.
+	// ReasonRouteNotAccepted means that the Gateway controller rejected the route. The condition's message comes from
+	// that controller.
 	ReasonRouteNotAccepted = "RouteNotAccepted"
-	// ReasonBackendNotResolved: the Gateway controller cannot resolve the backend. The message is the
-	// controller's.
+	// ReasonBackendNotResolved means that the Gateway controller cannot resolve the route's backend. The condition's
+	// message comes from that controller.
 	ReasonBackendNotResolved = "BackendNotResolved"
-	// ReasonWaitingForGatewayController: the Gateway controller has not reported a status for this
-	// generation yet.
+	// ReasonWaitingForGatewayController means that the Gateway controller has not reported a status for the route's
+	// current generation yet.
 	ReasonWaitingForGatewayController = "WaitingForGatewayController"
 )
 
-// Reasons of ConditionCoordinatedRoleRolloutBlocked while it is True.
+// Reasons for ConditionCoordinatedRoleRolloutBlocked while the condition is True.
 const (
-	// ReasonDependencyNotReady: a role depends on one that has no Ready replica with the new template.
+	// ReasonDependencyNotReady means that a role depends on another role that does not have a Ready replica with the
+	// new template yet.
 	ReasonDependencyNotReady = "DependencyNotReady"
-	// ReasonMaxSkewLimitReached: a role is as far ahead of the slowest one as maxSkew allows.
+	// ReasonMaxSkewLimitReached means that a role's rollout is as far ahead of the slowest role as `maxSkew` allows.
 	ReasonMaxSkewLimitReached = "MaxSkewLimitReached"
-	// ReasonOldVersionDependencyPresent: a role keeps its last old replica for the old replicas that depend on it.
+	// ReasonOldVersionDependencyPresent means that a role keeps its last old replica because old replicas of other
+	// roles depend on it.
 	ReasonOldVersionDependencyPresent = "OldVersionDependencyPresent"
-	// ReasonPartnerNotReady: prefill or decode waits for a Ready replica of the other role with the new weights.
+	// ReasonPartnerNotReady means that the prefill or decode role is waiting for the other of the two roles to have a
+	// Ready replica with the new weights.
 	ReasonPartnerNotReady = "PartnerNotReady"
-	// ReasonLastPartnerKept: prefill or decode keeps its last replica with the old weights for the old replicas of the other role.
+	// ReasonLastPartnerKept means that the prefill or decode role keeps its last replica with the old weights, because
+	// old replicas of the other role still need it.
 	ReasonLastPartnerKept = "LastPartnerKept"
-	// ReasonTargetReplicaNotReady: replicas with the new template are not Ready yet.
+	// ReasonTargetReplicaNotReady means that replicas with the new template are not Ready yet.
 	ReasonTargetReplicaNotReady = "TargetReplicaNotReady"
 )
 
-// Reasons of Events, in addition to ReasonNameConflict, ReasonCreateFailed, ReasonGangPending and
+// Reasons for a ModelServing's Events. Events also use ReasonNameConflict, ReasonCreateFailed, ReasonGangPending and
 // ReasonRolloutStalled.
 const (
 	EventRoleCreating      = "RoleCreating"

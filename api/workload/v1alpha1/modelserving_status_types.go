@@ -50,7 +50,7 @@ type ModelServingStatus struct {
 	// +optional
 	FallbackRevision string `json:"fallbackRevision,omitempty"`
 
-	// With RoleRollingUpdate, each RoleStatus tracks this revision separately.
+	// With RoleRollingUpdate, each RoleStatus tracks its own LastServedRevision.
 
 	// LastServedRevision is the name of the most recent ControllerRevision on which a ServingGroup served for
 	// `minReadySeconds`. This revision becomes the fallback revision if the template changes while no ServingGroup is
@@ -65,7 +65,8 @@ type ModelServingStatus struct {
 	// +optional
 	RolloutResumeTime *metav1.Time `json:"rolloutResumeTime,omitempty"`
 
-	// Keeping the old meaning prevents an upgrade from replacing Pods.
+	// The partitions in OrdinalPartitions keep their Gangway 0.2.0 meaning so that upgrading Gangway does not replace
+	// Pods.
 
 	// OrdinalPartitions lists the percentage partitions that still protect the lowest ordinals, as they did in Gangway
 	// 0.2.0. Gangway removes an entry when its partition or template changes.
@@ -74,15 +75,15 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	OrdinalPartitions []OrdinalPartitionStatus `json:"ordinalPartitions,omitempty"`
 
-	// Until then, revisions from Kthena or an earlier release are assumed to have the plugins in the spec, so that Pods do
-	// not restart.
+	// Until PluginsRecorded is true, revisions that Kthena or an earlier Gangway release created are assumed to use the
+	// plugins in the current spec, so that Pods do not restart.
 
 	// PluginsRecorded is `true` once the ControllerRevisions include `spec.plugins`.
 	// Since: Gangway 0.2.0.
 	// +optional
 	PluginsRecorded bool `json:"pluginsRecorded,omitempty"`
 
-	// The count is an input to the revision hash.
+	// CollisionCount is an input to the revision hash.
 
 	// CollisionCount counts revision hash collisions.
 	// +optional
@@ -118,7 +119,7 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	AvoidedNodes []MoveStatus `json:"avoidedNodes,omitempty"`
 
-	// The list distinguishes Gangway's own deletions from those made by other clients.
+	// Removals lets Gangway distinguish its own deletions from deletions by other API clients.
 
 	// Removals lists the deletions that Gangway has started but not finished.
 	// +optional
@@ -153,7 +154,7 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Evictions []EvictionStatus `json:"evictions,omitempty"`
 
-	// The list keeps a retried eviction from removing a replacement Pod.
+	// Drains prevents a retried eviction from removing the replacement of the evicted Pod.
 
 	// Drains lists the nodes that are being drained.
 	// Since: Gangway 0.2.0.
@@ -161,7 +162,7 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Drains []DrainStatus `json:"drains,omitempty"`
 
-	// StandIns lists the replacement ServingGroups and role replicas whose ordinals differ from those of the originals.
+	// StandIns lists the replacement ServingGroups and role replicas that use a different ordinal than the original.
 	// Gangway creates these replacements when a node is drained or disrupted, or when a Pod cannot terminate.
 	// Since: Gangway 0.3.0.
 	// +optional
@@ -200,7 +201,7 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Weights []WeightsStatus `json:"weights,omitempty"`
 
-	// The list contains the revision being rolled out and any failed revisions that are still relevant.
+	// JudgedRevisions contains the revision being rolled out and any failed revisions that are still relevant.
 
 	// JudgedRevisions lists the new revisions that the Gateway is checking for errors or has marked as failing.
 	// Since: Gangway 0.7.0.
@@ -388,7 +389,7 @@ type RemovalStatus struct {
 	// +optional
 	Pod string `json:"pod,omitempty"`
 
-	// Objects created after this time are kept.
+	// The removal does not delete objects that were created after CreatedUntil.
 
 	// CreatedUntil is the `creationTimestamp` of the newest object to delete.
 	CreatedUntil metav1.Time `json:"createdUntil"`
@@ -444,7 +445,8 @@ type EvictionStatus struct {
 	// UID distinguishes the Pod from its replacement, which has the same name.
 	UID types.UID `json:"uid"`
 
-	// The record must expire because the API server might reject the eviction for another reason.
+	// An EvictionStatus must expire, because the API server might still reject the admitted eviction for another
+	// reason.
 
 	// Time is when the eviction was admitted. The record expires after 2 minutes.
 	Time metav1.Time `json:"time"`
@@ -466,7 +468,8 @@ type DrainStatus struct {
 	// +listType=atomic
 	Refused []string `json:"refused,omitempty"`
 
-	// The API server evicts by name, so it could otherwise evict the replacement.
+	// The API server evicts a Pod by name, so a pending eviction could remove the Pod's replacement if Gangway created
+	// it too early.
 
 	// Admitted lists the evictions that the API server might still carry out. Gangway delays the replacement of these Pods.
 	// Since: Gangway 0.4.0.
@@ -474,7 +477,7 @@ type DrainStatus struct {
 	// +listType=atomic
 	Admitted []AdmittedEviction `json:"admitted,omitempty"`
 
-	// The record expires 2 minutes after this time.
+	// A DrainStatus expires 2 minutes after its Time.
 
 	// Time is when an eviction request for one of these Pods last renewed this record.
 	Time metav1.Time `json:"time"`
@@ -485,7 +488,7 @@ type AdmittedEviction struct {
 	// Pod is the name of the Pod.
 	Pod string `json:"pod"`
 
-	// The record expires when the Pod is evicted, or after 12 seconds.
+	// An AdmittedEviction expires when the Pod is evicted, or after 12 seconds.
 
 	// Time is when the eviction was last admitted.
 	Time metav1.Time `json:"time"`

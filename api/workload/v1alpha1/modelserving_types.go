@@ -33,8 +33,6 @@ type ModelServing struct {
 	// Spec is the desired state.
 	Spec ModelServingSpec `json:"spec"`
 
-	// The default tells tools such as Flux that Gangway has not processed a new object yet.
-
 	// Status is the observed state. The default status tells tools such as Flux that Gangway has not processed the
 	// object yet.
 	// +kubebuilder:default:={"observedGeneration":-1}
@@ -116,12 +114,12 @@ type ModelServingSpec struct {
 type RecoveryPolicy string
 
 const (
-	// RecoverServingGroup recreates the ServingGroup of a failed Pod.
+	// RecoverServingGroup recreates the entire ServingGroup that contains the failed Pod.
 	RecoverServingGroup RecoveryPolicy = "ServingGroupRecreate"
-	// RecoverRole recreates the role replica (entry and workers) of a failed Pod.
+	// RecoverRole recreates the role replica (the entry Pod and its worker Pods) that contains the failed Pod.
 	RecoverRole RecoveryPolicy = "RoleRecreate"
-	// RecoverNone leaves restarts to the kubelet. It replaces only Pods that were deleted or are in phase
-	// Failed.
+	// RecoverNone leaves container restarts to the kubelet. Gangway replaces only Pods that were deleted or are in the
+	// Failed phase.
 	RecoverNone RecoveryPolicy = "None"
 )
 
@@ -341,11 +339,11 @@ type RolloutStrategy struct {
 // UpdateInPlace is the UpdateMethod that changes the images of running Pods.
 const UpdateInPlace = "InPlace"
 
-// RolloutStrategyType is the unit that a rollout replaces.
+// RolloutStrategyType selects whether a rollout replaces ServingGroups or role replicas.
 type RolloutStrategyType string
 
 const (
-	// ServingGroupRollingUpdate replaces complete ServingGroups.
+	// ServingGroupRollingUpdate replaces entire ServingGroups.
 	ServingGroupRollingUpdate RolloutStrategyType = "ServingGroupRollingUpdate"
 	// RoleRollingUpdate replaces, within each ServingGroup, the role replicas whose template changed.
 	RoleRollingUpdate RolloutStrategyType = "RoleRollingUpdate"

@@ -2,26 +2,31 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ConditionStartsFailing is True while a role replica whose revision has served has failed to start three times on a node, and
-// has not served since. Otherwise it is not set.
+// ConditionStartsFailing is True while a role replica has failed to start three times on one node and has not served
+// since, although its revision has served before. Otherwise, the condition is absent.
 // Since: Gangway 0.7.0.
 const ConditionStartsFailing = "StartsFailing"
 
-// Values of FailedStartsStatus.State. Moving, NoOtherNode, NoCapacity and MovingHasNotHelped are also reasons of
+// The values of FailedStartsStatus.State. Moving, NoOtherNode, NoCapacity and MovingHasNotHelped are also reasons for
 // ConditionStartsFailing.
 const (
-	// ReasonMoving: the replica was recreated and its new Pods prefer other nodes, or its replacement replica is starting.
+	// ReasonMoving means that Gangway is moving the failing replica to another node: either the replica was recreated
+	// with Pods that prefer other nodes, or its replacement replica is starting.
 	ReasonMoving = "Moving"
-	// ReasonAnotherReplicaMoves: the replica waits, because a model moves one replica at a time.
+	// ReasonAnotherReplicaMoves means that the failing replica must wait, because Gangway moves only one of a model's
+	// replicas to another node at a time.
 	ReasonAnotherReplicaMoves = "AnotherReplicaMoves"
-	// ReasonNoOtherNode: no other Ready node matches the replica's Pod.
+	// ReasonNoOtherNode means that the failing replica cannot move, because no other Ready node matches its Pod.
 	ReasonNoOtherNode = "NoOtherNode"
-	// ReasonNoCapacity: the replica restarts in place and keeps its GPUs, because no other node is known to have capacity for it.
+	// ReasonNoCapacity means that the failing replica restarts in place and keeps its GPUs, because no other node is
+	// known to have capacity for it.
 	// Since: Gangway 0.8.0.
 	ReasonNoCapacity = "NoCapacity"
-	// ReasonMovingHasNotHelped: the replica still fails after three moves, and stays where it is.
+	// ReasonMovingHasNotHelped means that the replica still fails to start after three moves between nodes, so Gangway
+	// stops moving it.
 	ReasonMovingHasNotHelped = "MovingHasNotHelped"
-	// ReasonRevisionUnproven: the replica stays, because its revision has not served on any node.
+	// ReasonRevisionUnproven means that Gangway does not move the failing replica, because its revision has not served
+	// on any node.
 	ReasonRevisionUnproven = "RevisionUnproven"
 )
 
@@ -40,7 +45,7 @@ type FailedStartsStatus struct {
 	// Since: Gangway 0.7.0.
 	Revision string `json:"revision"`
 
-	// The nodes are listed in the order of their first failure.
+	// Nodes is ordered by the time of each node's first failed startup.
 
 	// Nodes counts the failed startups on each node since the replica was last moved.
 	// Since: Gangway 0.7.0.

@@ -37,8 +37,10 @@ type PrefillDecode struct {
 type PrefillDecodeProtocol string
 
 const (
-	// ProtocolVLLM calls prefill, and then calls decode with the kv_transfer_params from the prefill response.
+	// ProtocolVLLM calls the prefill server, and then calls the decode server with the `kv_transfer_params` from the
+	// prefill response.
 	ProtocolVLLM PrefillDecodeProtocol = "vLLM"
-	// ProtocolSGLang calls both servers concurrently, with the same bootstrap room.
+	// ProtocolSGLang calls the prefill and decode servers concurrently. Both requests carry the same `bootstrap_room`,
+	// the ID by which SGLang pairs them.
 	ProtocolSGLang PrefillDecodeProtocol = "SGLang"
 )

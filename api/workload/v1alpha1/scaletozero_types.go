@@ -33,20 +33,24 @@ type ScaleToZero struct {
 	MaxHeldRequests int32 `json:"maxHeldRequests,omitempty"`
 }
 
-// ConditionAsleep is True while a ModelServing or VLLMService is scaled to zero for lack of requests. It is set only with
-// gatewayRef.scaleToZero.
+// ConditionAsleep is True while a ModelServing or VLLMService is scaled to zero because it is idle or swapped out. The
+// condition is present only if `gatewayRef.scaleToZero` is set.
 const ConditionAsleep = "Asleep"
 
-// Reasons of ConditionAsleep. The other conditions of a sleeping model have ReasonScaledToZero.
+// Reasons for ConditionAsleep. While a model is scaled to zero, its other conditions use ReasonScaledToZero.
 const (
-	// ReasonIdle: all data planes of the Gateway have reported that the model has no requests.
+	// ReasonIdle means that the model is scaled to zero because all of the Gateway's proxy Pods have reported that it
+	// has no requests.
 	ReasonIdle = "Idle"
-	// ReasonGaveWay: the model was idle for yieldSeconds, and fell asleep to make room for another model.
+	// ReasonGaveWay means that the model was swapped out: it was idle for `yieldSeconds`, and scaled to zero to yield
+	// its GPUs to another model.
 	ReasonGaveWay = "GaveWay"
-	// ReasonWaitingForTurn: requests wait for a model with yieldSeconds, which sleeps until it has room or its turn has come.
+	// ReasonWaitingForTurn means that a model with `yieldSeconds` is needed by waiting requests or an active schedule,
+	// but stays scaled to zero until GPUs are free or it is swapped in.
 	ReasonWaitingForTurn = "WaitingForTurn"
-	// ReasonAwake: the model has had requests, or a data plane has not reported otherwise.
+	// ReasonAwake means that the model is not scaled to zero, for example because it has received requests or a proxy
+	// Pod has not reported it as idle.
 	ReasonAwake = "Awake"
-	// ReasonNoDemandReports: the Gateway does not report requests, so the model cannot sleep.
+	// ReasonNoDemandReports means that the model cannot scale to zero, because its Gateway does not report requests.
 	ReasonNoDemandReports = "NoDemandReports"
 )

@@ -14,8 +14,8 @@ type TurnStatus struct {
 	// +listType=atomic
 	Withheld []string `json:"withheld,omitempty"`
 
-	// Wanted lists the role replicas that a ModelServing should have. The Gateway compares this list with the Pods to
-	// find out which capacity the model still needs. The list is truncated after 100 entries.
+	// Wanted lists a ModelServing's desired role replicas. The Gateway compares this list with the Pods to determine
+	// how much capacity the model still needs. The list is truncated after 100 entries.
 	// Since: Gangway 0.8.0.
 	// +optional
 	// +listType=atomic
@@ -30,7 +30,7 @@ type TurnStatus struct {
 	UrgentReplicas int32 `json:"urgentReplicas,omitempty"`
 }
 
-// WantedReplicas describes replicas of one role that are the same in one or more ServingGroups.
+// WantedReplicas describes one role's desired replicas in one or more ServingGroups.
 type WantedReplicas struct {
 	// Groups contains the ordinals of the ServingGroups as comma-separated ranges, such as `0-2,5`.
 	Groups string `json:"groups"`
@@ -57,7 +57,7 @@ type WantedReplicas struct {
 
 // StartStatus tracks a model's startup attempts across Pod replacements.
 type StartStatus struct {
-	// Earlier startup attempts do not count.
+	// Startup attempts from before Time do not count.
 
 	// Time is when the model last scaled up from zero, served requests, or received a new Pod template.
 	Time metav1.Time `json:"time"`
@@ -65,7 +65,7 @@ type StartStatus struct {
 	// TemplateHash identifies the Pod template.
 	TemplateHash string `json:"templateHash"`
 
-	// The progress deadline is measured from this time.
+	// The progress deadline for the startup is measured from LoadingSince.
 
 	// LoadingSince is when a replica was scheduled.
 	// +optional

@@ -198,14 +198,14 @@ type WeightsStatus struct {
 	// +optional
 	Format string `json:"format,omitempty"`
 
-	// With a PVC, Pods can use the commit when the download completes.
+	// If the files are stored in a PVC, Pods can use the commit once the download completes.
 
 	// Commit is the commit that the revision resolved to. This field is set once Pods can use the commit.
 	// Since: Gangway 0.4.0.
 	// +optional
 	Commit string `json:"commit,omitempty"`
 
-	// When the nodes have the files, the value moves to Commit.
+	// Once the nodes have downloaded the files, the value of PendingCommit moves to Commit.
 
 	// PendingCommit is a commit that the model's nodes are downloading to `hostPath`.
 	// Since: Gangway 0.5.0.
@@ -235,7 +235,7 @@ type WeightsStatus struct {
 	// +optional
 	Failures int32 `json:"failures,omitempty"`
 
-	// A finished Job is deleted if a quota is full, or if its Pod could block evictions.
+	// Gangway deletes a finished download Job if a quota is exhausted, or if the Job's Pod could block evictions.
 
 	// JobRemoved is `true` if Gangway deleted the finished download Job.
 	// Since: Gangway 0.5.0.
@@ -275,14 +275,17 @@ type AdditionalWeightsStatus struct {
 	Commit string `json:"commit,omitempty"`
 }
 
-// ConditionWeightsReady is True when Pods can get the files of spec.weights: they are on their claim, or Pods can download
-// them. A ModelServing or a VLLMService has it only with spec.weights.
+// ConditionWeightsReady is True when Pods can access the files that `spec.weights` specifies: either the files are in
+// the PVC, or the Pods can download them. The condition is present on a ModelServing or VLLMService only if
+// `spec.weights` is set.
 const ConditionWeightsReady = "WeightsReady"
 
-// Reasons of the condition Ready of both kinds, while WeightsReady is False or a Pod downloads the weights for itself.
+// Reasons for the Ready condition of a ModelServing or VLLMService while WeightsReady is False, or while a Pod is
+// downloading its own copy of the weights.
 const (
-	// ReasonWeightsPending: the download has not finished.
+	// ReasonWeightsPending means that the download of the weights has not finished.
 	ReasonWeightsPending = "WeightsPending"
-	// ReasonWeightsFailed: the download has failed, or cannot start. The message has the cause.
+	// ReasonWeightsFailed means that the download of the weights has failed or cannot start. The condition's message
+	// gives the cause.
 	ReasonWeightsFailed = "WeightsFailed"
 )
